@@ -16,6 +16,7 @@ pub use passquorum_sites::ServedSite;
 
 use crate::host::data_dir::DataDir;
 use passquorum_domain::policy::workflow::Identifier;
+use passquorum_domain::state::placement::Zone;
 use passquorum_domain::types::storage_engine::StorageEngine;
 use passquorum_domain::types::time::Span;
 use std::collections::BTreeMap;
@@ -32,6 +33,8 @@ pub struct NodeConfig {
     pub cluster_address: HostPort,
     /// The address on which it listens for peers, if that is different.
     pub cluster_listen: Option<HostPort>,
+    /// The `--zone` of a new node. The realm keeps it, so `node.toml` does not.
+    pub initial_zone: Option<Zone>,
     /// The address on which it listens for browsers, operators and health checks.
     pub site_address: HostPort,
     /// The URL at which browsers reach the node.
@@ -94,6 +97,7 @@ impl NodeConfig {
             name,
             cluster_address: cluster,
             cluster_listen: None,
+            initial_zone: None,
             site_address: site,
             site_url: site_url.unwrap_or(default_url),
             site_certificate: None,

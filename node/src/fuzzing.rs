@@ -280,7 +280,8 @@ mod tests {
         let header = header(Recipient::from_key(&key));
         let sealer = SealedFileWriter::new(Vec::new(), &header, &ConstantEntropy).unwrap();
         let wrap = KeyWrap { generation: 1, wrapped: Blob::from(&b"wrapped"[..]) };
-        let whole = crate::background::backup::write_backup(sealer, &RealmState::default(), wrap).unwrap();
+        let whole =
+            crate::background::backup::write_backup(sealer, &RealmState::default(), wrap, None).unwrap();
         let opened = SealedFile::read(whole.as_slice()).unwrap().open(&key, SealedFileKind::Backup).unwrap();
         let records = opened.read_all(1 << 20).unwrap().to_vec();
         replay(

@@ -55,6 +55,7 @@ pub(crate) const MANUAL_PAGES: &[ManualPage] = &[
     page!("radius"),
     page!("reports", "/admin/", "/admin/reports"; "tour-dashboard.png"),
     page!("request-limits"),
+    page!("role-changes"),
     page!("roles", "/admin/roles", "/admin/tokens"),
     page!("siem", "/admin/webhooks"),
     page!("staff-sign-in"),

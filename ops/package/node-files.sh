@@ -30,7 +30,7 @@ install_node_files() {
     for example in haproxy/haproxy.cfg haproxy/errors/no-node.html haproxy/errors/unknown-outcome.html \
         proxies/nginx.conf proxies/apache.conf proxies/Caddyfile \
         keepalived/keepalived.conf prometheus/prometheus.yml prometheus/alerts.yml grafana/passquorum.json \
-        admx/prm_gina.admx package/compose.yaml; do
+        backup/s3-upload.sh admx/prm_gina.admx package/compose.yaml; do
         install -D --mode 644 "$here/../$example" "$doc/examples/$example"
     done
     for texts in "$here"/../admx/*/*.adml; do install -D --mode 644 "$texts" "$doc/examples/${texts#"$here"/../}"; done

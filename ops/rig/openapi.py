@@ -691,9 +691,24 @@ class Recipes:
         self.get("promoteNode", [404], path={"id": NO_NODE})
         self.get("promoteNode", [204, 409], path={"id": self.nodes()[0]["id"]})
 
+    def setNodeRole(self):
+        self.get("setNodeRole", [404], path={"id": NO_NODE}, body={"role": "voter"})
+        self.get("setNodeRole", [204], path={"id": self.nodes()[0]["id"]}, body={"role": "voter"})
+
+    def switchVoter(self):
+        self.get("switchVoter", [404], path={"id": NO_NODE})
+
     def moveNode(self):
         self.get("moveNode", [404], path={"id": NO_NODE}, body={"cluster_address": "127.0.0.1:7400"})
         self.get("moveNode", [400], path={"id": NO_NODE}, body={"cluster_address": "nowhere"})
+
+    def setZone(self):
+        self.get("setZone", [204], path={"id": 1}, body={"zone": "berlin"})
+        self.get("setZone", [404], path={"id": NO_NODE}, body={"zone": "berlin"})
+
+    def setTieBreaker(self):
+        self.get("setTieBreaker", [204], path={"id": 1}, body={"tie_breaker": False})
+        self.get("setTieBreaker", [404], path={"id": NO_NODE}, body={"tie_breaker": True})
 
     def setSiteUrl(self):
         node = self.nodes()[0]
@@ -737,6 +752,29 @@ class Recipes:
     def makeBackup(self):
         self.get("makeBackup", body=self.RECIPIENT)
         self.get("makeBackup", [400], body={"recipient": "pqr1.nobody"})
+
+    def showBackups(self): self.get("showBackups")
+
+    def putBackupSchedule(self):
+        schedule = {**self.RECIPIENT, "folder": "/dev/null/backups", "every": 86400000, "keep": 1}
+        self.get("putBackupSchedule", [400], body={**schedule, "folder": "relative"})
+        self.get("putBackupSchedule", body=schedule)
+        self.get("runBackups", [202])
+
+    def removeBackupSchedule(self): self.get("removeBackupSchedule")
+
+    def runBackups(self): self.get("runBackups", [404])
+
+    def recordBackup(self):
+        keys = self.get("showBackups").json()["keys"]
+        self.get("recordBackup", [204], body={"path": "realm.backup", "bytes": 1, "history": False, "keys": keys})
+        self.get("showBackups")
+
+    def rotateCa(self):
+        self.get("rotateCa", [400], body={"action": "begin", "authority": {"certificate": "none", "key": "none"}})
+        self.get("rotateCa", [204], body={"action": "begin"})
+        self.get("showKeys")
+        self.get("rotateCa", [204], body={"action": "cancel"})
 
     def rotateKey(self):
         self.get("rotateKey", [202, 409])

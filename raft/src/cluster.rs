@@ -2,6 +2,7 @@
 
 pub(crate) mod bootstrap;
 pub(crate) mod error;
+pub(crate) mod peer_addresses;
 mod ports;
 mod reverse_stream;
 #[cfg(feature = "planted")]
@@ -23,7 +24,7 @@ use crate::replication::network::{DeferredCommit, NetworkFactory};
 use crate::replication::state_machine::Replica;
 use crate::replication::witness::WitnessTable;
 use crate::tasks::{
-    announce, commits, comparison, engines, introduction, leader, snapshots, state_publisher,
+    announce, commits, comparison, engines, introduction, leader, missed_roles, snapshots, state_publisher,
 };
 use crate::transport::client::PeerPool;
 use crate::transport::handshake_limiter::HandshakeLimiter;
@@ -65,8 +66,6 @@ pub struct ClusterSettings {
     pub tuning: RaftTuning,
     /// The address at which peers reach this node.
     pub address: HostPort,
-    /// Whether this node may start an election. Only voters may.
-    pub can_campaign: bool,
 }
 
 /// The state of a member.
@@ -139,7 +138,7 @@ impl Cluster {
         tls: Arc<PeerTls>,
         clock: Arc<dyn Clock>,
     ) -> Result<Arc<Self>, ClusterStartError> {
-        let ClusterSettings { node, listen, tuning, address, can_campaign } = settings;
+        let ClusterSettings { node, listen, tuning, address } = settings;
         let config = tuning.to_openraft_config()?;
         let identity = tls.identity();
         if identity.node != node {
@@ -159,6 +158,7 @@ impl Cluster {
             return Err(ClusterStartError::Superseded);
         }
         let is_ahead = store::load_is_ahead(&records)?;
+        let overrides = store::load_address_overrides(&records)?;
         let listener = net
             .listen(&listen)
             .await
@@ -174,6 +174,7 @@ impl Cluster {
         let introduction = IntroductionRequest { incarnations, high_water_mark };
         let refusals = RefusalCounters::new(Arc::clone(&clock));
         let peers = Arc::new(PeerPool::new(net, Arc::clone(&tls), Arc::clone(&refusals)));
+        peers.overrides.send_replace(overrides);
         let durable = store.log.watch_durability();
         let engine = store.log.engine_probe();
         let deferred_commit = DeferredCommit::new();
@@ -197,6 +198,7 @@ impl Cluster {
         let member = Arc::new(Member {
             node,
             certified_role: identity.role,
+            reported_members: watch::Sender::default(),
             metrics: raft.metrics(),
             raft: raft.clone(),
             published,
@@ -209,7 +211,6 @@ impl Cluster {
             dispatcher: GatewayDispatcher::new(Arc::clone(&clock), Arc::clone(&refusals)),
             clock,
             tuning,
-            can_campaign,
             reads,
             proposals: queued,
             refusals,
@@ -228,6 +229,10 @@ impl Cluster {
         if is_ahead {
             member.stop_following();
         }
+        if member.is_superseded_at_start().await {
+            drop(raft.shutdown().await);
+            return Err(ClusterStartError::Superseded);
+        }
         let (state_sender, states) = watch::channel(state);
         let phase = watch::Sender::new(MemberPhase::Running);
         let mut tasks = JoinSet::new();
@@ -239,6 +244,10 @@ impl Cluster {
         tasks.spawn(status::poll_leader(Arc::downgrade(&member)));
         tasks.spawn(leader::run(Arc::downgrade(&member)));
         tasks.spawn(announce::run(Arc::downgrade(&member), address));
+        if !member.peers.overrides.borrow().0.is_empty() {
+            tasks.spawn(peer_addresses::expire_overrides(Arc::clone(&member)));
+        }
+        tasks.spawn(missed_roles::run(Arc::downgrade(&member)));
         tasks.spawn(reverse_stream::run(Arc::downgrade(&member)));
         tasks.spawn(introduction::run(Arc::downgrade(&member), introduction));
         tasks.spawn(comparison::run(Arc::downgrade(&member)));
@@ -417,7 +426,9 @@ async fn watch_phase(member: Arc<Member>, phase: watch::Sender<MemberPhase>) {
         let reason = *expulsion.borrow_and_update();
         let next = if let Some(reason) = reason {
             Some(reason.into())
-        } else if removed_here || *removed_by_peers.borrow_and_update() {
+        } else if removed_here
+            || removed_by_peers.borrow_and_update().iter().any(|peer| member.is_still_voter(*peer))
+        {
             Some(MemberPhase::Removed)
         } else if is_superseded {
             Some(MemberPhase::Superseded)

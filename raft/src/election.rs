@@ -17,6 +17,7 @@
 //! simulation can repeat a run.
 
 pub(crate) mod leadership;
+mod tie_breaker;
 mod transfer;
 
 use crate::member::Member;
@@ -163,7 +164,7 @@ impl Member {
     fn may_campaign(&self) -> bool {
         let follows = self.is_in_state(ServerState::Follower) || self.is_candidate();
         let is_healthy = self.integrity.gate().is_open() && self.integrity.clock_allows_leading();
-        self.can_campaign && is_healthy && follows && self.voters().contains(&self.node.0)
+        is_healthy && follows && self.voters().contains(&self.node.0)
     }
 
     fn is_only_voter(&self) -> bool {
@@ -173,7 +174,9 @@ impl Member {
     /// Whether the leader's address refuses connections, as after the end of its process.
     async fn is_leader_dead(&self, deadline: Instant) -> bool {
         let leader = self.metrics.borrow().current_leader.map(NodeId);
-        let Some(address) = leader.and_then(|leader| self.address_of(leader)) else { return false };
+        let Some(leader) = leader else { return false };
+        let Some(recorded) = self.address_of(leader) else { return false };
+        let address = self.peers.overrides.borrow().resolve(leader, &recorded);
         timeout_at(deadline, self.peers.is_connection_refused(&address)).await.unwrap_or(false)
     }
 

@@ -46,6 +46,7 @@ pub use cluster::bootstrap::{
     EPOCH_TERM_BITS, LogEnd, RecoveredState, create_storage, recover_state, resume_superseded,
 };
 pub use cluster::error::{ClusterStartError, format_with_code, storage_code};
+pub use cluster::peer_addresses::{PeerAddressError, set_peer_addresses};
 #[cfg(feature = "planted")]
 pub use cluster::rogue;
 pub use cluster::{AppliedLogId, Cluster, ClusterSettings, MemberPhase, MemberProgress};

@@ -9,6 +9,7 @@ pub(crate) mod internal;
 pub(crate) mod leader_contact;
 pub(crate) mod proposals;
 pub(crate) mod read_index;
+mod roles;
 pub(crate) mod size_limits;
 pub(crate) mod status;
 pub(crate) mod tuning;
@@ -29,6 +30,7 @@ use crate::replication::state_machine::Replica;
 use crate::transport::client::PeerPool;
 use crate::transport::request::PeerRequestKind;
 use crate::types::{NodeInfo, TypeConfig};
+use crate::wire::member_list::MemberList;
 use bytes::Bytes;
 use openraft::{Raft, RaftMetrics, ServerState};
 use passquorum_domain::ports::{Clock, Leadership};
@@ -55,6 +57,8 @@ pub(crate) struct Member {
     pub(crate) node: NodeId,
     /// The role in this node's certificate. The role in the registry takes precedence.
     pub(crate) certified_role: NodeRole,
+    /// The newest list of members that a voter has sent.
+    pub(crate) reported_members: watch::Sender<MemberList>,
     pub(crate) raft: Raft<TypeConfig>,
     pub(crate) metrics: watch::Receiver<RaftMetrics<u64, NodeInfo>>,
     pub(crate) published: watch::Receiver<Arc<PublishedState<TypeConfig, Replica>>>,
@@ -68,7 +72,6 @@ pub(crate) struct Member {
     pub(crate) leader_contact: LeaderContact,
     pub(crate) clock: Arc<dyn Clock>,
     pub(crate) tuning: RaftTuning,
-    pub(crate) can_campaign: bool,
     pub(crate) reads: ReadQueue,
     pub(crate) proposals: ProposalQueue,
     /// Counts what this node refused because of a limit.
@@ -114,17 +117,6 @@ impl Member {
             EngineKind::Journal => StorageEngine::Journal,
             EngineKind::Sled => StorageEngine::Sled,
         })
-    }
-
-    pub(crate) fn role(&self) -> NodeRole {
-        let published = self.published.borrow();
-        effective_role(
-            published
-                .machine
-                .view()
-                .instance(self.node)
-                .map_or(self.certified_role, |instance| instance.role),
-        )
     }
 
     pub(crate) fn leader_location(&self) -> LeaderLocation {
@@ -228,13 +220,13 @@ impl Member {
 }
 
 /// The role that determines what a peer may do.
-pub(crate) fn effective_role(role: NodeRole) -> NodeRole {
+fn effective_role(role: NodeRole) -> NodeRole {
     if planted::is_active(RaftBug::IgnoreLearnerRole) { NodeRole::Voter } else { role }
 }
 
 /// Waits for a change of leadership, or for this time. After Raft has stopped there are no more changes, and the
 /// whole time passes. So a caller that repeats its attempts does not keep the processor busy.
-async fn wait_for_change(mut leadership: watch::Receiver<Leadership>, pause: Duration) {
+pub(crate) async fn wait_for_change(mut leadership: watch::Receiver<Leadership>, pause: Duration) {
     leadership.mark_unchanged();
     if let Ok(Err(_)) = timeout(pause, leadership.changed()).await {
         sleep(pause).await;

@@ -11,6 +11,7 @@
 //! the status of a node and the membership under one lock. And it never forwards a change of status to another
 //! leader.
 
+mod ca_confirmation;
 mod quorum;
 pub(crate) mod renewal;
 mod roles;

@@ -12,6 +12,7 @@ pub(crate) mod engines;
 mod failure_detector;
 pub(crate) mod introduction;
 pub(crate) mod leader;
+pub(crate) mod missed_roles;
 mod rollback;
 pub(crate) mod snapshots;
 pub(crate) mod state_publisher;

@@ -4,6 +4,7 @@
 //! The table in [`request`] defines which role may send which request. It is checked before a payload is read or
 //! decoded. This module knows the kind of a request, but not its meaning.
 
+pub(crate) mod address_overrides;
 pub(crate) mod client;
 pub(crate) mod frame;
 pub(crate) mod gate;

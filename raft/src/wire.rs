@@ -9,12 +9,13 @@ use crate::transport::frame::PeerRefusal;
 use crate::types::{NodeInfo, TypeConfig};
 use crate::wire::digests::DigestReport;
 use crate::wire::introduction::{IntroductionRequest, IntroductionResponse};
+use crate::wire::member_list::MemberList;
 use bytes::Bytes;
 use openraft::raft::{
     AppendEntriesRequest, AppendEntriesResponse, SnapshotResponse, VoteRequest, VoteResponse,
 };
 use openraft::{LogId, SnapshotMeta, Vote};
-use passquorum_domain::ports::MembershipError;
+use passquorum_domain::ports::{MembershipError, RemovalMode, RoleChange};
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::Command;
 use passquorum_domain::state::outcome::CommandOutcome;
@@ -91,6 +92,8 @@ messages! {
     134 RenewalOutcome;
     135 GatewayResponse;
     136 LevelResponse;
+    137 CaConfirmation;
+    139 MemberList;
 }
 
 /// Starts a snapshot, or resumes an interrupted one.
@@ -206,6 +209,12 @@ pub(crate) struct RenewalRequest {
     pub(crate) actor: Actor,
 }
 
+/// The sender has completed this phase of the CA's replacement. From feature level 9.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct CaConfirmation {
+    pub(crate) version: u64,
+}
+
 /// The result of a renewal.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) enum RenewalOutcome {
@@ -253,6 +262,12 @@ pub(crate) enum MembershipChange {
         to: FeatureLevel,
         actor: Actor,
     },
+    /// Programs below feature level 9 do not know it.
+    Roles {
+        change: RoleChange,
+        removal: RemovalMode,
+        actor: Actor,
+    },
 }
 
 impl MembershipChange {
@@ -264,6 +279,7 @@ impl MembershipChange {
             | Self::Promote { .. }
             | Self::Transfer { .. }
             | Self::Move { .. }
+            | Self::Roles { .. }
             | Self::RaiseLevel { .. } => None,
         }
     }

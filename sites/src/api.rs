@@ -8,6 +8,7 @@
 mod audit;
 pub mod auth;
 mod backup;
+mod backup_schedule;
 mod clear_password;
 mod config;
 mod connected_systems;
@@ -162,8 +163,20 @@ pub const ROUTES: &[ApiRoute] = &[
     route(Method::POST, "/api/v1/nodes/{id}/promote", NODES_SCOPE, DEFAULT_BODY_LIMIT, || {
         routing::post(nodes::promote_node)
     }),
+    route(Method::PUT, "/api/v1/nodes/{id}/role", NODES_SCOPE, DEFAULT_BODY_LIMIT, || {
+        routing::put(nodes::set_role)
+    }),
+    route(Method::POST, "/api/v1/nodes/{id}/switch", NODES_SCOPE, DEFAULT_BODY_LIMIT, || {
+        routing::post(nodes::switch_voter)
+    }),
     route(Method::PUT, "/api/v1/nodes/{id}/address", NODES_SCOPE, DEFAULT_BODY_LIMIT, || {
         routing::put(nodes::set_cluster_address)
+    }),
+    route(Method::PUT, "/api/v1/nodes/{id}/zone", NODES_SCOPE, DEFAULT_BODY_LIMIT, || {
+        routing::put(nodes::set_zone)
+    }),
+    route(Method::PUT, "/api/v1/nodes/{id}/tie-breaker", NODES_SCOPE, DEFAULT_BODY_LIMIT, || {
+        routing::put(nodes::set_tie_breaker)
     }),
     route(Method::PUT, "/api/v1/nodes/{id}/site-url", NODES_SCOPE, DEFAULT_BODY_LIMIT, || {
         routing::put(nodes::set_site_url)
@@ -198,7 +211,25 @@ pub const ROUTES: &[ApiRoute] = &[
     route(Method::POST, "/api/v1/backups", BACKUP_SCOPE, DEFAULT_BODY_LIMIT, || {
         routing::post(backup::create_backup)
     }),
+    route(Method::GET, "/api/v1/backups/schedule", READ_SCOPE, DEFAULT_BODY_LIMIT, || {
+        routing::get(backup_schedule::get_status)
+    }),
+    route(Method::PUT, "/api/v1/backups/schedule", BACKUP_SCOPE, DEFAULT_BODY_LIMIT, || {
+        routing::put(backup_schedule::put_schedule)
+    }),
+    route(Method::DELETE, "/api/v1/backups/schedule", BACKUP_SCOPE, DEFAULT_BODY_LIMIT, || {
+        routing::delete(backup_schedule::delete_schedule)
+    }),
+    route(Method::POST, "/api/v1/backups/run", BACKUP_SCOPE, DEFAULT_BODY_LIMIT, || {
+        routing::post(backup_schedule::run_now)
+    }),
+    route(Method::POST, "/api/v1/backups/completed", BACKUP_SCOPE, DEFAULT_BODY_LIMIT, || {
+        routing::post(backup_schedule::record_completion)
+    }),
     route(Method::GET, "/api/v1/keys", READ_SCOPE, DEFAULT_BODY_LIMIT, || routing::get(keys::list_keys)),
+    route(Method::POST, "/api/v1/keys/ca", NODES_SCOPE, DEFAULT_BODY_LIMIT, || {
+        routing::post(keys::rotate_ca)
+    }),
     route(Method::POST, "/api/v1/keys/rotate", NODES_SCOPE, DEFAULT_BODY_LIMIT, || {
         routing::post(keys::rotate_key)
     }),
@@ -323,7 +354,7 @@ pub const ROUTES: &[ApiRoute] = &[
         routing::post(first_password::send_link)
     }),
     route(Method::GET, "/api/v1/methods/report", PROFILES_SCOPE, DEFAULT_BODY_LIMIT, || {
-        routing::get(methods::report_questions_only)
+        routing::get(methods::report_methods)
     }),
     route(Method::POST, "/api/v1/profiles/migrate", PROFILES_SCOPE, DEFAULT_BODY_LIMIT, || {
         routing::post(profiles::migrate_profiles)

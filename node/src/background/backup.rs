@@ -1,7 +1,8 @@
 //! Backups: everything that makes up a realm, at one log index, in a [sealed file](crate::keys::sealed_file).
 //!
 //! The file contains records. Each record is an envelope after its length (u32, big-endian). The order is: the realm
-//! key, wrapped for the file's recipient as it is for a node; the cells of the state, sorted by kind; and a manifest
+//! key, wrapped for the file's recipient as it is for a node; the cells of the state, sorted by kind; the entries and
+//! users of the history, if it is included; and a manifest
 //! with the number, size and SHA-256 of the records of each kind. Every secret in the state is encrypted with the
 //! realm key, and no backup contains that key in clear.
 

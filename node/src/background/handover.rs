@@ -130,7 +130,8 @@ pub(crate) async fn run(cluster: Arc<Cluster>) {
     loop {
         sleep(ROUND).await;
         let reports = VoterReports::read(&cluster);
-        let is_blocked = reports.blocked_callers() * 2 > reports.other_count;
+        let is_blocked =
+            cluster.progress().voters.contains(&node) && reports.blocked_callers() * 2 > reports.other_count;
         blocked_rounds = if is_blocked { blocked_rounds.saturating_add(1) } else { 0 };
         let finding = (blocked_rounds >= FAULT_ROUNDS).then(|| inbound_blocked(node));
         cluster.board().set("handover", finding.into_iter().collect());

@@ -20,7 +20,9 @@ mod offline;
 mod passwords;
 mod policy;
 mod profiles;
+mod rejoin;
 mod reports;
+mod restore_ca;
 mod rollback;
 mod spe;
 mod tasks;
@@ -29,8 +31,8 @@ mod workflows;
 
 pub use access::{AccessArgs, AccessCommand, AdminRoleName, SiteRole};
 pub use backup::{
-    BackupArgs, BackupCommand, ImportArgs, KeygenArgs, OpenArgs, RecoverArgs, RestoreArgs, SealArgs,
-    VerifyArgs,
+    BackupArgs, BackupCommand, BackupScheduleCommand, ImportArgs, KeygenArgs, OpenArgs, RecoverArgs,
+    RestoreArgs, SealArgs, VerifyArgs,
 };
 pub use breaches::{BreachesCommand, BuildArgs, CheckBreachesArgs, FindArgs};
 pub use checks::{DoctorArgs, StatusArgs};
@@ -43,17 +45,22 @@ pub use directory::{
 pub use drill::{DrillArgs, DrillName};
 pub use factors::{FactorsCommand, SetSecretArgs};
 pub use history::{EraseArgs, HistoryCommand, MoveHistoryArgs};
-pub use keys::{KeysCommand, RetireArgs};
+pub use keys::{KeysCommand, RetireArgs, RotateCaArgs};
 pub use legacy::LegacyArgs;
 pub use mail::{MailCommand, RetryMailArgs, SetMailArgs, TestMailArgs};
 pub use manual::{CompletionArgs, ManualArgs, Shell};
 pub use methods::{FirstPasswordArgs, ListMethodsArgs, MethodsCommand, PasscodeArgs, RemoveMethodsArgs};
-pub use node::{MoveArgs, NodeArgs, NodeCommand, RemoveArgs, ReplaceArgs, SetUrlArgs, TransferArgs};
+pub use node::{
+    MoveArgs, NodeArgs, NodeCommand, PeerAddress, RemoveArgs, ReplaceArgs, SetPeersArgs, SetRoleArgs,
+    SetUrlArgs, SetZoneArgs, SwitchArgs, TieBreakerArgs, TransferArgs,
+};
 pub use offline::{ComputerArgs, ComputersCommand, OfflineCommand, RetireOfflineKeyArgs};
 pub use passwords::{AgentSettingsArgs, PasswordsCommand, WhatIfArgs};
 pub use policy::{ExplainArgs, PolicyArgs, PolicyAuditArgs, PolicyCommand, UsersArgs};
 pub use profiles::{ImportProfilesArgs, MigrateArgs, ProfilesCommand, UnregisterArgs, UserSelectionArgs};
+pub use rejoin::RejoinArgs;
 pub use reports::{ReportArgs, ReportsCommand};
+pub use restore_ca::RestoreCaArgs;
 pub use rollback::{AcceptRollbackArgs, RollbackCommand};
 pub use spe::{DiagnoseArgs, SpeCommand};
 pub use tasks::{RunTaskArgs, TaskName, TasksCommand};
@@ -63,6 +70,7 @@ pub use workflows::{ExportWorkflowsArgs, ImportWorkflowsArgs, WorkflowsCommand};
 use crate::config::{HostPort, SiteUrl, parse_span};
 use clap::{Args, Parser, Subcommand};
 use passquorum_domain::state::instance::NodeRole;
+use passquorum_domain::state::placement::Zone;
 use passquorum_domain::state::token::ApiScope;
 use passquorum_domain::types::ids::NodeId;
 use passquorum_domain::types::storage_engine::StorageEngine;
@@ -89,6 +97,8 @@ pub enum CliCommand {
     Init(InitArgs),
     /// Join this host to a realm, with a token from `token create`.
     Join(JoinArgs),
+    /// Let this stopped node join again with a new token, as after a recovery. It keeps its settings; its old data moves aside.
+    Rejoin(RejoinArgs),
     /// Run the node in the foreground until SIGTERM or SIGINT.
     Run(DataDirArgs),
     /// Show the realm's nodes and leader as this node sees them, what is wrong and what to do.
@@ -166,7 +176,7 @@ pub enum CliCommand {
     /// Set which groups may use the Admin and Helpdesk sites.
     #[command(subcommand)]
     Access(AccessCommand),
-    /// Back up the whole running realm, encrypted with a passphrase or a key; check a backup; create a key.
+    /// Back up the whole running realm, encrypted with a passphrase or a key; schedule or check backups; create a key.
     Backup(BackupArgs),
     /// Create a new cluster from a backup, with this host as its first node.
     Restore(RestoreArgs),
@@ -252,6 +262,9 @@ pub struct NewNodeArgs {
     /// What holds this node's log: journal or sled [default: journal, but sled below feature level 7]
     #[arg(long)]
     pub engine: Option<StorageEngine>,
+    /// The node's zone, such as its data centre.
+    #[arg(long)]
+    pub zone: Option<Zone>,
 }
 
 /// `init`.

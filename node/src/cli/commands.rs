@@ -1,6 +1,7 @@
 //! The commands: one file for each verb. This file has what they share, such as exit codes and output.
 
 mod backup;
+mod backup_warning;
 mod breaches;
 mod config;
 mod confirm;
@@ -19,6 +20,7 @@ mod init;
 mod input_file;
 mod join;
 mod keys;
+mod losses;
 mod mail;
 mod manual;
 mod node;
@@ -29,8 +31,10 @@ mod passwords;
 mod policy_audit;
 mod profiles;
 mod recover;
+mod rejoin;
 mod reports;
 mod restore;
+mod restore_ca;
 mod rollback;
 mod run;
 mod script;
@@ -154,6 +158,7 @@ async fn dispatch(cli: Cli, manual: &'static [ManualPage]) -> CliExitCode {
         CliCommand::Demo(args) => demo::run(args).await,
         CliCommand::Init(args) => init::run(args).await,
         CliCommand::Join(args) => join::run(args).await,
+        CliCommand::Rejoin(args) => rejoin::run(&args).await,
         CliCommand::Run(args) => run::run(&args, manual).await,
         CliCommand::Status(args) => return report_exit(status::run(&args).await),
         CliCommand::Token(command) => token::run(command).await,

@@ -158,6 +158,7 @@ fn parse(data: DataDir, table: toml::Table) -> Result<NodeConfig, Vec<KeyProblem
                 name,
                 cluster_address,
                 cluster_listen,
+                initial_zone: None,
                 site_address,
                 site_url,
                 site_certificate,

@@ -48,7 +48,7 @@ fn to_finding(node: NodeId, message: &str) -> Finding {
         Some((error, code)) => {
             let remedy = match error {
                 ErrorCode::OldDisk | ErrorCode::Diverged => format!(
-                    "Do not start it again. Run `passquorum replace {node}` on a voter, and join with an empty data directory."
+                    "Do not start it again. Run `passquorum replace {node}` on a voter, and `passquorum rejoin` with its token on the node's host."
                 ),
                 _ => error.remedy().to_owned(),
             };

@@ -279,7 +279,7 @@ pub fn host_of(address: &str) -> &str {
     authority.rsplit_once(':').map_or(authority, |(host, _)| host)
 }
 
-fn to_pem(certificate: &CertificateDer<'_>) -> String {
+pub(super) fn to_pem(certificate: &CertificateDer<'_>) -> String {
     pem_section("CERTIFICATE", certificate)
 }
 

@@ -29,10 +29,10 @@ pub enum KeysError {
     #[error(transparent)]
     Protection(#[from] ProtectionError),
     /// The certificate does not name a node.
-    #[error("{path}: {source}; join the node again")]
+    #[error("{path}: {source}; run `passquorum rejoin --force` with a token from `passquorum replace`")]
     Certificate { path: PathBuf, source: IdentityError },
     /// The contents of a file do not match its name.
-    #[error("{0} is damaged; join the node again")]
+    #[error("{0} is damaged; run `passquorum rejoin --force` with a token from `passquorum replace`")]
     Damaged(PathBuf),
     #[error(transparent)]
     Ca(#[from] CaError),

@@ -32,6 +32,7 @@ use passquorum_domain::ports::{Clock, Consensus as _, Entropy, KeyAdminError, Me
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::ca_rotation::CaTrust;
+use passquorum_domain::state::instance::NodeRole;
 use passquorum_domain::types::time::{Span, Timestamp};
 use passquorum_domain::types::utc;
 use passquorum_raft::{Cluster, Leadership, PeerTls, PeerTlsError, RenewedCertificate};
@@ -64,6 +65,9 @@ pub trait CertificateSource: Send + Sync {
     /// The state as far as this node has applied the log.
     fn state(&self) -> Arc<RealmState>;
 
+    /// This node's role in the registry.
+    fn registered_role(&self) -> Option<NodeRole>;
+
     /// The current leader, which signs.
     fn leadership(&self) -> Leadership;
 
@@ -91,6 +95,10 @@ impl CertificateSource for Cluster {
 
     fn state(&self) -> Arc<RealmState> {
         self.local_state()
+    }
+
+    fn registered_role(&self) -> Option<NodeRole> {
+        self.local_state().instance(self.node_id()).map(|instance| instance.role)
     }
 
     fn leadership(&self) -> Leadership {
@@ -225,7 +233,9 @@ impl CertificateRenewer {
                 ca_valid_from = None;
             }
             let lacks_shared_name = !self.site.has_shared_name() && has_new_leader(leadership, last_signer);
-            if checks_to_skip > 0 || !(plan.due_at <= now || is_early || lacks_shared_name) {
+            if checks_to_skip > 0
+                || !(plan.due_at <= now || is_early || lacks_shared_name || self.has_outdated_role())
+            {
                 checks_to_skip = checks_to_skip.saturating_sub(1);
                 continue;
             }
@@ -245,7 +255,7 @@ impl CertificateRenewer {
                 last_signer = Leadership::default();
                 tracing::warn!(%error, ends_at_ms = plan.validity.until.0, "could not renew the node's certificate yet; trying again");
                 if let Err(error) = self.use_temporary_if_expired().await {
-                    tracing::error!(%error, "the node's certificate has expired; if the realm does not renew it, join the node again");
+                    tracing::error!(%error, "the node's certificate has expired; if the realm does not renew it, use `passquorum rejoin --force`");
                 }
                 checks_to_skip = CHECKS_BEFORE_RETRY;
             }
@@ -270,6 +280,12 @@ impl CertificateRenewer {
                 false
             }
         }
+    }
+
+    /// A node that joins has no registry yet, and believes the role in the certificate.
+    fn has_outdated_role(&self) -> bool {
+        let certified = self.site.node_identity().map(|identity| identity.role);
+        self.source.registered_role().is_some_and(|role| Some(role) != certified)
     }
 
     fn reload_site(&self) {

@@ -154,6 +154,12 @@ impl SiteTls {
         self.node.load().cert.first().is_some_and(|certificate| PeerIdentity::has_shared_name(certificate))
     }
 
+    /// The identity in the node's current certificate.
+    #[must_use]
+    pub fn node_identity(&self) -> Option<PeerIdentity> {
+        PeerIdentity::from_certificate(self.node.load().cert.first()?).ok()
+    }
+
     /// Whether the site's files hold a certificate that is not in use, because it is not valid now.
     #[must_use]
     pub fn has_unused_certificate(&self) -> bool {

@@ -18,6 +18,7 @@ use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::{Action, AdmitNode, Command, NewNode};
 use passquorum_domain::state::instance::NodeRole;
 use passquorum_domain::state::outcome::{CommandEffect, Rejection};
+use passquorum_domain::state::placement::PlacementChange;
 use passquorum_domain::state::token::{ApiScope, ApiToken, JoinToken};
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::{ApiTokenId, JoinTokenId, KeyedHash, NodeId, RequestId};
@@ -202,6 +203,10 @@ impl NodeAdmission for RealmAdmission {
             return Err(AdmissionError::ProgramTooOld { level, supports: supported_level });
         }
         validate_node(&request.node, level)?;
+        if request.zone.is_some() && level < FeatureLevel::NINTH {
+            let message = "a zone needs feature level 9; finish the upgrade first, or join without --zone";
+            return Err(bad_request("zone", message.to_owned()));
+        }
         let realm = state.realm().ok_or(VaultError::NoKey)?;
         self.wrap_keys(role, &request.node)?;
         let NewNode { cluster_address, site_url, .. } = &request.node;
@@ -228,6 +233,13 @@ impl NodeAdmission for RealmAdmission {
         // The token is used up now. An error saying that nothing was changed would make the caller try again with it.
         let certified = self.propose(Actor::JoinToken(token.id), certify).await;
         map_rejection(certified.map_err(|_| ProposeError::Unknown)?)?;
+        if let Some(zone) = request.zone.clone() {
+            let place = Action::PlaceNode(node, PlacementChange::Zone(zone));
+            // The node needs its certificate more than its zone, whose lack `status` shows.
+            if let Err(error) = self.propose(Actor::JoinToken(token.id), place).await {
+                tracing::warn!(%node, %error, "the new node may lack its zone; set it with `node set-zone`");
+            }
+        }
         if let Err(error) = self.learners.add_learner(node, &address).await {
             // The leader adds registered nodes to the membership by itself.
             tracing::warn!(%node, %error, "admitted a node, but could not add it to the cluster yet; the leader will");

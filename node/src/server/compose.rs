@@ -35,6 +35,7 @@ use crate::telemetry::instrumented::InstrumentedConsensus;
 use crate::telemetry::log::LogControl;
 use crate::telemetry::metrics::Metrics;
 use crate::telemetry::{audit_log, request_count};
+use arc_swap::ArcSwap;
 use async_trait::async_trait;
 use components::{NodeComponents, NodeRouters};
 use passquorum_ad_sync::mirror::MirrorStatus;
@@ -148,12 +149,13 @@ impl Node {
         cluster.set_certificate_signer(Arc::clone(&certifier) as _);
         let renewal = Arc::new(CertificateRenewer {
             folder: key_folder,
-            ca_certificate: keys.ca_certificate,
+            trust: ArcSwap::from_pointee(keys.trust),
             source: Arc::clone(&cluster) as _,
             peers: peer_tls,
             site: Arc::clone(&site_tls),
             clock: Arc::clone(&env.clock),
             plan: Mutex::new(RenewalPlan::new(keys.tls.validity, env.entropy.as_ref())),
+            saved_pair: ArcSwap::from_pointee(keys.tls),
         });
         let key_rotation = Arc::new(KeyRotation {
             consensus: Arc::clone(&cluster) as _,
@@ -226,7 +228,7 @@ impl Node {
         tasks.spawn(named_task("the check of files", run_until_stopped(files.run(), stop.clone())));
         let scrub = Arc::clone(&cluster).scrub_snapshots();
         tasks.spawn(named_task("the check of snapshots", run_until_stopped(scrub, stop.clone())));
-        if identity.role == NodeRole::Voter {
+        if identity.role.holds_keys() {
             let task = handover::run(Arc::clone(&cluster));
             tasks.spawn(named_task("the handover", run_until_stopped(task, stop.clone())));
         }
@@ -315,7 +317,7 @@ impl Node {
 pub fn peer_tls(keys: &NodeKeys) -> Result<Arc<PeerTls>, StartError> {
     let identity = keys.tls.identity;
     let chain = keys.tls.chain(&keys.ca_certificate);
-    let tls = PeerTls::new(&chain, &keys.tls.key, &keys.ca_certificate, identity.realm, identity.epoch)?;
+    let tls = PeerTls::new(&chain, &keys.tls.key, &keys.trust.bundle(), identity.realm, identity.epoch)?;
     Ok(Arc::new(tls))
 }
 

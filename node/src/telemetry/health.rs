@@ -24,6 +24,7 @@ use passquorum_domain::ports::{BreachList, CaFingerprint, Clock as _, ClusterSta
 use passquorum_domain::projections::controllers::DomainControllers;
 use passquorum_domain::projections::factors;
 use passquorum_domain::projections::findings::{self, Finding, FindingCode};
+use passquorum_domain::projections::zones::ZoneLoss;
 use passquorum_domain::rate_limit::RefusalCounters;
 use passquorum_domain::state::instance::{Instance, NodeRole};
 use passquorum_domain::types::ids::NodeId;
@@ -109,6 +110,8 @@ pub struct NodeStatus {
     /// Whether users can reset. Programs below feature level 9 report neither this nor findings.
     #[serde(default)]
     pub verdict: String,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub zone_loss: Option<ZoneLoss>,
 }
 
 /// Whether a node can look up breached passwords.
@@ -200,7 +203,11 @@ impl HealthChecker {
     pub fn status(&self) -> NodeStatus {
         let status = self.collect_findings();
         let findings = findings::current(self.consensus.as_ref());
-        NodeStatus { verdict: findings::verdict(&findings, &status.cluster).to_owned(), findings, ..status }
+        NodeStatus {
+            verdict: findings::verdict(&findings, &status.cluster, self.consensus.as_ref()).to_owned(),
+            findings,
+            ..status
+        }
     }
 
     /// Keeps the board up to date, until it is dropped.
@@ -219,6 +226,7 @@ impl HealthChecker {
     }
 
     fn status_without_findings(&self) -> NodeStatus {
+        let cluster = self.consensus.status();
         let state = self.consensus.local_state();
         let expiry = |instance: &Instance| Some((instance.id, state.certificate_expiry(instance.id)?));
         let ca = state.realm().map(|realm| realm.authority.as_str());
@@ -229,7 +237,8 @@ impl HealthChecker {
             factors: factors::findings(&state),
             findings: Vec::new(),
             verdict: String::new(),
-            cluster: self.consensus.status(),
+            zone_loss: Some(ZoneLoss::from_members(&cluster.members)),
+            cluster,
             mirror: self.mirror_status.borrow().clone(),
             points: self.points_status.borrow().clone(),
             certificates: state.instances().filter_map(expiry).collect(),
@@ -324,6 +333,7 @@ mod tests {
     pub(super) fn status() -> ClusterStatus {
         let member = MemberStatus {
             id: NodeId(1),
+            placement: Default::default(),
             name: "one".to_owned(),
             role: MemberRole::Voter,
             joined_as: Some(NodeRole::Voter),
@@ -333,6 +343,7 @@ mod tests {
             applied: Some(10),
             lag: Some(0),
             is_responsive: None,
+            is_stalled: false,
             engine: None,
         };
         ClusterStatus {

@@ -1,5 +1,7 @@
 //! How the program treats a node's key files and an operator's own CA.
 
+mod rotate_ca;
+
 use crate::program::{Ran, command, free_address, ran, run};
 use rcgen::{
     BasicConstraints, CertificateParams, DnType, IsCa, Issuer, KeyPair, KeyUsagePurpose,

@@ -8,7 +8,7 @@ use crate::visitor::Visitor;
 const NEW: &str = "Remote-Site-Passw0rd-12";
 
 #[tokio::test]
-async fn a_site_learner_serves_a_reset_and_sends_who_wants_power_to_a_voter() {
+async fn a_site_learner_serves_a_reset_and_has_power_only_while_it_is_a_voter() {
     let folder = tempfile::tempdir().unwrap();
     let realm = Realm::start(&folder.path().join("realm")).await;
     let of_the_demo = std::fs::read_to_string(format!("{}/node.toml", realm.data_dir(1))).unwrap();
@@ -40,6 +40,21 @@ async fn a_site_learner_serves_a_reset_and_sends_who_wants_power_to_a_voter() {
         assert_eq!(ran.code, 1, "{verb:?}: {}", ran.out);
         assert!(ran.err.contains("PQ-NOT-THIS-NODE"), "{verb:?}: {}", ran.err);
         assert!(ran.err.contains(&realm.node(1).health), "{verb:?}: {}", ran.err);
+    }
+
+    let voter = realm.data_dir(1);
+    let refused = run(&["node", "switch", "--to", "4", "--dir", &voter]);
+    assert!(refused.code == 1 && refused.err.contains("node set-role"), "{}", refused.err);
+    for (role, code) in [("voter", 0), ("site-learner", 1)] {
+        // The repetition changes nothing, and returns once that node has applied the role.
+        for dir in [voter.as_str(), learner.data_dir()] {
+            let changed = run(&["node", "set-role", "4", role, "--dir", dir]);
+            assert_eq!(changed.code, 0, "{role}: {}", changed.err);
+        }
+        let token = run(&["token", "create", "--role", "voter", "--dir", learner.data_dir()]);
+        assert_eq!(token.code, code, "{role}: {}", token.err);
+        let renewed = run(&["node", "renew", "--dir", learner.data_dir()]);
+        assert_eq!(renewed.code, 0, "{role}: {}", renewed.err);
     }
     assert_eq!(realm.stop().await, 0);
 }

@@ -23,6 +23,7 @@ const VERBS: [&[&str]; 51] = [
     &["keys", "status"],
     &["keys", "rotate"],
     &["keys", "retire"],
+    &["keys", "rotate-ca"],
     &["config"],
     &["config", "show"],
     &["config", "export"],

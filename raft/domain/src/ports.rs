@@ -18,6 +18,7 @@ mod leadership;
 mod object_query;
 mod points;
 mod rights;
+mod role_change;
 mod selftest;
 mod services;
 mod upgrades;
@@ -38,11 +39,12 @@ pub use extensions::{
     ExtensionError, ExtensionOutcome, ExtensionRunner, ScriptError, ScriptInput, ScriptLog, ScriptLogLine,
     ScriptOutput, ScriptPhase,
 };
-pub use key_admin::{KeyAdmin, KeyAdminError};
+pub use key_admin::{CaRequest, CompanyCa, KeyAdmin, KeyAdminError};
 pub use leadership::{LeaderRead, LeaderReads, Leadership};
 pub use object_query::{ObjectKind, ObjectQuery};
 pub use points::{ConnectionPoints, PointsError};
 pub use rights::{AccessRight, RightCheck, RightStatus, RightsQuery, RightsReport};
+pub use role_change::RoleChange;
 pub use selftest::{SelfTestListener, SelfTestOutcome, SelfTestRequest, SelfTestResult};
 pub use services::{
     DatagramSocket, ExternalServices, HttpRequest, HttpResponse, ServiceCheckFailure, ServiceError,
@@ -55,6 +57,7 @@ use crate::state::audit::Actor;
 use crate::state::command::Command;
 use crate::state::instance::NodeRole;
 use crate::state::outcome::CommandOutcome;
+use crate::state::placement::{Placement, Zone};
 use crate::types::address::HostPort;
 use crate::types::error_code::ErrorCode;
 use crate::types::feature_level::FeatureLevel;
@@ -245,9 +248,14 @@ pub struct MemberStatus {
     /// `None` until then.
     #[serde(rename = "answers", default)]
     pub is_responsive: Option<bool>,
+    /// Whether it lacks an entry that the leader has had for some seconds.
+    #[serde(rename = "stalled", default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_stalled: bool,
     /// The engine that it last reported to this node. Programs of earlier releases report none.
     #[serde(default)]
     pub engine: Option<StorageEngine>,
+    #[serde(flatten)]
+    pub placement: Placement,
 }
 
 /// A member's part in the cluster.
@@ -303,7 +311,7 @@ impl MembershipError {
 }
 
 /// How much a removal may risk. None may leave the realm without a working majority.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum RemovalMode {
     /// Refuse to remove a live voter if another is down and the realm would have none to spare.
     Safe,
@@ -316,6 +324,14 @@ pub enum RemovalMode {
 pub trait MembershipAdmin: Send + Sync {
     /// Makes a caught-up learner with the voter role a voter.
     async fn promote(&self, node: NodeId, actor: Actor) -> Result<(), MembershipError>;
+
+    /// Changes which nodes are voters. Unless forced, a node loses its vote only while all others follow.
+    async fn change_roles(
+        &self,
+        change: RoleChange,
+        removal: RemovalMode,
+        actor: Actor,
+    ) -> Result<(), MembershipError>;
 
     /// Removes a node for good; its id is never used again. Once this is decided, any leader completes it.
     async fn remove(&self, node: NodeId, removal: RemovalMode, actor: Actor) -> Result<(), MembershipError>;
@@ -360,6 +376,9 @@ pub struct JoinRequest {
     pub node: crate::state::command::NewNode,
     /// Certificate signing request (PKCS#10, PEM) for the node's own key; its subject is ignored.
     pub csr: String,
+    /// Voters of earlier releases refuse a request with it, before they use the token.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub zone: Option<Zone>,
 }
 
 impl std::fmt::Debug for JoinRequest {

@@ -1,8 +1,10 @@
 //! What legacy clients and operators are shown: the realm in Active Directory, and findings about the cluster.
 
+pub mod backups;
 pub mod controllers;
 pub mod expiries;
 pub mod factors;
 pub mod findings;
 pub mod mirror;
 pub mod points;
+pub mod zones;

@@ -5,7 +5,9 @@
 
 pub mod apply;
 pub mod audit;
+pub mod backups;
 pub mod bulk_task;
+pub mod ca_rotation;
 mod cell;
 pub mod claimed_staff;
 pub mod command;
@@ -18,6 +20,7 @@ pub mod instance;
 pub mod label;
 pub mod offline;
 pub mod outcome;
+pub mod placement;
 pub mod realm_keys;
 pub mod ticket;
 pub mod token;
@@ -109,6 +112,8 @@ pub struct RealmState {
     pub(crate) config: Option<Arc<RealmConfig>>,
     pub(crate) totals: RealmCounters,
     pub(crate) instances: OrdMap<NodeId, Instance>,
+    /// Also of removed nodes, whose hosts may join again.
+    pub(crate) placements: OrdMap<NodeId, placement::Placement>,
     pub(crate) wraps: OrdMap<NodeId, KeyWrap>,
     pub(crate) join_tokens: OrdMap<JoinTokenId, JoinToken>,
     /// For each replacement token, the node to be replaced. The entry lasts until that node is removed.
@@ -123,6 +128,7 @@ pub struct RealmState {
     pub(crate) requests: OrdMap<RequestId, StoredOutcome>,
     pub(crate) revisions: OrdMap<Revision, StoredRevision>,
     pub(crate) keys: Option<RealmKeys>,
+    pub(crate) cas: Arc<ca_rotation::RealmCas>,
     /// When each node's newest certificate expires.
     pub(crate) certificates: OrdMap<NodeId, Timestamp>,
     pub(crate) level: FeatureLevel,
@@ -175,6 +181,7 @@ pub struct RealmState {
     pub(crate) claimed_staff: OrdMap<KeyedHash, ClaimedStaff>,
     /// The users who once had a factor.
     pub(crate) had_factor: imbl::OrdSet<KeyedHash>,
+    pub(crate) backups: Option<Arc<backups::BackupState>>,
     /// An index, rebuilt from `streaks`.
     pub(crate) streaks_by_length: imbl::OrdSet<(FailureStreak, StreakKey)>,
     /// The number of credentials that each generation of the data key seals: rebuilt from `credentials`.

@@ -43,13 +43,12 @@ pub enum ClusterStartError {
     #[error("cannot listen for peers on {address}: {source}; free the address, or configure another")]
     Listen { address: String, source: io::Error },
     /// The node was removed from the realm, so its id can never be used again.
-    #[error("node {0} was removed from the realm; empty its data directory and join again with a new token")]
+    #[error("node {0} was removed from the realm; run `passquorum rejoin --force` with a new token")]
     Removed(NodeId),
     /// The node's state had diverged.
     #[error(
         "{code}: this node's state differed from the majority's at log entry {index}, so the node cannot start with \
-         this data again; keep its directory for inspection, remove the node from the realm, and join again with an \
-         empty directory",
+         this data again; run `passquorum rejoin` with a token from `passquorum replace`",
         code = ErrorCode::Diverged
     )]
     Diverged {
@@ -58,8 +57,8 @@ pub enum ClusterStartError {
     },
     /// The disk is an old copy.
     #[error(
-        "{}: the data directory of this node is an old copy, as other nodes have found; remove the node from the \
-         realm and join again with an empty directory",
+        "{}: the data directory of this node is an old copy, as other nodes have found; run `passquorum rejoin` \
+         with a token from `passquorum replace`",
         ErrorCode::OldDisk
     )]
     Outdated,

@@ -9,7 +9,7 @@ use crate::wire::MembershipChange;
 use async_trait::async_trait;
 use passquorum_domain::ports::{
     ClusterStatus, Consensus, Consistency, LeaderRead, LeaderReads, MembershipAdmin, MembershipError,
-    ProposeError, ReadError, RemovalMode, UpgradeAdmin, UpgradeStatus,
+    ProposeError, ReadError, RemovalMode, RoleChange, UpgradeAdmin, UpgradeStatus,
 };
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::Actor;
@@ -75,6 +75,15 @@ impl MembershipAdmin for Cluster {
         self.member.change_membership(change).await.map(drop)
     }
 
+    async fn change_roles(
+        &self,
+        change: RoleChange,
+        removal: RemovalMode,
+        actor: Actor,
+    ) -> Result<(), MembershipError> {
+        self.member.change_roles(change, removal, actor).await
+    }
+
     async fn move_node(&self, node: NodeId, to: HostPort, actor: Actor) -> Result<(), MembershipError> {
         self.member.change_membership(MembershipChange::Move { node, to, actor }).await.map(drop)
     }
@@ -120,7 +129,9 @@ impl Cluster {
         is_cut_off: fn(&[u8]) -> bool,
     ) -> Result<Vec<u8>, GatewayError> {
         let member = &self.member;
-        let voters = self.connected_voters().borrow().iter().map(|voter| (*voter, String::new())).collect();
+        let mut connected = self.connected_voters().borrow().clone();
+        connected.retain(|voter| member.is_still_voter(*voter));
+        let voters = connected.into_iter().map(|voter| (voter, String::new())).collect();
         let kind = PeerRequestKind::Gateway;
         member.dispatcher.forward(&member.peers, kind, &voters, request, resend, is_cut_off).await
     }
@@ -148,12 +159,12 @@ impl Cluster {
         snapshots::scrub(&self.member).await;
     }
 
-    /// From now on, if this node is a voter, peers that hold keys can copy its history. Only the first call has an effect.
+    /// From now on, peers that hold keys can copy this node's history. Only the first call has an effect.
     pub fn share_history(&self, source: Arc<dyn HistorySource>) {
         self.member.history.get_or_init(|| source);
     }
 
-    /// The voters that this node may ask for their history.
+    /// The nodes that this node may ask for their history.
     #[must_use]
     pub fn history_sources(&self) -> Vec<NodeId> {
         self.member.history_sources()
@@ -173,6 +184,14 @@ impl Cluster {
     #[must_use]
     pub fn connected_voters(&self) -> watch::Receiver<BTreeSet<NodeId>> {
         self.member.peers.connected_voters()
+    }
+
+    /// Tells the leader that this node has completed a phase of the CA's replacement. Repeat it until the state shows it.
+    ///
+    /// # Errors
+    /// The leader was not reached, or could not commit it.
+    pub async fn confirm_ca(&self, version: u64) -> Result<(), MembershipError> {
+        self.member.confirm_ca(version).await
     }
 
     /// Creates another certificate (PEM) of the realm's CA that is valid now. It is not recorded.

@@ -1,7 +1,7 @@
 //! Serves the requests of peers.
 
 use crate::integrity::store::ExpulsionReason;
-use crate::member::{Member, effective_role};
+use crate::member::Member;
 use crate::membership::upgrade;
 use crate::transport::client::PeerConnection;
 use crate::transport::frame::PeerRefusal;
@@ -11,8 +11,8 @@ use crate::transport::server::PeerService;
 use crate::types::TypeConfig;
 use crate::wire::introduction::{IntroductionRequest, IntroductionResponse};
 use crate::wire::{
-    AddressAnnouncement, EmptyMessage, MembershipChange, MembershipResponse, PreVoteRequest, RenewalRequest,
-    SnapshotBegin, SnapshotChunk, SnapshotInstall, WireMessage,
+    AddressAnnouncement, CaConfirmation, EmptyMessage, MembershipChange, MembershipResponse, PreVoteRequest,
+    RenewalRequest, SnapshotBegin, SnapshotChunk, SnapshotInstall, WireMessage,
 };
 use async_trait::async_trait;
 use openraft::Vote;
@@ -45,13 +45,9 @@ fn is_leader_only(request: PeerRequestKind) -> bool {
 #[async_trait]
 impl PeerService for Member {
     fn admit(&self, peer: &PeerIdentity) -> Result<NodeRole, PeerRefusal> {
-        let published = self.published.borrow();
-        match published.machine.view().instance(peer.node) {
-            Some(instance) if !instance.is_removed() => Ok(effective_role(instance.role)),
-            Some(_) => Err(PeerRefusal::Removed),
-            // This node may be new or behind. The CA signed the peer's certificate, so its role is accepted.
-            None => Ok(effective_role(peer.role)),
-        }
+        let is_removed =
+            self.published.borrow().machine.view().instance(peer.node).is_some_and(|node| node.is_removed());
+        if is_removed { Err(PeerRefusal::Removed) } else { Ok(self.role_of(peer.node, peer.role)) }
     }
 
     fn role(&self) -> NodeRole {
@@ -147,7 +143,7 @@ impl PeerService for Member {
                 self.snapshot_receiver.install(&self.raft, peer.node, install).await?.into_response()
             }
             PeerRequestKind::Elect => {
-                if !self.can_campaign || !self.integrity.clock_allows_leading() {
+                if !self.integrity.clock_allows_leading() {
                     return Err(PeerRefusal::Malformed);
                 }
                 // Only the leader may transfer its leadership. A former leader will notice by itself that it was
@@ -168,7 +164,7 @@ impl PeerService for Member {
             }
             PeerRequestKind::Propose => {
                 let command = Command::decode_request(&payload)?;
-                self.propose_for_peer(role, command, payload.len()).await.into_response()
+                self.propose_for_peer(peer.node, role, command, payload.len()).await.into_response()
             }
             PeerRequestKind::ReadIndex => self.read_index_for_peer().await.into_response(),
             PeerRequestKind::Report => self.leader_report().into_response(),
@@ -176,6 +172,11 @@ impl PeerService for Member {
             PeerRequestKind::History => self.serve_history(&payload).await,
             PeerRequestKind::Health => self.serve_health(peer.node, &payload),
             PeerRequestKind::Renew => {
+                if let Ok(CaConfirmation { version }) = CaConfirmation::decode(&payload) {
+                    let result = self.record_ca_confirmation(peer.node, version).await;
+                    result.map_err(|_| PeerRefusal::NotRunning)?;
+                    return EmptyMessage.into_response();
+                }
                 let mut request = RenewalRequest::decode_request(&payload)?;
                 // A DMZ node authenticates nobody, so it cannot act in another's name.
                 if !role.holds_keys() && request.actor != Actor::Realm {
@@ -188,6 +189,9 @@ impl PeerService for Member {
             }
             // The transport handles these requests itself.
             PeerRequestKind::Ping | PeerRequestKind::ReverseStream => Ok(Vec::new()),
+            PeerRequestKind::Members => {
+                self.member_list().await.ok_or(PeerRefusal::NotRunning)?.into_response()
+            }
             PeerRequestKind::Digests => self.digest_report().into_response(),
             PeerRequestKind::Introduce => {
                 let introduction = IntroductionRequest::decode_request(&payload)?;

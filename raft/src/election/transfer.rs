@@ -52,6 +52,7 @@ impl<F: Fn()> Drop for TransferGuard<'_, F> {
 impl Member {
     pub(crate) async fn transfer_leadership(&self, to: Option<NodeId>) -> Result<NodeId, MembershipError> {
         let target = self.choose_successor(to)?;
+        let target = if to.is_some() { target } else { self.avoid_tie_breaker(target).await };
         let address = self.address_of(target).ok_or(MembershipError::NoSuchNode(target))?;
         let resume_heartbeats = || self.raft.runtime_config().heartbeat(true);
         let Some(guard) = TransferGuard::try_acquire(&self.is_transferring, resume_heartbeats) else {

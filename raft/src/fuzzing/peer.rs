@@ -7,10 +7,12 @@ use crate::transport::request::{MAX_RESPONSE_BYTES, PeerRequestKind};
 use crate::types::{NodeInfo, TypeConfig};
 use crate::wire::digests::DigestReport;
 use crate::wire::introduction::{IntroductionRequest, IntroductionResponse};
+use crate::wire::member_list::MemberList;
 use crate::wire::{
-    AddressAnnouncement, EmptyMessage, GatewayResponse, LeaderReport, LevelResponse, MembershipChange,
-    MembershipResponse, PreVoteRequest, PreVoteResponse, ProposeResponse, ReadIndexResponse, RenewalOutcome,
-    RenewalRequest, SnapshotBegin, SnapshotChunk, SnapshotInstall, SnapshotLength, WireMessage,
+    AddressAnnouncement, CaConfirmation, EmptyMessage, GatewayResponse, LeaderReport, LevelResponse,
+    MembershipChange, MembershipResponse, PreVoteRequest, PreVoteResponse, ProposeResponse,
+    ReadIndexResponse, RenewalOutcome, RenewalRequest, SnapshotBegin, SnapshotChunk, SnapshotInstall,
+    SnapshotLength, WireMessage,
 };
 use futures::FutureExt;
 use openraft::raft::{
@@ -64,6 +66,7 @@ fn decode_request(request: PeerRequestKind, payload: &[u8]) {
         | PeerRequestKind::ReadIndex
         | PeerRequestKind::Report
         | PeerRequestKind::Digests
+        | PeerRequestKind::Members
         | PeerRequestKind::Expel
         | PeerRequestKind::Ping
         | PeerRequestKind::ReverseStream
@@ -112,6 +115,8 @@ pub fn peer_messages(data: &[u8]) {
         134 => roundtrip_message::<RenewalOutcome>(payload),
         135 => roundtrip_message::<GatewayResponse>(payload),
         136 => roundtrip_message::<LevelResponse>(payload),
+        137 => roundtrip_message::<CaConfirmation>(payload),
+        139 => roundtrip_message::<MemberList>(payload),
         _ => {}
     }
 }

@@ -3,6 +3,7 @@
 //! Both release the storage when the member stops, so that the next process can use the data directory.
 
 use crate::replication::witness::WitnessTable;
+use crate::transport::address_overrides::AddressOverrides;
 use crate::types::TypeConfig;
 use crate::wire::WireMessage;
 use crate::wire::incarnation::IncarnationHistory;
@@ -25,6 +26,8 @@ const SUPERSESSION_KIND: PayloadKind = PayloadKind::new(144, 1);
 const SUPERSESSION_NAME: &str = "superseded";
 const AHEAD_KIND: PayloadKind = PayloadKind::new(145, 1);
 const AHEAD_NAME: &str = "ahead";
+const OVERRIDES_KIND: PayloadKind = PayloadKind::new(149, 1);
+const OVERRIDES_NAME: &str = "addresses";
 /// The most entries of the log that are kept as evidence.
 const MAX_EVIDENCE_ENTRIES: u64 = 2000;
 
@@ -61,6 +64,17 @@ impl SupersessionRecord {
 /// Whether this learner has found that it holds entries that the voters have lost.
 pub(crate) fn load_is_ahead(records: &MemberRecords) -> Result<bool, StoreError> {
     Ok(records.read(AHEAD_KIND, AHEAD_NAME)?.unwrap_or(false))
+}
+
+pub(crate) fn load_address_overrides(records: &MemberRecords) -> Result<AddressOverrides, StoreError> {
+    Ok(records.read(OVERRIDES_KIND, OVERRIDES_NAME)?.unwrap_or_default())
+}
+
+pub(crate) fn save_address_overrides(
+    records: &MemberRecords,
+    overrides: &AddressOverrides,
+) -> Result<(), StoreError> {
+    records.write(OVERRIDES_KIND, OVERRIDES_NAME, overrides, Durability::Synced)
 }
 
 /// Starts a new incarnation of this member and stores it durably.
@@ -129,6 +143,16 @@ impl IntegrityStore {
             Some(handles) => {
                 handles.records.write(MEMBER_LIST_KIND, MEMBER_LIST_NAME, members, Durability::Synced)
             }
+            None => Ok(()),
+        }
+    }
+
+    pub(crate) async fn save_address_overrides(
+        &self,
+        overrides: &AddressOverrides,
+    ) -> Result<(), StoreError> {
+        match &*self.0.lock().await {
+            Some(handles) => save_address_overrides(&handles.records, overrides),
             None => Ok(()),
         }
     }

@@ -11,11 +11,13 @@ use crate::transport::request::{MAX_COMMAND_BYTES, PeerRequestKind};
 use crate::wire::{ProposeResponse, WireMessage};
 use bytes::Bytes;
 use passquorum_domain::ports::{ProposeError, ReadError};
+use passquorum_domain::state::backups::BackupChange;
 use passquorum_domain::state::command::{Action, Command};
 use passquorum_domain::state::id_owner::OwnerRecord;
 use passquorum_domain::state::instance::NodeRole;
 use passquorum_domain::state::outcome::{CommandOutcome, Rejection};
 use passquorum_domain::types::error_code::ErrorCode;
+use passquorum_domain::types::ids::NodeId;
 use passquorum_domain::types::time::{Span, Timestamp};
 use std::sync::Once;
 use std::time::Duration;
@@ -74,10 +76,16 @@ fn may_propose(role: NodeRole, action: &Action) -> bool {
                 | Action::NoteRadiusServer { .. }
                 | Action::RecordIdOwners(OwnerRecord::Owned { .. })
                 | Action::RememberClaimedStaff { .. }
+                | Action::Backup(BackupChange::Manual { .. } | BackupChange::Scheduled { .. })
                 | Action::MarkHadFactor(_)
         ),
         NodeRole::DmzLearner => false,
     }
+}
+
+/// A node could otherwise stop another node's backups, by reporting them as done.
+fn reports_for_another(sender: NodeId, action: &Action) -> bool {
+    matches!(action, Action::Backup(change) if change.reporter().is_some_and(|node| node != sender))
 }
 
 fn abs_diff(a: Timestamp, b: Timestamp) -> Span {
@@ -177,11 +185,12 @@ impl Member {
     /// Commits a proposal that a peer has forwarded.
     pub(crate) async fn propose_for_peer(
         &self,
+        sender: NodeId,
         role: NodeRole,
         command: Command,
         size: usize,
     ) -> ProposeResponse {
-        if !may_propose(role, &command.action) {
+        if !may_propose(role, &command.action) || reports_for_another(sender, &command.action) {
             return ProposeResponse::Forbidden;
         }
         self.propose_as_leader(command, size, Instant::now() + self.tuning.request_timeout).await
@@ -260,6 +269,17 @@ mod tests {
 
     fn may(action: &Action) -> [bool; 3] {
         ROLES.map(|role| may_propose(role, action))
+    }
+
+    #[test]
+    fn a_site_learner_only_reports_its_own_backups() {
+        for change in [BackupChange::SetSchedule(None), BackupChange::RunNow] {
+            assert_eq!(may(&Action::Backup(change)), [true, false, false]);
+        }
+        let report = BackupChange::Scheduled { node: NodeId(4), round: 1, file: None, failure: None };
+        let report = Action::Backup(report);
+        assert_eq!(may(&report), [true, true, false]);
+        assert_eq!([4, 5].map(|sender| reports_for_another(NodeId(sender), &report)), [false, true]);
     }
 
     #[test]

@@ -21,8 +21,14 @@ pub trait HistorySource: Send + Sync {
 impl Member {
     /// The other voters. Programs of feature level 6 do not know the request, so there are none below level 7.
     pub(crate) fn history_sources(&self) -> Vec<NodeId> {
-        if self.state().level() < FeatureLevel::SEVENTH {
+        let state = self.state();
+        if state.level() < FeatureLevel::SEVENTH {
             return Vec::new();
+        }
+        if state.level() >= FeatureLevel::NINTH && self.voters().into_iter().eq([self.node.0]) {
+            // After a switch, a site learner has what the only voter has not copied yet.
+            let others = state.instances().filter(|node| node.is_active() && node.id != self.node);
+            return others.filter(|node| node.role.holds_keys()).map(|node| node.id).collect();
         }
         self.voters().into_iter().map(NodeId).filter(|voter| *voter != self.node).collect()
     }

@@ -162,6 +162,7 @@ impl Member {
             MemberStatus {
                 id,
                 name: instance.name.clone(),
+                placement: state.placement(id),
                 role: if is_voter { MemberRole::Voter } else { MemberRole::Learner },
                 joined_as: Some(instance.role),
                 cluster_address: instance.cluster_address.clone(),

@@ -20,7 +20,7 @@ use openraft::network::{Backoff, RPCOption, RaftNetwork, RaftNetworkFactory};
 use openraft::raft::{
     AppendEntriesRequest, AppendEntriesResponse, SnapshotResponse, VoteRequest, VoteResponse,
 };
-use openraft::{AnyError, LogId, Snapshot, Vote};
+use openraft::{AnyError, EntryPayload, LogId, Snapshot, Vote};
 use passquorum_domain::types::ids::NodeId;
 use passquorum_storage::DurabilityWatch;
 use std::convert::Infallible;
@@ -156,6 +156,12 @@ impl RaftNetwork<TypeConfig> for ReplicationClient {
         mut rpc: AppendEntriesRequest<TypeConfig>,
         option: RPCOption,
     ) -> Result<AppendEntriesResponse<u64>, RpcError> {
+        // If only the node that loses its vote kept this entry, it would neither stand nor vote for the shorter log.
+        let membership =
+            rpc.entries.iter().rfind(|entry| matches!(entry.payload, EntryPayload::Membership(_)));
+        if let Some(entry) = membership {
+            self.durable.wait_for(entry.log_id).await.map_err(|e| Unreachable::new(&e))?;
+        }
         rpc.leader_commit =
             self.deferred_commit.limit_to_durable(rpc.leader_commit, self.durable.last_durable());
         let is_heartbeat = self.is_replicating && rpc.entries.is_empty();

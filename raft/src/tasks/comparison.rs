@@ -152,7 +152,7 @@ impl Member {
                 (FindingCode::Diverged, "has a state that differs from the majority's")
             };
             let remedy = format!(
-                "Do not start it again. Run `passquorum replace {node}`, and join with an empty data directory."
+                "Do not start it again. Run `passquorum replace {node}`, and `passquorum rejoin` with its token on the node's host."
             );
             Finding::new(code, format!("Node {node} {what}."), remedy).on(node)
         };

@@ -27,6 +27,9 @@ const RESPONSE_TIMEOUT: Duration = Duration::from_secs(2);
 pub(crate) async fn run(member: Weak<Member>, introduction: IntroductionRequest) {
     let (mut members, mut welcomed) = match member.upgrade() {
         Some(member) => {
+            if member.leave_if_switched().await {
+                return;
+            }
             let from_log = member
                 .raft
                 .with_raft_state(|state| MemberList::from_membership(state.membership_state.effective()))
@@ -46,6 +49,7 @@ pub(crate) async fn run(member: Weak<Member>, introduction: IntroductionRequest)
     let mut waiting = members.voters_without(&welcomed);
     loop {
         let Some(member) = member.upgrade() else { return };
+        member.record_members(members.clone());
         member.integrity.gate().set_waiting(&waiting);
         if members.is_majority(&welcomed) {
             member.open_gate();

@@ -164,7 +164,7 @@ impl Member {
     async fn find_successor(&self) -> Option<NodeId> {
         for voter in self.active_voters() {
             if voter != self.node && self.has_caught_up(voter) && self.is_alive(voter).await {
-                return Some(voter);
+                return Some(self.avoid_tie_breaker(voter).await);
             }
         }
         None

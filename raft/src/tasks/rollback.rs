@@ -71,7 +71,7 @@ impl Member {
                 "The voters were rolled back: node {node} holds entries that they have lost, and follows them no longer."
             ),
             format!(
-                "Run `passquorum rollback accept` once, on a voter. Then run `passquorum replace {node}`, and join with an empty data directory."
+                "Run `passquorum rollback accept` once, on a voter. Then run `passquorum replace {node}`, and `passquorum rejoin --force` with its token on the node's host."
             ),
         );
         self.board.set("rollback", vec![finding.on(node)]);

@@ -9,6 +9,7 @@
 
 mod session;
 
+use super::address_overrides::AddressOverrides;
 use super::frame::{self, FrameTag, PeerRefusal};
 use super::gate::PeerGate;
 use super::identity::PeerIdentity;
@@ -83,17 +84,18 @@ pub(crate) struct PeerPool {
     net: Arc<dyn Net>,
     tls: Arc<PeerTls>,
     links: Mutex<BTreeMap<(NodeId, ConnectionClass), PeerLink>>,
-    removed: watch::Sender<bool>,
+    removed: watch::Sender<BTreeSet<NodeId>>,
     newer_peers: watch::Sender<BTreeMap<NodeId, NewerPeer>>,
     /// The voters whose connections this node uses, if it opens none itself.
     connected_voters: watch::Sender<BTreeSet<NodeId>>,
     refusals: Arc<RefusalCounters>,
     pub(crate) gate: PeerGate,
+    pub(crate) overrides: watch::Sender<AddressOverrides>,
 }
 
 impl PeerPool {
     pub(crate) fn new(net: Arc<dyn Net>, tls: Arc<PeerTls>, refusals: Arc<RefusalCounters>) -> Self {
-        let removed = watch::Sender::new(false);
+        let removed = watch::Sender::default();
         let connected_voters = watch::Sender::new(BTreeSet::new());
         Self {
             net,
@@ -104,6 +106,7 @@ impl PeerPool {
             connected_voters,
             refusals,
             gate: PeerGate::default(),
+            overrides: watch::Sender::default(),
         }
     }
 
@@ -140,7 +143,7 @@ impl PeerPool {
             Ok(response) => {
                 let response = response.unwrap_or(Err(CallError::Lost));
                 if response == Err(CallError::Refused(PeerRefusal::Removed)) {
-                    self.removed.send_if_modified(|removed| !std::mem::replace(removed, true));
+                    self.removed.send_if_modified(|removed| removed.insert(peer));
                 }
                 response
             }
@@ -154,8 +157,8 @@ impl PeerPool {
         self.connected_voters.subscribe()
     }
 
-    /// Becomes true when a member of the realm reports that this node was removed.
-    pub(crate) fn watch_removed(&self) -> watch::Receiver<bool> {
+    /// The peers with a voter's certificate that have reported that this node was removed.
+    pub(crate) fn watch_removed(&self) -> watch::Receiver<BTreeSet<NodeId>> {
         self.removed.subscribe()
     }
 
@@ -163,6 +166,11 @@ impl PeerPool {
     pub(crate) async fn take_newer_peers(&self) -> BTreeMap<NodeId, NewerPeer> {
         let mut seen = self.newer_peers.subscribe();
         drop(seen.wait_for(|peers| !peers.is_empty()).await);
+        self.drain_newer_peers()
+    }
+
+    /// Does the same without waiting.
+    pub(crate) fn drain_newer_peers(&self) -> BTreeMap<NodeId, NewerPeer> {
         self.newer_peers.send_replace(BTreeMap::new())
     }
 
@@ -200,7 +208,14 @@ impl PeerPool {
     fn dialer(&self, peer: NodeId, address: &str) -> PeerDialer {
         let net = Arc::clone(&self.net);
         let tls = Arc::clone(&self.tls);
-        PeerDialer { peer, address: address.to_owned(), net, tls, newer_peers: self.newer_peers.clone() }
+        PeerDialer {
+            peer,
+            address: address.to_owned(),
+            net,
+            tls,
+            newer_peers: self.newer_peers.clone(),
+            overrides: self.overrides.subscribe(),
+        }
     }
 
     /// Opens a connection that a DMZ node will use for its requests.
@@ -258,6 +273,7 @@ fn refuse_all(calls: &mut mpsc::Receiver<QueuedCall>, error: &CallError) {
 }
 
 struct PeerDialer {
+    overrides: watch::Receiver<AddressOverrides>,
     peer: NodeId,
     address: String,
     net: Arc<dyn Net>,
@@ -285,7 +301,8 @@ impl PeerDialer {
 
     async fn dial(&self) -> Result<PeerConnection, CallError> {
         let not_sent = |e: io::Error| CallError::NotSent(e.to_string());
-        let stream = self.net.dial(&self.address).await.map_err(not_sent)?;
+        let address = self.overrides.borrow().resolve(self.peer, &self.address);
+        let stream = self.net.dial(&address).await.map_err(not_sent)?;
         let stream = self.tls.connect(self.peer, stream).await.map_err(not_sent)?;
         let identity = peer_identity(&stream).map_err(not_sent)?;
         if identity.node == self.peer
@@ -295,7 +312,7 @@ impl PeerDialer {
             self.newer_peers.send_modify(|peers| drop(peers.insert(self.peer, newer)));
         }
         if identity.node != self.peer || !self.tls.is_same_realm(&identity) {
-            return Err(CallError::NotSent(format!("{identity} answers at {}", self.address)));
+            return Err(CallError::NotSent(format!("{identity} answers at {address}")));
         }
         let (reader, writer) = tokio::io::split(stream);
         let mut reader = BufReader::with_capacity(WRITE_BATCH_BYTES, reader);

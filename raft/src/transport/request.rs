@@ -35,7 +35,7 @@ pub(crate) enum PeerRequestKind {
     PreVote,
     /// Reports the sender's new address to a voter.
     Announce,
-    /// Asks the leader for a new certificate for the sender.
+    /// Asks the leader for a new certificate for the sender, or confirms a phase of the CA's replacement.
     Renew,
     /// Reverses the connection for a DMZ node, which opens none itself. From now on that node sends the
     /// requests, and the voter that opened the connection answers.
@@ -46,6 +46,8 @@ pub(crate) enum PeerRequestKind {
     Level,
     /// Asks a voter for a part of its history.
     History,
+    /// Asks for the committed list of members. Programs below feature level 9 do not know it.
+    Members,
     /// Exchanges findings. Programs below feature level 9 do not know it.
     Health,
     /// Sends a user's step to a node that reaches the directory. Programs below feature level 9 do not know it.
@@ -105,13 +107,13 @@ pub(crate) const MAX_RESPONSE_BYTES: usize = 1024 * KIB;
 
 impl PeerRequestKind {
     /// The columns are: request, number on the wire, class, roles of the sender, roles of the receiver, largest
-    /// payload in bytes.
-    const TABLE: [(Self, u8, ConnectionClass, AllowedRoles, AllowedRoles, usize); 23] = {
+    /// payload in bytes. A site learner answers what a start or an election needs: it may not know of its promotion yet.
+    const TABLE: [(Self, u8, ConnectionClass, AllowedRoles, AllowedRoles, usize); 24] = {
         use AllowedRoles::{Dmz, Everyone, KeyHolders, Voters};
         use ConnectionClass::{Forward, Raft, Snapshot};
         [
             (Self::Append, 1, Raft, Voters, Everyone, 8 * 1024 * KIB),
-            (Self::Vote, 2, Raft, Voters, Voters, 4 * KIB),
+            (Self::Vote, 2, Raft, Voters, KeyHolders, 4 * KIB),
             (Self::SnapshotBegin, 3, Snapshot, Voters, Everyone, 1024 * KIB),
             (Self::SnapshotChunk, 4, Snapshot, Voters, Everyone, SNAPSHOT_CHUNK_BYTES + KIB),
             (Self::SnapshotInstall, 5, Snapshot, Voters, Everyone, 4 * KIB),
@@ -121,18 +123,19 @@ impl PeerRequestKind {
             (Self::ReadIndex, 9, Forward, KeyHolders, Voters, KIB),
             (Self::Report, 10, Forward, Everyone, Voters, KIB),
             (Self::Ping, 11, Forward, Everyone, Everyone, 0),
-            (Self::Digests, 12, Forward, Everyone, Voters, KIB),
-            (Self::Introduce, 13, Forward, Everyone, Voters, 16 * KIB),
+            (Self::Digests, 12, Forward, Everyone, KeyHolders, KIB),
+            (Self::Introduce, 13, Forward, Everyone, KeyHolders, 16 * KIB),
             (Self::Expel, 14, Forward, Voters, Everyone, KIB),
-            (Self::PreVote, 15, Raft, Voters, Voters, KIB),
+            (Self::PreVote, 15, Raft, Voters, KeyHolders, KIB),
             (Self::Announce, 16, Forward, KeyHolders, Voters, KIB),
             (Self::Renew, 17, Forward, Everyone, Voters, 16 * KIB),
             (Self::ReverseStream, 18, Forward, Voters, Dmz, 0),
             (Self::Gateway, 19, Forward, Dmz, Voters, MAX_STEP_BYTES),
             (Self::Level, 20, Forward, Voters, Everyone, 0),
-            (Self::History, 21, Forward, KeyHolders, Voters, KIB),
+            (Self::History, 21, Forward, KeyHolders, KeyHolders, KIB),
             (Self::Health, 22, Forward, Voters, Everyone, HealthMessage::MAX_BYTES),
             (Self::ForwardStep, 23, Forward, KeyHolders, KeyHolders, MAX_STEP_BYTES),
+            (Self::Members, 34, Forward, Everyone, KeyHolders, KIB),
         ]
     };
 
@@ -196,6 +199,7 @@ mod tests {
             PeerRequestKind::Gateway,
             PeerRequestKind::Level,
             PeerRequestKind::History,
+            PeerRequestKind::Members,
             PeerRequestKind::Health,
             PeerRequestKind::ForwardStep,
         ];
@@ -219,6 +223,7 @@ mod tests {
     fn a_learner_may_neither_lead_nor_change_the_membership() {
         use PeerRequestKind::*;
         let of_site_learners = BTreeSet::from([
+            Members,
             Propose,
             ReadIndex,
             Report,
@@ -231,12 +236,15 @@ mod tests {
             ForwardStep,
         ]);
         assert_eq!(allowed(NodeRole::SiteLearner, NodeRole::Voter), of_site_learners);
-        let of_the_perimeter = BTreeSet::from([Report, Ping, Digests, Introduce, Renew, Gateway]);
+        let of_the_perimeter = BTreeSet::from([Members, Report, Ping, Digests, Introduce, Renew, Gateway]);
         assert_eq!(allowed(NodeRole::DmzLearner, NodeRole::Voter), of_the_perimeter);
         for learner in [NodeRole::SiteLearner, NodeRole::DmzLearner] {
             for other in [NodeRole::SiteLearner, NodeRole::DmzLearner] {
                 let mut expected = BTreeSet::from([Ping]);
-                expected.extend((learner.holds_keys() && other.holds_keys()).then_some(ForwardStep));
+                if other.holds_keys() {
+                    expected.extend([Digests, Introduce, Members]);
+                    expected.extend([History, ForwardStep].into_iter().filter(|_| learner.holds_keys()));
+                }
                 assert_eq!(allowed(learner, other), expected, "{learner} of {other}");
             }
         }
@@ -256,7 +264,8 @@ mod tests {
             Health,
             ForwardStep,
         ]);
-        assert_eq!(allowed(NodeRole::Voter, NodeRole::SiteLearner), follow);
+        let for_role_changes = BTreeSet::from([Vote, PreVote, Digests, Introduce, History, Members]);
+        assert_eq!(allowed(NodeRole::Voter, NodeRole::SiteLearner), &follow | &for_role_changes);
         follow.remove(&ForwardStep);
         follow.insert(ReverseStream);
         assert_eq!(allowed(NodeRole::Voter, NodeRole::DmzLearner), follow);

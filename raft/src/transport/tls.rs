@@ -123,7 +123,8 @@ impl PeerTls {
     pub fn prepare_renewal(&self, chain: &str, key: &str) -> Result<RenewedCertificate, PeerTlsError> {
         let roots = Arc::clone(&self.configs.load().roots);
         let (found, configs) = build_configs(chain, key, &roots, &self.provider, &self.time)?;
-        if found != self.identity {
+        let expected = PeerIdentity { role: found.role, ..self.identity };
+        if found != expected || found.role.holds_keys() != self.identity.role.holds_keys() {
             return Err(PeerTlsError::OtherIdentity { found, needed: self.identity.uri() });
         }
         let chain = parse_certificates("certificate", chain)?;

@@ -38,6 +38,14 @@ impl MemberList {
         self.addresses.get(&node).cloned().unwrap_or_default()
     }
 
+    pub(crate) fn as_of(&self) -> Option<LogId<u64>> {
+        self.as_of
+    }
+
+    pub(crate) fn has_voter(&self, node: NodeId) -> bool {
+        self.voters.contains(&node)
+    }
+
     /// The voters that are not in this set.
     pub(crate) fn voters_without(&self, nodes: &BTreeSet<NodeId>) -> BTreeSet<NodeId> {
         self.voters.difference(nodes).copied().collect()

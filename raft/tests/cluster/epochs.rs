@@ -21,7 +21,6 @@ async fn start_in_next_epoch(rig: &Rig, node: &Node, listen: &str) -> Arc<Cluste
         listen: listen.to_owned(),
         address: node.address.parse().unwrap(),
         tuning: tuning(),
-        can_campaign: false,
     };
     let Disk::Memory(disk) = &node.disk else { panic!("not in memory") };
     let store = MemberStore::open_in_memory(disk).unwrap();

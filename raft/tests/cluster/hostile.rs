@@ -140,3 +140,20 @@ async fn a_learner_that_asks_for_a_vote_is_refused_before_its_payload_is_read() 
     goes_on(&rig).await;
     rig.stop().await;
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_dropped_ca_keeps_no_connection() {
+    let rig = Rig::first(tuning(), Disk::memory()).await;
+    let node = &rig.nodes[&NodeId(1)];
+    let other = TestCa::new();
+    let certificate = other.issue(&identity(NodeId(9), NodeRole::Voter));
+    node.tls.set_trusted_cas(&format!("{}{}", rig.ca.pem, other.pem)).unwrap();
+    let mut open = RawPeer::connect(&node.address, node.id, &rig.ca, Some(certificate.clone())).await;
+    assert_eq!(open.receive().await, Some((WELCOME, vec![])));
+    node.tls.set_trusted_cas(&rig.ca.pem).unwrap();
+    node.tls.close_connections();
+    assert_eq!(open.receive().await, None);
+    let mut new = RawPeer::connect(&node.address, node.id, &rig.ca, Some(certificate)).await;
+    assert_eq!(new.receive().await, None);
+    rig.stop().await;
+}

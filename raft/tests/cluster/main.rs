@@ -6,6 +6,8 @@ mod clocks;
 #[cfg(test)]
 mod consensus;
 #[cfg(test)]
+mod distance;
+#[cfg(test)]
 mod divergence;
 #[cfg(test)]
 mod elections;
@@ -32,7 +34,10 @@ mod renewal;
 #[cfg(test)]
 mod rig;
 #[cfg(test)]
+mod roles;
+#[cfg(test)]
 mod stranger;
+mod tie_breaker;
 #[cfg(test)]
 mod unsynced;
 #[cfg(test)]

@@ -296,7 +296,6 @@ impl Rig {
             listen: address.clone(),
             address: address.parse().unwrap(),
             tuning: self.tuning.clone(),
-            can_campaign: role == NodeRole::Voter,
         };
         let socket = Mutex::new(Some(listener));
         let net = Arc::new(Bound { socket, node: id, role, wires: self.wires.clone() });

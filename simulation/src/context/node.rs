@@ -193,7 +193,6 @@ impl SimulatedNode {
             listen: format!("0.0.0.0:{PEER_PORT}"),
             address: Self::address_of(&self.host).parse().map_err(|e| format!("{e}"))?,
             tuning: self.surroundings.tuning.clone(),
-            can_campaign: self.role == NodeRole::Voter,
         };
         let clock: Arc<dyn Clock> = Arc::clone(&self.clock) as Arc<dyn Clock>;
         Cluster::start(settings, store, Arc::new(SimulatedNet), Arc::new(tls), clock)

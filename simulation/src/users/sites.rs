@@ -15,7 +15,9 @@ use async_trait::async_trait;
 use axum::Router;
 use passquorum_domain::policy::qa::HashCost;
 use passquorum_domain::ports::history::NoHistory;
-use passquorum_domain::ports::{Consensus, KeyAdmin, KeyAdminError, NoBreachList, Vault, VaultError};
+use passquorum_domain::ports::{
+    CaRequest, Consensus, KeyAdmin, KeyAdminError, NoBreachList, Vault, VaultError,
+};
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::types::ids::NodeId;
 use passquorum_domain::types::time::Timestamp;
@@ -52,6 +54,10 @@ impl KeyAdmin for NoKeyAdmin {
     }
 
     async fn rotate(&self, _: Actor) -> Result<u32, KeyAdminError> {
+        Err(VaultError::NoKey.into())
+    }
+
+    async fn rotate_ca(&self, _: CaRequest, _: Actor) -> Result<(), KeyAdminError> {
         Err(VaultError::NoKey.into())
     }
 

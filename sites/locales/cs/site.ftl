@@ -599,6 +599,7 @@ verdict-no-notification = Nemůže resetovat: zásada vyžaduje e‑mail o reset
 verdict-locked = Nemůže resetovat: samoobsluha je uzamčena
 verdict-not-registered = Nemůže resetovat: zatím není zaregistrována žádná metoda
 verdict-needs-passcode = Nemůže resetovat: uživatel přišel o své metody a k nové registraci potřebuje propustku
+verdict-unreadable = Nemůže resetovat: profil v adresáři nelze přečíst
 verdict-too-few = Nemůže resetovat: zaregistrované metody pro tuto zásadu nestačí
 passcode-fits = S propustkou se uživatel může zaregistrovat a znovu získat přístup k účtu.
 fact-password-set = Poslední nastavení hesla

@@ -520,6 +520,7 @@ verdict-no-notification = Kan ikke nulstille: Politikken kræver en mail om nuls
 verdict-locked = Kan ikke nulstille: Selvbetjening er låst
 verdict-not-registered = Kan ikke nulstille: Der er endnu ikke registreret nogen metode
 verdict-needs-passcode = Kan ikke nulstille: Brugeren har mistet sine metoder og skal bruge en supportkode for at registrere sig igen
+verdict-unreadable = Kan ikke nulstille: Profilen i katalogtjenesten kan ikke læses
 verdict-too-few = Kan ikke nulstille: De registrerede metoder er ikke nok til denne politik
 passcode-fits = Med en supportkode kan brugeren registrere sig og få adgang til kontoen igen.
 fact-password-set = Adgangskode senest angivet

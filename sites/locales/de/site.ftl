@@ -578,6 +578,7 @@ verdict-no-notification = Kann nicht zurücksetzen: Die Richtlinie verlangt eine
 verdict-locked = Kann nicht zurücksetzen: Der Self-Service ist gesperrt
 verdict-not-registered = Kann nicht zurücksetzen: Es ist noch keine Methode registriert
 verdict-needs-passcode = Kann nicht zurücksetzen: Der Benutzer hat seine Methoden verloren und braucht einen Passcode, um sich erneut zu registrieren
+verdict-unreadable = Kann nicht zurücksetzen: Das Profil im Verzeichnis ist nicht lesbar
 verdict-too-few = Kann nicht zurücksetzen: Die registrierten Methoden reichen für diese Richtlinie nicht aus
 passcode-fits = Mit einem Passcode kann sich der Benutzer registrieren und wieder an sein Konto kommen.
 fact-password-set = Passwort zuletzt gesetzt

@@ -556,6 +556,7 @@ verdict-no-notification = Cannot reset: the policy requires an email about the r
 verdict-locked = Cannot reset: self-service is locked
 verdict-not-registered = Cannot reset: no method is registered yet
 verdict-needs-passcode = Cannot reset: the user has lost their methods and needs a passcode to register again
+verdict-unreadable = Cannot reset: the profile in the directory cannot be read
 verdict-too-few = Cannot reset: the registered methods are not enough for this policy
 passcode-fits = With a passcode the user can register and get back into the account.
 fact-password-set = Password last set

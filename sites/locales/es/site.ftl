@@ -559,6 +559,7 @@ verdict-no-notification = El usuario no puede restablecer: la directiva exige un
 verdict-locked = El usuario no puede restablecer: el autoservicio está bloqueado
 verdict-not-registered = El usuario no puede restablecer: aún no hay ningún método registrado
 verdict-needs-passcode = El usuario no puede restablecer: ha perdido sus métodos y necesita un pase temporal para volver a registrarse
+verdict-unreadable = El usuario no puede restablecer: no se puede leer el perfil del directorio
 verdict-too-few = El usuario no puede restablecer: los métodos registrados no bastan para esta directiva
 passcode-fits = Con un pase temporal, el usuario puede registrarse y recuperar el acceso a la cuenta.
 fact-password-set = Último cambio de contraseña

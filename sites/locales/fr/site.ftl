@@ -561,6 +561,7 @@ verdict-no-notification = Ne peut pas réinitialiser : la stratégie exige un e
 verdict-locked = Ne peut pas réinitialiser : le libre-service est verrouillé
 verdict-not-registered = Ne peut pas réinitialiser : aucune méthode n’est encore enregistrée
 verdict-needs-passcode = Ne peut pas réinitialiser : l’utilisateur a perdu ses méthodes et a besoin d’un laissez-passer pour s’inscrire à nouveau
+verdict-unreadable = Ne peut pas réinitialiser : le profil dans l’annuaire est illisible
 verdict-too-few = Ne peut pas réinitialiser : les méthodes enregistrées ne suffisent pas pour cette stratégie
 passcode-fits = Avec un laissez-passer, l’utilisateur peut s’inscrire et retrouver l’accès à son compte.
 fact-password-set = Dernière définition du mot de passe

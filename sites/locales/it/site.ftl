@@ -562,6 +562,7 @@ verdict-no-notification = L’utente non può reimpostare: il criterio richiede 
 verdict-locked = L’utente non può reimpostare: il self-service è bloccato
 verdict-not-registered = L’utente non può reimpostare: non è ancora registrato alcun metodo
 verdict-needs-passcode = L’utente non può reimpostare: ha perso i suoi metodi e ha bisogno di un lasciapassare per registrarsi di nuovo
+verdict-unreadable = L’utente non può reimpostare: il profilo nella directory non è leggibile
 verdict-too-few = L’utente non può reimpostare: i metodi registrati non bastano per questo criterio
 passcode-fits = Con un lasciapassare l’utente può registrarsi e rientrare nell’account.
 fact-password-set = Ultima impostazione della password

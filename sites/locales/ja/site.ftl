@@ -478,6 +478,7 @@ verdict-no-notification = リセット不可: ポリシーでリセットの通�
 verdict-locked = リセット不可: セルフサービスがロックされています
 verdict-not-registered = リセット不可: 認証方法がまだ登録されていません
 verdict-needs-passcode = リセット不可: ユーザーは認証方法を失ったため、再登録にパスコードが必要です
+verdict-unreadable = リセット不可: ディレクトリ内のプロファイルを読み取れません
 verdict-too-few = リセット不可: 登録済みの認証方法では、このポリシーの要件に足りません
 passcode-fits = パスコードがあれば、ユーザーは登録を行い、アカウントを再び使えるようになります。
 fact-password-set = パスワードの最終設定日時

@@ -484,6 +484,7 @@ verdict-no-notification = 재설정 불가: 정책상 재설정 알림 이메일
 verdict-locked = 재설정 불가: 셀프 서비스가 잠김
 verdict-not-registered = 재설정 불가: 아직 등록된 인증 방법이 없음
 verdict-needs-passcode = 재설정 불가: 사용자가 인증 방법을 잃어 다시 등록하려면 임시 패스가 필요함
+verdict-unreadable = 재설정 불가: 디렉터리의 프로필을 읽을 수 없음
 verdict-too-few = 재설정 불가: 등록된 인증 방법이 이 정책에 충분하지 않음
 passcode-fits = 임시 패스가 있으면 사용자가 등록하고 계정에 다시 접근할 수 있습니다.
 fact-password-set = 마지막 암호 설정

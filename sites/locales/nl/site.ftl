@@ -567,6 +567,7 @@ verdict-no-notification = Kan niet opnieuw instellen: het beleid vereist daarove
 verdict-locked = Kan niet opnieuw instellen: de selfservice is vergrendeld
 verdict-not-registered = Kan niet opnieuw instellen: er is nog geen methode geregistreerd
 verdict-needs-passcode = Kan niet opnieuw instellen: de gebruiker is de eigen methoden kwijt en heeft een toegangscode nodig om zich opnieuw te registreren
+verdict-unreadable = Kan niet opnieuw instellen: het profiel in de directory is niet leesbaar
 verdict-too-few = Kan niet opnieuw instellen: de geregistreerde methoden zijn niet voldoende voor dit beleid
 passcode-fits = Met een toegangscode kan de gebruiker zich registreren en weer toegang tot het account krijgen.
 fact-password-set = Wachtwoord laatst ingesteld

@@ -597,6 +597,7 @@ verdict-no-notification = Nie może zresetować: zasady wymagają wiadomości e�
 verdict-locked = Nie może zresetować: samoobsługa jest zablokowana
 verdict-not-registered = Nie może zresetować: nie zarejestrowano jeszcze żadnej metody
 verdict-needs-passcode = Nie może zresetować: użytkownik utracił swoje metody i potrzebuje przepustki, aby zarejestrować się ponownie
+verdict-unreadable = Nie może zresetować: nie można odczytać profilu w katalogu
 verdict-too-few = Nie może zresetować: zarejestrowane metody nie wystarczają dla tych zasad
 passcode-fits = Dzięki przepustce użytkownik może się zarejestrować i odzyskać dostęp do konta.
 fact-password-set = Ostatnie ustawienie hasła

@@ -560,6 +560,7 @@ verdict-no-notification = Não pode redefinir: a política exige um e‑mail sob
 verdict-locked = Não pode redefinir: o autoatendimento está bloqueado
 verdict-not-registered = Não pode redefinir: nenhum método foi cadastrado ainda
 verdict-needs-passcode = Não pode redefinir: o usuário perdeu seus métodos e precisa de um passe temporário para se cadastrar novamente
+verdict-unreadable = Não pode redefinir: não é possível ler o perfil no diretório
 verdict-too-few = Não pode redefinir: os métodos cadastrados não são suficientes para esta política
 passcode-fits = Com um passe temporário, o usuário pode se cadastrar e recuperar o acesso à conta.
 fact-password-set = Última definição da senha

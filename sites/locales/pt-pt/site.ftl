@@ -561,6 +561,7 @@ verdict-no-notification = O utilizador não pode repor: a política exige um e�
 verdict-locked = O utilizador não pode repor: o self-service está bloqueado
 verdict-not-registered = O utilizador não pode repor: ainda não está registado nenhum método
 verdict-needs-passcode = O utilizador não pode repor: perdeu os seus métodos e precisa de uma credencial temporária para voltar a registar-se
+verdict-unreadable = O utilizador não pode repor: não é possível ler o perfil no diretório
 verdict-too-few = O utilizador não pode repor: os métodos registados não são suficientes para esta política
 passcode-fits = Com uma credencial temporária, o utilizador pode registar-se e recuperar o acesso à conta.
 fact-password-set = Última definição da palavra-passe

@@ -518,6 +518,7 @@ verdict-no-notification = Kan inte återställa: principen kräver ett e‑postm
 verdict-locked = Kan inte återställa: självbetjäningen är låst
 verdict-not-registered = Kan inte återställa: ingen metod har registrerats än
 verdict-needs-passcode = Kan inte återställa: användaren har förlorat sina metoder och behöver en supportkod för att registrera sig igen
+verdict-unreadable = Kan inte återställa: profilen i katalogtjänsten kan inte läsas
 verdict-too-few = Kan inte återställa: de registrerade metoderna räcker inte för den här principen
 passcode-fits = Med en supportkod kan användaren registrera sig och komma in på kontot igen.
 fact-password-set = Lösenordet angavs senast

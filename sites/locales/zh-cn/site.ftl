@@ -478,6 +478,7 @@ verdict-no-notification = 无法重置：策略要求发送重置通知邮件，
 verdict-locked = 无法重置：自助服务已锁定
 verdict-not-registered = 无法重置：尚未注册任何验证方式
 verdict-needs-passcode = 无法重置：用户已失去其验证方式，需要通行码才能重新注册
+verdict-unreadable = 无法重置：无法读取目录中的个人资料
 verdict-too-few = 无法重置：已注册的验证方式不足以满足此策略
 passcode-fits = 用户可以使用通行码注册并恢复对账户的访问。
 fact-password-set = 上次设置密码

@@ -478,6 +478,7 @@ verdict-no-notification = 無法重設：原則要求寄送重設通知郵件，
 verdict-locked = 無法重設：自助服務已鎖定
 verdict-not-registered = 無法重設：尚未註冊任何驗證方法
 verdict-needs-passcode = 無法重設：使用者已失去其驗證方法，需要通行碼才能重新註冊
+verdict-unreadable = 無法重設：無法讀取目錄中的設定檔
 verdict-too-few = 無法重設：已註冊的驗證方法不足以符合此原則
 passcode-fits = 使用者可以用通行碼註冊並重新存取帳戶。
 fact-password-set = 上次設定密碼

@@ -110,7 +110,7 @@ pub(super) fn build_overview(context: &AdminContext) -> ClusterOverview {
         applied: number(member.applied),
         lag: number(member.lag),
         engine: member.engine.map_or_else(|| "unknown".to_owned(), |engine| engine.to_string()),
-        is_lagging: member.lag.is_some_and(|lag| lag >= LAG_THRESHOLD),
+        is_lagging: member.is_stalled || member.lag.is_some_and(|lag| lag >= LAG_THRESHOLD),
         responds: match member.is_responsive {
             Some(true) => "Yes",
             Some(false) => "No",

@@ -18,6 +18,14 @@ use serde::Deserialize;
 struct BackupRequest {
     /// The public key of the recipient, who alone can open it.
     recipient: String,
+    #[serde(default)]
+    history: bool,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct ConfigExportRequest {
+    recipient: String,
 }
 
 /// `POST /api/v1/backups`. If the backup fails midway, the connection ends before the end of the body.
@@ -26,8 +34,8 @@ pub(super) async fn create_backup(
     Extension(caller): Extension<ApiCaller>,
     body: RawBody,
 ) -> Result<Response, ApiError> {
-    let BackupRequest { recipient } = body.json()?;
-    let file = ports.backups.start_backup(caller.actor, &recipient).await?;
+    let BackupRequest { recipient, history } = body.json()?;
+    let file = ports.backups.start_backup(caller.actor, &recipient, history).await?;
     let chunks =
         stream::unfold(file, |mut file| async move { file.next_chunk().await.map(|chunk| (chunk, file)) });
     Ok(binary_response(axum::body::Body::from_stream(chunks)))
@@ -39,7 +47,7 @@ pub(super) async fn export_config(
     Extension(caller): Extension<ApiCaller>,
     body: RawBody,
 ) -> Result<Response, ApiError> {
-    let BackupRequest { recipient } = body.json()?;
+    let ConfigExportRequest { recipient } = body.json()?;
     let file = ports.backups.export_config(caller.actor, &recipient).await?;
     Ok(binary_response(axum::body::Body::from(file)))
 }

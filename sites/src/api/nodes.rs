@@ -3,13 +3,15 @@
 use super::ApiState;
 use super::auth::ApiCaller;
 use super::problem::ApiError;
-use super::request::{ForceParam, PathParam, RawBody, ReadConsistency, commit_with_detail};
+use super::request::{ForceParam, PathParam, RawBody, ReadConsistency, commit, commit_with_detail};
 use axum::extract::State;
 use axum::{Extension, Json};
 use http::StatusCode;
-use passquorum_domain::ports::Consistency;
+use passquorum_domain::ports::MembershipError;
+use passquorum_domain::ports::{Consistency, RoleChange};
 use passquorum_domain::state::command::Action;
 use passquorum_domain::state::instance::{Instance, InstanceStatus, NodeRole};
+use passquorum_domain::state::placement::{Placement, PlacementChange, Zone};
 use passquorum_domain::types::address::{HostPort, SiteUrl};
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::NodeId;
@@ -29,10 +31,12 @@ pub(super) struct NodeResponse {
     /// When its removal started.
     leaving_since: Option<Timestamp>,
     removed_at: Option<Timestamp>,
+    #[serde(flatten)]
+    placement: Placement,
 }
 
-impl From<&Instance> for NodeResponse {
-    fn from(instance: &Instance) -> Self {
+impl NodeResponse {
+    fn new(instance: &Instance, placement: Placement) -> Self {
         Self {
             id: instance.id,
             name: instance.name.clone(),
@@ -45,6 +49,7 @@ impl From<&Instance> for NodeResponse {
                 InstanceStatus::Active | InstanceStatus::Removed(_) => None,
             },
             removed_at: instance.removed_at(),
+            placement,
         }
     }
 }
@@ -55,7 +60,9 @@ pub(super) async fn list_nodes(
     ReadConsistency(consistency): ReadConsistency,
 ) -> Result<Json<Vec<NodeResponse>>, ApiError> {
     let state = ports.consensus.read(consistency).await?;
-    Ok(Json(state.instances().map(NodeResponse::from).collect()))
+    Ok(Json(
+        state.instances().map(|instance| NodeResponse::new(instance, state.placement(instance.id))).collect(),
+    ))
 }
 
 /// A node id in a path.
@@ -76,6 +83,38 @@ pub(super) async fn promote_node(
 ) -> Result<StatusCode, ApiError> {
     tracing::info!(actor = ?caller.actor, %node, "promote a node");
     ports.membership.promote(node, caller.actor).await?;
+    Ok(StatusCode::NO_CONTENT)
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct NewNodeRole {
+    role: NodeRole,
+}
+
+/// `PUT /api/v1/nodes/{id}/role`, with `{"role": "voter"}` or `{"role": "site-learner"}`.
+pub(super) async fn set_role(
+    State(ports): State<ApiState>,
+    Extension(caller): Extension<ApiCaller>,
+    PathParam(NodeIdParam(node)): PathParam<NodeIdParam>,
+    ForceParam(removal): ForceParam,
+    body: RawBody,
+) -> Result<StatusCode, ApiError> {
+    let NewNodeRole { role } = body.json()?;
+    tracing::info!(actor = ?caller.actor, %node, %role, ?removal, "change a node's role");
+    ports.membership.change_roles(RoleChange::Set(node, role), removal, caller.actor).await?;
+    Ok(StatusCode::NO_CONTENT)
+}
+
+/// `POST /api/v1/nodes/{id}/switch`.
+pub(super) async fn switch_voter(
+    State(ports): State<ApiState>,
+    Extension(caller): Extension<ApiCaller>,
+    PathParam(NodeIdParam(node)): PathParam<NodeIdParam>,
+    ForceParam(removal): ForceParam,
+) -> Result<StatusCode, ApiError> {
+    tracing::info!(actor = ?caller.actor, %node, ?removal, "switch to another voter");
+    ports.membership.change_roles(RoleChange::SwitchTo(node), removal, caller.actor).await?;
     Ok(StatusCode::NO_CONTENT)
 }
 
@@ -161,4 +200,54 @@ pub(super) async fn transfer_leader(
     tracing::info!(actor = ?caller.actor, to = ?transfer.to, "transfer leadership");
     let leader = ports.membership.transfer_leader(transfer.to, caller.actor).await?;
     Ok(Json(LeaderTransferResponse { leader }))
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct ZoneRequest {
+    zone: Zone,
+}
+
+/// `PUT /api/v1/nodes/{id}/zone`.
+pub(super) async fn set_zone(
+    State(ports): State<ApiState>,
+    Extension(caller): Extension<ApiCaller>,
+    PathParam(NodeIdParam(node)): PathParam<NodeIdParam>,
+    body: RawBody,
+) -> Result<StatusCode, ApiError> {
+    let ZoneRequest { zone } = body.json()?;
+    place_node(&ports, caller, node, PlacementChange::Zone(zone)).await
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct TieBreakerRequest {
+    tie_breaker: bool,
+}
+
+/// `PUT /api/v1/nodes/{id}/tie-breaker`.
+pub(super) async fn set_tie_breaker(
+    State(ports): State<ApiState>,
+    Extension(caller): Extension<ApiCaller>,
+    PathParam(NodeIdParam(node)): PathParam<NodeIdParam>,
+    body: RawBody,
+) -> Result<StatusCode, ApiError> {
+    let TieBreakerRequest { tie_breaker } = body.json()?;
+    place_node(&ports, caller, node, PlacementChange::TieBreaker(tie_breaker)).await
+}
+
+async fn place_node(
+    ports: &ApiState,
+    caller: ApiCaller,
+    node: NodeId,
+    change: PlacementChange,
+) -> Result<StatusCode, ApiError> {
+    let state = ports.consensus.read(Consistency::Linearizable).await?;
+    let instance = state.instance(node).filter(|instance| instance.is_active());
+    let role = instance.ok_or(MembershipError::NoSuchNode(node))?.role;
+    if change == PlacementChange::TieBreaker(true) && role != NodeRole::Voter {
+        return Err(MembershipError::RoleForbids(node, role).into());
+    }
+    commit(ports, caller.actor, Action::PlaceNode(node, change)).await?;
+    Ok(StatusCode::NO_CONTENT)
 }

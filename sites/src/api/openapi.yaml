@@ -892,6 +892,50 @@ paths:
         '429': {$ref: '#/components/responses/TooMany'}
         '503': {$ref: '#/components/responses/Unavailable'}
         '504': {$ref: '#/components/responses/UnknownOutcome'}
+  /api/v1/nodes/{id}/role:
+    parameters:
+      - {name: id, in: path, required: true, schema: {type: integer, minimum: 0, maximum: 18446744073709551615}}
+    put:
+      operationId: setNodeRole
+      tags: [nodes]
+      summary: Makes a site learner a voter or a voter a site learner.
+      security: [{token: [nodes]}]
+      x-body-limit: 65536
+      parameters:
+        - {name: force, in: query, description: Go on although another node is down or behind., schema: {type: boolean, default: false}}
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/NewNodeRole'}}}}
+      responses:
+        '204': {description: Done.}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+  /api/v1/nodes/{id}/switch:
+    parameters:
+      - {name: id, in: path, required: true, schema: {type: integer, minimum: 0, maximum: 18446744073709551615}}
+    post:
+      operationId: switchVoter
+      tags: [nodes]
+      summary: Makes a node the only voter and the present voter a site learner.
+      security: [{token: [nodes]}]
+      x-body-limit: 65536
+      parameters:
+        - {name: force, in: query, description: Go on although another node is down or behind., schema: {type: boolean, default: false}}
+      responses:
+        '204': {description: Done.}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
   /api/v1/nodes/{id}/address:
     parameters:
       - {name: id, in: path, required: true, schema: {type: integer, minimum: 0, maximum: 18446744073709551615}}
@@ -902,6 +946,48 @@ paths:
       security: [{token: [nodes]}]
       x-body-limit: 65536
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/Place'}}}}
+      responses:
+        '204': {description: Done.}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+  /api/v1/nodes/{id}/zone:
+    parameters:
+      - {name: id, in: path, required: true, schema: {type: integer, minimum: 0, maximum: 18446744073709551615}}
+    put:
+      operationId: setZone
+      tags: [nodes]
+      summary: Sets the zone of a node. Needs feature level 9.
+      security: [{token: [nodes]}]
+      x-body-limit: 65536
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/NewZone'}}}}
+      responses:
+        '204': {description: Done.}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+  /api/v1/nodes/{id}/tie-breaker:
+    parameters:
+      - {name: id, in: path, required: true, schema: {type: integer, minimum: 0, maximum: 18446744073709551615}}
+    put:
+      operationId: setTieBreaker
+      tags: [nodes]
+      summary: Sets whether a voter hands leadership on. Needs feature level 9.
+      security: [{token: [nodes]}]
+      x-body-limit: 65536
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/NewTieBreaker'}}}}
       responses:
         '204': {description: Done.}
         '400': {$ref: '#/components/responses/BadInput'}
@@ -1091,9 +1177,96 @@ paths:
       description: A backup that breaks off ends the connection before the end of the body.
       security: [{token: [backup]}]
       x-body-limit: 65536
-      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/Recipient'}}}}
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/BackupRequest'}}}}
       responses:
         '200': {description: The sealed file., content: {application/octet-stream: {}}}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+  /api/v1/backups/schedule:
+    get:
+      operationId: showBackups
+      tags: [nodes]
+      summary: The schedule of backups, and each node's last backup and failure.
+      security: [{token: [read]}]
+      x-body-limit: 65536
+      parameters:
+        - {$ref: '#/components/parameters/Consistency'}
+      responses:
+        '200': {description: The status., content: {application/json: {schema: {$ref: '#/components/schemas/BackupStatus'}}}}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+    put:
+      operationId: putBackupSchedule
+      tags: [nodes]
+      summary: Sets the schedule. After a change every node takes a backup.
+      security: [{token: [backup]}]
+      x-body-limit: 65536
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/BackupSchedule'}}}}
+      responses:
+        '200': {description: Set., content: {application/json: {schema: {$ref: '#/components/schemas/BackupScheduleChange'}}}}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+    delete:
+      operationId: removeBackupSchedule
+      tags: [nodes]
+      summary: Removes the schedule. The files stay.
+      security: [{token: [backup]}]
+      x-body-limit: 65536
+      responses:
+        '200': {description: Removed., content: {application/json: {schema: {$ref: '#/components/schemas/BackupScheduleChange'}}}}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+  /api/v1/backups/run:
+    post:
+      operationId: runBackups
+      tags: [nodes]
+      summary: Lets every node take its scheduled backup now.
+      security: [{token: [backup]}]
+      x-body-limit: 65536
+      responses:
+        '202': {description: A node has finished when it reports this round., content: {application/json: {schema: {$ref: '#/components/schemas/BackupStatus'}}}}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+  /api/v1/backups/completed:
+    post:
+      operationId: recordBackup
+      tags: [nodes]
+      summary: Reports that a downloaded backup is a complete file. Read `keys` from the schedule before the download.
+      security: [{token: [backup]}]
+      x-body-limit: 65536
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/BackupSummary'}}}}
+      responses:
+        '204': {description: Recorded.}
         '400': {$ref: '#/components/responses/BadInput'}
         '401': {$ref: '#/components/responses/Unauthenticated'}
         '403': {$ref: '#/components/responses/Forbidden'}
@@ -1121,6 +1294,27 @@ paths:
         '404': {$ref: '#/components/responses/NotFound'}
         '429': {$ref: '#/components/responses/TooMany'}
         '503': {$ref: '#/components/responses/Unavailable'}
+  /api/v1/keys/ca:
+    post:
+      operationId: rotateCa
+      tags: [nodes]
+      summary: Takes a step of the CA's replacement.
+      description: A step that is taken already does nothing. Repeat `begin` while the keys show the phase `data-key`.
+      security: [{token: [nodes]}]
+      x-body-limit: 65536
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/CaStep'}}}}
+      responses:
+        '204': {description: The nodes do the rest.}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
   /api/v1/keys/rotate:
     post:
       operationId: rotateKey
@@ -2005,10 +2199,13 @@ paths:
       operationId: reportMethods
       tags: [profiles]
       summary: Names the users who have security questions and nothing else.
+      parameters:
+        - {name: users, in: query, description: '`no-recovery-codes` names instead those whose codes were voided or are used up, with `email` and `other_methods`.', schema: {enum: [questions-only, no-recovery-codes], default: questions-only}}
       security: [{token: [profiles]}]
       x-body-limit: 65536
       responses:
         '200': {description: 'One line for each step, as `x-line` says; see the schema.', content: {application/x-ndjson: {schema: {type: string}, x-line: {$ref: '#/components/schemas/QuestionsOnlyLine'}}}}
+        '400': {$ref: '#/components/responses/BadInput'}
         '401': {$ref: '#/components/responses/Unauthenticated'}
         '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
@@ -2192,6 +2389,7 @@ components:
         state_bytes: {type: integer, minimum: 0, description: The encoded size of this node's state.}
         log: {$ref: '#/components/schemas/LogPositions'}
         members: {type: array, items: {$ref: '#/components/schemas/Member'}}
+        zone_loss: {$ref: '#/components/schemas/ZoneLoss'}
     ClusterStatus:
       allOf: [{$ref: '#/components/schemas/ClusterView'}]
       unevaluatedProperties: false
@@ -2248,8 +2446,11 @@ components:
         site_url: {type: string}
         applied: {$ref: '#/components/schemas/CountOrNone'}
         lag: {$ref: '#/components/schemas/CountOrNone'}
+        stalled: {type: boolean, description: 'Present while it lacks an entry that the leader has had for some seconds.'}
         answers: {type: [boolean, 'null']}
         engine: {enum: [journal, sled, null], description: 'What holds its log. Null until it has told this node; earlier releases never do.'}
+        zone: {type: [string, 'null']}
+        tie_breaker: {type: boolean}
     MirrorState:
       type: object
       additionalProperties: false
@@ -2321,7 +2522,81 @@ components:
         - type: object
           minProperties: 1
           maxProperties: 1
-          propertyNames: {enum: [JoinTokenCreated, NodeAdmitted, NodeRoleChanged, NodeRemoved, ApiTokenCreated, ApiTokenRevoked, ConfigChanged, LabelWritten, LabelRemoved, AttemptCounted, TicketOpened, TicketClosed, SignedIn, SignInRefused, NotServed, ConfigRefused, Refused, LeadershipTransferred, NodeLeaving, ReplacementTokenCreated, NodeMoved, SiteUrlChanged, RealmRestored, RealmRecovered, NodeCertified, KeyRotationBegun, KeyInUse, KeyRetired, LevelRaised, DrillBegun, DrillEnded, ProfilesBegun, ProfilesEnded, ProfileTaken, PasscodeAssigned, ProfilesTaken, MailQueued, MailClosed, CallerVerified, AnswersShown, MailCodeSent, WorkflowRehearsed, WorkflowsExported, AccessRefused, DailyTaskAsked, PeopleReminded, DailyTaskEnded, SessionEnded, JoinTokenRevoked, MailReleased, CredentialAdded, CredentialRemoved, CredentialUsed, ExchangeBegun, ExchangeFailed, CallerVerifiedAnotherWay, PasswordWouldBeRefused, ControllerChanged, OfflineKeyMade, OfflineKeyRetired, WebhookTested, BulkTaskRequested, BulkTaskApproved, BulkTaskStopped, BulkTaskEnded, SelfServiceLocked, PasswordChangeForced, Unregistered, RadiusServerChanged, FirstPasswordLinkSent, SelfTestEnded]}
+          propertyNames: {enum: [JoinTokenCreated, NodeAdmitted, NodeRoleChanged, NodeRemoved, ApiTokenCreated, ApiTokenRevoked, Backup, ConfigChanged, LabelWritten, LabelRemoved, AttemptCounted, TicketOpened, TicketClosed, SignedIn, SignInRefused, NotServed, ConfigRefused, Refused, LeadershipTransferred, NodeLeaving, ReplacementTokenCreated, NodeMoved, NodePlaced, SiteUrlChanged, RealmRestored, RealmRecovered, NodeCertified, KeyRotationBegun, KeyInUse, KeyRetired, CaRotation, LevelRaised, DrillBegun, DrillEnded, ProfilesBegun, ProfilesEnded, ProfileTaken, PasscodeAssigned, ProfilesTaken, MailQueued, MailClosed, CallerVerified, AnswersShown, MailCodeSent, WorkflowRehearsed, WorkflowsExported, AccessRefused, DailyTaskAsked, PeopleReminded, DailyTaskEnded, SessionEnded, JoinTokenRevoked, MailReleased, CredentialAdded, CredentialRemoved, CredentialUsed, ExchangeBegun, ExchangeFailed, CallerVerifiedAnotherWay, PasswordWouldBeRefused, ControllerChanged, OfflineKeyMade, OfflineKeyRetired, WebhookTested, BulkTaskRequested, BulkTaskApproved, BulkTaskStopped, BulkTaskEnded, SelfServiceLocked, PasswordChangeForced, Unregistered, RadiusServerChanged, FirstPasswordLinkSent, SelfTestEnded]}
+    BackupSchedule:
+      type: object
+      additionalProperties: false
+      required: [recipient, folder, every, keep]
+      properties:
+        recipient: {type: string, description: The public key that `backup keygen` prints.}
+        folder: {type: string, description: An absolute path on each node.}
+        every: {$ref: '#/components/schemas/Span'}
+        keep: {type: integer, minimum: 1, maximum: 1000}
+        history: {type: boolean}
+        command: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/Identifier'}]}
+    BackupScheduleChange:
+      type: object
+      additionalProperties: false
+      required: [changed]
+      properties:
+        changed: {type: boolean}
+    BackupKeys:
+      type: object
+      additionalProperties: false
+      required: [generation, ca]
+      properties:
+        generation: {$ref: '#/components/schemas/Count'}
+        ca: {type: string}
+    BackupSummary:
+      type: object
+      additionalProperties: false
+      required: [path, bytes, history, keys]
+      properties:
+        path: {type: string}
+        bytes: {$ref: '#/components/schemas/Count'}
+        history: {type: boolean}
+        keys: {$ref: '#/components/schemas/BackupKeys'}
+    CompletedBackup:
+      type: object
+      additionalProperties: false
+      required: [at, file]
+      properties:
+        at: {$ref: '#/components/schemas/Time'}
+        file: {$ref: '#/components/schemas/BackupSummary'}
+    BackupFailure:
+      type: object
+      additionalProperties: false
+      required: [at, message, has_file]
+      properties:
+        at: {$ref: '#/components/schemas/Time'}
+        message: {type: string}
+        has_file: {type: boolean}
+    NodeBackups:
+      type: object
+      additionalProperties: false
+      required: [round, scheduled, manual, failure]
+      properties:
+        round: {$ref: '#/components/schemas/Count'}
+        scheduled: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/CompletedBackup'}]}
+        manual: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/CompletedBackup'}]}
+        failure: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/BackupFailure'}]}
+    NodeBackupStatus:
+      type: object
+      additionalProperties: false
+      required: [node, name, backups]
+      properties:
+        node: {$ref: '#/components/schemas/NodeId'}
+        name: {type: string}
+        backups: {$ref: '#/components/schemas/NodeBackups'}
+    BackupStatus:
+      type: object
+      additionalProperties: false
+      required: [schedule, round, keys, nodes]
+      properties:
+        schedule: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/BackupSchedule'}]}
+        round: {$ref: '#/components/schemas/Count'}
+        keys: {$ref: '#/components/schemas/BackupKeys'}
+        nodes: {type: array, items: {$ref: '#/components/schemas/NodeBackupStatus'}}
     DrillName: {type: string, pattern: '^[a-z0-9-]{1,40}$'}
     Drill:
       oneOf:
@@ -3723,8 +3998,28 @@ components:
         site_url: {type: string}
         joined_at: {$ref: '#/components/schemas/Time'}
         leaving_since: {$ref: '#/components/schemas/TimeOrNone'}
+        zone: {type: [string, 'null']}
+        tie_breaker: {type: boolean}
         removed_at: {$ref: '#/components/schemas/TimeOrNone'}
+    NewNodeRole:
+      type: object
+      additionalProperties: false
+      required: [role]
+      properties:
+        role: {enum: [voter, site-learner, dmz-learner], description: A change to or from dmz-learner is refused.}
     Place: {type: object, additionalProperties: false, required: [cluster_address], properties: {cluster_address: {type: string, examples: ['node2.example:7400']}}}
+    Zone: {type: string, pattern: '^[!-~]{1,40}$', description: 'What can fail as a whole, such as a data centre. It is stored in lower case.'}
+    NewZone: {type: object, additionalProperties: false, required: [zone], properties: {zone: {$ref: '#/components/schemas/Zone'}}}
+    NewTieBreaker: {type: object, additionalProperties: false, required: [tie_breaker], properties: {tie_breaker: {type: boolean}}}
+    ZoneLoss:
+      type: object
+      additionalProperties: false
+      required: [survives, stops_realm, voters_without_zone, silent_voters]
+      properties:
+        survives: {type: [boolean, 'null'], description: 'Whether a majority remains after the loss of any one zone. Null if unknown.'}
+        stops_realm: {type: array, items: {$ref: '#/components/schemas/Zone'}, description: 'The zones without which no majority answers.'}
+        voters_without_zone: {type: array, items: {$ref: '#/components/schemas/NodeId'}}
+        silent_voters: {type: array, items: {$ref: '#/components/schemas/NodeId'}, description: 'They count as lost already.'}
     NewSiteUrl: {type: object, additionalProperties: false, required: [url], properties: {url: {type: string, pattern: '^https://'}}}
     Transfer: {type: object, additionalProperties: false, properties: {to: {$ref: '#/components/schemas/NodeIdOrNone'}}}
     Leader: {type: object, additionalProperties: false, required: [leader], properties: {leader: {$ref: '#/components/schemas/NodeId'}}}
@@ -3775,6 +4070,7 @@ components:
       additionalProperties: false
       required: [token, node, csr]
       properties:
+        zone: {$ref: '#/components/schemas/Zone'}
         token: {type: string}
         node:
           type: object
@@ -3791,6 +4087,7 @@ components:
         role: {$ref: '#/components/schemas/Role'}
         certificate: {type: string}
         authority: {type: string}
+    BackupRequest: {type: object, additionalProperties: false, required: [recipient], properties: {recipient: {type: string, description: 'As `passquorum backup keygen` prints it.', pattern: '^pqr1[.]'}, history: {type: boolean, description: Include the history.}}}
     Recipient: {type: object, additionalProperties: false, required: [recipient], properties: {recipient: {type: string, description: 'As `passquorum backup keygen` prints it.', pattern: '^pqr1[.]'}}}
     Keys:
       type: object
@@ -3803,6 +4100,25 @@ components:
         older: {type: array, items: {type: object, additionalProperties: false, required: [generation, until], properties: {generation: {type: integer}, until: {$ref: '#/components/schemas/Time'}}}}
         due: {type: boolean}
         uses: {type: object, propertyNames: {pattern: '^[0-9]+$'}, additionalProperties: {type: object, additionalProperties: false, required: [to_reseal, audit], properties: {to_reseal: {type: integer}, audit: {type: integer}}}}
+        ca:
+          type: object
+          additionalProperties: false
+          required: [phase, stolen, waiting_for, certificates]
+          properties:
+            phase: {enum: [idle, data-key, trust, operator, renewal]}
+            stolen: {type: boolean}
+            waiting_for: {type: array, items: {$ref: '#/components/schemas/NodeId'}}
+            certificates: {type: array, items: {type: string}, description: The trusted CAs in PEM. The first one signs.}
+    CaStep:
+      oneOf:
+        - type: object
+          additionalProperties: false
+          required: [action]
+          properties:
+            action: {enum: [begin]}
+            stolen: {type: boolean}
+            authority: {type: object, additionalProperties: false, required: [certificate, key], properties: {certificate: {type: string}, key: {type: string}}}
+        - {type: object, additionalProperties: false, required: [action], properties: {action: {enum: [continue, cancel]}}}
     Generation: {type: object, additionalProperties: false, required: [generation], properties: {generation: {type: integer}}}
     CertificateEnd: {type: object, additionalProperties: false, required: [ends_at], properties: {ends_at: {$ref: '#/components/schemas/Time'}}}
     Level: {type: object, additionalProperties: false, required: [level], properties: {level: {type: integer, minimum: 1}}}
@@ -4208,7 +4524,7 @@ components:
             seen: {type: integer}
             found: {type: integer}
             failed: {type: integer}
-            users: {type: array, items: {type: object, additionalProperties: false, required: [user, dn], properties: {user: {type: string}, dn: {type: string}}}}
+            users: {type: array, items: {type: object, additionalProperties: false, required: [user, dn], properties: {user: {type: string}, dn: {type: string}, email: {type: string}, other_methods: {type: boolean}}}}
             problems: {type: array, items: {type: object, additionalProperties: false, required: [user, code, why], properties: {user: {type: string}, code: {type: string}, why: {type: string}}}}
             done: {type: boolean}
     CountLine:

@@ -3,7 +3,7 @@
 use crate::epochs::{await_mirror, edit_containers, recover, run_until_exit};
 use crate::harness::places::await_affected;
 use crate::harness::{BlockedCallers, Rig, Row, World};
-use crate::runbooks::join;
+use crate::runbooks::rejoin;
 
 pub(crate) const ROWS: &[Row] = &[
     Row {
@@ -22,7 +22,7 @@ pub(crate) const ROWS: &[Row] = &[
         rig: Rig::Demo,
         quick: false,
         code: "old-cluster-running",
-        remedy: "empty its data directory",
+        remedy: "passquorum rejoin",
         ask: &[1],
         resets_work: true,
         cause: |w| Box::pin(start_old_voter(w)),
@@ -54,7 +54,7 @@ async fn start_old_voter(world: &mut World) {
 
 async fn rejoin_old_voter(world: &mut World) {
     let token = world.run(1, &["token", "create", "--role", "voter"], "").await;
-    join(world, 2, &token).await;
+    rejoin(world, 2, &token).await;
 }
 
 async fn occupy_container(world: &World) {

@@ -125,10 +125,11 @@ async fn kill_all(world: &mut World) {
 async fn join_the_others(world: &mut World) {
     for node in [2, 3] {
         let token = enter(world, 1, "passquorum token create --role voter").await;
-        join(world, node, &token).await;
+        rejoin(world, node, &token).await;
     }
     let token = enter(world, 1, "passquorum token create --role dmz-learner").await;
-    join(world, 4, &token).await;
+    rejoin(world, 4, &token).await;
+    enter(world, 1, "passquorum methods report --no-recovery-codes").await;
     await_three_voters(world).await;
     world.await_resets(&[4]).await;
 }
@@ -141,6 +142,12 @@ pub(crate) async fn join(world: &mut World, node: u64, token: &str) {
         world.site(node).trim_start_matches("https://"),
     );
     recreate(world, node, &fill(&command, &[]), token).await;
+}
+
+pub(crate) async fn rejoin(world: &mut World, node: u64, token: &str) {
+    let command = "passquorum rejoin --token - --server https://n1.corp.example:8443";
+    world.run(node, &fill(command, &[("https://n1.corp.example:8443", world.site(1))]), token).await;
+    world.cluster.restart(node).await.unwrap();
 }
 
 /// Empties a data directory, creates a node there, puts the settings back and starts it.

@@ -73,10 +73,13 @@ fn section_name(key: &CellKey) -> &'static str {
     match key {
         CellKey::Realm => "realm",
         CellKey::Config => "configuration",
+        CellKey::Backups => "backup schedule",
         CellKey::Totals => "totals",
         CellKey::Instance(_) => "nodes",
+        CellKey::Placement(_) => "zones of nodes",
         CellKey::Wrap(_) => "key wraps",
         CellKey::Keys => "key generations",
+        CellKey::Cas => "other CAs",
         CellKey::Certificate(_) => "certificates",
         CellKey::JoinToken(_) => "join tokens",
         CellKey::ApiToken(_) => "API tokens",

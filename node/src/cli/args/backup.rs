@@ -1,6 +1,6 @@
 //! The grammar of sealed files: taking, checking and restoring backups, recovery, and portable configurations.
 
-use super::{DataDirArgs, NewNodeArgs, OutputArgs};
+use super::{DataDirArgs, NewNodeArgs, OutputArgs, RestoreCaArgs};
 use crate::keys::sealed_file::Recipient;
 use clap::{Args, Subcommand};
 use passquorum_domain::policy::workflow::Identifier;
@@ -26,6 +26,9 @@ pub struct BackupArgs {
     /// Who can open it.
     #[command(flatten)]
     pub seal: SealArgs,
+    /// Include the history, not only the latest 10,000 audit records.
+    #[arg(long)]
+    pub history: bool,
 }
 
 /// `backup` and a word.
@@ -150,6 +153,12 @@ pub struct RestoreArgs {
     /// Keep the backup's API tokens valid, even those that were revoked after the backup. Without this option all are revoked.
     #[arg(long)]
     pub keep_api_tokens: bool,
+    /// Its CA.
+    #[command(flatten)]
+    pub ca: RestoreCaArgs,
+    /// Do not ask for confirmation at a terminal.
+    #[arg(long)]
+    pub yes: bool,
     /// What opens it.
     #[command(flatten)]
     pub open: OpenArgs,
@@ -167,9 +176,12 @@ pub struct RecoverArgs {
     /// The data directory of another surviving node, or a copy of it, to check that it has no newer data; can be repeated.
     #[arg(long, value_name = "DIR")]
     pub compare: Vec<PathBuf>,
-    /// Do not ask for confirmation. Data that only the lost nodes had is lost, and other surviving nodes are shut out for good.
+    /// Do not ask for confirmation. Data that only the lost nodes had is lost, and other surviving nodes are shut out until they rejoin.
     #[arg(long)]
     pub yes_i_accept_data_loss: bool,
+    /// Keep users' recovery codes valid, even those that were used or replaced after this node's last entry.
+    #[arg(long)]
+    pub keep_recovery_codes: bool,
 }
 
 /// `config import`.

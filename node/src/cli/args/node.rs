@@ -1,8 +1,10 @@
 //! The grammar of `node` and `replace`.
 
-use super::{OutputArgs, parse_node_id, parse_span};
+use super::{OutputArgs, parse_node_id, parse_role, parse_span};
 use crate::config::{HostPort, SiteUrl};
 use clap::{Args, Subcommand};
+use passquorum_domain::state::instance::NodeRole;
+use passquorum_domain::state::placement::Zone;
 use passquorum_domain::types::ids::NodeId;
 use passquorum_domain::types::time::Span;
 
@@ -13,6 +15,10 @@ pub enum NodeCommand {
     List(OutputArgs),
     /// Let a node with the role voter vote, once it has caught up.
     Promote(NodeArgs),
+    /// Make a site learner a voter, or a voter a site learner, while it runs.
+    SetRole(SetRoleArgs),
+    /// Make a site learner the only voter, and the present voter a site learner. No write is lost.
+    Switch(SwitchArgs),
     /// Change the URL at which users and legacy clients reach a node's sites.
     SetUrl(SetUrlArgs),
     /// Permanently remove a node. Its id is never used again.
@@ -20,6 +26,12 @@ pub enum NodeCommand {
     /// Change the address at which the other nodes reach a node, such as one in the DMZ whose host moved. A node whose
     /// `cluster.address` was changed reports it itself when it starts.
     Move(MoveArgs),
+    /// Give this stopped node the new cluster addresses of its peers, if too many have moved at once to elect a leader.
+    SetPeers(SetPeersArgs),
+    /// Set a node's zone, such as its data centre. `status` says which zone's loss stops the realm.
+    SetZone(SetZoneArgs),
+    /// Mark a voter to hand leadership on, so that it only breaks ties.
+    SetTieBreaker(TieBreakerArgs),
     /// Transfer leadership to another voter: the given one, or the one with the most complete log.
     TransferLeader(TransferArgs),
     /// Renew the key and certificate of this host's node now. The node also does this itself before they expire.
@@ -37,6 +49,34 @@ pub struct NodeArgs {
     /// The node's id.
     #[arg(value_parser = parse_node_id)]
     pub node: NodeId,
+}
+
+/// `node set-role`.
+#[derive(Debug, Clone, Args)]
+pub struct SetRoleArgs {
+    /// Which node.
+    #[command(flatten)]
+    pub of: NodeArgs,
+    /// The new role: voter or site-learner.
+    #[arg(value_parser = parse_role)]
+    pub role: NodeRole,
+    /// Take the vote although another node is down or behind. That node may have to join again.
+    #[arg(long)]
+    pub force: bool,
+}
+
+/// `node switch`.
+#[derive(Debug, Clone, Args)]
+pub struct SwitchArgs {
+    /// Which node to ask, and the form of the answer.
+    #[command(flatten)]
+    pub output: OutputArgs,
+    /// The next voter's id.
+    #[arg(long, value_parser = parse_node_id)]
+    pub to: NodeId,
+    /// Switch although a third node is down or behind. That node may have to join again.
+    #[arg(long)]
+    pub force: bool,
 }
 
 /// `node set-url`.
@@ -92,4 +132,48 @@ pub struct TransferArgs {
     /// The next leader's id.
     #[arg(long, value_parser = parse_node_id)]
     pub to: Option<NodeId>,
+}
+
+/// `node set-zone`.
+#[derive(Debug, Clone, Args)]
+pub struct SetZoneArgs {
+    /// Which node.
+    #[command(flatten)]
+    pub of: NodeArgs,
+    /// Such as berlin-1.
+    pub zone: Zone,
+}
+
+/// `node set-tie-breaker`.
+#[derive(Debug, Clone, Args)]
+pub struct TieBreakerArgs {
+    /// Which node.
+    #[command(flatten)]
+    pub of: NodeArgs,
+    /// Remove the mark.
+    #[arg(long)]
+    pub off: bool,
+}
+
+/// `node set-peers`.
+#[derive(Debug, Clone, Args)]
+pub struct SetPeersArgs {
+    /// The stopped node, and the form of the answer.
+    #[command(flatten)]
+    pub output: OutputArgs,
+    /// The id and new address of each node that has moved. The list replaces an earlier one.
+    #[arg(required = true, value_name = "ID=HOST:PORT", value_parser = parse_peer_address)]
+    pub peers: Vec<PeerAddress>,
+}
+
+#[derive(Debug, Clone)]
+pub struct PeerAddress {
+    pub node: NodeId,
+    pub address: HostPort,
+}
+
+fn parse_peer_address(text: &str) -> Result<PeerAddress, String> {
+    let (node, address) = text.split_once('=').ok_or("use ID=HOST:PORT, such as 2=n2.corp.example:7400")?;
+    let address = address.parse::<HostPort>().map_err(|error| error.to_string())?;
+    Ok(PeerAddress { node: parse_node_id(node)?, address })
 }

@@ -23,12 +23,21 @@ use serde_json::{Value, json};
 use std::io::{BufReader, Write as _};
 use std::path::Path;
 
+/// Whoever types one of these means a command, and expects no file with all keys.
+const COMMAND_WORDS: [&str; 6] = ["list", "ls", "show", "status", "check", "restore"];
+
 pub(super) async fn run(args: BackupArgs) -> Result<(), CliError> {
     match args.command {
         Some(BackupCommand::Verify(args)) => verify(&args),
         Some(BackupCommand::Keygen(args)) => keygen(&args),
         Some(BackupCommand::Schedule(command)) => schedule::run(command).await,
         None => match &args.file {
+            Some(file) if file.to_str().is_some_and(|word| COMMAND_WORDS.contains(&word)) => {
+                let word = file.display();
+                Err(CliError::usage(format!(
+                    "backup has no command {word}; passquorum backup schedule show lists the last backups. For a file of that name, write ./{word}"
+                )))
+            }
             Some(file) => create_backup(&args, file).await,
             None => Err(CliError::usage("name a file")),
         },
@@ -38,7 +47,7 @@ pub(super) async fn run(args: BackupArgs) -> Result<(), CliError> {
 async fn create_backup(args: &BackupArgs, file: &Path) -> Result<(), CliError> {
     let client = LocalClient::new(data_dir(&args.output.local.dir)?);
     let before = client.get::<BackupStatus>(schedule::API_PATH).await;
-    let saved = download_sealed(&client, "/api/v1/backups", file, &args.seal).await?;
+    let saved = download_sealed(&client, "/api/v1/backups", file, &args.seal, args.history).await?;
     let verified = match &saved.key {
         Some(key) => {
             let sealed = SealedFile::read(BufReader::new(saved.file.reader()?));
@@ -95,12 +104,20 @@ pub(super) async fn download_sealed(
     path: &str,
     file: &Path,
     seal: &SealArgs,
+    with_history: bool,
 ) -> Result<DownloadedFile, CliError> {
     if file.exists() {
         return Err(CliError::usage(format!("{} already exists; choose another name", file.display())));
     }
     let open_file::SealTarget { recipient, key } = open_file::choose_recipient(seal)?;
-    let mut download = client.stream_post(path, &json!({ "recipient": recipient.to_string() })).await?;
+    let recipient = recipient.to_string();
+    // An earlier release refuses a field that it does not know.
+    let body = if with_history {
+        json!({ "recipient": recipient, "history": true })
+    } else {
+        json!({ "recipient": recipient })
+    };
+    let mut download = client.stream_post(path, &body).await?;
     let mut saved = NewSecretFile::create(file)?;
     while let Some(chunk) = download.next_chunk().await? {
         saved.write_all(&chunk)?;

@@ -12,8 +12,10 @@ use crate::keys::node_keys::{KeyFolder, NewKeys};
 use crate::server::compose;
 use passquorum_domain::config::{ConfigChange, RealmConfig};
 use passquorum_domain::ports::{Clock as _, Consensus as _, UpgradeAdmin as _, random_uuid};
+use passquorum_domain::projections::backups::SCHEDULE_COMMANDS;
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::{Action, Command};
+use passquorum_domain::state::placement::PlacementChange;
 use passquorum_domain::types::ids::RequestId;
 use passquorum_raft::Cluster;
 use passquorum_sites_engine::configuration::setup;
@@ -32,11 +34,12 @@ pub(super) async fn run(args: InitArgs) -> Result<(), CliError> {
         "then set the realm up in a browser, with this link that works once and for a day: {link}"
     ))?;
     print_line("then create a token for each further node: passquorum token create --role voter")?;
+    print_line(&format!("then schedule backups: {SCHEDULE_COMMANDS}"))?;
     print_line("at any time, this names the next step: passquorum status")
 }
 
 /// Reads the files of the operator's own CA.
-fn load_ca(certificate: &Path, key: &Path) -> Result<NewCa, CliError> {
+pub(super) fn load_ca(certificate: &Path, key: &Path) -> Result<NewCa, CliError> {
     let certificate = input_file::read_ca_certificates(certificate)?;
     let key = passquorum_text::normalize_pem(&secret_file::read(key)?)
         .map_err(|error| CliError::usage(format!("--authority-key: {error}")))?;
@@ -82,18 +85,18 @@ pub(super) async fn create_realm_with(
         cluster.propose(bootstrap.certify).await??;
         // A new realm never has to run an earlier program.
         cluster.finalise_upgrade(Actor::LocalOperator(FIRST_NODE)).await?;
+        let command = |action| {
+            let at = env.clock.now();
+            let request = RequestId::internal(at, random_uuid(env.entropy.as_ref()));
+            Command { request, at, actor: Actor::LocalOperator(FIRST_NODE), detail: None, action }
+        };
+        if let Some(zone) = config.initial_zone.clone() {
+            cluster.propose(command(Action::PlaceNode(FIRST_NODE, PlacementChange::Zone(zone)))).await??;
+        }
         if realm != RealmConfig::empty() {
             let base = cluster.local_state().config().map(|config| config.revision).unwrap_or_default();
-            let at = env.clock.now();
-            cluster
-                .propose(Command {
-                    request: RequestId::internal(at, random_uuid(env.entropy.as_ref())),
-                    at,
-                    actor: Actor::LocalOperator(FIRST_NODE),
-                    detail: None,
-                    action: Action::change_config(base, ConfigChange::Replace(Box::new(realm))),
-                })
-                .await??;
+            let change = ConfigChange::Replace(Box::new(realm));
+            cluster.propose(command(Action::change_config(base, change))).await??;
         }
         populate(&cluster, &bootstrap.keyring).await
     };

@@ -65,7 +65,7 @@ pub(super) fn new_node_config(args: &NewNodeArgs) -> Result<NodeConfig, CliError
         found.map(|found| found.map(|address| address.ip()).collect()).unwrap_or_default()
     });
     let config = NodeConfig::new(data, name.to_owned(), cluster, site, args.site_url.clone());
-    Ok(NodeConfig { cluster_listen, engine: args.engine, ..config })
+    Ok(NodeConfig { cluster_listen, engine: args.engine, initial_zone: args.zone.clone(), ..config })
 }
 
 /// Where to listen for peers if this host resolves its own name to loopback, where no peer could connect. Debian's
@@ -124,6 +124,7 @@ pub(super) async fn join(
         token: parsed.reveal(),
         node: describe_node(config, &keys),
         csr: keys.signing_request()?,
+        zone: config.initial_zone.clone(),
     };
     let mut errors = Vec::new();
     for server in servers {

@@ -67,6 +67,7 @@ fn render(KeyListing { keys, uses, ca }: &KeyListing) -> String {
 }
 
 async fn rotate(output: &OutputArgs) -> Result<(), CliError> {
+    super::backup_warning::warn_before_rotation(output).await;
     let response: Value = client(output)?.post("/api/v1/keys/rotate", &json!({})).await?;
     if output.json {
         return print_line(&response.to_string());
@@ -76,6 +77,7 @@ async fn rotate(output: &OutputArgs) -> Result<(), CliError> {
 }
 
 async fn retire(args: &RetireArgs) -> Result<(), CliError> {
+    super::backup_warning::confirm_without_backup(&args.output).await?;
     let path = format!("/api/v1/keys/{}", args.generation);
     client(&args.output)?.send(Method::DELETE, &path, &[], Vec::new()).await?;
     if args.output.json {

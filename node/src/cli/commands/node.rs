@@ -2,8 +2,12 @@
 
 use super::ownership::owned_data_dir;
 use super::{CliError, data_dir, format_date, print_line};
-use crate::cli::args::{MoveArgs, NodeArgs, NodeCommand, OutputArgs, RemoveArgs, SetUrlArgs};
+use crate::cli::args::{
+    MoveArgs, NodeArgs, NodeCommand, OutputArgs, RemoveArgs, SetPeersArgs, SetRoleArgs, SetUrlArgs,
+    SwitchArgs,
+};
 use crate::cli::client::LocalClient;
+use crate::host::data_dir::DataDir;
 use crate::host::last_stop;
 use crate::host::pid_file::PidFile;
 use http::Method;
@@ -12,6 +16,7 @@ use passquorum_domain::types::ids::NodeId;
 use passquorum_domain::types::time::Timestamp;
 use serde::Deserialize;
 use serde_json::{Value, json};
+use std::collections::BTreeMap;
 
 #[derive(Deserialize)]
 struct NodeListEntry {
@@ -32,12 +37,23 @@ pub(super) async fn run(command: NodeCommand) -> Result<(), CliError> {
             let path = format!("/api/v1/nodes/{}/promote", args.node);
             change_node(&args, Method::POST, &path, Vec::new(), "promoted").await
         }
+        NodeCommand::SetRole(SetRoleArgs { of: target, role, force }) => {
+            let path = format!("/api/v1/nodes/{}/role?force={force}", target.node);
+            let body = json!({ "role": role }).to_string();
+            change_node(&target, Method::PUT, &path, body.into_bytes(), &format!("made a {role}")).await
+        }
+        NodeCommand::Switch(SwitchArgs { output, to, force }) => {
+            let path = format!("/api/v1/nodes/{to}/switch?force={force}");
+            let target = NodeArgs { output, node: to };
+            change_node(&target, Method::POST, &path, Vec::new(), "made the only voter").await
+        }
         NodeCommand::SetUrl(SetUrlArgs { of: target, url }) => {
             let path = format!("/api/v1/nodes/{}/site-url", target.node);
             let body = json!({ "url": url });
             change_node(&target, Method::PUT, &path, body.to_string().into_bytes(), "given its URL").await
         }
         NodeCommand::Remove(RemoveArgs { of: target, force }) => {
+            super::backup_warning::warn_before_removal(&target.output, target.node).await;
             let query = if force { "?force=true" } else { "" };
             let path = format!("/api/v1/nodes/{}{query}", target.node);
             change_node(&target, Method::DELETE, &path, Vec::new(), "removed").await
@@ -46,6 +62,18 @@ pub(super) async fn run(command: NodeCommand) -> Result<(), CliError> {
             let body = json!({ "cluster_address": cluster_address.to_string() }).to_string();
             let path = format!("/api/v1/nodes/{}/address", target.node);
             change_node(&target, Method::PUT, &path, body.into_bytes(), "moved").await
+        }
+        NodeCommand::SetPeers(args) => set_peers(args).await,
+        NodeCommand::SetZone(args) => {
+            let path = format!("/api/v1/nodes/{}/zone", args.of.node);
+            let body = json!({ "zone": args.zone }).to_string();
+            change_node(&args.of, Method::PUT, &path, body.into_bytes(), "given its zone").await
+        }
+        NodeCommand::SetTieBreaker(args) => {
+            let path = format!("/api/v1/nodes/{}/tie-breaker", args.of.node);
+            let body = json!({ "tie_breaker": !args.off }).to_string();
+            let outcome = if args.off { "unmarked as a tie-breaker" } else { "marked as a tie-breaker" };
+            change_node(&args.of, Method::PUT, &path, body.into_bytes(), outcome).await
         }
         NodeCommand::Renew(output) => renew_certificate(&output).await,
         NodeCommand::Resume(output) => resume(&output),
@@ -78,12 +106,35 @@ async fn renew_certificate(output: &OutputArgs) -> Result<(), CliError> {
     print_line(&format!("the node has a new certificate, which expires on {}", format_date(ends_at)))
 }
 
-fn resume(output: &OutputArgs) -> Result<(), CliError> {
+fn data_dir_with_store(output: &OutputArgs) -> Result<DataDir, CliError> {
     let data = owned_data_dir(&output.local.dir)?;
     // Opening a storage that does not exist would create it.
     if !data.store_dir().is_dir() {
         return Err(CliError::usage(format!("{} contains no node", data.path().display())));
     }
+    Ok(data)
+}
+
+async fn set_peers(args: SetPeersArgs) -> Result<(), CliError> {
+    let mut addresses = BTreeMap::new();
+    for peer in args.peers {
+        if addresses.insert(peer.node, peer.address).is_some() {
+            return Err(CliError::usage(format!("node {} is named twice; give it one address", peer.node)));
+        }
+    }
+    let data = data_dir_with_store(&args.output)?;
+    let _claim = PidFile::acquire(&data.pid_file())?;
+    passquorum_raft::set_peer_addresses(&data.store_dir(), &addresses).await?;
+    if args.output.json {
+        return print_line(&json!({ "peers": addresses }).to_string());
+    }
+    print_line("this node uses these addresses until the realm has recorded the moves")?;
+    let start = data.start_command();
+    print_line(&format!("check its own address under [cluster] in node.toml, then start it with: {start}"))
+}
+
+fn resume(output: &OutputArgs) -> Result<(), CliError> {
+    let data = data_dir_with_store(output)?;
     let _claim = PidFile::acquire(&data.pid_file())?;
     let epoch = passquorum_raft::resume_superseded(&data.store_dir())?
         .ok_or_else(|| CliError::failed("no newer epoch has stopped this node; nothing was changed"))?;

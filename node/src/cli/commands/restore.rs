@@ -1,12 +1,13 @@
 //! `restore`: makes a new cluster from a backup, with this host as its first node. The new epoch shuts out the nodes
 //! of the earlier cluster. Further nodes join as usual, unless it is a test copy.
 
-use super::{CliError, join, open_file, print_line};
+use super::{CliError, join, open_file, print_line, restore_ca};
 use crate::background::backup::Backup;
 use crate::cli::args::RestoreArgs;
 use crate::config::file;
 use crate::host::env::NodeEnv;
 use crate::host::secret_file;
+use crate::keys::ca::verify;
 use crate::keys::certifier::CertificateSubject;
 use crate::keys::keyring::Keyring;
 use crate::keys::node_keys::{KeyFolder, NewKeys};
@@ -44,6 +45,7 @@ pub(super) async fn run(args: RestoreArgs) -> Result<(), CliError> {
     allowed.map_err(|error| CliError::usage(error.to_string()))?;
 
     let env = NodeEnv::system()?;
+    super::losses::confirm_restore(&args, &state, env.clock.now())?;
     let keyring = Arc::new(Keyring::empty(Arc::clone(&env.entropy)));
     let sealing = state.keys().ok_or(VaultError::NoKey)?.sealing;
     keyring.load_wrap(&wrap_key, header.realm, &key, sealing)?;
@@ -57,6 +59,14 @@ pub(super) async fn run(args: RestoreArgs) -> Result<(), CliError> {
     let at = env.clock.now();
     let number = epoch::next_number(header.epoch, at);
     let node = state.begin_epoch(NewEpoch { epoch: number, founder, at, index: header.index })?;
+    let ca_notices = restore_ca::choose(&args.ca, &mut state, node, &keys.wrap, &keyring, &env)?;
+    if let Some(zone) = config.initial_zone.clone()
+        && !state.place_founder(node, zone, at)
+    {
+        print_line(
+            "--zone is ignored below feature level 9; after the upgrade run: passquorum node set-zone",
+        )?;
+    }
     let csr = keys.signing_request()?;
     let subject = CertificateSubject {
         node,
@@ -67,6 +77,9 @@ pub(super) async fn run(args: RestoreArgs) -> Result<(), CliError> {
     let certified = epoch::certifier(keyring, &env).sign_for(&state, &subject, &csr)?;
     state.certify_founder(node, certified.expires_at, at)?;
     let ca = state.realm().map(|realm| realm.authority.clone()).ok_or(VaultError::NoKey)?;
+    if args.ca.authority_cert.is_some() {
+        verify(&certified.certificate, &ca, env.clock.now())?;
+    }
 
     config.data.create()?;
     // The marker comes first, so that no interrupted restore leaves a copy without it.
@@ -105,6 +118,7 @@ pub(super) async fn run(args: RestoreArgs) -> Result<(), CliError> {
     if let Some(entries) = history_entries {
         print_line(&format!("the history is restored, with {entries} entries"))?;
     }
+    ca_notices.into_iter().try_for_each(print_line)?;
     print_line(&format!("start it with: {}", config.data.start_command()))?;
     print_line(if args.test {
         TEST_COPY_NOTICE

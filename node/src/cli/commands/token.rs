@@ -151,6 +151,7 @@ async fn revoke(args: &RevokeTokenArgs) -> Result<(), CliError> {
 pub(super) async fn create_replacement_token(args: &ReplaceArgs) -> Result<(), CliError> {
     let ReplaceArgs { of: target, life: lifetime } = args;
     let body = json!({ "replaces": target.node, "life_seconds": lifetime.0 / 1000 });
+    super::backup_warning::warn_before_removal(&target.output, target.node).await;
     create_and_print(&target.output, "/api/v1/join-tokens", &body).await?;
     if !target.output.json {
         eprint_line(&format!(

@@ -37,6 +37,7 @@ struct Source {
     requests: watch::Sender<u32>,
     has_quorum: AtomicBool,
     clock_is_fit: AtomicBool,
+    role: watch::Sender<NodeRole>,
 }
 
 impl Source {
@@ -47,6 +48,7 @@ impl Source {
             requests: watch::Sender::new(0),
             has_quorum: AtomicBool::new(true),
             clock_is_fit: AtomicBool::new(true),
+            role: watch::Sender::new(IDENTITY.role),
         })
     }
 }
@@ -76,6 +78,10 @@ impl CertificateSource for Source {
 
     fn state(&self) -> Arc<RealmState> {
         Arc::default()
+    }
+
+    fn registered_role(&self) -> Option<NodeRole> {
+        Some(*self.role.borrow())
     }
 
     fn leadership(&self) -> Leadership {
@@ -278,4 +284,14 @@ fn a_plan_falls_between_seventeen_thirtieths_and_two_thirds_of_the_life() {
     assert_eq!(RenewalPlan::new(validity, &All(0)).due_at, Timestamp(60 * DAY.0));
     let earliest = RenewalPlan::new(validity, &All(255)).due_at;
     assert!(earliest > Timestamp(51 * DAY.0) && earliest < Timestamp(51 * DAY.0 + 60_000 * 60));
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_certificate_with_another_role_than_the_registry_is_renewed() {
+    let world = world();
+    world.source.role.send_replace(NodeRole::Voter);
+    let (_trigger, stop) = shutdown::channel();
+    tokio::spawn(Arc::clone(&world.renewal).run(Arc::new(SystemEntropy), stop));
+    let mut requests = world.source.requests.subscribe();
+    assert!(tokio::time::timeout(CHECK_INTERVAL, requests.changed()).await.is_ok());
 }

@@ -77,7 +77,7 @@ async fn world() -> World {
 fn request(token: &str) -> (JoinRequest, NewKeys) {
     let keys = NewKeys::generate(&SystemEntropy).unwrap();
     let csr = keys.signing_request().unwrap();
-    (JoinRequest { token: token.to_owned(), node: node(&keys.wrap), csr }, keys)
+    (JoinRequest { token: token.to_owned(), node: node(&keys.wrap), csr, zone: None }, keys)
 }
 
 async fn token(world: &World, role: NodeRole) -> String {

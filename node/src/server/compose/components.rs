@@ -1,7 +1,7 @@
 //! Builds the routes and the leader's duties of a node from its parts, by its role.
 
 use super::leader_tasks::LeaderTasks;
-use crate::background::backup::RealmBackups;
+use crate::background::backup::{BackupScheduler, RealmBackups};
 use crate::background::controllers::{ControllerMonitor, SharedBreachList};
 use crate::background::directory_probe::DirectoryProber;
 use crate::background::email::{EmailSender, ServicesWithMail, SmtpTransport};
@@ -76,6 +76,7 @@ impl NodeComponents<'_> {
         directories: Arc<dyn DirectoryProvider>,
         extensions: Arc<dyn ExtensionRunner>,
         history: Arc<impl History + HistoryAdmin + 'static>,
+        backups: Arc<RealmBackups>,
     ) -> Ports {
         let env = self.env;
         let is_test_copy = self.config.data.is_test_copy();
@@ -108,12 +109,7 @@ impl NodeComponents<'_> {
                 clock: Arc::clone(&env.clock),
                 entropy: Arc::clone(&env.entropy),
             }),
-            backups: Arc::new(RealmBackups::new(
-                Arc::clone(self.cluster),
-                Arc::clone(self.keyring),
-                Arc::clone(&env.clock),
-                Arc::clone(&env.entropy),
-            )),
+            backups,
             key_admin: Arc::new(NodeKeyAdmin {
                 renewal: Arc::clone(self.renewal),
                 keys: Arc::clone(self.key_rotation),
@@ -128,6 +124,15 @@ impl NodeComponents<'_> {
             }),
         };
         if is_test_copy { test_copy::confine(ports) } else { ports }
+    }
+
+    fn backups(&self) -> RealmBackups {
+        RealmBackups::new(
+            Arc::clone(self.cluster),
+            Arc::clone(self.keyring),
+            Arc::clone(&self.env.clock),
+            Arc::clone(&self.env.entropy),
+        )
     }
 
     fn services(&self) -> NetworkServices {
@@ -183,7 +188,15 @@ impl NodeComponents<'_> {
         let vault = Arc::clone(self.keyring);
         let clock = Arc::clone(&self.env.clock);
         let history = NodeHistory::new(Arc::clone(cluster), vault, clock, &self.config.data);
-        let ports = self.ports(directories, Arc::clone(self.extensions) as _, Arc::clone(&history));
+        let backups = Arc::new(self.backups().with_history(Arc::clone(&history)));
+        let extensions = Arc::clone(self.extensions);
+        let ports = self.ports(directories, extensions, Arc::clone(&history), Arc::clone(&backups));
+        let backup_scheduler = BackupScheduler {
+            ports: ports.clone(),
+            source: backups,
+            extensions: Arc::clone(self.extensions),
+            data_dir: self.config.data.path().to_owned(),
+        };
         let local = local.merge(crate::realm::rollback::router(ports.clone()));
         let mirror = MonitoredMirror::new(mirror, Arc::clone(cluster), ports.clone(), &self.config.data);
         let webhook_sender = self.webhook_sender(&ports);
@@ -219,6 +232,7 @@ impl NodeComponents<'_> {
             mirror,
             daily,
             prober,
+            backup_scheduler,
             notice_ports,
             email_sender: self.email_sender(),
             webhook_sender,
@@ -232,7 +246,12 @@ impl NodeComponents<'_> {
     /// For a DMZ node: the Self-Service site, whose work the voters do, and the health checks. Only the
     /// host's operator can read its status. Monitors can read its metrics.
     pub(super) fn build_dmz(&self, health: Arc<HealthChecker>) -> NodeRouters {
-        let ports = self.ports(Arc::new(NoDirectories), Arc::new(NoExtensions), Arc::new(NoHistory));
+        let ports = self.ports(
+            Arc::new(NoDirectories),
+            Arc::new(NoExtensions),
+            Arc::new(NoHistory),
+            Arc::new(self.backups()),
+        );
         let gateway = Arc::new(GatewayClient(Arc::clone(self.cluster)));
         let local = monitoring::router(self.monitoring_state(&health))
             .merge(health::probe_router(Arc::clone(&health)))

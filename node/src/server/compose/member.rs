@@ -4,7 +4,6 @@ use super::StartError;
 use crate::config::NodeConfig;
 use crate::host::env::NodeEnv;
 use crate::realm::test_copy::NoNetwork;
-use passquorum_domain::state::instance::NodeRole;
 use passquorum_domain::types::feature_level::RealmTooOldError;
 use passquorum_domain::types::storage_engine::StorageEngine;
 use passquorum_raft::net::Net;
@@ -42,7 +41,6 @@ pub async fn start_cluster(
             ..RaftTuning::default()
         },
         address: config.cluster_address.clone(),
-        can_campaign: identity.role == NodeRole::Voter,
     };
     let net: Arc<dyn Net> =
         if config.data.is_test_copy() { Arc::new(NoNetwork) } else { Arc::clone(&env.net) };

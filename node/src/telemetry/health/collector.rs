@@ -75,7 +75,12 @@ impl FindingCollector {
             derived.extend(dates.filter_map(|expiry| expiries::expiring_finding(&expiry, now)));
             derived.extend(expiries::expired_node_findings(&state, now));
         }
+        // A DMZ node shows no diagnostics.
+        if cluster.clock_fit && status.connected_voters.is_none() {
+            derived.extend(state.backup_status().findings(now));
+        }
         derived.extend(state_findings(&state, status));
+        derived.extend(ca_rotation_finding(&state));
         board.set_derived(derived);
     }
 
@@ -113,7 +118,7 @@ fn readiness_finding(code: FindingCode, cluster: &ClusterStatus) -> Option<Findi
         ),
         FindingCode::NotMember => (
             format!("{label} has not received its membership from the leader."),
-            "Let the voters reach its cluster port. If passquorum node list on a voter lacks it, join the node again.",
+            "Let the voters reach its cluster port. If passquorum node list on a voter lacks it, use passquorum rejoin --force.",
         ),
         FindingCode::NodeBehind => (
             format!("{label} is too far behind the log to serve users."),
@@ -175,6 +180,13 @@ fn state_findings(state: &RealmState, status: &NodeStatus) -> Vec<Finding> {
         all.push(Finding::new(FindingCode::SetupUnfinished, "The realm has no policy yet.", remedy));
     }
     all
+}
+
+fn ca_rotation_finding(state: &RealmState) -> Option<Finding> {
+    let status = state.ca_status();
+    let (what, remedy) = status.explain()?;
+    let finding = Finding::new(FindingCode::CaRotation, what, remedy);
+    Some(if status.stolen { finding.with_severity(Severity::Warning) } else { finding })
 }
 
 /// Problems of this node's certificates and of its list of breached passwords.

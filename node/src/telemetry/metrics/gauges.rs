@@ -2,25 +2,27 @@
 
 use super::{Metrics, process};
 use crate::host::data_dir::DataDir;
+use crate::host::env::SystemClock;
 use crate::telemetry::health::HealthChecker;
 use crate::telemetry::log_file;
 use crate::telemetry::otlp::{self, ExportOutcome, OtlpSignal};
 use metrics::{counter, describe_counter, describe_gauge, gauge, with_local_recorder};
 use metrics_exporter_prometheus::PrometheusBuilder;
 use passquorum_ad_sync::mirror::MirrorStatus;
-use passquorum_domain::ports::MemberRole;
+use passquorum_domain::ports::{Clock as _, MemberRole};
 use passquorum_domain::projections::controllers::DomainControllers;
 use passquorum_domain::projections::findings::{Finding, Severity};
 use passquorum_domain::rate_limit::LimitKind;
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::controllers::EnforcementStatus;
 use passquorum_domain::state::webhook::WebhookStatus;
+use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::health_report::Expiry;
 use passquorum_domain::types::time::Timestamp;
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
-const GAUGE_HELP: [(&str, &str); 46] = [
+const GAUGE_HELP: [(&str, &str); 48] = [
     ("pq_build_info", "Always 1; the label is the program's version."),
     ("pq_ready", "1 when the node should get traffic, as /ready says."),
     ("pq_finding", "1 for each finding of passquorum status, by code, severity and affected node."),
@@ -58,6 +60,11 @@ const GAUGE_HELP: [(&str, &str); 46] = [
     (
         "pq_certificate_expiry_timestamp_seconds",
         "When a certificate of this node expires, in seconds since the Unix epoch.",
+    ),
+    ("pq_backup_current", "1 when the realm has a recent, completed backup with its newest data key."),
+    (
+        "pq_backup_completed_timestamp_seconds",
+        "When a member last completed a backup, in seconds since the Unix epoch; 0 for never.",
     ),
     ("pq_mail_waiting", "Mails that wait to be sent."),
     ("pq_users", "Users whom policies served at the last count, by registration status."),
@@ -191,6 +198,7 @@ fn record_consensus(health: &HealthChecker) {
     set_gauge("pq_mail_waiting", state.outbox_count().waiting as u64);
     set_gauge("pq_mail_most_attempts", u64::from(max));
     record_webhooks(&state);
+    record_backups(&state, SystemClock.now());
     node_status.controllers.iter().for_each(record_controllers);
     record_users(&state);
     counter!("pq_audit_records_total").absolute(state.totals().audit_seq);
@@ -226,6 +234,18 @@ fn record_controllers(DomainControllers { domain, status }: &DomainControllers) 
             let is_current = u8::from(state == controller.enforcement);
             gauge!("pq_controller_state", "controller" => name(), "state" => state.name()).set(is_current);
         }
+    }
+}
+
+fn record_backups(state: &RealmState, now: Timestamp) {
+    if state.level() < FeatureLevel::NINTH {
+        return;
+    }
+    let status = state.backup_status();
+    set_gauge("pq_backup_current", u64::from(status.check_current(now).is_ok()));
+    for member in &status.nodes {
+        let at = member.backups.last_completed().map_or(0.0, |backup| as_seconds(backup.at));
+        gauge!("pq_backup_completed_timestamp_seconds", "member" => member.node.to_string()).set(at);
     }
 }
 

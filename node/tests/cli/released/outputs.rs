@@ -58,6 +58,8 @@ const COMMANDS: &[&str] = &[
     "node move 1 127.0.0.1:1",
     "node remove 1",
     "node renew",
+    "node set-tie-breaker 1",
+    "node set-zone 1 berlin",
     "node transfer-leader",
     "offline retire 3fa4c2d1",
     "offline rotate",
@@ -160,7 +162,7 @@ fn find_json_commands(parent: &clap::Command) -> Vec<String> {
 #[test]
 fn each_command_with_json_is_covered() {
     // `running.rs` and the tests of the drills and of recovery have these outside their lists.
-    let unlisted = ["connection set", "demo", "drill", "node resume", "recover"];
+    let unlisted = ["rejoin", "connection set", "demo", "drill", "node set-peers", "node resume", "recover"];
     let covered = [COMMANDS, &running::COMMANDS, &running::WITHOUT_DIR, &unlisted].concat();
     let mut names = find_json_commands(&Cli::command());
     assert!(names.iter().any(|name| name == "directory points list"), "{names:?}");

@@ -10,6 +10,7 @@ use crate::config::{Colour, Logo, mask_name};
 use crate::directory::{ClientController, DistinguishedName, PersonQuery};
 use crate::email::{self, EmailAddress, EmailTemplate};
 use crate::ports::connection_point::ExistingPoint;
+use crate::state::placement::Zone;
 use crate::types::address::{HostPort, IpNetwork, SiteUrl};
 use crate::types::ids::RealmId;
 use crate::types::language::Language;
@@ -67,6 +68,7 @@ fn fuzz_admin_input(text: &str) {
     drop(parse_roundtrip::<SiteUrl>(text).map(|url| (url.host(), url.origin())));
     drop(parse_roundtrip::<WebhookUrl>(text).map(|url| (url.host().len(), url.port(), url.path())));
     drop(parse_roundtrip::<ReceiverUrl>(text));
+    drop(parse_roundtrip::<Zone>(text));
     let to_text = |segment| match segment {
         TemplateSegment::Text(text) => text,
         TemplateSegment::Parameter(parameter) => parameter.as_str(),

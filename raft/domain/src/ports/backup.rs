@@ -49,6 +49,7 @@ pub trait BackupService: Send + Sync {
         &self,
         actor: crate::state::audit::Actor,
         recipient: &str,
+        with_history: bool,
     ) -> Result<Box<dyn BackupFile>, BackupError>;
 
     /// Exports the configuration, with the access accounts' passwords, for another realm. The export is audited.

@@ -79,7 +79,7 @@ fn expired_node_finding(node: &Instance) -> Finding {
         )
     } else {
         format!(
-            "A DMZ node cannot renew an expired certificate. Run passquorum replace {id} on a voter, and join the node again with an empty data directory."
+            "A DMZ node cannot renew an expired certificate. Run passquorum replace {id} on a voter, and passquorum rejoin with its token on the node's host."
         )
     };
     let message = format!("The certificate of {name} (node {id}) has expired, so the other nodes refuse it.");

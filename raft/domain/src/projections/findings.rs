@@ -41,7 +41,7 @@ impl MemberHealth {
             (Some(false), _) => Self::Unresponsive,
             _ if member.leader && status.quorum => Self::Leader,
             _ if member.leader => Self::LeaderWithoutQuorum,
-            (_, Some(lag)) if lag >= LAG_THRESHOLD => Self::Lagging(lag),
+            (_, Some(lag)) if lag >= LAG_THRESHOLD || member.is_stalled => Self::Lagging(lag),
             (_, Some(_)) => Self::InSync,
             (_, None) => Self::Unknown,
         }
@@ -68,7 +68,8 @@ pub fn has_shared_names(status: &ClusterStatus) -> bool {
 }
 
 /// What to do while no majority runs.
-const NO_QUORUM_REMEDY: &str = "Start the nodes that do not answer, or repair the network between them. Only when the disks of a majority are lost \
+const NO_QUORUM_REMEDY: &str = "Start the nodes that do not answer, or repair the network between them. If their cluster addresses have changed, \
+     stop each node and give it the new ones with passquorum node set-peers. Only when the disks of a majority are lost \
      for good: stop the nodes that are left, and run passquorum recover on one of them, as ops/runbooks/lose-quorum.md says.";
 
 /// All problems of the cluster, the worst first.
@@ -229,6 +230,7 @@ mod tests {
     fn member(id: u64) -> MemberStatus {
         MemberStatus {
             id: NodeId(id),
+            placement: Default::default(),
             name: format!("n{id}"),
             role: MemberRole::Voter,
             joined_as: Some(NodeRole::Voter),
@@ -238,6 +240,7 @@ mod tests {
             applied: Some(9),
             lag: Some(0),
             is_responsive: Some(true),
+            is_stalled: false,
             engine: None,
         }
     }

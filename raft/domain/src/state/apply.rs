@@ -2,7 +2,9 @@
 
 mod access;
 mod attempt;
+mod backups;
 mod bulk_task;
+mod ca_rotation;
 mod clocks;
 mod config;
 mod credential;
@@ -21,6 +23,7 @@ mod offline;
 mod passcode;
 mod password;
 mod person;
+mod placement;
 mod radius;
 mod revocation;
 mod session;
@@ -28,7 +31,7 @@ mod ticket;
 mod user_marks;
 mod webhook;
 
-pub use epoch::{ApiTokenHandling, EpochError, FirstNode, NewEpoch};
+pub use epoch::{ApiTokenHandling, EpochError, FirstNode, NewEpoch, RecoveryCodeHandling, UserLosses};
 
 use crate::authentication::email_code::EmailCode;
 use crate::config::{ConfigProblem, InvalidField};
@@ -106,6 +109,7 @@ impl ApplyContext<'_> {
             Action::RemoveNode(id) => self.remove_node(id),
             Action::BeginRemoval(id) => self.begin_removal(id),
             Action::MoveNode(id, cluster_address) => self.move_node(id, cluster_address),
+            Action::PlaceNode(id, change) => self.place_node(id, change),
             Action::SetSiteUrl { node, seen, url } => self.set_site_url(node, &seen, url),
             Action::CreateReplacement { token, replaces } => self.create_replacement(token, replaces),
             Action::CertifyNode { node, until } => self.certify_node(node, until),
@@ -113,6 +117,7 @@ impl ApplyContext<'_> {
             Action::ConfirmKey { node, generation } => self.confirm_key(node, generation),
             Action::Reseal { old, new } => self.reseal(&old, &new),
             Action::RetireKey { generation, wraps } => self.retire_key(generation, wraps),
+            Action::RotateCa(change) => self.apply_ca_change(change),
             Action::CreateApiToken(token) => self.create_api_token(token),
             Action::RevokeApiToken(id) => self.revoke_api_token(id),
             Action::ChangeConfig { base, change }
@@ -203,6 +208,7 @@ impl ApplyContext<'_> {
             Action::RecordControllers { connection, status } => {
                 self.record_controllers(connection, status.map(|status| status.0))
             }
+            Action::Backup(change) => self.apply_backup_change(change),
             Action::Offline(change) => self.apply_offline_change(change),
             Action::BulkTask { id, step } => self.apply_bulk_step(id, step),
             Action::RecordIdOwners(record) => self.record_id_owners(record),

@@ -11,12 +11,15 @@ pub use flat::{EventOutcome, FlatRecord};
 use crate::authentication::credential::CredentialKind;
 use crate::authentication::exchange::ExchangeKind;
 use crate::email::EmailResult;
+use crate::state::backups::BackupEvent;
+use crate::state::ca_rotation::CaEvent;
 use crate::state::controllers::EnforcementStatus;
 use crate::state::daily_task::DailyTask;
 use crate::state::drill::DrillName;
 use crate::state::instance::NodeRole;
 use crate::state::label::LabelKey;
 use crate::state::outcome::Rejection;
+use crate::state::placement::PlacementChange;
 use crate::state::ticket::{TicketKind, TicketResult};
 use crate::types::address::HostPort;
 use crate::types::feature_level::FeatureLevel;
@@ -316,6 +319,9 @@ pub enum AuditEvent {
     RollbackVoided,
     /// The leader has undone another writer's change in the directory; the detail says what it found.
     OutsideChangeRepaired,
+    NodePlaced(NodeId, PlacementChange),
+    Backup(BackupEvent),
+    CaRotation(CaEvent),
 }
 
 /// What is done to many profiles.
@@ -376,6 +382,9 @@ impl AuditEvent {
             | Self::RadiusServerChanged { .. } => FeatureLevel::EIGHTH,
             Self::IdOwnersRecorded
             | Self::ClaimedStaffForgotten
+            | Self::CaRotation(_)
+            | Self::NodePlaced(..)
+            | Self::Backup(_)
             | Self::RollbackVoided
             | Self::OutsideChangeRepaired => FeatureLevel::NINTH,
             _ => FeatureLevel::START,

@@ -17,7 +17,9 @@ use crate::directory::{DirectoryId, NamingRoot, ObjectGuid};
 use crate::email::QueuedEmail;
 use crate::policy::workflow::NotificationEvent;
 use crate::state::audit::AuditRecord;
+use crate::state::backups::BackupState;
 use crate::state::bulk_task::BulkTask;
+use crate::state::ca_rotation::RealmCas;
 use crate::state::claimed_staff::ClaimedStaff;
 use crate::state::config_history::StoredRevision;
 use crate::state::controllers::DomainStatus;
@@ -25,6 +27,7 @@ use crate::state::daily_task::{DailyTask, TaskRecord, UserStatistics};
 use crate::state::instance::{Instance, KeyWrap};
 use crate::state::label::{Label, LabelKey};
 use crate::state::offline::{OfflineKeys, StoredResponse};
+use crate::state::placement::Placement;
 use crate::state::realm_keys::RealmKeys;
 use crate::state::ticket::Ticket;
 use crate::state::token::{ApiToken, JoinToken, TokenRecord};
@@ -124,6 +127,10 @@ pub enum CellKey {
     SharedId(KeyedHash),
     ClaimedStaff(KeyedHash),
     HadFactor(KeyedHash),
+    Placement(NodeId),
+    Backups,
+    /// The next CA and the former ones.
+    Cas,
 }
 
 /// The content of one cell. [`RealmState::restore_cell`] loads it together with its key.
@@ -203,11 +210,14 @@ pub enum StateCell {
     ClaimedStaff(JsonDocument<ClaimedStaff>),
     HadFactor,
     NamingRoots(Vec<(NamingRoot, DirectoryId)>),
+    Placement(JsonDocument<Placement>),
+    Backups(JsonDocument<Arc<BackupState>>),
+    Cas(RealmCas),
 }
 
 /// A cell's content does not belong to its key: stored data is damaged.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
-#[error("the cell {key:?} does not hold what its name says; move the data directory away and join again")]
+#[error("the cell {key:?} does not hold what its name says; use `passquorum rejoin`")]
 pub struct CellMismatchError {
     pub key: CellKey,
 }
@@ -225,9 +235,11 @@ impl RealmState {
             self.config.as_ref().map(|_| CellKey::Config),
             Some(CellKey::Totals),
             self.keys.as_ref().map(|_| CellKey::Keys),
+            self.stored_cas().map(|_| CellKey::Cas),
             self.raised_level().map(|_| CellKey::Level),
             self.statistics.as_ref().map(|_| CellKey::Statistics),
             self.offline.keys.as_ref().map(|_| CellKey::OfflineKeys),
+            self.backups.as_ref().map(|_| CellKey::Backups),
             self.default_owner.map(|_| CellKey::DefaultOwner),
             self.naming_roots.first().map(|_| CellKey::NamingRoots),
         ];
@@ -267,6 +279,7 @@ impl RealmState {
             .chain(self.streaks.keys().copied().map(CellKey::Streak))
             .chain(self.successful_attempts.keys().copied().map(CellKey::RightAttempts))
             .chain(self.shared_ids.keys().copied().map(CellKey::SharedId))
+            .chain(self.placements.keys().copied().map(CellKey::Placement))
             .chain(self.claimed_staff.keys().copied().map(CellKey::ClaimedStaff))
     }
 
@@ -295,6 +308,7 @@ impl RealmState {
                 .cloned()
                 .map(|stored| StateCell::RevisionDocument(JsonDocument(stored))),
             CellKey::Keys => self.keys.clone().map(StateCell::Keys),
+            CellKey::Cas => self.stored_cas().cloned().map(StateCell::Cas),
             CellKey::Certificate(id) => self.certificates.get(id).copied().map(StateCell::Certificate),
             CellKey::Level => self.raised_level().map(StateCell::Level),
             CellKey::Passcode(subject) => self.passcodes.get(subject).cloned().map(passcode_cell),
@@ -356,6 +370,7 @@ impl RealmState {
             CellKey::NamingRoots => {
                 (!self.naming_roots.is_empty()).then(|| StateCell::NamingRoots(self.naming_roots.to_vec()))
             }
+            CellKey::Backups => self.backups.clone().map(JsonDocument).map(StateCell::Backups),
             CellKey::DefaultOwner => self.default_owner.map(StateCell::IdOwner),
             CellKey::IdOwner(key) => self.id_owners.get(key).copied().map(StateCell::IdOwner),
             CellKey::SharedId(key) => self.shared_ids.get(key).copied().map(StateCell::SharedId),
@@ -363,6 +378,9 @@ impl RealmState {
                 self.claimed_staff.get(user).cloned().map(JsonDocument).map(StateCell::ClaimedStaff)
             }
             CellKey::HadFactor(user) => self.had_factor.contains(user).then_some(StateCell::HadFactor),
+            CellKey::Placement(id) => {
+                self.placements.get(id).cloned().map(JsonDocument).map(StateCell::Placement)
+            }
             CellKey::JoinTokenRecord(id) => self
                 .join_token_records
                 .get(id)

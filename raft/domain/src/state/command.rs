@@ -21,13 +21,16 @@ use crate::email::{EmailClaim, EmailDeliveryError, EmailResult};
 use crate::policy::scope::RoleScope;
 use crate::policy::workflow::NotificationEvent;
 use crate::state::audit::{Actor, AuditEvent, Site};
+use crate::state::backups::BackupChange;
 use crate::state::bulk_task::BulkStep;
+use crate::state::ca_rotation::CaChange;
 use crate::state::controllers::DomainStatus;
 use crate::state::daily_task::{DailyTask, TaskStep};
 use crate::state::id_owner::OwnerRecord;
 use crate::state::instance::NodeRole;
 use crate::state::label::{LabelCondition, LabelKey};
 use crate::state::offline::OfflineChange;
+use crate::state::placement::PlacementChange;
 use crate::state::ticket::{TicketKind, TicketResult};
 use crate::state::token::{ApiToken, JoinToken};
 use crate::state::webhook::WebhookStep;
@@ -415,10 +418,13 @@ pub enum Action {
     ForgetClaimedStaff(KeyedHash),
     /// Notes for good that a user has had a factor. Leaves no record in the audit.
     MarkHadFactor(KeyedHash),
+    PlaceNode(NodeId, PlacementChange),
     /// Voids what a restore voids, after all voters were rolled back. The nodes stay.
     VoidAfterRollback {
         keep_api_tokens: bool,
     },
+    Backup(BackupChange),
+    RotateCa(CaChange),
 }
 
 impl Action {

@@ -90,11 +90,11 @@ codes! {
     NoProfile = "PQ-NO-PROFILE", "No security questions are registered.",
         "Register security questions first, or ask the helpdesk.";
     Corrupt = "PQ-CORRUPT", "Stored data is damaged.",
-        "Move the data directory away and let the node join again.";
+        "Run passquorum replace on a voter, then passquorum rejoin with its token on this host.";
     Diverged = "PQ-DIVERGED", "This node applied the same log as the majority of nodes, but its state is different; it has left the realm for good and kept the evidence.",
-        "Save its data directory with the folder evidence for inspection. Then remove the node, empty the directory and let the node join again. Report the problem: it should never happen.";
+        "Save its data directory with the folder evidence for inspection. Then run passquorum replace on a voter, and passquorum rejoin with its token on this host. Report the problem: it should never happen.";
     OldDisk = "PQ-OLD-DISK", "The data directory of this node is an old copy: it lacks entries that the node had confirmed to others, so the node takes no part.",
-        "Remove the node, empty its directory and let it join again.";
+        "Run passquorum replace on a voter, then passquorum rejoin with its token on this host.";
     DiskFailed = "PQ-DISK-FAILED", "A write to the disk failed, so the node has stopped; nothing that it confirmed is lost.",
         "Free some space or repair the disk, then start the node again.";
     KeysChanged = "PQ-KEYS-CHANGED", "The realm's keys, or the nodes that have them, changed in the meantime, so nothing was done.",
@@ -102,7 +102,7 @@ codes! {
     KeyInUse = "PQ-KEY-IN-USE", "The key cannot be retired yet: it still encrypts data of the realm, or was in use until a day ago.",
         "Look at passquorum keys status. The realm encrypts the configuration with the new key by itself. Audit records that need the old key expire in time.";
     KeyExposed = "PQ-KEY-EXPOSED", "Other users can read a file with a secret, or the file belongs to another user, so the node does not start.",
-        "Make the user that runs the node the owner of the file, and remove all other rights: chmod 600. If another user may have read the secret, let the node join again.";
+        "Make the user that runs the node the owner of the file, and remove all other rights: chmod 600. If another user may have read the secret, run passquorum replace on a voter and passquorum rejoin --force on this host.";
     Internal = "PQ-INTERNAL", "An unexpected error occurred.",
         "Look for the request id in the node's log, and report the error.";
     FileDamaged = "PQ-FILE-DAMAGED", "The encrypted file is incomplete or was changed, so nothing in it was used.",
@@ -146,7 +146,7 @@ codes! {
     RealmFull = "PQ-REALM-FULL", "The state of the realm has reached 8 GiB, so it accepts no new methods and no new labels. Everything else goes on.",
         "Remove the methods of users who have left with passquorum profiles unregister, keep fewer earlier passwords, or serve some domains from a second realm.";
     Superseded = "PQ-SUPERSEDED", "The realm was recovered without this node: a node that it knows answered with a newer epoch. So this node has stopped, and its data is kept.",
-        "Empty its data directory and let it join the recovered realm. Only if the recovery was a mistake, stop the recovered nodes and run passquorum node resume on this host.";
+        "Run passquorum rejoin on this host, with a token of the recovered realm. Only if the recovery was a mistake, stop the recovered nodes and run passquorum node resume on this host.";
     RolledBack = "PQ-ROLLED-BACK", "The voters were rolled back to old copies of their disks, so codes and tokens that were used or revoked since are valid again.",
         "Run passquorum rollback accept on a voter. Then repeat the changes that were lost, above all removals of methods and roles.";
     TestCopy = "PQ-TEST-COPY", "This node is a test copy of a realm: it sends nothing and writes to no directory, so nothing was done.",

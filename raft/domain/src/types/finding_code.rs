@@ -81,6 +81,7 @@ finding_codes! {
     CertificateNotYetValid, "certificate-not-yet-valid", Warning, CERTIFICATE_IMPACT;
     CertificateUnused, "certificate-unused", Warning, "Users notice nothing until the node restarts.";
     NodeCertificateExpired, "node-certificate-expired", Warning, NODE_IMPACT;
+    CaRotation, "ca-rotation", Note, NO_IMPACT;
     MirrorFailing, "mirror-failing", Warning, "Legacy clients keep outdated settings.";
     PointsFailing, "points-failing", Warning, "Sign-in screens may not find the site.";
     ControllerRules, "controller-rules", Warning, "Other password rules may apply when users change a password in Windows.";
@@ -115,6 +116,9 @@ finding_codes! {
     MailFailing, "mail-failing", Warning, "Users get no codes and no notifications by email.";
     ProviderFailing, "provider-failing", Warning, "Users cannot use the factors of this provider.";
     ConnectedSystemFailing, "connected-system-failing", Warning, "New passwords do not reach this system.";
+    BackupFailing, "backup-failing", Warning, NO_IMPACT;
+    BackupOld, "backup-old", Warning, NO_IMPACT;
+    BackupLacksKey, "backup-lacks-key", Note, NO_IMPACT;
     WebhookFailing, "webhook-failing", Warning, NO_IMPACT;
     /// Also stands for the codes of newer programs.
     #[default]

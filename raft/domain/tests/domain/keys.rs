@@ -1,5 +1,7 @@
 //! The rotation of the data key, step by step, and what each step refuses.
 
+mod ca_rotation;
+
 use crate::commands::{START, command, create_realm, node, user};
 use passquorum_domain::config::{ConfigChange, DirectoryEndpoint, DomainConnection, LdapsSettings};
 use passquorum_domain::directory::DistinguishedName;

@@ -3,6 +3,7 @@
 use crate::commands::{START, command, create_realm, user};
 use crate::properties::{cells, restored, stored};
 use passquorum_domain::directory::{DirectoryId, ObjectGuid};
+use passquorum_domain::state::backups::BackupChange;
 use passquorum_domain::state::claimed_staff::ClaimedStaff;
 use passquorum_domain::state::command::{Action, Command};
 use passquorum_domain::state::id_owner::{IdOwner, OwnerRecord, SharedId};
@@ -67,4 +68,16 @@ fn expired_claims_are_swept() {
     assert_eq!([Timestamp(START), end].map(|at| state.claimed_staff_count(at)), [1, 0]);
     commands.push(command(99, end.0, Action::Sweep));
     assert_eq!(restored(&stored(&commands).1).claimed_staff_count(Timestamp(START)), 0);
+}
+
+#[test]
+fn only_a_bounded_backup_report_of_a_member_reaches_the_disk() {
+    let report = |node, round, length| {
+        let failure = Some("x".repeat(length));
+        Action::Backup(BackupChange::Scheduled { node: NodeId(node), round, file: None, failure })
+    };
+    let (state, disk) = stored(&at_level_9(vec![report(1, 1, 9), report(1, 2, 5000), report(2, 3, 9)]));
+    assert_eq!(state.backup_status().nodes[0].backups.round, 1);
+    assert_eq!(state.flatten_record(state.audit().next_back().unwrap()).event, "command.refuse");
+    assert_eq!(restored(&disk), state);
 }

@@ -6,6 +6,7 @@ use passquorum_domain::state::audit::AuditEvent;
 use passquorum_domain::state::command::{Action, AdmitNode};
 use passquorum_domain::state::instance::{Instance, InstanceStatus, NodeRole};
 use passquorum_domain::state::outcome::{CommandEffect, CommandOutcome, Rejection};
+use passquorum_domain::state::placement::{Placement, PlacementChange};
 use passquorum_domain::state::token::JoinToken;
 use passquorum_domain::types::ids::{JoinTokenId, NodeId};
 use passquorum_domain::types::time::Timestamp;
@@ -166,4 +167,17 @@ fn the_url_of_a_node_changes_only_from_what_the_editor_saw() {
     assert_eq!(world.state.instance(one).unwrap().site_url, "https://pw.example.com");
     assert_eq!(world.events().last(), Some(&AuditEvent::SiteUrlChanged(one)));
     assert_eq!(world.act(set(one, &seen)), Err(Rejection::ConditionFailed { current: None }));
+}
+
+#[test]
+fn a_host_that_joins_again_keeps_its_placement() {
+    let mut world = two();
+    let mark = Action::PlaceNode(TWO, PlacementChange::TieBreaker(true));
+    world.act(Action::PlaceNode(TWO, PlacementChange::Zone("Cloud".parse().unwrap()))).unwrap();
+    world.act(mark.clone()).unwrap();
+    world.act(Action::RemoveNode(TWO)).unwrap();
+    assert_eq!(world.act(mark), Err(Rejection::NotFound));
+    world.act(Action::CreateJoinToken(World::token(2, NodeRole::Voter))).unwrap();
+    world.admit(2).unwrap();
+    assert_eq!(world.state.placement(NodeId(3)), Placement { zone: "cloud".parse().ok(), tie_breaker: true });
 }

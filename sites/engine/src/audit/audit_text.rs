@@ -57,6 +57,7 @@ pub fn describe_event(event: &AuditEvent) -> String {
         AuditEvent::RealmCreated => "Realm created".to_owned(),
         AuditEvent::JoinTokenCreated(_, role) => format!("Join token created for a {role}"),
         AuditEvent::NodeAdmitted(node, role) => format!("Node {node} admitted as {role}"),
+        AuditEvent::NodePlaced(node, change) => format!("Node {node} {change}"),
         AuditEvent::NodeMoved(node) => format!("Cluster address of node {node} changed"),
         AuditEvent::NodeRoleChanged(node, role) => format!("Node {node} became {role}"),
         AuditEvent::ReplacementTokenCreated(_, node) => {
@@ -84,6 +85,7 @@ pub fn describe_event(event: &AuditEvent) -> String {
         AuditEvent::WorkflowRehearsed(_) => "Dry run of a workflow".to_owned(),
         AuditEvent::Refused(rejection) => format!("Refused: {rejection}"),
         AuditEvent::LeadershipTransferred(node) => format!("Leadership moved to node {node}"),
+        AuditEvent::Backup(event) => event.describe(),
         AuditEvent::BackupBegun => "Backup started".to_owned(),
         AuditEvent::ConfigExported => "Configuration exported with encrypted passwords".to_owned(),
         AuditEvent::RealmRestored { epoch, index } => {
@@ -185,6 +187,7 @@ pub fn describe_event(event: &AuditEvent) -> String {
             format!("Domain controller {controller} {enforcement}")
         }
         AuditEvent::KeyRetired(generation) => format!("Data key {generation} retired"),
+        AuditEvent::CaRotation(event) => event.description(),
         AuditEvent::OfflineKeyMade(key) => format!("Key {key} for offline reset created"),
         AuditEvent::OfflineKeyRetired(key) => format!("Key {key} for offline reset retired"),
         AuditEvent::ComputerRevoked => "Computer revoked from offline reset".to_owned(),

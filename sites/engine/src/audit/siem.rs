@@ -226,6 +226,7 @@ fn related_node(state: &RealmState, record: &AuditRecord) -> Option<NodeId> {
             | AuditEvent::NodeRemoved(node)
             | AuditEvent::NodeLeaving(node)
             | AuditEvent::NodeMoved(node)
+            | AuditEvent::NodePlaced(node, _)
             | AuditEvent::NodeCertified(node, _)
             | AuditEvent::SiteUrlChanged(node)
             | AuditEvent::LeadershipTransferred(node)

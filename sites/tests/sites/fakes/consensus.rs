@@ -158,6 +158,7 @@ impl Consensus for FakeConsensus {
     fn status(&self) -> ClusterStatus {
         let member = |id: u64, role, leader| MemberStatus {
             id: NodeId(id),
+            placement: Default::default(),
             name: format!("node-{id}"),
             role,
             joined_as: None,
@@ -167,6 +168,7 @@ impl Consensus for FakeConsensus {
             applied: Some(40 + id),
             lag: Some(0),
             is_responsive: Some(true),
+            is_stalled: false,
             engine: None,
         };
         ClusterStatus {

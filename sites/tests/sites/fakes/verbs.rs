@@ -30,6 +30,16 @@ impl MembershipAdmin for Verbs {
         }
     }
 
+    async fn change_roles(
+        &self,
+        change: RoleChange,
+        _: RemovalMode,
+        actor: Actor,
+    ) -> Result<(), MembershipError> {
+        let (RoleChange::Set(node, _) | RoleChange::SwitchTo(node)) = change;
+        self.promote(node, actor).await
+    }
+
     async fn move_node(&self, node: NodeId, _: HostPort, _: Actor) -> Result<(), MembershipError> {
         if node == NodeId(2) { Ok(()) } else { Err(MembershipError::NoSuchNode(node)) }
     }
@@ -47,6 +57,10 @@ impl KeyAdmin for Verbs {
 
     async fn rotate(&self, _: Actor) -> Result<u32, KeyAdminError> {
         Ok(2)
+    }
+
+    async fn rotate_ca(&self, _: CaRequest, _: Actor) -> Result<(), KeyAdminError> {
+        Ok(())
     }
 
     async fn retire(&self, generation: u32, _: Actor) -> Result<(), KeyAdminError> {
@@ -129,7 +143,12 @@ impl NodeAdmission for Verbs {
 /// The recipient `good` gets a backup in two pieces. For `breaks` it fails after the first.
 #[async_trait]
 impl BackupService for Verbs {
-    async fn start_backup(&self, _: Actor, recipient: &str) -> Result<Box<dyn BackupFile>, BackupError> {
+    async fn start_backup(
+        &self,
+        _: Actor,
+        recipient: &str,
+        _: bool,
+    ) -> Result<Box<dyn BackupFile>, BackupError> {
         let pieces = match recipient {
             "good" => vec![Ok(b"be".to_vec()), Ok(b"gun".to_vec())],
             "breaks" => vec![Ok(b"be".to_vec()), Err(BackupError::Interrupted("planted".into()))],

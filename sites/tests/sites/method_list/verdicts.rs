@@ -6,6 +6,7 @@ use passquorum_domain::config::admin_role::AdminRole;
 use passquorum_domain::policy::helpdesk::HelpdeskTask;
 use passquorum_domain::policy::workflow::WorkflowKind;
 use passquorum_domain::ports::Clock as _;
+use passquorum_domain::types::blob::Blob;
 use passquorum_domain::types::time::Span;
 use passquorum_sites_engine::locale::text;
 
@@ -137,4 +138,13 @@ async fn a_note_in_the_profile_attribute_blocks_no_other_method_and_no_page_of_s
     for page in [of_operator, look_up(&mut administrator(&world).await, "alice").await] {
         assert!(page.html.contains("Can reset with an authenticator app"), "{}", page.html);
     }
+}
+
+#[tokio::test]
+async fn the_verdict_names_an_unreadable_profile() {
+    let world = world(PolicyPreset::Classic);
+    let under_lost_key = Blob::from(vec![2, 1, 0, 0, 0, 9, 7, 7]);
+    world.directory.edit("alice", |user| user.profile = Some(under_lost_key.clone().into()));
+    let page = find(&mut hilda(&world).await, "alice").await;
+    assert!(verdict(&page).contains("profile in the directory cannot be read"), "{}", verdict(&page));
 }

@@ -8,6 +8,7 @@ use passquorum_sites::admin::cluster::diagram::{BOX_GAP, BOX_HEIGHT, BOX_WIDTH, 
 fn status(members: u64, leader: Option<u64>) -> ClusterStatus {
     let member = |id| MemberStatus {
         id: NodeId(id),
+        placement: Default::default(),
         name: format!("node-{id} with a long name"),
         role: MemberRole::Voter,
         joined_as: None,
@@ -17,6 +18,7 @@ fn status(members: u64, leader: Option<u64>) -> ClusterStatus {
         applied: Some(1),
         lag: Some(0),
         is_responsive: Some(id != 2),
+        is_stalled: false,
         engine: None,
     };
     ClusterStatus {

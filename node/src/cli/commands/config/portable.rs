@@ -22,7 +22,7 @@ const MAX_FILE_BYTES: usize = 1 << 20;
 
 pub(super) async fn export(local: &DataDirArgs, file: &Path, seal: &SealArgs) -> Result<(), CliError> {
     let client = LocalClient::new(data_dir(&local.dir)?);
-    let saved = backup::download_sealed(&client, API_PATH, file, seal).await?;
+    let saved = backup::download_sealed(&client, API_PATH, file, seal, false).await?;
     saved.file.persist()?;
     print_line(&format!("written to {}", file.display()))
 }

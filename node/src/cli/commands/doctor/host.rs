@@ -15,7 +15,7 @@ const MIB: u64 = 1024 * 1024;
 /// With less room, the next snapshot may not fit.
 const MIN_FREE_BYTES: u64 = 100 * MIB;
 const CERTIFICATE_WARNING_PERIOD: Span = Span::days(14);
-/// A new CA means a new realm, which needs planning.
+/// Load balancers and clients must learn a new CA, which needs planning.
 const CA_WARNING_PERIOD: Span = Span::days(180);
 
 pub(super) fn check_clock(cluster: &ClusterStatus) -> DoctorCheck {
@@ -90,7 +90,6 @@ pub(super) fn check_certificates(
 ) -> Vec<DoctorCheck> {
     const NODE_REMEDY: &str = "A running node renews it by itself while the realm has a leader. On its host, run: passquorum node renew";
     const SITE_REMEDY: &str = "Copy a new one to the files that site.certificate and site.key name in node.toml. Without these settings, run: passquorum node renew";
-    const CA_REMEDY: &str = "It cannot be replaced. Create a new realm, and move the configuration to it: passquorum config export --portable FILE";
     // The finding knows whether the node can still renew.
     let expired_remedy = |node: NodeId| {
         let mut findings = node_status.findings.iter().filter(|finding| finding.node == Some(node));
@@ -114,9 +113,7 @@ pub(super) fn check_certificates(
     });
     let file = data.keys_dir().join("authority.crt");
     let ca = match std::fs::read_to_string(&file).ok().as_deref().and_then(validity_of_pem) {
-        Some(validity) => {
-            check_expiry("of the realm's CA", validity.until, now, CA_WARNING_PERIOD, CA_REMEDY)
-        }
+        Some(validity) => check_ca(validity.until, now),
         None => {
             let message = format!("{} cannot be read as a certificate.", file.display());
             CheckCategory::Certificates.finding(
@@ -127,6 +124,15 @@ pub(super) fn check_certificates(
         }
     };
     nodes.chain(site).chain([ca]).collect()
+}
+
+fn check_ca(expires_at: Timestamp, now: Timestamp) -> DoctorCheck {
+    let remedy = if now < expires_at {
+        "Replace it before then. The realm keeps serving, and users keep their methods: passquorum keys rotate-ca"
+    } else {
+        "Nodes can no longer connect. Restore the latest backup with passquorum restore and its option --new-ca; what changed after that backup is lost."
+    };
+    check_expiry("of the realm's CA", expires_at, now, CA_WARNING_PERIOD, remedy)
 }
 
 fn check_expiry(
@@ -157,6 +163,13 @@ mod tests {
             [1000, 999, 100, 99].map(of),
             [CheckVerdict::Ok, CheckVerdict::Warning, CheckVerdict::Warning, CheckVerdict::Wrong]
         );
+    }
+
+    #[test]
+    fn the_advice_for_an_expiring_ca_keeps_the_realm() {
+        let advice = |now| format!("{:?}", check_ca(Timestamp(1000), Timestamp(now)));
+        assert!(advice(0).contains("keys rotate-ca"));
+        assert!(advice(1000).contains("--new-ca"));
     }
 
     #[test]

@@ -104,6 +104,9 @@ pub(crate) struct DoctorCheck {
 impl DoctorCheck {
     fn from_finding(finding: &Finding) -> Self {
         let category = match finding.code {
+            FindingCode::BackupFailing | FindingCode::BackupOld | FindingCode::BackupLacksKey => {
+                CheckCategory::Backup
+            }
             FindingCode::ControllerRules => CheckCategory::Controllers,
             FindingCode::CertificateNotYetValid => CheckCategory::Certificates,
             _ => CheckCategory::Realm,

@@ -130,6 +130,7 @@ mod tests {
     fn healthy(voters: u64) -> ClusterStatus {
         let member = |id: u64| MemberStatus {
             id: NodeId(id),
+            placement: Default::default(),
             name: format!("n{id}"),
             role: MemberRole::Voter,
             joined_as: None,
@@ -139,6 +140,7 @@ mod tests {
             applied: Some(9),
             lag: Some(0),
             is_responsive: Some(true),
+            is_stalled: false,
             engine: None,
         };
         ClusterStatus {

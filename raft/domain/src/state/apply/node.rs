@@ -50,6 +50,7 @@ impl ApplyContext<'_> {
         }
         let role = token.role;
         let id = self.register_node(admit.node, role);
+        self.inherit_placement(id);
         if let Some(token) = self.state.join_tokens.get_mut(&admit.token) {
             token.used_by = Some(id);
         }
@@ -128,6 +129,7 @@ impl ApplyContext<'_> {
         }
         self.remove_replacements_of(id);
         self.audit(AuditEvent::NodeRemoved(id), None);
+        self.drop_old_ca_if_unused();
         Ok(CommandEffect::Done)
     }
 }

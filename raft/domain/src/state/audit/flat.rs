@@ -5,6 +5,7 @@ use super::{AuditEvent, AuditRecord};
 use crate::authentication::exchange::ExchangeKind;
 use crate::email::EmailResult;
 use crate::state::RealmState;
+use crate::state::backups::BackupEvent;
 use crate::state::outcome::Rejection;
 use crate::state::ticket::{TicketKind, TicketResult};
 use serde::{Deserialize, Serialize};
@@ -171,16 +172,19 @@ impl AuditEvent {
             Self::LevelRaised(_) => "realm.upgrade",
             Self::IdOwnersRecorded => "directory.record-owners",
             Self::ClaimedStaffForgotten => "staff.forget",
+            Self::Backup(event) => event.flat_name(),
             Self::BackupBegun => "realm.backup",
             Self::DrillBegun { .. } | Self::DrillEnded { .. } => "realm.drill",
             Self::NodeAdmitted(..) => "node.admit",
             Self::NodeRoleChanged(..) => "node.role",
             Self::NodeLeaving(_) | Self::NodeRemoved(_) => "node.remove",
             Self::NodeMoved(_) | Self::SiteUrlChanged(_) => "node.address",
+            Self::NodePlaced(..) => "node.place",
             Self::NodeCertified(..) => "node.certify",
             Self::LeadershipTransferred(_) => "node.lead",
             Self::KeyRotationBegun(_) | Self::KeyInUse(_) => "key.rotate",
             Self::KeyRetired(_) => "key.retire",
+            Self::CaRotation(_) => "ca.rotate",
             Self::ControllerChanged { .. } => "controller.change",
             Self::LabelWritten(..) => "label.write",
             Self::LabelRemoved(_) => "label.remove",
@@ -230,6 +234,7 @@ impl AuditEvent {
             | Self::ChallengeRefused
             | Self::ConfigRefused(..)
             | Self::DrillEnded { ok: false, .. }
+            | Self::Backup(BackupEvent::Failed(_))
             | Self::SelfTestEnded { ok: false }
             | Self::MailClosed(_, EmailResult::Refused { .. } | EmailResult::Expired) => {
                 EventOutcome::Failure

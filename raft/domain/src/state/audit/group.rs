@@ -84,9 +84,11 @@ impl AuditEvent {
             | Self::NodeLeaving(_)
             | Self::NodeRemoved(_)
             | Self::NodeMoved(_)
+            | Self::NodePlaced(..)
             | Self::SiteUrlChanged(_)
             | Self::NodeCertified(..)
             | Self::LeadershipTransferred(_)
+            | Self::Backup(_)
             | Self::BackupBegun
             | Self::RollbackVoided
             | Self::RealmRestored { .. }
@@ -94,6 +96,7 @@ impl AuditEvent {
             | Self::KeyRotationBegun(_)
             | Self::KeyInUse(_)
             | Self::KeyRetired(_)
+            | Self::CaRotation(_)
             | Self::OfflineKeyMade(_)
             | Self::OfflineKeyRetired(_)
             | Self::LevelRaised(_)

@@ -38,6 +38,7 @@ impl RealmState {
                 StateCell::Revision(stored) | StateCell::RevisionDocument(JsonDocument(stored)),
             ) => drop(self.revisions.insert(revision, stored)),
             (CellKey::Keys, StateCell::Keys(keys)) => self.keys = Some(keys),
+            (CellKey::Cas, StateCell::Cas(cas)) => self.cas = Arc::new(cas),
             (CellKey::Certificate(id), StateCell::Certificate(end)) => {
                 self.certificates.insert(id, end);
             }
@@ -123,6 +124,10 @@ impl RealmState {
                 self.claimed_staff.insert(user, claimed);
             }
             (CellKey::HadFactor(user), StateCell::HadFactor) => drop(self.had_factor.insert(user)),
+            (CellKey::Placement(id), StateCell::Placement(JsonDocument(placement))) => {
+                self.placements.insert(id, placement);
+            }
+            (CellKey::Backups, StateCell::Backups(JsonDocument(backups))) => self.backups = Some(backups),
             (key, _) => return Err(CellMismatchError { key }),
         }
         Ok(())

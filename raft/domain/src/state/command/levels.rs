@@ -58,7 +58,10 @@ impl Action {
             | Self::NoteRadiusServer { .. } => FeatureLevel::EIGHTH,
             Self::RecordIdOwners(_)
             | Self::RememberClaimedStaff { .. }
+            | Self::Backup(_)
             | Self::ForgetClaimedStaff(_)
+            | Self::RotateCa(_)
+            | Self::PlaceNode(..)
             | Self::VoidAfterRollback { .. }
             | Self::MarkHadFactor(_) => FeatureLevel::NINTH,
             _ => FeatureLevel::START,
