@@ -3,7 +3,7 @@
 use crate::program::run;
 use passquorum_domain::types::error_code::ErrorCode;
 
-const VERBS: [&[&str]; 51] = [
+const VERBS: [&[&str]; 52] = [
     &["demo"],
     &["init"],
     &["join"],

@@ -168,7 +168,7 @@ fn trust_file_marks_only_intermediates_and_adds_no_certificate() {
     assert_eq!(trust_file(&own), own);
     assert_eq!(trust_file("damaged"), "damaged");
 
-    let both = own + &intermediate;
+    let both = own + intermediate.as_str();
     let file = trust_file(&both);
     let read =
         |pem: &str| CertificateDer::pem_slice_iter(pem.as_bytes()).map(Result::unwrap).collect::<Vec<_>>();
