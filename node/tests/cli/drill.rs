@@ -22,6 +22,23 @@ fn a_backup_or_a_survivor_brings_the_realm_back() {
 }
 
 #[test]
+fn a_lost_site_returns_without_a_second_realm() {
+    let report = drill("lose-site", &[]);
+    let events = timeline(&report);
+    assert!(events.contains("every old voter has stopped with PQ-SUPERSEDED"), "{events}");
+    assert!(events.ends_with("node 4 is a site learner again"), "{events}");
+}
+
+#[test]
+fn a_ca_replacement_with_a_killed_node_fails_no_request() {
+    let report = drill("rotate-ca", &[]);
+    assert_eq!((&report["requests_failed"], &report["rpo_writes"]), (&Value::from(0), &Value::from(0)));
+    let events = timeline(&report);
+    assert!(events.contains("is killed"), "{events}");
+    assert_eq!(events.matches("serves under the new CA alone").count(), 3, "{events}");
+}
+
+#[test]
 fn isolated_dmz_site_does_not_affect_voters() {
     let report = drill("partition-dmz", &[]);
     assert_eq!((&report["requests_failed"], &report["rpo_writes"]), (&Value::from(0), &Value::from(0)));

@@ -94,6 +94,8 @@ async fn live_drills_leave_the_realm_as_it_was() {
 
     for (name, why) in [
         ("lose-quorum", "data that only they hold is lost"),
+        ("lose-site", "kills every voter"),
+        ("rotate-ca", "your load balancers"),
         ("full-disk", "other programs also use"),
         ("partition-dmz", "would lose the Self-Service site"),
         ("rolling-upgrade", "a program on one host cannot"),

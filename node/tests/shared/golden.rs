@@ -122,5 +122,9 @@ pub(crate) fn hold_drill(name: &str, report: &Value) {
     report["failures"] = json!({});
     let mut offered = BTreeSet::new();
     fields("report:", &report, &mut offered);
-    hold(&format!("drills/{name}.txt"), &offered);
+    let file = format!("drills/{name}.txt");
+    let is_released = releases().iter().any(|release| golden().join(release).join(&file).exists());
+    if is_released || std::env::var_os("PASSQUORUM_RELEASE").is_some() {
+        hold(&file, &offered);
+    }
 }

@@ -11,10 +11,13 @@ pub(crate) async fn follow_all(dir: PathBuf) {
     let mut world = World::start(&dir, Rig::Demo).await;
     rotate_keys(&world).await;
     upgrade(&world).await;
+    change_role(&world).await;
     move_dmz_node(&mut world).await;
     replace_voter(&mut world).await;
     lose_quorum(&mut world).await;
     restore_backup(&mut world).await;
+    // Last, because the clients of this test know only the first CA.
+    rotate_ca(&world).await;
 }
 
 /// The arguments of a runbook's command, with values in place of its examples.
@@ -63,6 +66,21 @@ async fn upgrade(world: &World) {
         .await;
     enter(world, 1, "passquorum upgrade status").await;
     enter(world, 1, "passquorum upgrade finalise").await;
+}
+
+async fn rotate_ca(world: &World) {
+    enter(world, 1, "passquorum keys rotate-ca").await;
+    enter(world, 1, "passquorum keys rotate-ca --continue").await;
+    let keys = enter(world, 1, "passquorum keys status").await;
+    assert!(keys.contains("CA in use") && !keys.contains("old CA"), "{keys}");
+}
+
+async fn change_role(world: &World) {
+    for command in ["passquorum node set-role NODE site-learner", "passquorum node set-role NODE voter"] {
+        let arguments = fill(command, &[("NODE", "3")]);
+        eventually("the role changes", || async { world.try_run(1, &arguments, "").await.map(drop) }).await;
+    }
+    await_three_voters(world).await;
 }
 
 async fn move_dmz_node(world: &mut World) {

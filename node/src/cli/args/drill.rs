@@ -60,6 +60,10 @@ pub enum DrillName {
     RotateKeys,
     /// Restart each node in turn; with --earlier, each one starts again with the new release.
     RollingUpgrade,
+    /// Lose all voters, recover a site learner, and let the old voters return and rejoin.
+    LoseSite,
+    /// Replace the realm's CA, and kill a node meanwhile.
+    RotateCa,
 }
 
 impl DrillName {
@@ -74,6 +78,8 @@ impl DrillName {
             Self::RestoreBackup => "restore-backup",
             Self::RotateKeys => "rotate-keys",
             Self::RollingUpgrade => "rolling-upgrade",
+            Self::LoseSite => "lose-site",
+            Self::RotateCa => "rotate-ca",
         }
     }
 }

@@ -4,6 +4,7 @@
 //!
 //! The nodes of the cluster are processes on loopback. Nothing else on the host is touched.
 
+mod ca_rotation;
 mod cluster;
 mod conditions;
 mod destructive;
@@ -17,6 +18,7 @@ mod relay;
 mod report;
 mod restore_check;
 mod rotation;
+mod site_loss;
 mod upgrade;
 
 use super::{CliError, CliExitCode, eprint_line, print_line};
@@ -50,7 +52,7 @@ pub(super) async fn run(args: DrillArgs) -> Result<(), CliError> {
     if !args.json {
         eprint_line(&format!("Starting a cluster in {} …", dir.display()));
     }
-    let extra_nodes = u16::from(args.drill == DrillName::PartitionDmz);
+    let extra_nodes = u16::from(matches!(args.drill, DrillName::PartitionDmz | DrillName::LoseSite));
     let mut cluster = DrillCluster::plan(&dir, args.nodes, extra_nodes)?;
     let result = tokio::select! {
         result = run_drill(&mut cluster, &args) => result,
@@ -115,6 +117,8 @@ async fn run_drill(cluster: &mut DrillCluster, args: &DrillArgs) -> Result<Drill
         DrillName::RestoreBackup => destructive::restore_backup(cluster).await?,
         DrillName::PartitionDmz => dmz::partition(cluster).await?,
         DrillName::FullDisk => full_disk::fill(cluster).await?,
+        DrillName::LoseSite => site_loss::lose_site(cluster).await?,
+        DrillName::RotateCa => ca_rotation::rotate(cluster).await?,
         DrillName::RotateKeys => rotation::rotate(cluster).await?,
         DrillName::RollingUpgrade => upgrade::rolling_upgrade(cluster, args.earlier.as_deref()).await?,
     }
@@ -124,7 +128,11 @@ async fn run_drill(cluster: &mut DrillCluster, args: &DrillArgs) -> Result<Drill
 
 /// Runs a command of this program for the node in a data directory.
 async fn run_cli_for_node(dir: &Path, arguments: &[&str]) -> Result<String, CliError> {
-    let output = Command::new(std::env::current_exe()?)
+    run_program(&mut Command::new(std::env::current_exe()?), dir, arguments).await
+}
+
+async fn run_program(program: &mut Command, dir: &Path, arguments: &[&str]) -> Result<String, CliError> {
+    let output = program
         .args(arguments)
         .arg("--dir")
         .arg(dir)

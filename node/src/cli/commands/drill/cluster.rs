@@ -2,9 +2,9 @@
 //! program's own commands.
 
 use super::journal::DrillJournal;
-use super::load::{LoadGenerator, LoadSettings, LoadTarget, LoadWrite, send_with_retry};
+use super::load::{LoadGenerator, LoadSettings, LoadTarget, LoadWrite, SharedBalancer, send_with_retry};
 use super::report::DrillReport;
-use super::{STEP_TIMEOUT, run_cli_for_node};
+use super::{STEP_TIMEOUT, run_cli_for_node, run_program};
 use crate::cli::args::DrillName;
 use crate::cli::client::LocalClient;
 use crate::cli::commands::fleet::balancer::LoadBalancer;
@@ -17,11 +17,13 @@ use crate::host::secret_file;
 use crate::keys::sealed_file::generate_passphrase;
 use crate::telemetry::health::NodeStatus;
 use passquorum_domain::ports::{ClusterStatus, Entropy as _};
-use passquorum_domain::state::instance::NodeRole;
 use secrecy::ExposeSecret as _;
 use std::collections::BTreeSet;
 use std::net::{SocketAddr, TcpListener};
 use std::path::{Path, PathBuf};
+use std::sync::Arc;
+use tokio::process::Command;
+use tokio::sync::RwLock;
 use tokio::time::Instant;
 
 /// Acknowledged writes before anything is broken, and between a backup and the loss of the nodes.
@@ -68,22 +70,31 @@ impl DrillCluster {
     /// Starts writing over the nodes' local sockets, and waits until writes are acknowledged.
     pub(super) async fn start_local_load(&mut self) -> Result<(), CliError> {
         let destinations =
-            self.voters().into_iter().map(|node| LoadTarget::Node(LocalClient::new(node.config.data)));
+            self.key_holders().into_iter().map(|node| LoadTarget::Node(LocalClient::new(node.config.data)));
         self.load = Some(LoadGenerator::start(destinations.collect(), LoadSettings::full()));
         self.wait_for_writes().await
     }
 
     /// Starts writing as clients behind a load balancer do. None of them may see a failure.
-    pub(super) async fn start_balanced_load(&mut self) -> Result<(), CliError> {
-        let sites =
-            self.voters().iter().map(|node| SiteClient::for_node(&node.config)).collect::<Result<_, _>>()?;
-        let balancer = LoadBalancer::start(sites);
+    pub(super) async fn start_balanced_load(&mut self) -> Result<SharedBalancer, CliError> {
+        let balancer = Arc::new(RwLock::new(self.new_balancer()?));
         self.load = Some(LoadGenerator::start(
-            vec![LoadTarget::Balancer(balancer, self.token.clone())],
+            vec![LoadTarget::Balancer(Arc::clone(&balancer), self.token.clone())],
             LoadSettings::full(),
         ));
         self.forbids_failures = true;
-        self.wait_for_writes().await
+        self.wait_for_writes().await?;
+        Ok(balancer)
+    }
+
+    /// A load balancer that trusts the CAs which the nodes have now.
+    pub(super) fn new_balancer(&self) -> Result<LoadBalancer, CliError> {
+        let sites = self
+            .key_holders()
+            .iter()
+            .map(|node| SiteClient::for_node(&node.config))
+            .collect::<Result<_, _>>()?;
+        Ok(LoadBalancer::start(sites))
     }
 
     /// Makes each failed write a fault.
@@ -91,8 +102,8 @@ impl DrillCluster {
         self.forbids_failures = true;
     }
 
-    fn voters(&self) -> Vec<DemoNode> {
-        self.fleet.nodes().into_iter().filter(|node| node.role == NodeRole::Voter).collect()
+    fn key_holders(&self) -> Vec<DemoNode> {
+        self.fleet.nodes().into_iter().filter(|node| node.role.holds_keys()).collect()
     }
 
     /// Waits for many more acknowledged writes.
@@ -212,6 +223,18 @@ impl DrillCluster {
         let node = self.node(node_id)?;
         let server = self.node(server)?;
         crate::cli::commands::join::join(&node.config, std::slice::from_ref(&server.config.site_url), &token)
+            .await?;
+        self.start_node(node_id).await
+    }
+
+    /// Lets a stopped node from before a recovery rejoin as a voter.
+    pub(super) async fn rejoin(&mut self, node_id: u64, server: u64) -> Result<(), CliError> {
+        let token = self.run_cli(server, &["token", "create", "--role", "voter"]).await?;
+        let url = format!("https://{}", self.node(server)?.config.site_address);
+        let mut program = Command::new(std::env::current_exe()?);
+        // Other users of the host can read a command line.
+        program.env("PASSQUORUM_JOIN_TOKEN", token);
+        run_program(&mut program, self.node(node_id)?.config.data.path(), &["rejoin", "--server", &url])
             .await?;
         self.start_node(node_id).await
     }

@@ -38,6 +38,8 @@ fn refusal_reason(drill: DrillName) -> Option<&'static str> {
         DrillName::PartitionDmz => Some(
             "users would lose the Self-Service site, and the relay that cuts the connection exists only in a temporary cluster",
         ),
+        DrillName::LoseSite => Some("it kills every voter, and a recovery voids the users' recovery codes"),
+        DrillName::RotateCa => Some("a drill cannot give your load balancers and clients the new CA"),
         DrillName::FullDisk => Some("it fills the leader's disk, which other programs also use"),
         DrillName::RollingUpgrade => {
             Some("a program on one host cannot restart the nodes of other hosts; ops/runbooks has the steps")

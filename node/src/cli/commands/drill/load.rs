@@ -13,14 +13,18 @@ use http::{Request, header};
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
+use tokio::sync::RwLock;
 use tokio::task::JoinSet;
 use tokio::time::{Instant, MissedTickBehavior, interval};
+
+/// Each request holds the read lock, so the write lock gives a moment without requests.
+pub(super) type SharedBalancer = Arc<RwLock<LoadBalancer>>;
 
 pub(super) enum LoadTarget {
     /// To one node, over its local socket.
     Node(LocalClient),
     /// To any node that is ready, over the network and with this API token.
-    Balancer(LoadBalancer, String),
+    Balancer(SharedBalancer, String),
 }
 
 impl LoadTarget {
@@ -35,6 +39,7 @@ impl LoadTarget {
             Self::Balancer(balancer, token) => {
                 let request = Request::put(path).header(header::AUTHORIZATION, format!("Bearer {token}"));
                 let request = request.body(value.into()).map_err(|error| first_line(&error))?;
+                let balancer = balancer.read().await;
                 let response =
                     balancer.send(&request, RESPONSE_TIMEOUT).await.map_err(|error| first_line(&error))?;
                 let refusal = || first_line(&ApiProblem::from_response(response.status(), response.body()));

@@ -58,6 +58,10 @@ impl LoadBalancer {
         Self { backends, next_index: AtomicUsize::new(0), _checks: checks }
     }
 
+    pub(in crate::cli::commands) fn are_all_ready(&self) -> bool {
+        self.backends.iter().all(|backend| backend.ready.load(Ordering::Relaxed))
+    }
+
     /// Sends a request to the next node that accepts the connection.
     pub(in crate::cli::commands) async fn send(
         &self,
