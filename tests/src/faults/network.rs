@@ -17,7 +17,8 @@ use crate::rig::command_line;
 use crate::rig::process::{Group, Output};
 use crate::wait;
 
-const CLIENTS: &str = "10.87.0.254";
+/// The address of the sandbox itself, which no fault cuts off.
+pub const CLIENTS: &str = "10.87.0.254";
 const CABLE: &str = "eth0";
 const SOON: Duration = Duration::from_secs(10);
 

@@ -32,18 +32,27 @@ impl Nodes {
     /// [`RigError::Failed`] with the output of the failed command.
     pub async fn start(dir: &Path, network: Network, count: u64) -> Result<(Self, Api), RigError> {
         let cluster = Cluster::start(dir, Vec::new()).await?;
-        let mut nodes = Self { cluster, network, dir: dir.to_owned(), count };
+        let mut nodes = Self { cluster, network, dir: dir.to_owned(), count: 1 };
         nodes.command(1, &with_own(&["init"], 1), None).await?;
         nodes.cluster.add(nodes.info(1)?).await?;
-        for slot in 2..=count {
-            nodes.join(slot, 1).await?;
-            nodes.cluster.add(nodes.info(slot)?).await?;
+        for _ in 1..count {
+            nodes.add("voter").await?;
         }
         let scopes = "read,labels,config,nodes";
         let create = ["token", "create", "--api", "--name", "faults", "--scope", scopes, "--json"];
         let token = command_line::field(&nodes.command(1, &create, None).await?, "token")?;
         let api = Api::new(&nodes.data(1).join("keys").join("authority.crt"), token)?;
         Ok((nodes, api))
+    }
+
+    /// Lets a node with this role join at the next place, and waits until it is ready.
+    ///
+    /// # Errors
+    /// As [`Nodes::start`].
+    pub async fn add(&mut self, role: &str) -> Result<(), RigError> {
+        self.count += 1;
+        self.join(self.count, 1, role).await?;
+        self.cluster.add(self.info(self.count)?).await
     }
 
     pub fn slots(&self) -> Vec<u64> {
@@ -72,7 +81,7 @@ impl Nodes {
         wait::until("the old node is removed", REMOVAL, || nodes.remove(slot, by)).await??;
         let data = self.data(slot);
         std::fs::remove_dir_all(&data).map_err(RigError::io(data.display().to_string()))?;
-        self.join(slot, by).await?;
+        self.join(slot, by, "voter").await?;
         self.cluster.launch(slot)
     }
 
@@ -96,8 +105,8 @@ impl Nodes {
         }
     }
 
-    async fn join(&self, slot: u64, by: u64) -> Result<(), RigError> {
-        let create = ["token", "create", "--role", "voter", "--json"];
+    async fn join(&self, slot: u64, by: u64, role: &str) -> Result<(), RigError> {
+        let create = ["token", "create", "--role", role, "--json"];
         let token = command_line::field(&self.command(by, &create, None).await?, "token")?;
         let server = format!("https://{}:{PORT}", network::address(by));
         let join = with_own(&["join", "--token", "-", "--server", &server], slot);

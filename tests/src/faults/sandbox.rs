@@ -73,6 +73,18 @@ fn remove_dead(dir: &Path, is_alive: impl Fn(i32) -> bool) {
     }
 }
 
+/// The command that starts this program with `arguments` in a sandbox.
+///
+/// # Errors
+/// [`RigError::Io`] when the path of this program is unknown.
+pub fn command(arguments: &[String]) -> Result<Command, RigError> {
+    let own = std::env::current_exe().map_err(RigError::io("the path of this program"))?;
+    let mut command = Command::new("setpriv");
+    command.args(["--pdeathsig", "KILL", "unshare", "--net", "--mount", "--pid", "--mount-proc", "--fork"]);
+    command.arg("--kill-child=KILL").arg("--").arg(own).args(arguments).kill_on_drop(true);
+    Ok(command)
+}
+
 /// Runs this program with `arguments` in a sandbox until it ends. If this process gets a stop signal or `limit` passes
 /// first, everything in the sandbox is killed.
 ///
@@ -80,11 +92,7 @@ fn remove_dead(dir: &Path, is_alive: impl Fn(i32) -> bool) {
 /// [`RigError::Io`] when the sandbox cannot be created: that needs root, and `setpriv` and `unshare` of util-linux.
 /// [`RigError::Elapsed`], with the arguments, when the program does not end within the limit.
 pub async fn run(arguments: &[String], limit: Duration) -> Result<Option<ExitStatus>, RigError> {
-    let own = std::env::current_exe().map_err(RigError::io("the path of this program"))?;
-    let mut command = Command::new("setpriv");
-    command.args(["--pdeathsig", "KILL", "unshare", "--net", "--mount", "--pid", "--mount-proc", "--fork"]);
-    command.arg("--kill-child=KILL").arg("--").arg(own).args(arguments).kill_on_drop(true);
-    let mut child = command.spawn().map_err(RigError::io("setpriv and unshare"))?;
+    let mut child = command(arguments)?.spawn().map_err(RigError::io("setpriv and unshare"))?;
     let mut interrupted = signal(SignalKind::interrupt()).map_err(RigError::io("the signals"))?;
     let mut terminated = signal(SignalKind::terminate()).map_err(RigError::io("the signals"))?;
     let what = format!("the trial ends: {}", arguments.join(" "));

@@ -21,6 +21,7 @@ const ADMINISTRATOR: (&str, &str) = ("uid=admin,ou=Svc,dc=ldap,dc=example,dc=tes
 #[derive(Debug)]
 pub struct LdapServer {
     script: Script,
+    host: &'static str,
     port: u16,
 }
 
@@ -31,9 +32,17 @@ impl LdapServer {
     /// # Errors
     /// [`RigError::Failed`] with the script's output.
     pub async fn start(dir: &Path, port: u16) -> Result<Self, RigError> {
+        Self::start_at(dir, "127.0.0.1", port).await
+    }
+
+    /// As [`Self::start`], at another IPv4 address.
+    ///
+    /// # Errors
+    /// As [`Self::start`].
+    pub async fn start_at(dir: &Path, host: &'static str, port: u16) -> Result<Self, RigError> {
         let settings =
-            vec![("RIG_KIND", "openldap".to_owned()), ("RIG_LISTEN", format!("127.0.0.1:{}", port + 1))];
-        let server = Self { script: Script::new("ldap.sh", dir, settings), port };
+            vec![("RIG_KIND", "openldap".to_owned()), ("RIG_LISTEN", format!("{host}:{}", port + 1))];
+        let server = Self { script: Script::new("ldap.sh", dir, settings), host, port };
         server.resume().await?;
         server.script.run("delegate").await?;
         Ok(server)
@@ -41,12 +50,12 @@ impl LdapServer {
 
     /// Its address for LDAPS.
     pub fn url(&self) -> String {
-        format!("ldaps://127.0.0.1:{}", self.port + 1)
+        format!("ldaps://{}:{}", self.host, self.port + 1)
     }
 
     /// Its address for StartTLS.
     pub fn start_tls_url(&self) -> String {
-        format!("ldap://127.0.0.1:{}", self.port)
+        format!("ldap://{}:{}", self.host, self.port)
     }
 
     /// The certificate of its CA, a PEM file.

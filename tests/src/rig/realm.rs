@@ -384,7 +384,7 @@ async fn connect(dir: &Path, domain: &Samba) -> Result<(), RigError> {
     let path = file.display().to_string();
     passquorum(dir, 1, &["config", "export", &path], None).await?;
     let text = std::fs::read_to_string(&file).map_err(RigError::io(&path))?;
-    let completed = complete(command_line::parse(&text)?)?;
+    let completed = with_policy(command_line::parse(&text)?, samba::BASE)?;
     std::fs::write(&file, completed.to_string()).map_err(RigError::io(&path))?;
     passquorum(dir, 1, &["config", "import", &path], None).await?;
     for (site, group) in [("admin", "SSPR-Admins"), ("helpdesk", "SSPR-Helpdesk")] {
@@ -395,7 +395,11 @@ async fn connect(dir: &Path, domain: &Samba) -> Result<(), RigError> {
     Ok(())
 }
 
-fn complete(mut config: Value) -> Result<Value, RigError> {
+/// Gives an exported configuration one policy, for everyone in `OU=People` below `base`.
+///
+/// # Errors
+/// [`RigError::Contract`] when it has no connection.
+pub fn with_policy(mut config: Value, base: &str) -> Result<Value, RigError> {
     let connection = config["connections"][0]["id"].clone();
     if connection.is_null() {
         return Err(RigError::Contract { who: "config export", answer: "it has no connection".to_owned() });
@@ -413,7 +417,7 @@ fn complete(mut config: Value) -> Result<Value, RigError> {
         "scope": [{
             "connection": connection,
             "allowed_groups": [],
-            "allowed_ous": [format!("OU=People,{}", samba::BASE)],
+            "allowed_ous": [format!("OU=People,{base}")],
             "denied_groups": [],
             "denied_ous": [],
         }],

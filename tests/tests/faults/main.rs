@@ -9,6 +9,10 @@
     reason = "helpers of tests, where a panic is a failed test"
 )]
 
+mod data_centres;
+mod resets;
+mod servers;
+
 use passquorum_tests::faults::verdict::LINEARIZABLE;
 use passquorum_tests::rig::process;
 use passquorum_tests::wait;
