@@ -146,10 +146,21 @@ impl Member {
             && self.integrity.is_serving()
     }
 
-    /// Whether this leader heard from a quorum within the lease.
+    /// Whether this leader heard from a quorum within the longest election time. That proves no leadership.
     pub(crate) fn has_quorum(&self) -> bool {
-        let acknowledged = self.metrics.borrow().millis_since_quorum_ack;
-        acknowledged.is_some_and(|ms| Duration::from_millis(ms) <= self.tuning.election_max)
+        let limit = self.tuning.election_max;
+        let metrics = self.metrics.borrow();
+        let Some(age) = metrics.millis_since_quorum_ack.map(Duration::from_millis) else { return false };
+        // openraft dates an answer by its request, so the answers of far voters are old when they arrive.
+        let has_answered = |voter: u64| {
+            let arrival = self.peers.acknowledged_at.borrow().get(&NodeId(voter)).copied();
+            voter == self.node.0 || arrival.is_some_and(|arrival| arrival.elapsed() <= limit)
+        };
+        let has_majority = |group: &BTreeSet<u64>| {
+            group.iter().filter(|voter| has_answered(**voter)).count() > group.len() / 2
+        };
+        let groups = metrics.membership_config.membership().get_joint_config();
+        age <= limit || (age <= limit * 2 && groups.iter().all(has_majority))
     }
 
     /// Whether a leader has sent this node the list of members. A new node, or one whose disk was emptied, has none

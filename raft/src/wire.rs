@@ -9,7 +9,7 @@ use crate::transport::frame::PeerRefusal;
 use crate::types::{NodeInfo, TypeConfig};
 use crate::wire::digests::DigestReport;
 use crate::wire::introduction::{IntroductionRequest, IntroductionResponse};
-use crate::wire::member_list::MemberList;
+use crate::wire::member_list::MembersResponse;
 use bytes::Bytes;
 use openraft::raft::{
     AppendEntriesRequest, AppendEntriesResponse, SnapshotResponse, VoteRequest, VoteResponse,
@@ -93,7 +93,7 @@ messages! {
     135 GatewayResponse;
     136 LevelResponse;
     137 CaConfirmation;
-    139 MemberList;
+    139 MembersResponse;
 }
 
 /// Starts a snapshot, or resumes an interrupted one.

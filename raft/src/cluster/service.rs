@@ -190,7 +190,7 @@ impl PeerService for Member {
             // The transport handles these requests itself.
             PeerRequestKind::Ping | PeerRequestKind::ReverseStream => Ok(Vec::new()),
             PeerRequestKind::Members => {
-                self.member_list().await.ok_or(PeerRefusal::NotRunning)?.into_response()
+                self.members_response().await.ok_or(PeerRefusal::NotRunning)?.into_response()
             }
             PeerRequestKind::Digests => self.digest_report().into_response(),
             PeerRequestKind::Introduce => {

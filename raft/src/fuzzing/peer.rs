@@ -7,7 +7,7 @@ use crate::transport::request::{MAX_RESPONSE_BYTES, PeerRequestKind};
 use crate::types::{NodeInfo, TypeConfig};
 use crate::wire::digests::DigestReport;
 use crate::wire::introduction::{IntroductionRequest, IntroductionResponse};
-use crate::wire::member_list::MemberList;
+use crate::wire::member_list::MembersResponse;
 use crate::wire::{
     AddressAnnouncement, CaConfirmation, EmptyMessage, GatewayResponse, LeaderReport, LevelResponse,
     MembershipChange, MembershipResponse, PreVoteRequest, PreVoteResponse, ProposeResponse,
@@ -116,7 +116,7 @@ pub fn peer_messages(data: &[u8]) {
         135 => roundtrip_message::<GatewayResponse>(payload),
         136 => roundtrip_message::<LevelResponse>(payload),
         137 => roundtrip_message::<CaConfirmation>(payload),
-        139 => roundtrip_message::<MemberList>(payload),
+        139 => roundtrip_message::<MembersResponse>(payload),
         _ => {}
     }
 }

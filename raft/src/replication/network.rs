@@ -28,7 +28,7 @@ use std::future::Future;
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::sync::watch;
-use tokio::time::sleep;
+use tokio::time::{Instant, sleep};
 
 /// How long openraft waits before it tries an unreachable node again.
 const RETRY_BACKOFF: Duration = Duration::from_millis(200);
@@ -183,6 +183,12 @@ impl RaftNetwork<TypeConfig> for ReplicationClient {
         let response = response.map_err(|e| Unreachable::new(&e))?;
         if !self.witnesses.record_append(self.peer.node, &rpc, &response) {
             return Err(self.expel().await);
+        }
+        if is_replication && !matches!(response, AppendEntriesResponse::HigherVote(_)) {
+            self.peer
+                .peers
+                .acknowledged_at
+                .send_modify(|times| _ = times.insert(self.peer.node, Instant::now()));
         }
         Ok(response)
     }

@@ -5,7 +5,7 @@ use crate::integrity::store::ExpulsionReason;
 use crate::member::Member;
 use crate::transport::request::PeerRequestKind;
 use crate::wire::EmptyMessage;
-use crate::wire::member_list::MemberList;
+use crate::wire::member_list::{MemberList, MembersResponse};
 use futures::future::join_all;
 use passquorum_domain::state::instance::NodeRole;
 use passquorum_domain::types::feature_level::FeatureLevel;
@@ -30,13 +30,23 @@ pub(crate) async fn run(member: Weak<Member>) {
         }
         if !member.is_leader() && member.leader_contact.last().elapsed() > member.tuning.election_max {
             for (_, received) in member.request_members(NodeRole::Voter).await {
-                member.record_members(received);
+                // The promoted node may have to be elected before its vote is committed. Its role is committed already.
+                member.record_members(received.latest);
             }
         }
     }
 }
 
 impl Member {
+    /// `None` if this member has stopped.
+    pub(crate) async fn members_response(&self) -> Option<MembersResponse> {
+        let response = self.raft.with_raft_state(|state| MembersResponse {
+            committed: MemberList::from_membership(state.membership_state.committed()),
+            latest: MemberList::from_membership(state.membership_state.effective()),
+        });
+        response.await.ok()
+    }
+
     /// Leaves for good if this disk is from before a switch, and returns whether it is. As the only voter, this member
     /// would lead a second realm. No site learner gets a vote without that voter's log having the entry.
     pub(crate) async fn leave_if_switched(&self) -> bool {
@@ -47,8 +57,9 @@ impl Member {
         // This member may have promoted a node meanwhile.
         let Some(own) = self.members_as_only_voter().await else { return false };
         let index = |list: &MemberList| list.as_of().map(|id| id.index);
-        let promoted =
-            responses.iter().find(|(node, list)| list.has_voter(*node) && index(list) > index(&own));
+        let promoted = responses
+            .iter()
+            .find(|(node, lists)| lists.committed.has_voter(*node) && index(&lists.committed) > index(&own));
         let Some((node, _)) = promoted else { return false };
         tracing::error!(%node, "this node's disk lacks the promotion of another node: it is an old copy");
         self.expel_self(ExpulsionReason::Outdated).await;
@@ -75,15 +86,16 @@ impl Member {
     }
 
     /// The answers of the other nodes with this role.
-    async fn request_members(&self, role: NodeRole) -> Vec<(NodeId, MemberList)> {
+    async fn request_members(&self, role: NodeRole) -> Vec<(NodeId, MembersResponse)> {
         if self.state().level() < FeatureLevel::NINTH {
             return Vec::new();
         }
         let calls = self.other_nodes(role).into_iter().map(|(node, address)| async move {
             let peer = self.peer(node, address);
-            let response =
-                peer.send::<_, MemberList>(PeerRequestKind::Members, &EmptyMessage, RESPONSE_TIMEOUT).await;
-            response.ok().map(|list| (node, list))
+            let response = peer
+                .send::<_, MembersResponse>(PeerRequestKind::Members, &EmptyMessage, RESPONSE_TIMEOUT)
+                .await;
+            response.ok().map(|lists| (node, lists))
         });
         join_all(calls).await.into_iter().flatten().collect()
     }

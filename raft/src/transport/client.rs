@@ -30,7 +30,7 @@ use std::time::Duration;
 use tokio::io::BufReader;
 use tokio::sync::mpsc::error::TrySendError;
 use tokio::sync::{mpsc, oneshot, watch};
-use tokio::time::timeout;
+use tokio::time::{Instant, timeout};
 use tokio_rustls::TlsStream;
 
 /// The time limit for connecting, the handshake and the server's welcome together.
@@ -90,6 +90,8 @@ pub(crate) struct PeerPool {
     connected_voters: watch::Sender<BTreeSet<NodeId>>,
     refusals: Arc<RefusalCounters>,
     pub(crate) gate: PeerGate,
+    /// When each peer's last answer to this node's replication arrived.
+    pub(crate) acknowledged_at: watch::Sender<BTreeMap<NodeId, Instant>>,
     pub(crate) overrides: watch::Sender<AddressOverrides>,
 }
 
@@ -106,6 +108,7 @@ impl PeerPool {
             connected_voters,
             refusals,
             gate: PeerGate::default(),
+            acknowledged_at: watch::Sender::default(),
             overrides: watch::Sender::default(),
         }
     }

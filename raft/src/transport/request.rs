@@ -46,7 +46,7 @@ pub(crate) enum PeerRequestKind {
     Level,
     /// Asks a voter for a part of its history.
     History,
-    /// Asks for the committed list of members. Programs below feature level 9 do not know it.
+    /// Asks for the lists of members. Programs below feature level 9 do not know it.
     Members,
     /// Exchanges findings. Programs below feature level 9 do not know it.
     Health,

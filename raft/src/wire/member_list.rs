@@ -15,6 +15,14 @@ pub(crate) struct MemberList {
     voters: BTreeSet<NodeId>,
 }
 
+/// The answer to a request for the members.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct MembersResponse {
+    pub(crate) committed: MemberList,
+    /// The last list in the log. Another leader may replace it.
+    pub(crate) latest: MemberList,
+}
+
 impl MemberList {
     pub(crate) fn from_membership(membership: &EffectiveMembership<u64, NodeInfo>) -> Self {
         let addresses = membership.nodes().map(|(id, info)| (NodeId(*id), info.cluster_address.clone()));

@@ -3,13 +3,17 @@
 use crate::rig::{Disk, Rig, commit, eventually, label, put};
 use crate::wires::Wires;
 use futures::future::join;
-use passquorum_domain::ports::{Consensus, Consistency};
+use passquorum_domain::ports::{
+    Consensus, Consistency, MembershipAdmin, RemovalMode, RoleChange, UpgradeAdmin,
+};
 use passquorum_domain::projections::findings::MemberHealth;
+use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::instance::NodeRole;
 use passquorum_domain::types::ids::NodeId;
 use passquorum_raft::{Cluster, RaftTuning};
+use std::future::pending;
 use std::time::Duration;
-use tokio::time::Instant;
+use tokio::time::{Instant, timeout};
 
 const ROUND_TRIP: Duration = Duration::from_millis(300);
 
@@ -44,7 +48,7 @@ async fn measure(node: &Cluster) -> [u128; 4] {
     read().await;
     write().await;
     let overlapping_read = async {
-        drop(tokio::time::timeout(ROUND_TRIP / 10, read()).await);
+        drop(timeout(ROUND_TRIP / 10, read()).await);
         read().await
     };
     [
@@ -125,5 +129,58 @@ async fn a_member_without_news_from_the_leader_does_not_claim_to_keep_up() {
     eventually("it keeps up", || (health(&learner, id) == MemberHealth::InSync).then_some(())).await;
     rig.crash(NodeId(1)).await;
     eventually("it does not know", || (health(&learner, id) == MemberHealth::Unknown).then_some(())).await;
+    rig.stop().await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_leader_keeps_its_quorum_while_appends_are_slow() {
+    // The time of a large append.
+    let wires = Wires::with_round_trip(ROUND_TRIP * 3 / 2);
+    let rig = Rig::found(RaftTuning::default(), Disk::memory(), Some(wires)).await.with_two_more().await;
+    let id = rig.leader().await;
+    let leader = rig.node(id.0);
+    move_away(&rig, id);
+    let writes = async {
+        for _ in 0..4 {
+            commit(&leader, put("label", "value")).await.unwrap();
+            // The next write replaces a heartbeat that is almost answered.
+            timeout(ROUND_TRIP * 4 / 3, pending::<()>()).await.unwrap_err();
+        }
+    };
+    tokio::select! {
+        biased;
+        () = eventually("the writes end", || (!leader.status().quorum).then_some(())) => panic!("no quorum"),
+        () = writes => {}
+    }
+    rig.stop().await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_node_whose_vote_is_not_committed_can_be_elected() {
+    let mut rig = near_voters().await;
+    let leader = rig.node(1);
+    leader.finalise_upgrade(Actor::Realm).await.unwrap();
+    let promoted = rig.join(NodeRole::SiteLearner, Disk::memory()).await;
+    for name in ["first", "second"] {
+        commit(&leader, put(name, "1")).await.unwrap();
+        eventually("node 3 has it", || label(&rig.node(3).local_state(), name)).await;
+    }
+    let absent = rig.crash(NodeId(3)).await;
+    move_away(&rig, NodeId(2));
+    let change = RoleChange::Set(promoted, NodeRole::Voter);
+    // The new membership travels together with the news that the role is committed.
+    let replicated = eventually("node 2 has applied the role", || {
+        (rig.node(2).local_state().instance(promoted)?.role == NodeRole::Voter).then_some(())
+    });
+    tokio::select! {
+        biased;
+        () = replicated => {}
+        result = leader.change_roles(change, RemovalMode::Safe, Actor::Realm) => panic!("too early: {result:?}"),
+    }
+    // Only the promoted node gets this entry, so no other can win.
+    assert!(timeout(ROUND_TRIP / 10, leader.propose(put("last", "1"))).await.is_err());
+    rig.crash(NodeId(1)).await;
+    rig.restart(absent).await;
+    assert_eq!(rig.leader().await, promoted);
     rig.stop().await;
 }

@@ -148,7 +148,7 @@ pub(crate) async fn should_skip(
         }
         // The exception: an outage must not open this step for a user who has a factor.
         Activity::RegisterMethods(RegisterMethods { goal: RegistrationGoal::MissingFactor, .. }) => {
-            let Ok(state) = context.app.ports.current_state().await else { return true };
+            let Ok(state) = context.app.ports.request_state().await else { return true };
             !context.factor_status(&state).await.is_ok_and(|status| status.factors().is_empty())
         }
         _ => false,

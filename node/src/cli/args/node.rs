@@ -60,7 +60,7 @@ pub struct SetRoleArgs {
     /// The new role: voter or site-learner.
     #[arg(value_parser = parse_role)]
     pub role: NodeRole,
-    /// Take the vote although another node is down or behind. That node may have to join again.
+    /// Take the vote although another node is down or behind. That node may then need `rejoin --force`.
     #[arg(long)]
     pub force: bool,
 }
@@ -74,7 +74,7 @@ pub struct SwitchArgs {
     /// The next voter's id.
     #[arg(long, value_parser = parse_node_id)]
     pub to: NodeId,
-    /// Switch although a third node is down or behind. That node may have to join again.
+    /// Switch although a third node is down or behind. That node may then need `rejoin --force`.
     #[arg(long)]
     pub force: bool,
 }

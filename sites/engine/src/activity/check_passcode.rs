@@ -110,7 +110,7 @@ async fn resolve_passcode(
 ) -> Result<(PasscodeSource, KeyedHash), AppError> {
     let ports = &context.app.ports;
     let subject = context.subject();
-    let state = ports.current_state().await?;
+    let state = ports.request_state().await?;
     let now = ports.now();
     let stored = state.passcode(subject, now);
     let admin_secret = passcodes::hash_passcode(ports, PasscodeSource::Administrator, subject, input)?;

@@ -28,7 +28,7 @@ async fn assert_needs_passcode(world: &World) {
     assert_eq!(world.consensus.state().all_credentials().count(), 0);
 }
 
-async fn use_passcode(world: &World) -> (Browser, Page) {
+pub(super) async fn assign_passcode(world: &World) -> String {
     let mut helpdesk = hilda(world).await;
     if policy(world).helpdesk.verification.is_some() {
         let reason = [("reason", "Showed her badge at the desk")];
@@ -36,9 +36,14 @@ async fn use_passcode(world: &World) -> (Browser, Page) {
     }
     let fields = [("length", "10"), ("hours", "1")];
     let assigned = act(&mut helpdesk, "/helpdesk/passcode", &named(world, "alice", "2"), &fields).await;
+    between(&assigned, "class=\"passcode\">", "<").to_owned()
+}
+
+async fn use_passcode(world: &World) -> (Browser, Page) {
+    let passcode = assign_passcode(world).await;
     let mut browser = Browser::new(world.node("n2"));
     start(&mut browser, "use-passcode", "alice").await;
-    let page = browser.post(STEP, &[("passcode", between(&assigned, "class=\"passcode\">", "<"))]).await;
+    let page = browser.post(STEP, &[("passcode", &passcode)]).await;
     (browser, page)
 }
 

@@ -1,6 +1,7 @@
 //! How many reads and commits each request of a reset waits for, one after another. Only they advance the paused clock.
 
-use super::{APP, alice, config, world};
+use super::lost_factors::assign_passcode;
+use super::{APP, alice, config, start, world};
 use crate::browser::{Browser, STEP};
 use crate::factors::{add_app, code};
 use crate::fakes::{FakeConsensus, Quorum, World};
@@ -51,4 +52,13 @@ async fn an_unknown_name_takes_as_many_rounds_as_a_known_one() {
     let known = rounds(&mut far_browser(&world).await, START, &[("name", "alice")]).await;
     let unknown = rounds(&mut far_browser(&world).await, START, &[("name", "nobody")]).await;
     assert_eq!(known, unknown);
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_passcode_takes_as_many_rounds_as_the_code_of_an_app() {
+    let world = world(PolicyPreset::Standard);
+    let passcode = assign_passcode(&world).await;
+    let mut browser = far_browser(&world).await;
+    start(&mut browser, "use-passcode", "alice").await;
+    assert_eq!(rounds(&mut browser, STEP, &[("passcode", &passcode)]).await[0], 5);
 }
