@@ -13,7 +13,7 @@ use crate::config::{HostPort, SiteUrl, file};
 use crate::host::data_dir::DataDir;
 use crate::http::connection;
 use crate::keys::ca::{
-    CertificateAuthority, NewCa, ValidityPeriod, host_of, pin_of, pin_of_pem, validity_of,
+    CertificateAuthority, NewCa, ValidityPeriod, host_of, pin_of, pin_of_pem, trust_file, validity_of,
 };
 use crate::keys::keyring::{Keyring, WrapKey, WrapPublicKey};
 use crate::keys::sealed_file::{
@@ -147,6 +147,7 @@ pub fn certificates(data: &[u8]) {
     let _ = validity_of(&der);
     let Ok(text) = std::str::from_utf8(data) else { return };
     drop(pin_of_pem(text));
+    drop(trust_file(text));
     let identity = PeerIdentity { realm: REALM_ID, epoch: 1, node: NodeId(4), role: NodeRole::Voter };
     let validity = ValidityPeriod::with_lifetime(Timestamp(1_800_000_000_000), Span::hours(1));
     let hosts = [text.chars().take(300).collect::<String>()];

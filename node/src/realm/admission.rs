@@ -202,6 +202,13 @@ impl NodeAdmission for RealmAdmission {
         if supported_level < level {
             return Err(AdmissionError::ProgramTooOld { level, supports: supported_level });
         }
+        if request.dmz_only && role.holds_keys() {
+            let message = format!(
+                "it is for a {role}, and a DMZ node must not get the realm's keys. It is not used up, so revoke it; then \
+                 run on a voter: passquorum token create --role dmz-learner"
+            );
+            return Err(bad_request("token", message));
+        }
         validate_node(&request.node, level)?;
         if request.zone.is_some() && level < FeatureLevel::NINTH {
             let message = "a zone needs feature level 9; finish the upgrade first, or join without --zone";

@@ -117,6 +117,16 @@ pub(super) async fn join(
     servers: &[SiteUrl],
     token: &str,
 ) -> Result<JoinGrant, CliError> {
+    join_with(config, servers, token, false).await
+}
+
+/// The same. With `dmz_only` the voter refuses a token for another role, before it uses it up.
+pub(super) async fn join_with(
+    config: &NodeConfig,
+    servers: &[SiteUrl],
+    token: &str,
+    dmz_only: bool,
+) -> Result<JoinGrant, CliError> {
     let parsed = JoinTokenText::parse(token).map_err(|error| CliError::usage(error.to_string()))?;
     let env = NodeEnv::system()?;
     let keys = NewKeys::generate(env.entropy.as_ref())?;
@@ -125,6 +135,7 @@ pub(super) async fn join(
         node: describe_node(config, &keys),
         csr: keys.signing_request()?,
         zone: config.initial_zone.clone(),
+        dmz_only,
     };
     let mut errors = Vec::new();
     for server in servers {

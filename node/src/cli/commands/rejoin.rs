@@ -70,8 +70,9 @@ pub(super) async fn run(args: &RejoinArgs) -> Result<(), CliError> {
     // This fails on a disk that takes no writes, before the token is used.
     staging.create().map_err(|error| refusal(&format!("{}: {error}", staging.path().display())))?;
     let config = NodeConfig { data: staging.clone(), ..config };
-    let result = join::join(&config, std::slice::from_ref(&args.server), &token).await.and_then(|grant| {
-        check_role(old, &grant)?;
+    let is_dmz = old.is_some_and(|old| !old.role.holds_keys());
+    let servers = std::slice::from_ref(&args.server);
+    let result = join::join_with(&config, servers, &token, is_dmz).await.and_then(|grant| {
         exchange_files(data.path(), staging.path(), &kept).map_err(|error| {
             CliError::failed(format!(
                 "cannot move the old data to {}: {error}; nothing was deleted. Correct that, run `passquorum node remove {}` \
@@ -170,18 +171,6 @@ fn check_epoch(old: &PeerIdentity, voter: &PeerIdentity, is_unusable: bool) -> R
         ))),
         _ => Ok(()),
     }
-}
-
-/// A token does not show its role before it is used.
-fn check_role(old: Option<PeerIdentity>, grant: &JoinGrant) -> Result<(), CliError> {
-    if grant.role.holds_keys() && old.is_some_and(|old| !old.role.holds_keys()) {
-        return Err(CliError::failed(format!(
-            "the token was for a {}, and a DMZ node must not get the realm's keys; nothing was changed here. On a voter run \
-             `passquorum node remove {}`, then `passquorum token create --role dmz-learner`",
-            grant.role, grant.node
-        )));
-    }
-    Ok(())
 }
 
 fn exchange_files(data: &Path, staging: &Path, kept: &Path) -> io::Result<()> {

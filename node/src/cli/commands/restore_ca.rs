@@ -18,6 +18,7 @@ use passquorum_domain::types::time::Timestamp;
 
 const NEW_CA_NOTICE: &str = "the realm has a new CA: give keys/authority.crt to the load balancers, monitors and clients that trusted the old one, and take a new backup";
 const STOLEN_NOTICE: &str = "each controller's agent trusts the stolen CA until it has new settings: passquorum passwords agent-settings --alias ALIAS
+scheduled backups are off; set them again with a new key: passquorum backup schedule set
 the data key is replaced too; docs/keys.md says what else to change after a theft";
 
 /// Replaces the CA if the operator asks for that. Returns what the operator must know once the realm is restored.

@@ -77,7 +77,7 @@ async fn world() -> World {
 fn request(token: &str) -> (JoinRequest, NewKeys) {
     let keys = NewKeys::generate(&SystemEntropy).unwrap();
     let csr = keys.signing_request().unwrap();
-    (JoinRequest { token: token.to_owned(), node: node(&keys.wrap), csr, zone: None }, keys)
+    (JoinRequest { token: token.to_owned(), node: node(&keys.wrap), csr, zone: None, dmz_only: false }, keys)
 }
 
 async fn token(world: &World, role: NodeRole) -> String {
@@ -210,7 +210,8 @@ async fn a_bad_request_is_named_and_does_not_use_the_token_up() {
     let world = world().await;
     let token = token(&world, NodeRole::Voter).await;
     type Change = fn(&mut JoinRequest);
-    let changes: [(&str, Change); 5] = [
+    let changes: [(&str, Change); 6] = [
+        ("token", |request| request.dmz_only = true),
         ("csr", |request| request.csr = "no PEM".to_owned()),
         ("node.name", |request| request.node.name = String::new()),
         ("node.cluster_address", |request| request.node.cluster_address = "x".to_owned()),

@@ -19,7 +19,8 @@ use tokio::time::{Instant, sleep};
 
 const POLL_INTERVAL: Duration = Duration::from_millis(250);
 const THEFT_WARNING: &str = "warning: until the replacement ends, the thief can pose as any node, and every voter and site \
-    learner gets the new keys. First remove each node that was taken over, and let only the realm's hosts reach the cluster ports.";
+    learner gets the new keys. First remove each node that was taken over, and let only the realm's hosts reach the cluster ports.\n\
+    This turns scheduled backups off. Set them again with a new key: passquorum backup schedule set";
 
 #[derive(Deserialize)]
 struct CaListing {
@@ -135,6 +136,7 @@ fn instructions(status: &CaStatus, bundle: &Path) -> String {
          - load balancers and proxies, also in the DMZ; reload them\n  \
          - monitoring, and programs that use the API\n  \
          - browsers and clients on users' computers, unless they see another site certificate or trust the new CA's root\n\
+         If a recovery has left nodes behind, rejoin or wipe them now: under a new CA they no longer stop by themselves.\n\
          Then run: passquorum keys rotate-ca --continue\n\
          That cannot be undone, and it revokes unused join tokens.\n{agents}",
         bundle.display()

@@ -2,10 +2,10 @@
 
 use super::ApplyContext;
 use crate::state::audit::{Actor, AuditEvent};
+use crate::state::backups::BackupChange;
 use crate::state::ca_rotation::{CaChange, CaEvent, CaPhase, CaRotation, FormerCa, RealmCas, SealedCa};
 use crate::state::outcome::{CommandEffect, CommandOutcome, Rejection};
 use crate::state::{CellKey, RealmState};
-use crate::types::feature_level::FeatureLevel;
 use crate::types::ids::NodeId;
 use crate::types::sealed::Sealed;
 use crate::types::time::Timestamp;
@@ -14,18 +14,14 @@ use std::mem::replace;
 use std::sync::Arc;
 
 impl RealmState {
-    /// Replaces the CA at once, before the founder of an epoch is certified. Below feature level 9 the state has no
-    /// place for the former CA or for a record.
+    /// Replaces the CA at once, before the founder of an epoch is certified. The caller raises the realm to feature level 9 first.
     pub fn replace_ca(&mut self, ca: SealedCa, is_stolen: bool, founder: NodeId, at: Timestamp) {
-        if self.level < FeatureLevel::NINTH {
-            self.swap_signer(ca, at);
-            return;
-        }
         let is_stolen = is_stolen || self.ca_rotation().is_some_and(|rotation| rotation.is_stolen);
         let actor = Actor::LocalOperator(founder);
         let mut context = ApplyContext { state: self, touched: Vec::new(), at, actor, detail: None };
         if is_stolen {
             context.audit(AuditEvent::CaRotation(CaEvent::TheftReported), None);
+            context.remove_backup_schedule();
         }
         context.switch_ca(ca, is_stolen);
         context.set_ca_phase(None, CaEvent::Finished);
@@ -51,6 +47,7 @@ impl ApplyContext<'_> {
                 let exposed = keys.newest();
                 self.touch(CellKey::Keys);
                 self.set_ca_phase(Some(CaPhase::DataKey { exposed }), CaEvent::TheftReported);
+                self.remove_backup_schedule();
                 self.revoke_unused_join_tokens();
             }
             CaChange::Begin(ca) if self.state.accepts_next_ca(&ca) => {
@@ -106,6 +103,14 @@ impl ApplyContext<'_> {
         self.set_ca_phase(Some(CaPhase::Renewal), CaEvent::Switched);
         // They pin the old CA. An admission under way would also give its node a certificate of that CA.
         self.revoke_unused_join_tokens();
+    }
+
+    /// New keys start a backup, and the thief may have the recipient's key or have set the schedule.
+    fn remove_backup_schedule(&mut self) {
+        if self.state.backups.as_ref().is_some_and(|backups| backups.schedule.is_some()) {
+            // Cannot fail: only reports and runs are refused.
+            let _ = self.apply_backup_change(BackupChange::SetSchedule(None));
+        }
     }
 
     fn revoke_unused_join_tokens(&mut self) {

@@ -2,7 +2,10 @@
 
 use super::*;
 use passquorum_domain::state::apply::{FirstNode, NewEpoch};
+use passquorum_domain::state::backups::{BackupChange, BackupSchedule};
 use passquorum_domain::state::ca_rotation::{CaChange, CaProgress, FormerCa, SealedCa};
+use passquorum_domain::types::document::JsonDocument;
+use passquorum_domain::types::time::Span;
 
 const REFUSED: CommandOutcome = Err(Rejection::KeysChanged);
 
@@ -113,4 +116,26 @@ fn keys_of_next_and_former_cas_are_resealed() {
         drop(world.act(Action::Reseal { old, new: sealed(2, 8) }));
     }
     assert!(world.state.sealed_values().all(|value| value.sealed.generation() == Some(2)));
+}
+
+#[test]
+fn a_theft_turns_scheduled_backups_off() {
+    let mut world = World::new();
+    let schedule = BackupSchedule {
+        recipient: "the thief's".to_owned(),
+        folder: "/backups".to_owned(),
+        every: Span::days(1),
+        keep: 1,
+        history: false,
+        command: None,
+    };
+    world.act(Action::Backup(BackupChange::SetSchedule(Some(JsonDocument(schedule))))).unwrap();
+    for is_stolen in [false, true] {
+        let mut restored = world.state.clone();
+        let ca = SealedCa { certificate: "new".to_owned(), key: sealed(1, 7) };
+        restored.replace_ca(ca, is_stolen, ONE, Timestamp(world.at));
+        assert_eq!(restored.backup_status().schedule.is_none(), is_stolen);
+    }
+    world.change_ca(CaChange::ReportTheft).unwrap();
+    assert_eq!(world.state.backup_status().schedule, None);
 }

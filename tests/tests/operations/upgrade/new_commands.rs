@@ -1,0 +1,64 @@
+//! The commands that need feature level 9, before and after the upgrade is finished.
+
+use super::Site;
+
+fn path(site: &Site, name: &str) -> String {
+    site.folder.path().join(name).display().to_string()
+}
+
+fn words(command: &str) -> Vec<&str> {
+    command.split(' ').collect()
+}
+
+/// Writes a key for backups, and returns its recipient.
+async fn create_recipient(site: &Site, key: &str) -> String {
+    site.run_cli(&site.new, 1, &["backup", "keygen", key]).await.unwrap().trim().to_owned()
+}
+
+async fn list_commands(site: &Site, node: u64, key_name: &str) -> Vec<String> {
+    let recipient = create_recipient(site, &path(site, key_name)).await;
+    vec![
+        format!("node set-zone {node} berlin"),
+        format!("node set-role {node} site-learner"),
+        "keys rotate-ca".to_owned(),
+        format!("backup schedule set --recipient {recipient} --folder {}", path(site, "backups")),
+    ]
+}
+
+pub(super) async fn check_refusals(site: &Site, new_node: u64, old_node: u64) {
+    let mut commands = list_commands(site, old_node, "refused.key").await;
+    commands.push(format!("node set-tie-breaker {old_node}"));
+    commands.push(format!("node switch --to {old_node}"));
+    for command in commands {
+        let refusal = site.refusal(&site.new, new_node, &words(&command)).await;
+        assert!(refusal.contains("PQ-UPGRADE-UNFINISHED"), "{command}: {refusal}");
+        // The old node does not know the route.
+        site.refusal(&site.new, old_node, &words(&command)).await;
+    }
+}
+
+/// The old program must read each of them, since the realm can still go back.
+pub(super) async fn check_manual_backups(site: &Site, nodes: &[u64]) {
+    let key = path(site, "mixed.key");
+    let recipient = create_recipient(site, &key).await;
+    for &node in nodes {
+        let file = path(site, &format!("mixed-{node}.backup"));
+        site.run_cli(&site.new, node, &["backup", &file, "--recipient", &recipient]).await.unwrap();
+        site.run_cli(&site.old, node, &["backup", "verify", &file, "--key", &key]).await.unwrap();
+    }
+}
+
+/// Leaves three voters under a new CA, and no backup under way. `node switch` needs a realm with fewer voters.
+pub(super) async fn check_results(site: &Site, via: u64, other: u64) {
+    let mut commands = list_commands(site, other, "scheduled.key").await;
+    commands.extend([
+        "backup schedule run".to_owned(),
+        "backup schedule off".to_owned(),
+        "keys rotate-ca --continue".to_owned(),
+        format!("node set-role {other} voter"),
+        format!("node set-tie-breaker {other}"),
+    ]);
+    for command in commands {
+        site.run_cli(&site.new, via, &words(&command)).await.unwrap();
+    }
+}
