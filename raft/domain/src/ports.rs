@@ -379,6 +379,9 @@ pub struct JoinRequest {
     /// Voters of earlier releases refuse a request with it, before they use the token.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub zone: Option<Zone>,
+    /// Refuses a token for a role with keys. Voters of earlier releases refuse every request with it.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub dmz_only: bool,
 }
 
 impl std::fmt::Debug for JoinRequest {

@@ -196,7 +196,7 @@ impl Member {
         let Some(absent) = join_all(probes).await.into_iter().flatten().next() else { return Ok(()) };
         Err(refusal_error(format!(
             "node {absent} does not answer or is behind, and would miss the change of voters; start or remove it, and \
-             repeat this; with --force it may have to join again"
+             repeat this; with --force it may then need `passquorum rejoin --force`"
         )))
     }
 

@@ -4076,6 +4076,7 @@ components:
           type: object
           required: [name, cluster_address, site_url, wrap_key]
           properties: {name: {type: string}, cluster_address: {type: string}, site_url: {type: string}, wrap_key: {$ref: '#/components/schemas/Hash'}}
+        dmz_only: {type: boolean, description: Refuses a token for another role than dmz-learner before it is used.}
         csr: {type: string, description: 'PKCS #10 in PEM.'}
     JoinGrant:
       type: object

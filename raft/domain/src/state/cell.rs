@@ -235,8 +235,9 @@ impl RealmState {
             self.config.as_ref().map(|_| CellKey::Config),
             Some(CellKey::Totals),
             self.keys.as_ref().map(|_| CellKey::Keys),
-            self.stored_cas().map(|_| CellKey::Cas),
+            // New cells come after this one, which tells an older program that it is too old.
             self.raised_level().map(|_| CellKey::Level),
+            self.stored_cas().map(|_| CellKey::Cas),
             self.statistics.as_ref().map(|_| CellKey::Statistics),
             self.offline.keys.as_ref().map(|_| CellKey::OfflineKeys),
             self.backups.as_ref().map(|_| CellKey::Backups),

@@ -418,11 +418,11 @@ pub enum Action {
     ForgetClaimedStaff(KeyedHash),
     /// Notes for good that a user has had a factor. Leaves no record in the audit.
     MarkHadFactor(KeyedHash),
-    PlaceNode(NodeId, PlacementChange),
     /// Voids what a restore voids, after all voters were rolled back. The nodes stay.
     VoidAfterRollback {
         keep_api_tokens: bool,
     },
+    PlaceNode(NodeId, PlacementChange),
     Backup(BackupChange),
     RotateCa(CaChange),
 }
