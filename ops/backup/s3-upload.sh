@@ -20,6 +20,9 @@ response=$(curl --disable --config "$config" --silent --show-error --globoff --c
 status=${response: -3}
 # curl's --fail would take a redirect to another region for a success.
 if [[ $status != 200 ]]; then
+    # The rest of the answer may repeat the request's credentials.
+    pattern='<Code>([A-Za-z0-9]+)</Code>'
+    if [[ $response =~ $pattern ]]; then status+=" (${BASH_REMATCH[1]})"; fi
     echo "$url answered with the status $status" >&2
     exit 1
 fi

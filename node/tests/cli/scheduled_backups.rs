@@ -56,20 +56,26 @@ async fn each_key_holder_follows_the_schedule_of_backups() {
     let verified = run(&["backup", "verify", uploaded.to_str().unwrap(), "--key", &key]);
     assert_eq!(verified.code, 0, "{verified:?}");
 
-    assert_eq!(run(&["keys", "rotate", "--dir", &voter]).code, 0);
-    let rotated = until("each node has a backup with the new key", || async {
-        let shown = status(&schedule(&voter, &["show"]));
-        let is_new = |node: &NodeBackupStatus| node.backups.last_completed().unwrap().file.keys != first.keys;
-        shown.nodes.iter().all(is_new).then_some(shown)
-    })
-    .await;
-    assert!(!first.nodes.iter().any(|node| last_file(node).exists()));
+    let mut latest = first;
+    for kind in ["keys", "offline"] {
+        let ran = run(&[kind, "rotate", "--dir", &voter]);
+        assert!(ran.code == 0 && ran.err.contains("take new backups"), "{ran:?}");
+        let rotated = until("each node has a backup with the new key", || async {
+            let shown = status(&schedule(&voter, &["show"]));
+            let is_new =
+                |node: &NodeBackupStatus| node.backups.last_completed().unwrap().file.keys != latest.keys;
+            shown.nodes.iter().all(is_new).then_some(shown)
+        })
+        .await;
+        assert!(!latest.nodes.iter().any(|node| last_file(node).exists()));
+        latest = rotated;
+    }
 
     // A file is no folder.
     assert_eq!(set(&voter, &["--folder", &key]).code, 0);
     let failed = schedule(&voter, &["run"]);
     assert_eq!(failed.code, 1, "{failed:?}");
-    for (node, before) in status(&failed).nodes.iter().zip(&rotated.nodes) {
+    for (node, before) in status(&failed).nodes.iter().zip(&latest.nodes) {
         assert!(node.backups.failure.as_ref().unwrap().message.contains(&key), "{node:?}");
         assert_eq!(node.backups.scheduled, before.backups.scheduled);
         assert!(last_file(node).exists());

@@ -1,20 +1,24 @@
-//! Everything is lost except a backup. The realm is restored from it behind the same load balancer.
+//! Everything is lost except a backup. The realm is restored from it on new nodes.
 
 use crate::World;
+use crate::factors::{CHOICE, OVERVIEW, app_code, choose, reset_to};
+use crate::journey::{ANSWERS, choose_password, give_answers, screenshots, start_task};
 use crate::recovery::{balance_as_shipped, serve_behind};
 use crate::visitor::Visitor;
+use passquorum_tests::rig::browser::{Browser, Scripts, Viewport};
 use passquorum_tests::rig::https;
 use passquorum_tests::rig::https::Trust;
+use passquorum_tests::rig::realm::QUESTIONS;
 use passquorum_tests::rig::samba::seeded_password;
 use passquorum_tests::wait;
 use reqwest::Client;
-use serde_json::Value;
+use serde_json::{Value, json};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
+use tokio::task::JoinSet;
 
 const LONG: Duration = Duration::from_secs(60);
-const ANSWERS: [&str; 2] = ["Planted-Sycamore-Street", "Planted-Bartholomew"];
 const NEW: &str = "Planted-Restored-Passw0rd-3";
 const PASSPHRASE: &str = "planted correct horse battery staple";
 
@@ -97,6 +101,26 @@ impl Drop for Load {
     }
 }
 
+async fn destroy_nodes(world: &mut World) {
+    for id in 1..=3 {
+        world.realm.cluster.kill9(id).await.unwrap();
+        world.realm.destroy(id).unwrap();
+    }
+}
+
+async fn join_new_voters(world: &mut World) {
+    for id in 2..=3 {
+        world.realm.rejoin(id).await.unwrap();
+    }
+    wait::until("three new nodes vote", LONG, || async {
+        let status = world.realm.status(2).await.ok()?;
+        let voters = status["members"].as_array()?.iter().filter(|member| member["role"] == "voter").count();
+        (voters == 3 && status["members"].as_array()?.len() == 3).then_some(())
+    })
+    .await
+    .unwrap();
+}
+
 #[tokio::test]
 async fn a_realm_comes_back_from_a_backup_that_was_taken_under_load() {
     let mut world = World::start().await;
@@ -121,21 +145,9 @@ async fn a_realm_comes_back_from_a_backup_that_was_taken_under_load() {
     let records = api.audit().await;
 
     let balancer = balance_as_shipped(&world, [1, 2, 3]).await;
-    for id in 1..=3 {
-        world.realm.cluster.kill9(id).await.unwrap();
-        world.realm.destroy(id).unwrap();
-    }
+    destroy_nodes(&mut world).await;
     world.realm.restore(1, &file, &secret).await.unwrap();
-    for id in 2..=3 {
-        world.realm.rejoin(id).await.unwrap();
-    }
-    wait::until("three new nodes vote", LONG, || async {
-        let status = world.realm.status(2).await.ok()?;
-        let voters = status["members"].as_array()?.iter().filter(|member| member["role"] == "voter").count();
-        (voters == 3 && status["members"].as_array()?.len() == 3).then_some(())
-    })
-    .await
-    .unwrap();
+    join_new_voters(&mut world).await;
 
     serve_behind(&balancer, 3).await;
     assert!(!api.put("old", "token").await, "an API token of the backup is revoked");
@@ -170,4 +182,137 @@ fn the_audit_goes_on(before: &[Value], after: &[Value]) {
     assert!(restored > start_index);
     let removed = after[restored..].iter().filter(|record| record["event"].get("NodeRemoved").is_some());
     assert_eq!(removed.count(), 3);
+}
+
+#[tokio::test]
+async fn a_scheduled_backup_brings_apps_passkeys_answers_and_the_history_to_new_nodes() {
+    let mut world = World::start().await;
+    // Browsers allow no passkeys at an IP address.
+    let site = world.base(2).replace("127.0.0.1", "localhost");
+    Visitor::new().register(&world.base(1), "bob", &seeded_password("bob"), ANSWERS).await;
+    world.reconfigure(2, |config| offer_three_methods(config, &site)).await;
+    let browser = Browser::start(&screenshots(), Viewport::Desktop, Scripts::Allowed).await.unwrap();
+    browser.add_authenticator().await.unwrap();
+    let app_key = register_app_and_passkey(&browser, &site).await;
+    let is_long = std::env::var_os("PASSQUORUM_LONG_HISTORY").is_some();
+    if is_long {
+        overflow_audit_window(&Api::of(&world, 1)).await;
+    }
+
+    let key = world.dir.path().join("backup.key").display().to_string();
+    let folder = world.dir.path().join("backups").display().to_string();
+    let recipient = world.realm.passquorum(1, &["backup", "keygen", &key]).await.unwrap();
+    let set =
+        ["backup", "schedule", "set", "--history", "--recipient", recipient.trim(), "--folder", &folder];
+    world.realm.passquorum(1, &set).await.unwrap();
+    let file = wait::until("node 1 takes a backup by itself", LONG, || async {
+        let status = run_for_json(&world, 1, &["backup", "schedule", "show", "--json"]).await?;
+        status["nodes"][0]["backups"]["scheduled"]["file"]["path"].as_str().map(str::to_owned)
+    })
+    .await
+    .unwrap();
+    let verified =
+        run_for_json(&world, 1, &["backup", "verify", &file, "--key", &key, "--json"]).await.unwrap();
+    let entries = verified["sections"]["history entries"]["records"].as_u64().unwrap();
+    assert_eq!(entries > verified["sections"]["audit records"]["records"].as_u64().unwrap(), is_long);
+
+    destroy_nodes(&mut world).await;
+    let site_address = world.base(1).replace("https://", "");
+    let cluster_address = world.realm.peer_address(1);
+    let mut restore = vec!["restore", &file, "--key", &key, "--name", "restored"];
+    restore.extend(["--site-address", &site_address, "--cluster-address", &cluster_address]);
+    let output = world.realm.passquorum(1, &restore).await.unwrap();
+    assert!(output.contains(&format!("the history is restored, with {entries} entries")), "{output}");
+    world.realm.cluster.restart(1).await.unwrap();
+    join_new_voters(&mut world).await;
+
+    start_reset(&browser, &site, "alice").await;
+    choose(&browser, "0", "Enter the code from your app").await;
+    browser.fill("Code from the app", &app_code(&app_key, 30)).await.unwrap();
+    browser.submit().await.unwrap();
+    reset_to(&browser, &world, "By-the-App-2741").await;
+
+    start_reset(&browser, &site, "alice").await;
+    choose(&browser, "1", "Your browser will ask for").await;
+    browser.submit().await.unwrap();
+    reset_to(&browser, &world, "By-the-Key-5830").await;
+
+    start_reset(&browser, &site, "bob").await;
+    choose(&browser, "2", QUESTIONS[0]).await;
+    give_answers(&browser).await;
+    choose_password(&browser, NEW).await;
+    browser.submit().await.unwrap();
+    browser.wait_for_text("Your password has been changed").await.unwrap();
+    assert!(world.domain.bind_works("bob", NEW).await.unwrap());
+
+    for slot in 1..=3 {
+        let verify = || run_for_json(&world, slot, &["history", "verify", "--json"]);
+        let report = wait::until("the history is whole", LONG, verify).await.unwrap();
+        assert!(report["stores"][0]["entries"].as_u64().unwrap() > entries, "{report}");
+        // A history that lacks its first records has a finding.
+        assert_eq!(report["stores"][0]["findings"], json!([]));
+    }
+    browser.stop().await.unwrap();
+    world.stop().await;
+}
+
+async fn run_for_json(world: &World, slot: u64, arguments: &[&str]) -> Option<Value> {
+    serde_json::from_str(&world.realm.passquorum(slot, arguments).await.ok()?).ok()
+}
+
+fn offer_three_methods(config: &mut Value, site: &str) {
+    config["general"]["factors"] = json!({ "sites": [site] });
+    for workflow in config["policies"][0]["workflows"].as_array_mut().unwrap() {
+        if workflow["kind"] == "register" {
+            let offered = ["passkey", "app", "questions"];
+            workflow["activities"][1] = json!({ "RegisterMethods": { "offered": offered, "least": 1 } });
+        } else if workflow["kind"] == "forgot-password" {
+            let offered =
+                json!([{ "Factor": "app" }, { "Factor": "passkey" }, { "Questions": { "ask": "All" } }]);
+            workflow["activities"][0] =
+                json!({ "AuthenticationMethods": { "offered": offered, "needs": { "methods": 1 } } });
+        }
+    }
+}
+
+/// Returns the app's key.
+async fn register_app_and_passkey(browser: &Browser, site: &str) -> String {
+    start_task(browser, site, "register", "alice").await;
+    browser.wait_for_text("Enter your password").await.unwrap();
+    browser.fill("Password", &seeded_password("alice")).await.unwrap();
+    browser.submit().await.unwrap();
+    browser.wait_for_text(OVERVIEW).await.unwrap();
+    browser.press("Add an app").await.unwrap();
+    browser.wait_for_text("Scan this QR code").await.unwrap();
+    let key = browser.texts("#key").await.unwrap().remove(0);
+    browser.fill("Code from the app", &app_code(&key, 0)).await.unwrap();
+    browser.submit().await.unwrap();
+    browser.wait_for_text(OVERVIEW).await.unwrap();
+    browser.press("Add a passkey").await.unwrap();
+    browser.wait_for_text("Choose a place that you can reach").await.unwrap();
+    browser.submit().await.unwrap();
+    browser.wait_for_text(OVERVIEW).await.unwrap();
+    browser.press("Done").await.unwrap();
+    browser.wait_for_text("Your methods have been saved").await.unwrap();
+    key
+}
+
+async fn start_reset(browser: &Browser, site: &str, user: &str) {
+    start_task(browser, site, "forgot-password", user).await;
+    browser.wait_for_text(CHOICE).await.unwrap();
+}
+
+/// Writes 10,000 audit records, so that only the history has the earlier ones.
+async fn overflow_audit_window(api: &Api) {
+    let mut writers = JoinSet::new();
+    for _ in 0..50 {
+        let api = api.clone();
+        writers.spawn(async move {
+            for _ in 0..200 {
+                let written = || async { api.put("filler", "value").await.then_some(()) };
+                wait::until("a label is written", LONG, written).await.unwrap();
+            }
+        });
+    }
+    writers.join_all().await;
 }

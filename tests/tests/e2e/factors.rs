@@ -9,8 +9,8 @@ use passquorum_tests::wait;
 use serde_json::{Value, json};
 use std::time::Duration;
 
-const CHOICE: &str = "How do you want to prove who you are?";
-const OVERVIEW: &str = "Changes apply immediately.";
+pub(crate) const CHOICE: &str = "How do you want to prove who you are?";
+pub(crate) const OVERVIEW: &str = "Changes apply immediately.";
 
 /// The code that OATH Toolkit computes for an app whose clock is ahead by this many seconds.
 pub(crate) fn app_code(key: &str, ahead: u32) -> String {
@@ -45,7 +45,7 @@ async fn configure(world: &World, site: &str) {
         .await;
 }
 
-async fn choose(browser: &Browser, method: &str, title: &str) {
+pub(crate) async fn choose(browser: &Browser, method: &str, title: &str) {
     browser.click(&format!("input[name=method][value='{method}']")).await.unwrap();
     browser.submit().await.unwrap();
     browser.wait_for_text(title).await.unwrap();
@@ -100,7 +100,7 @@ async fn register(
     (key, codes)
 }
 
-async fn reset_to(browser: &Browser, world: &World, new: &str) {
+pub(crate) async fn reset_to(browser: &Browser, world: &World, new: &str) {
     choose_password(browser, new).await;
     browser.submit().await.unwrap();
     browser.wait_for_text("Your password has been changed").await.unwrap();

@@ -5,10 +5,14 @@ use crate::harness::places::await_affected;
 use crate::harness::{Rig, Row, SmallDisk, World};
 use serde_json::json;
 use std::fs::{self, File};
+use std::io::ErrorKind;
 use std::os::unix::fs::FileExt as _;
+use std::path::PathBuf;
 
 /// Leaves less of a [`SmallDisk`] than the 256 MiB below which a node warns.
 const BALLAST_BYTES: usize = 80 << 20;
+const BACKUP_DISK: &str = "backups/node-3";
+const RUN_BACKUPS: &[&str] = &["backup", "schedule", "run"];
 
 pub(crate) const ROWS: &[Row] = &[
     Row {
@@ -21,6 +25,17 @@ pub(crate) const ROWS: &[Row] = &[
         resets_work: true,
         cause: |w| Box::pin(fill_disk(w)),
         fix: |w| Box::pin(async move { fs::remove_file(w.data(3).join("ballast")).unwrap() }),
+    },
+    Row {
+        name: "the disk for backups is full",
+        rig: Rig::Demo,
+        quick: false,
+        code: "backup-failing",
+        remedy: "passquorum backup schedule run",
+        ask: &[3, 1],
+        resets_work: true,
+        cause: |w| Box::pin(fill_backup_disk(w)),
+        fix: |w| Box::pin(enlarge_backup_disk(w)),
     },
     Row {
         name: "a disk is read-only",
@@ -67,6 +82,44 @@ async fn fill_disk(world: &mut World) {
     world.cluster.restart(3).await.unwrap();
     fs::write(world.data(3).join("ballast"), vec![0_u8; BALLAST_BYTES]).unwrap();
     await_affected(world, 1, "disk-low", 3).await;
+}
+
+/// Fails if there is a second file beside the ballast, such as an unfinished one.
+fn only_backup(world: &World) -> PathBuf {
+    let paths = fs::read_dir(world.dir.join(BACKUP_DISK)).unwrap().map(|entry| entry.unwrap().path());
+    let mut files: Vec<_> = paths.filter(|path| !path.ends_with("ballast")).collect();
+    assert_eq!(files.len(), 1, "{files:?}");
+    files.remove(0)
+}
+
+async fn fill_backup_disk(world: &mut World) {
+    let folder = world.dir.join(BACKUP_DISK);
+    fs::create_dir_all(&folder).unwrap();
+    let disk = SmallDisk::mount(&folder);
+    disk.remount("size=1g");
+    let key = world.dir.join("backup.key").display().to_string();
+    let recipient = world.run(1, &["backup", "keygen", &key], "").await;
+    let mut set = vec!["backup", "schedule", "set", "--recipient", recipient.trim(), "--keep", "1"];
+    set.extend(["--every", "30d", "--folder", folder.parent().unwrap().to_str().unwrap()]);
+    world.run(1, &set, "").await;
+    world.run(1, RUN_BACKUPS, "").await;
+    let older = only_backup(world);
+
+    disk.remount("size=8m");
+    let filled = fs::write(folder.join("ballast"), vec![0_u8; BALLAST_BYTES]);
+    assert_eq!(filled.unwrap_err().kind(), ErrorKind::StorageFull);
+    world.try_run(1, RUN_BACKUPS, "").await.unwrap_err();
+    await_affected(world, 1, "backup-failing", 3).await;
+    assert_eq!(only_backup(world), older);
+    world.run(3, &["backup", "verify", older.to_str().unwrap(), "--key", &key], "").await;
+    world.disk = Some(disk);
+}
+
+async fn enlarge_backup_disk(world: &mut World) {
+    let older = only_backup(world);
+    world.disk.as_ref().unwrap().remount("size=1g");
+    world.run(1, RUN_BACKUPS, "").await;
+    assert_ne!(only_backup(world), older);
 }
 
 /// Linux refuses this remount while the node has files open for writing.

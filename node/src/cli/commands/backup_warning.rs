@@ -1,4 +1,4 @@
-//! Warns before a command lets profiles in the directory depend on a data key that the backups lack.
+//! Warns before a command lets profiles or computers depend on a key that the backups lack.
 
 use super::{CliError, confirm, data_dir, eprint_line};
 use crate::cli::args::OutputArgs;
@@ -31,11 +31,24 @@ pub(super) async fn warn_before_removal(output: &OutputArgs, node: NodeId) {
     }
 }
 
-fn print_new_key_warning(status: &BackupStatus) {
-    let next = match status.schedule {
+pub(super) async fn warn_before_offline_rotation(output: &OutputArgs) {
+    if let Some(status) = fetch_status(output).await {
+        let next = describe_next_backup(&status);
+        eprint_line(&format!(
+            "warning: earlier backups cannot answer the computers that take the new key. {next}"
+        ));
+    }
+}
+
+fn describe_next_backup(status: &BackupStatus) -> &'static str {
+    match status.schedule {
         Some(_) => "The nodes then take new backups; see: passquorum backup schedule show",
         None => "Take a new backup afterwards: passquorum backup FILE",
-    };
+    }
+}
+
+fn print_new_key_warning(status: &BackupStatus) {
+    let next = describe_next_backup(status);
     eprint_line(&format!(
         "warning: this leads to a new data key. Earlier backups cannot decrypt the security questions that are saved with it. {next}"
     ));

@@ -79,6 +79,7 @@ pub(super) async fn run(command: OfflineCommand) -> Result<(), CliError> {
             print_response(&output, client(&output)?.get(OFFLINE_PATH).await?, format_status)
         }
         OfflineCommand::Rotate(output) => {
+            super::backup_warning::warn_before_offline_rotation(&output).await;
             let response = client(&output)?.post(&format!("{OFFLINE_PATH}/keys"), &json!({})).await?;
             print_response(&output, response, |RotatedOfflineKey { fingerprint }| {
                 Ok(vec![format!(

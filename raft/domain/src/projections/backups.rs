@@ -104,7 +104,7 @@ mod tests {
 
     /// One node, with a backup from day 0.
     fn status(every: Option<Span>) -> BackupStatus {
-        let keys = BackupKeys { generation: 1, ca: String::new() };
+        let keys = BackupKeys { generation: 1, ca: String::new(), offline: None };
         let file = BackupSummary { path: String::new(), bytes: 1, history: false, keys: keys.clone() };
         let backups =
             NodeBackups { scheduled: Some(CompletedBackup { at: day(0), file }), ..NodeBackups::default() };

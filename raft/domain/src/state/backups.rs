@@ -68,6 +68,8 @@ pub struct BackupKeys {
     pub generation: u32,
     /// A digest of the CA's certificate.
     pub ca: String,
+    /// The fingerprint of the newest key for offline reset.
+    pub offline: Option<String>,
 }
 
 /// A complete file.
@@ -234,6 +236,7 @@ impl RealmState {
         let stored = self.backups.as_deref();
         let ca = self.realm().map(|realm| HEXLOWER.encode(&Sha256::digest(realm.authority.as_bytes())));
         let generation = self.keys().map_or(0, RealmKeys::newest);
+        let offline = self.offline().offered_key().map(|key| key.fingerprint());
         let nodes = self.backup_nodes().map(|instance| NodeBackupStatus {
             node: instance.id,
             name: instance.name.clone(),
@@ -242,7 +245,7 @@ impl RealmState {
         BackupStatus {
             schedule: stored.and_then(|stored| stored.schedule.clone()),
             round: stored.map_or(0, |stored| stored.round),
-            keys: BackupKeys { generation, ca: ca.unwrap_or_default() },
+            keys: BackupKeys { generation, ca: ca.unwrap_or_default(), offline },
             nodes: nodes.collect(),
         }
     }
@@ -266,7 +269,7 @@ mod tests {
 
     /// Three nodes, each with a backup from midnight.
     fn status() -> BackupStatus {
-        let keys = BackupKeys { generation: 1, ca: "first".to_owned() };
+        let keys = BackupKeys { generation: 1, ca: "first".to_owned(), offline: None };
         let file = BackupSummary { path: String::new(), bytes: 1, history: false, keys: keys.clone() };
         let scheduled = Some(CompletedBackup { at: MIDNIGHT, file });
         let backups = NodeBackups { scheduled, ..NodeBackups::default() };

@@ -61,6 +61,7 @@ impl ApplyContext<'_> {
     fn completed_backup(&self, file: BackupSummary) -> Result<CompletedBackup, Rejection> {
         check_length(&file.path)?;
         check_length(&file.keys.ca)?;
+        check_length(file.keys.offline.as_deref().unwrap_or_default())?;
         Ok(CompletedBackup { at: self.at, file })
     }
 }
