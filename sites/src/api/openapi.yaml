@@ -2547,6 +2547,7 @@ components:
       properties:
         generation: {$ref: '#/components/schemas/Count'}
         ca: {type: string}
+        offline: {type: [string, 'null']}
     BackupSummary:
       type: object
       additionalProperties: false
