@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Runs ESLint, Ruff and ShellCheck on the JavaScript, Python and shell files, committed or not, and tsc and mypy on those that are
-# no test. A test is a file below a folder named `tests`. The files of ops/lint/exempt.txt are skipped.
+# no test. A test is a file below a folder named `tests`. The files of ops/lint/exempt.txt are skipped. ansible-lint checks ops/ansible.
 #
 # It needs no root, but packages of ops/rig/install.sh. The first run installs the versions that ops/lint pins into target/lint.
 # actionlint checks the GitHub workflows. Debian has no package of it: without micromamba it is left out, and the output says so.
@@ -112,6 +112,12 @@ run_mypy() {
         --python-version 3.11 --strict --allow-untyped-calls --follow-imports silent --no-error-summary
 }
 
+# Ansible refuses streams that do not block, hence the pipe.
+run_ansible_lint() (
+    export PATH=$PWD/$tools/python/bin:$PATH ANSIBLE_HOME=$PWD/$tools/ansible ANSIBLE_INVENTORY=inventory.example.yml
+    cd ops/ansible && ansible-lint --offline --nocolor --strict --profile production -q "$@" </dev/null 2>&1 | cat
+)
+
 # check NAME FUNCTION FILE...
 check() {
     echo "scripts: $1, files: $(($# - 2))"
@@ -123,6 +129,7 @@ check ShellCheck run_shellcheck "${shell[@]}"
 check 'tsc for browsers' run_tsc_browser "${typed_browser[@]}"
 check 'tsc for Node.js' run_tsc_node "${typed_node[@]}"
 check mypy run_mypy "${typed_python[@]}"
+check ansible-lint run_ansible_lint realm.yml inventory.example.yml roles/passquorum
 if [[ -x $actionlint/bin/actionlint ]]; then
     check actionlint "$actionlint/bin/actionlint" .github/workflows/*
 else
