@@ -7,7 +7,7 @@ pub(crate) mod directory_probe;
 pub mod email;
 pub mod extensions;
 pub(crate) mod file_check;
-pub(crate) mod handover;
+pub mod handover;
 pub mod history;
 pub(crate) mod mirror_monitor;
 pub(crate) mod service_probe;

@@ -43,7 +43,8 @@ pub mod types;
 mod wire;
 
 pub use cluster::bootstrap::{
-    EPOCH_TERM_BITS, LogEnd, RecoveredState, create_storage, recover_state, resume_superseded,
+    EPOCH_TERM_BITS, LogEnd, RecoveredState, create_storage, fill_store, recover_state, recover_store,
+    resume_superseded,
 };
 pub use cluster::error::{ClusterStartError, format_with_code, storage_code};
 pub use cluster::peer_addresses::{PeerAddressError, set_peer_addresses};

@@ -13,6 +13,10 @@ pub enum RaftBug {
     PromoteLearner,
     /// A leader gives the vote back to a node whose removal was decided.
     PromoteLeavingNode,
+    /// A voter that becomes a site learner keeps its vote.
+    DemoteKeepsVote,
+    /// The old voters go on after they have met a site learner that was recovered.
+    IgnoreRecoveredLearner,
 }
 
 #[cfg(feature = "planted")]

@@ -14,6 +14,7 @@ use rand::rngs::SmallRng;
 use rand::{Rng as _, SeedableRng as _};
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::time::Duration;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum SimPhase {
@@ -23,6 +24,19 @@ pub enum SimPhase {
     Faults,
     /// The faults are over, and the cluster has to recover.
     Recovery,
+}
+
+/// What the script of an operation asks of the faults.
+#[derive(Debug, Clone)]
+pub enum FaultOrder {
+    /// Starts one of the plan's faults after this time. It ends by itself.
+    Strike(Duration),
+    /// Cuts a node's power until another order.
+    PowerOff(NodeId),
+    PowerOn(NodeId),
+    /// Cuts these nodes off from the others until all faults end.
+    Isolate(Vec<NodeId>),
+    EndAll,
 }
 
 pub struct SimContext {
@@ -39,6 +53,7 @@ struct SimState {
     arriving: Vec<Arc<SimulatedNode>>,
     /// Removed nodes whose processes still run.
     leaving: Vec<Arc<SimulatedNode>>,
+    orders: Vec<FaultOrder>,
     hosts: u32,
     policy: Option<PolicyId>,
     /// The final state of all nodes.
@@ -55,6 +70,7 @@ impl SimContext {
             nodes: BTreeMap::new(),
             arriving: Vec::new(),
             leaving: Vec::new(),
+            orders: Vec::new(),
             hosts: 0,
             policy: None,
             last: None,
@@ -70,6 +86,16 @@ impl SimContext {
 
     pub fn enter(&self, act: SimPhase) {
         self.inner().act = act;
+    }
+
+    /// Takes effect at the next step of the simulation.
+    pub fn order(&self, order: FaultOrder) {
+        self.inner().orders.push(order);
+    }
+
+    #[must_use]
+    pub fn take_orders(&self) -> Vec<FaultOrder> {
+        std::mem::take(&mut self.inner().orders)
     }
 
     /// A new random generator for a task.
@@ -94,7 +120,7 @@ impl SimContext {
         let surroundings = Arc::clone(&self.surroundings);
         let clock = NodeClock::new(drift + surroundings.clock_gain());
         let node = Arc::new(SimulatedNode::new(id, role, host, clock, seed, surroundings));
-        node.disk.raft.set_latency(self.plan.disk_latency);
+        node.disk().raft.set_latency(self.plan.disk_latency);
         inner.nodes.insert(id, Arc::clone(&node));
         inner.arriving.push(Arc::clone(&node));
         node

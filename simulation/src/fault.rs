@@ -6,7 +6,7 @@
 //! are used. A process that dies leaves everything that it wrote, until a power cut.
 
 use crate::context::node::SimulatedNode;
-use crate::context::{SimContext, SimPhase};
+use crate::context::{FaultOrder, SimContext, SimPhase};
 use crate::scenario::FaultKind;
 use crate::time;
 use crate::trace::TraceEventKind;
@@ -22,6 +22,9 @@ use turmoil::Sim;
 
 /// A link from one host to another.
 type NetworkLink = (String, String);
+
+/// The end of a fault that lasts until an order ends it.
+const UNTIL_ORDERED: Duration = Duration::MAX;
 
 /// A fault in progress.
 struct ActiveFault {
@@ -49,6 +52,8 @@ pub struct FaultInjector {
     stage: Arc<SimContext>,
     rng: SmallRng,
     next: Duration,
+    /// When the ordered faults start.
+    strikes: Vec<Duration>,
     faults: u32,
     ongoing: Vec<ActiveFault>,
     /// The time of the first fault.
@@ -66,21 +71,41 @@ impl FaultInjector {
         let blackout = stage.plan.blackout_after;
         let ongoing = Vec::new();
         let down = BTreeSet::new();
-        Self { stage, rng, next: Duration::ZERO, faults: 0, ongoing, began: None, blackout, down }
+        Self {
+            stage,
+            rng,
+            next: Duration::ZERO,
+            strikes: Vec::new(),
+            faults: 0,
+            ongoing,
+            began: None,
+            blackout,
+            down,
+        }
     }
 
     /// Starts and ends the faults that are due.
     pub fn act(&mut self, sim: &mut Sim<'_>) {
         let now = time::now();
         let act = self.stage.act();
+        for order in self.stage.take_orders() {
+            self.obey(sim, order);
+        }
         let (over, ongoing) = std::mem::take(&mut self.ongoing)
             .into_iter()
             .partition(|fault: &ActiveFault| act == SimPhase::Recovery || fault.until <= now);
         self.ongoing = ongoing;
         for fault in over {
             self.end(sim, fault);
+            self.renew_isolation(sim);
         }
-        if act == SimPhase::Faults {
+        if act == SimPhase::Faults
+            && let Some(due) = self.strikes.iter().position(|at| *at <= now)
+        {
+            self.strikes.remove(due);
+            self.begin(sim, now);
+        }
+        if act == SimPhase::Faults && self.stage.plan.operation.is_none() {
             let began = *self.began.get_or_insert(now);
             if self.blackout.take_if(|after| now >= began + *after).is_some() {
                 self.black_out(sim, now);
@@ -88,6 +113,53 @@ impl FaultInjector {
             if now >= self.next {
                 self.next = now + self.stage.plan.fault_every.mul_f64(self.rng.gen_range(0.2..1.8));
                 self.begin(sim, now);
+            }
+        }
+    }
+
+    fn obey(&mut self, sim: &mut Sim<'_>, order: FaultOrder) {
+        match order {
+            FaultOrder::Strike(delay) => self.strikes.push(time::now() + delay),
+            FaultOrder::PowerOff(id) if self.down.contains(&id) => self.set_restart(id, UNTIL_ORDERED),
+            FaultOrder::PowerOff(id) => {
+                let Some(victim) = self.stage.node(id) else { return };
+                let (description, what) = self.power_cut(sim, victim);
+                self.record_start(description, UNTIL_ORDERED, what);
+            }
+            FaultOrder::PowerOn(id) => self.set_restart(id, Duration::ZERO),
+            FaultOrder::Isolate(ids) => {
+                let nodes = self.stage.nodes();
+                let mut links = Vec::new();
+                for from in &nodes {
+                    let across = nodes.iter().filter(|to| ids.contains(&to.id) != ids.contains(&from.id));
+                    links.extend(across.map(|to| (from.host.clone(), to.host.clone())));
+                }
+                self.record_start(format!("cut around {ids:?}"), UNTIL_ORDERED, Fault::Partition(links));
+                self.renew_isolation(sim);
+            }
+            FaultOrder::EndAll => {
+                self.strikes.clear();
+                for fault in std::mem::take(&mut self.ongoing) {
+                    self.end(sim, fault);
+                }
+            }
+        }
+    }
+
+    fn set_restart(&mut self, id: NodeId, at: Duration) {
+        for fault in &mut self.ongoing {
+            if matches!(&fault.what, Fault::Crash(node) if node.id == id) {
+                fault.until = at;
+            }
+        }
+    }
+
+    /// The end of another fault repairs links that an order has cut too.
+    fn renew_isolation(&self, sim: &mut Sim<'_>) {
+        for fault in self.ongoing.iter().filter(|fault| fault.until == UNTIL_ORDERED) {
+            let Fault::Partition(links) = &fault.what else { continue };
+            for (from, to) in links {
+                sim.partition_oneway(from.as_str(), to.as_str());
             }
         }
     }
@@ -172,9 +244,9 @@ impl FaultInjector {
             }
         }
         sim.crash(victim.host.as_str());
-        let unsynced = victim.disk.raft.unsynced_count();
+        let unsynced = victim.disk().raft.unsynced_count();
         let kept = self.rng.gen_range(0..=unsynced);
-        victim.disk.crash(CrashMode::KeepFirst(kept));
+        victim.disk().crash(CrashMode::KeepFirst(kept));
         self.is_down(victim, format!("power cut, {kept} of {unsynced} unsynced batches kept"))
     }
 
@@ -224,12 +296,12 @@ impl FaultInjector {
 
     fn slow_disk(&mut self, victim: Arc<SimulatedNode>) -> (String, Fault) {
         let latency = Duration::from_millis(self.rng.gen_range(20..700));
-        victim.disk.raft.set_latency(latency);
+        victim.disk().raft.set_latency(latency);
         (format!("slow disk of node {}: {latency:?}", victim.id), Fault::Disk(victim))
     }
 
     fn full_disk(&mut self, victim: Arc<SimulatedNode>) -> (String, Fault) {
-        victim.disk.raft.refuse_writes(Some(WriteFault::DiskFull));
+        victim.disk().raft.refuse_writes(Some(WriteFault::DiskFull));
         (format!("full disk of node {}", victim.id), Fault::Disk(victim))
     }
 
@@ -257,8 +329,8 @@ impl FaultInjector {
                 }
             }
             Fault::Disk(node) => {
-                node.disk.raft.set_latency(plan.disk_latency);
-                node.disk.raft.refuse_writes(None);
+                node.disk().raft.set_latency(plan.disk_latency);
+                node.disk().raft.refuse_writes(None);
             }
             Fault::Clock(node) => node.clock.set_offset(0),
             Fault::Crash(node) => {

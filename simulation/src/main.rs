@@ -3,9 +3,10 @@
 use clap::{Parser, Subcommand};
 use passquorum_simulation::invariant::InvariantError;
 use passquorum_simulation::runner::{self, RunnerOptions, SeedCases, SeedResult};
-use passquorum_simulation::scenario::Scenario;
+use passquorum_simulation::scenario::{RealmOperation, Scenario};
 use passquorum_simulation::{
-    determinism, domain_run, history, history_checker, injected_bug, saved_seeds, simulator, timeline, users,
+    determinism, domain_run, history, history_checker, injected_bug, operations, saved_seeds, simulator,
+    timeline, users,
 };
 use std::fs::File;
 use std::io::{BufReader, Write as _};
@@ -39,6 +40,10 @@ struct SimulateArgs {
     /// Turn no fault or workload off, as when the older saved seeds found their bugs.
     #[arg(long)]
     unmixed: bool,
+    /// Run an operation during faults. The seed modulo 5 chooses it: zones, role changes, a switch, recovery from a learner, or the
+    /// CA's replacement.
+    #[arg(long, conflicts_with_all = ["saved", "unmixed", "domain"])]
+    operations: bool,
     /// How many seeds run at the same time. Default: the number of processors.
     #[arg(long)]
     jobs: Option<usize>,
@@ -61,14 +66,22 @@ struct SimulateArgs {
 
 impl SimulateArgs {
     fn plan(&self, seed: u64) -> Scenario {
-        let plan = if self.unmixed { Scenario::unmixed(seed) } else { Scenario::of(seed) };
+        let chosen = self.operations.then(|| RealmOperation::from_seed(seed));
+        let plan = match self.plant.and_then(RealmOperation::for_bug).or(chosen) {
+            Some(operation) => Scenario::with_operation(seed, operation),
+            None if self.unmixed => Scenario::unmixed(seed),
+            None => Scenario::of(seed),
+        };
         Scenario { plant: self.plant, ..plan }
     }
 
     /// The arguments that decide on a run, beside its seed.
     fn variant(&self) -> Vec<&'static str> {
         let plant = self.plant.into_iter().flat_map(|plant| ["--plant", plant.name()]);
-        plant.chain(self.unmixed.then_some("--unmixed")).collect()
+        plant
+            .chain(self.unmixed.then_some("--unmixed"))
+            .chain(self.operations.then_some("--operations"))
+            .collect()
     }
 }
 
@@ -118,7 +131,10 @@ fn main() -> ExitCode {
 
 fn one(seed: u64, arguments: &SimulateArgs) -> ExitCode {
     let plan = arguments.plan(seed);
-    let run = determinism::with_seed(seed, move || simulator::run(&plan, users::guests(&plan)));
+    let run = determinism::with_seed(seed, move || {
+        let guests = if plan.operation.is_some() { operations::guests() } else { users::guests(&plan) };
+        simulator::run(&plan, guests)
+    });
     let mut out = std::io::stdout();
     let Ok(report) = run else {
         let _ = writeln!(out, "seed {seed}: the simulation itself panicked");

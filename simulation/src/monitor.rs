@@ -7,6 +7,7 @@ use crate::invariant::{InvariantError, membership};
 use crate::trace::{Trace, TraceEventKind};
 use passquorum_domain::types::ids::NodeId;
 use passquorum_raft::{AppliedLogId, Cluster, Leadership, MemberProgress};
+use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 #[derive(Default)]
@@ -15,11 +16,18 @@ pub struct InvariantMonitor(Mutex<MonitorState>);
 #[derive(Default)]
 struct MonitorState {
     broken: Option<InvariantError>,
+    terms: ElectionSafetyChecker,
+    /// By epoch: after a recovery, two logs have other entries at the same index.
+    logs: BTreeMap<u32, LogCheckers>,
+    leader: Option<NodeId>,
+    ended: Vec<(NodeId, String)>,
+}
+
+#[derive(Default)]
+struct LogCheckers {
     leaders: ElectionSafetyChecker,
     states: StateMatchChecker,
     leavers: RemovalChecker,
-    leader: Option<NodeId>,
-    ended: Vec<(NodeId, String)>,
 }
 
 impl InvariantMonitor {
@@ -84,14 +92,15 @@ impl MonitorState {
         if belief.leader == Some(node) {
             self.leader = Some(node);
         }
-        self.leaders.observe_term(node, belief.term)?;
+        self.terms.observe_term(node, belief.term)?;
         let Some(progress) = fresh else { return Ok(None) };
+        let log = self.logs.entry(progress.state.realm().map_or(1, |realm| realm.epoch)).or_default();
         if let Some(AppliedLogId { term, leader, index }) = progress.applied {
-            self.leaders.observe_entry(node, index, (term, leader))?;
+            log.leaders.observe_entry(node, index, (term, leader))?;
         }
         membership::check(node, belief, progress)?;
-        self.leavers.observe(node, progress)?;
-        self.states.observe(node, progress)
+        log.leavers.observe(node, progress)?;
+        log.states.observe(node, progress)
     }
 }
 

@@ -8,8 +8,9 @@ use crate::context::node::SimulatedNode;
 use crate::context::{SimContext, SimPhase};
 use crate::domain_run::workload;
 use crate::invariant::{InvariantError, audit_complete, learners_refused, membership};
+use crate::scenario::RealmOperation;
 use crate::trace::TraceEventKind;
-use crate::{churn, rogue};
+use crate::{churn, operations, rogue};
 use passquorum_domain::ports::UpgradeAdmin as _;
 use passquorum_domain::projections::mirror::MirrorDocument;
 use passquorum_domain::state::RealmState;
@@ -37,6 +38,11 @@ pub async fn play(stage: Arc<SimContext>) -> Result<(), InvariantError> {
     let mut rng = stage.generator();
     bootstrap(&stage, &mut rng).await?;
     enter(&stage, SimPhase::Faults, "faults");
+    if let Some(operation) = stage.plan.operation {
+        let Err(mut broken) = operate(&stage, operation).await else { return Ok(()) };
+        broken.what += &operations::describe_nodes(&stage).await;
+        return Err(broken);
+    }
     let mut tasks = JoinSet::new();
     let has_users = stage.surroundings.guests.iter().any(|guest| guest.has_users());
     let clients = if stage.plan.clients_beside_users || !has_users { stage.plan.clients } else { 0 };
@@ -68,6 +74,13 @@ pub async fn play(stage: Arc<SimContext>) -> Result<(), InvariantError> {
     stage.surroundings.guests.iter().try_for_each(|guest| guest.judge(&stage, &state))
 }
 
+async fn operate(stage: &Arc<SimContext>, operation: RealmOperation) -> Result<(), InvariantError> {
+    let clients = operations::perform(stage, operation).await?;
+    enter(stage, SimPhase::Recovery, "healing");
+    clients.join_all().await;
+    heal(stage).await.map(drop)
+}
+
 fn enter(stage: &SimContext, act: SimPhase, name: &'static str) {
     stage.enter(act);
     stage.surroundings.trace.record(TraceEventKind::Phase(name));
@@ -91,7 +104,7 @@ async fn bootstrap(stage: &Arc<SimContext>, rng: &mut SmallRng) -> Result<(), In
     stage.set_policy(config.policies.first().map(|policy| policy.id));
     let create = Action::CreateRealm(Box::new(CreateRealm {
         realm: REALM_ID,
-        authority: stage.surroundings.ca.certificate.clone(),
+        authority: stage.surroundings.ca.first.certificate.clone(),
         authority_key: Sealed(Blob::from(vec![1])),
         first: new_node(&first.host),
         wrap: wrap(),
@@ -188,11 +201,16 @@ async fn heal(stage: &Arc<SimContext>) -> Result<Arc<RealmState>, InvariantError
             }
             let Some(last) = last.pop() else { continue };
             // In the end every node with the role of a voter must vote.
-            let votes =
-                |node: &Arc<SimulatedNode>| node.role != NodeRole::Voter || last.voters.contains(&node.id);
+            let votes = |node: &Arc<SimulatedNode>| {
+                last.state.instance(node.id).map_or(node.role, |instance| instance.role) != NodeRole::Voter
+                    || last.voters.contains(&node.id)
+            };
             if stage.nodes().iter().all(votes) && membership::is_settled(&last) {
                 audit_complete::check(&last.state, &stage.history())?;
-                learners_refused::check_state(&last.state)?;
+                // A recovery has the actor that marks a learner's forbidden commands.
+                if stage.plan.operation != Some(RealmOperation::Recover) {
+                    learners_refused::check_state(&last.state)?;
+                }
                 stage.set_last(Arc::clone(&last.state));
                 return Ok(last.state);
             }

@@ -4,7 +4,9 @@
 //! cluster from the work that a partition would disturb.
 
 use crate::injected_bug::InjectedBug;
+use passquorum_domain::planted::PlantedBug;
 use passquorum_raft::RaftTuning;
+use passquorum_raft::planted::RaftBug;
 use rand::rngs::SmallRng;
 use rand::seq::SliceRandom as _;
 use rand::{Rng as _, SeedableRng as _};
@@ -30,12 +32,47 @@ const FAULT_WEIGHTS: [(FaultKind, usize); 6] = [
     (FaultKind::WrongClock, 1),
 ];
 
+/// What an operator does in a run.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum RealmOperation {
+    Zones,
+    Roles,
+    Switch,
+    Recover,
+    RotateCa,
+}
+
+impl RealmOperation {
+    /// Any five seeds in a row have all of them.
+    #[must_use]
+    pub fn from_seed(seed: u64) -> Self {
+        match seed % 5 {
+            0 => Self::Zones,
+            1 => Self::Roles,
+            2 => Self::Switch,
+            3 => Self::Recover,
+            _ => Self::RotateCa,
+        }
+    }
+
+    /// The operation without which a bug has no effect.
+    #[must_use]
+    pub fn for_bug(bug: InjectedBug) -> Option<Self> {
+        match bug {
+            InjectedBug::Raft(RaftBug::DemoteKeepsVote) => Some(Self::Roles),
+            InjectedBug::Raft(RaftBug::IgnoreRecoveredLearner) => Some(Self::Recover),
+            InjectedBug::Domain(PlantedBug::DropCaEarly) => Some(Self::RotateCa),
+            _ => None,
+        }
+    }
+}
+
 #[derive(Debug, Clone)]
 pub struct Scenario {
     pub seed: u64,
     /// The planted bug.
     pub plant: Option<InjectedBug>,
-    /// The number of voters at the start: 3 or 5.
+    /// The number of voters at the start.
     pub voters: usize,
     /// Whether a site learner joins, and whether a DMZ node does.
     pub learners: (bool, bool),
@@ -85,6 +122,8 @@ pub struct Scenario {
     pub safeguards: bool,
     /// The number that decides on the guests: users, history stores or none.
     pub theme: u64,
+    /// With an operation, faults start when its script orders them.
+    pub operation: Option<RealmOperation>,
 }
 
 impl Scenario {
@@ -107,6 +146,32 @@ impl Scenario {
             plan.fault_every *= 3;
         }
         plan
+    }
+
+    /// The plan for one operation, with crashes, partitions and a few clients.
+    #[must_use]
+    pub fn with_operation(seed: u64, operation: RealmOperation) -> Self {
+        let mut plan = Self::unmixed(seed);
+        plan.tuning.dead_voter_after = None;
+        let has_one_voter = operation == RealmOperation::Switch
+            || (operation == RealmOperation::Recover && seed.is_multiple_of(2));
+        Self {
+            operation: Some(operation),
+            voters: if has_one_voter { 1 } else { plan.voters },
+            learners: (true, seed.is_multiple_of(3)),
+            tick: plan.tick.max(Duration::from_millis(5)),
+            loss: 0.0,
+            clients: 2,
+            labels: 4,
+            pause: Duration::from_millis(400),
+            clerks: 0,
+            churn: false,
+            rogues: false,
+            mirror: false,
+            blackout_after: None,
+            faults: vec![FaultKind::Crash, FaultKind::Partition],
+            ..plan
+        }
     }
 
     /// The plan with every fault, the clients, the clerks and the mirror on, and without the safeguards.
@@ -162,6 +227,7 @@ impl Scenario {
             mirror: true,
             safeguards: false,
             theme: seed,
+            operation: None,
         };
         plan.blackout_after = rng.gen_bool(0.2).then(|| plan.faults_for.mul_f64(rng.gen_range(0.1..0.8)));
         plan

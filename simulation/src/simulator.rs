@@ -60,7 +60,7 @@ fn step_through(
     mut guests: Vec<Arc<dyn Workload>>,
 ) -> SimResult {
     let ca = match SimulatedCa::new() {
-        Ok(authority) => authority,
+        Ok(authority) => Arc::new(authority),
         Err(error) => return Err((InvariantError::new("setup", error.to_string()), Vec::new())),
     };
     let blind = plan.plant == Some(InjectedBug::MirrorWithoutFence);

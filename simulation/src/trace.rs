@@ -42,6 +42,8 @@ pub enum TraceEventKind {
     RogueRequest(NodeId, NodeId, String),
     /// A client's operation started or ended.
     Client(u32, String),
+    /// The operator begins a step.
+    Operator(String),
     /// The run enters another phase.
     Phase(&'static str),
 }
@@ -60,6 +62,7 @@ impl fmt::Display for TraceEventKind {
             Self::Mirrored(node, fence) => write!(f, "node {node} mirrored {fence}"),
             Self::RogueRequest(node, of, what) => write!(f, "node {node} demands of {of}: {what}"),
             Self::Client(client, what) => write!(f, "client {client} {what}"),
+            Self::Operator(step) => write!(f, "operator: {step}"),
             Self::Phase(phase) => write!(f, "phase {phase}"),
         }
     }

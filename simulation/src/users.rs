@@ -264,7 +264,7 @@ impl Workload for UserWorkload {
         invariant::outcome_accurate::check(&evidence)?;
         invariant::changes_audited::check(&evidence, &tickets)?;
         for node in stage.nodes() {
-            invariant::no_secret_at_rest::check(node.id, &node.disk)?;
+            invariant::no_secret_at_rest::check(node.id, &node.disk())?;
         }
         Ok(())
     }

@@ -83,16 +83,30 @@ where
         machine: M,
         membership: openraft::Membership<u64, C::Node>,
     ) -> Result<(), StoreError> {
-        let mut store = Self::open(directory, EngineKind::Sled)?;
+        let store = Self::open(directory, EngineKind::Sled)?;
         if store.log.last_log_id().is_some() || store.state.last_applied().is_some() {
             return Err(StoreError::Refused(format!("{} already contains a member", directory.display())));
         }
+        store.fill(node, last, machine, membership).await
+    }
+
+    /// Does the same in an empty store that is open.
+    ///
+    /// # Errors
+    /// The disk refuses a write.
+    pub async fn fill(
+        mut self,
+        node: u64,
+        last: LogId<u64>,
+        machine: M,
+        membership: openraft::Membership<u64, C::Node>,
+    ) -> Result<(), StoreError> {
         let membership = openraft::StoredMembership::new(Some(last), membership);
-        store.state.replace_empty(PublishedState { machine, last_applied: Some(last), membership })?;
+        self.state.replace_empty(PublishedState { machine, last_applied: Some(last), membership })?;
         let map_error = |error: openraft::StorageError<u64>| StoreError::Stopped(error.to_string());
-        store.log.purge(last).await.map_err(map_error)?;
+        self.log.purge(last).await.map_err(map_error)?;
         // The pending purge is written before the vote, and becomes durable with it.
-        store.log.save_vote(&Vote::new(last.leader_id.term, node)).await.map_err(map_error)
+        self.log.save_vote(&Vote::new(last.leader_id.term, node)).await.map_err(map_error)
     }
 
     fn from_parts(

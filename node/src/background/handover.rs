@@ -122,7 +122,7 @@ fn inbound_blocked(node: NodeId) -> Finding {
     Finding::new(FindingCode::InboundBlocked, what, remedy).on(node)
 }
 
-pub(crate) async fn run(cluster: Arc<Cluster>) {
+pub async fn run(cluster: Arc<Cluster>) {
     let node = cluster.node_id();
     let mut blocked_rounds = 0_u32;
     let mut unfit_rounds = 0_u32;

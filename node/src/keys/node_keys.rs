@@ -230,7 +230,8 @@ fn matches_key(certificate: &CertificateDer<'_>, key: &KeyPair) -> bool {
 }
 
 /// Whether a CA signed a certificate. Both are PEM.
-pub(super) fn is_signed_by(certificate: &str, ca_certificate: &str) -> bool {
+#[must_use]
+pub fn is_signed_by(certificate: &str, ca_certificate: &str) -> bool {
     let der = |pem: &str| CertificateDer::from_pem_slice(pem.as_bytes()).ok();
     let Some((certificate, ca_certificate)) = der(certificate).zip(der(ca_certificate)) else { return false };
     match (X509Certificate::from_der(&certificate), X509Certificate::from_der(&ca_certificate)) {

@@ -20,7 +20,7 @@
 //! A certificate without the name that nodes share is also renewed at once. A leader of feature level 6 does not
 //! add that name, so each leader is asked only once.
 
-mod follower;
+pub mod follower;
 
 use crate::host::shutdown::ShutdownSignal;
 use crate::keys::ca::{ValidityPeriod, validity_of_pem};
@@ -194,7 +194,7 @@ impl CertificateRenewer {
         tokio::select! {
             biased;
             () = self.renew_when_due(entropy.as_ref(), stop) => {}
-            () = self.follow_realm(entropy.as_ref()) => {}
+            () = follower::follow_realm(self.source.as_ref(), &*self, entropy.as_ref()) => {}
         }
     }
 

@@ -42,6 +42,8 @@ pub enum PlantedBug {
     ForgetFormerFactors,
     /// The analysis of the ways in takes an outside factor as held by every user.
     AssumeOutsideFactors,
+    /// The old CA is dropped while one node still needs it.
+    DropCaEarly,
 }
 
 #[cfg(feature = "planted")]

@@ -66,8 +66,18 @@ pub fn resume_superseded(directory: &Path) -> Result<Option<u32>, StoreError> {
 /// # Errors
 /// Returns [`ClusterStartError`] if the storage is damaged, in use, or must not be used.
 pub async fn recover_state(directory: &Path) -> Result<RecoveredState, ClusterStartError> {
-    let RaftStore { mut log, mut state } =
-        RaftStore::<TypeConfig, Replica>::open(directory, EngineKind::detect(directory)?)?;
+    let store = RaftStore::<TypeConfig, Replica>::open(directory, EngineKind::detect(directory)?)?;
+    recover_store(store).await
+}
+
+/// Does the same as [`recover_state`] with a store that is open.
+///
+/// # Errors
+/// The same as for [`recover_state`].
+pub async fn recover_store(
+    store: RaftStore<TypeConfig, Replica>,
+) -> Result<RecoveredState, ClusterStartError> {
+    let RaftStore { mut log, mut state } = store;
     check_not_expelled(&log.records())?;
     let last = log.last_log_id().max(state.last_applied());
     while state.last_applied() < last {
@@ -97,11 +107,8 @@ pub async fn create_storage(
     cluster_address: &str,
     log_end: LogEnd,
 ) -> Result<(), StoreError> {
-    let epoch = state.realm().map_or(0, |realm| realm.epoch);
-    let term = (u64::from(epoch) << EPOCH_TERM_BITS).max(log_end.term.saturating_add(1));
-    let last = LogId::new(CommittedLeaderId::new(term, node.0), log_end.index.saturating_add(1));
-    let info = NodeInfo { cluster_address: cluster_address.to_owned() };
-    let members = Membership::new(vec![BTreeSet::from([node.0])], BTreeMap::from([(node.0, info)]));
+    let last = first_log_id(&state, node, log_end);
+    let members = sole_voter(node, cluster_address);
     RaftStore::<TypeConfig, Replica>::create_with_state(
         directory,
         node.0,
@@ -110,4 +117,30 @@ pub async fn create_storage(
         members,
     )
     .await
+}
+
+/// Does the same as [`create_storage`] in an empty store, for the simulation.
+///
+/// # Errors
+/// The disk refuses a write.
+pub async fn fill_store(
+    store: RaftStore<TypeConfig, Replica>,
+    state: RealmState,
+    node: NodeId,
+    cluster_address: &str,
+    log_end: LogEnd,
+) -> Result<(), StoreError> {
+    let last = first_log_id(&state, node, log_end);
+    store.fill(node.0, last, Replica::from_state(state), sole_voter(node, cluster_address)).await
+}
+
+fn first_log_id(state: &RealmState, node: NodeId, log_end: LogEnd) -> LogId<u64> {
+    let epoch = state.realm().map_or(0, |realm| realm.epoch);
+    let term = (u64::from(epoch) << EPOCH_TERM_BITS).max(log_end.term.saturating_add(1));
+    LogId::new(CommittedLeaderId::new(term, node.0), log_end.index.saturating_add(1))
+}
+
+fn sole_voter(node: NodeId, cluster_address: &str) -> Membership<u64, NodeInfo> {
+    let info = NodeInfo { cluster_address: cluster_address.to_owned() };
+    Membership::new(vec![BTreeSet::from([node.0])], BTreeMap::from([(node.0, info)]))
 }

@@ -7,6 +7,7 @@
 use super::MembershipChangeError;
 use crate::member::Member;
 use crate::member::internal::refusal_error;
+use crate::planted::{self, RaftBug};
 use crate::wire::MembershipChange;
 use futures::future::join_all;
 use openraft::ChangeMembers;
@@ -144,7 +145,7 @@ impl Member {
             self.transfer_and_audit(None, actor).await?;
             return Err(MembershipChangeError::NotLeader);
         }
-        if has_vote {
+        if has_vote && !planted::is_active(RaftBug::DemoteKeepsVote) {
             self.check_term(term)?;
             self.write_membership(ChangeMembers::RemoveVoters(BTreeSet::from([node.0]))).await?;
         }

@@ -4,6 +4,7 @@
 //! holder of its own registry that it has dialled at the registered address. Anything else is only reported.
 
 use crate::member::Member;
+use crate::planted::{self, RaftBug};
 use crate::transport::client::NewerPeer;
 use crate::transport::identity::PeerIdentity;
 use crate::transport::request::PeerRequestKind;
@@ -68,7 +69,10 @@ impl Member {
 
     fn is_key_holder_at(&self, node: NodeId, address: &str) -> bool {
         self.state().instance(node).is_some_and(|instance| {
-            !instance.is_removed() && instance.role.holds_keys() && instance.cluster_address == address
+            !instance.is_removed()
+                && instance.role.holds_keys()
+                && instance.cluster_address == address
+                && (instance.role == NodeRole::Voter || !planted::is_active(RaftBug::IgnoreRecoveredLearner))
         })
     }
 

@@ -4,9 +4,10 @@
 //! Other tasks use the node by jobs, which run in its process and end with it. Guests, such as the sites, start with each process and
 //! use the node's ports.
 
-use crate::ca::SimulatedCa;
+use crate::ca::{FIRST_EPOCH, SimulatedCa};
 use crate::container::MirrorController;
 use crate::context::SimContext;
+use crate::credentials::{MemoryKeyFolder, ProcessCredentials};
 use crate::invariant::InvariantError;
 use crate::monitor;
 use crate::net::SimulatedNet;
@@ -35,6 +36,7 @@ pub struct SimPorts {
     pub cluster: Arc<Cluster>,
     pub clock: Arc<dyn Clock>,
     pub entropy: Arc<dyn Entropy>,
+    pub credentials: ProcessCredentials,
 }
 
 /// A part of the simulation that runs on each node, as long as its process does.
@@ -72,7 +74,7 @@ type NodeJob = Box<dyn FnOnce(SimPorts) -> BoxFuture<'static, ()> + Send>;
 
 /// The parts that all nodes of a run share.
 pub struct SimEnvironment {
-    pub ca: SimulatedCa,
+    pub ca: Arc<SimulatedCa>,
     /// The cluster's intervals and limits.
     pub tuning: RaftTuning,
     pub trace: Arc<Trace>,
@@ -94,11 +96,13 @@ impl SimEnvironment {
 /// A node, running or not.
 pub struct SimulatedNode {
     pub id: NodeId,
-    /// The role in its certificate.
+    /// The role with which it joined.
     pub role: NodeRole,
     /// Its host name in the simulated network.
     pub host: String,
-    pub disk: MemoryDisk,
+    disk: Mutex<MemoryDisk>,
+    keys: Mutex<Option<MemoryKeyFolder>>,
+    exit_reason: Mutex<Option<String>>,
     pub clock: Arc<NodeClock>,
     entropy: Arc<SeededEntropy>,
     surroundings: Arc<SimEnvironment>,
@@ -121,13 +125,42 @@ impl SimulatedNode {
             id,
             role,
             host,
-            disk: MemoryDisk::default(),
+            disk: Mutex::default(),
+            keys: Mutex::default(),
+            exit_reason: Mutex::default(),
             clock: Arc::new(clock),
             entropy: Arc::new(SeededEntropy::new(seed)),
             surroundings,
             jobs: Mutex::default(),
             starts: AtomicU32::new(0),
         }
+    }
+
+    #[must_use]
+    pub fn disk(&self) -> MemoryDisk {
+        self.disk.lock().unwrap_or_else(PoisonError::into_inner).clone()
+    }
+
+    pub(crate) fn replace_disk(&self, disk: MemoryDisk) {
+        *self.disk.lock().unwrap_or_else(PoisonError::into_inner) = disk;
+    }
+
+    /// None before it is certified, which its first start does at the latest.
+    pub(crate) fn key_folder(&self) -> Option<MemoryKeyFolder> {
+        self.keys.lock().unwrap_or_else(PoisonError::into_inner).clone()
+    }
+
+    /// Gives it a certificate of the first CA for its next start.
+    pub(crate) fn certify(&self, role: NodeRole, epoch: u32) -> Result<MemoryKeyFolder, String> {
+        let issued = self.surroundings.ca.first.issue(self.id, role, epoch).map_err(|e| e.to_string())?;
+        let folder = MemoryKeyFolder::new(issued);
+        *self.keys.lock().unwrap_or_else(PoisonError::into_inner) = Some(folder.clone());
+        Ok(folder)
+    }
+
+    /// Why its process ended by itself, unless it has served since.
+    pub(crate) fn exit_reason(&self) -> Option<String> {
+        self.exit_reason.lock().unwrap_or_else(PoisonError::into_inner).clone()
     }
 
     /// The cluster address of a host.
@@ -176,18 +209,20 @@ impl SimulatedNode {
         tokio::time::sleep(Duration::from_millis(u64::from(delay[0]))).await;
         self.surroundings.trace.record(TraceEventKind::Up(self.id, start + 1));
         let why = match self.start().await {
-            Ok(cluster) => format!("{:?}", self.serve(cluster).await),
+            Ok(credentials) => format!("{:?}", self.serve(credentials).await),
             Err(why) => why,
         };
         self.was_crashed();
+        *self.exit_reason.lock().unwrap_or_else(PoisonError::into_inner) = Some(why.clone());
         self.surroundings.watch.ended(self.id, &why);
         self.surroundings.trace.record(TraceEventKind::Down(self.id, why));
     }
 
-    async fn start(&self) -> Result<Arc<Cluster>, String> {
+    async fn start(&self) -> Result<ProcessCredentials, String> {
         let store =
-            MemberStore::open_in_memory(&self.disk).map_err(|e| format!("the store does not open: {e}"))?;
-        let tls = self.surroundings.ca.tls(self.id, self.role).map_err(|e| e.to_string())?;
+            MemberStore::open_in_memory(&self.disk()).map_err(|e| format!("the store does not open: {e}"))?;
+        let folder = self.key_folder().map_or_else(|| self.certify(self.role, FIRST_EPOCH), Ok)?;
+        let tls = Arc::new(folder.read().tls().map_err(|e| e.to_string())?);
         let settings = ClusterSettings {
             node: self.id,
             listen: format!("0.0.0.0:{PEER_PORT}"),
@@ -195,12 +230,16 @@ impl SimulatedNode {
             tuning: self.surroundings.tuning.clone(),
         };
         let clock: Arc<dyn Clock> = Arc::clone(&self.clock) as Arc<dyn Clock>;
-        Cluster::start(settings, store, Arc::new(SimulatedNet), Arc::new(tls), clock)
+        let cluster = Cluster::start(settings, store, Arc::new(SimulatedNet), Arc::clone(&tls), clock)
             .await
-            .map_err(|e| format!("the member does not start: {e}"))
+            .map_err(|e| format!("the member does not start: {e}"))?;
+        cluster.set_certificate_signer(Arc::<SimulatedCa>::clone(&self.surroundings.ca));
+        Ok(ProcessCredentials { folder, tls, cluster })
     }
 
-    async fn serve(&self, cluster: Arc<Cluster>) -> MemberPhase {
+    async fn serve(&self, credentials: ProcessCredentials) -> MemberPhase {
+        let cluster = Arc::clone(&credentials.cluster);
+        *self.exit_reason.lock().unwrap_or_else(PoisonError::into_inner) = None;
         let (sender, mut jobs) = mpsc::unbounded_channel::<NodeJob>();
         *self.jobs.lock().unwrap_or_else(PoisonError::into_inner) = Some(sender);
         let ports = SimPorts {
@@ -209,6 +248,7 @@ impl SimulatedNode {
             cluster: Arc::clone(&cluster),
             clock: Arc::clone(&self.clock) as Arc<dyn Clock>,
             entropy: Arc::clone(&self.entropy) as Arc<dyn Entropy>,
+            credentials,
         };
         tokio::spawn(monitor::follow(
             Arc::clone(&cluster),

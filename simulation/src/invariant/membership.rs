@@ -23,7 +23,9 @@ pub fn check(node: NodeId, belief: Leadership, progress: &MemberProgress) -> Res
     }
     let leads = belief.leader == Some(node);
     let role = progress.state.instance(node).map(|instance| instance.role);
-    if leads && role.is_some_and(|role| role != NodeRole::Voter) {
+    // A promoted node may lead before it has applied its promotion.
+    let is_own_entry = applied.term == belief.term && applied.leader == node;
+    if leads && role.is_some_and(|role| !role.holds_keys() || (role != NodeRole::Voter && is_own_entry)) {
         return broken(format!("a {} leads term {}", role.map_or("", NodeRole::as_str), belief.term));
     }
     Ok(())

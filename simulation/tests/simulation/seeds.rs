@@ -95,3 +95,22 @@ fn every_planted_bug_is_caught() {
         assert_eq!(output.status.code(), Some(1), "{plant} was not caught in {seeds}");
     }
 }
+
+#[test]
+fn each_operation_survives_its_faults() {
+    let output = simulate(&["--operations", "--keep-going", "--seeds", "0..5"]);
+    assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stdout));
+}
+
+#[test]
+fn a_planted_bug_of_an_operation_breaks_its_invariant() {
+    for (plant, invariant) in [
+        ("demote-keeps-vote", "membership"),
+        ("ignore-recovered-learner", "one-realm"),
+        ("drop-ca-early", "mutual-trust"),
+    ] {
+        let output = simulate(&["--plant", plant, "--jobs", "1", "--seeds", "0..3"]);
+        let stdout = String::from_utf8_lossy(&output.stdout);
+        assert!(stdout.contains(&format!(": {invariant}: ")), "{plant}: {stdout}");
+    }
+}

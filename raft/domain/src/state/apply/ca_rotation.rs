@@ -1,6 +1,7 @@
 //! The steps that replace the realm's CA.
 
 use super::ApplyContext;
+use crate::planted::{self, PlantedBug};
 use crate::state::audit::{Actor, AuditEvent};
 use crate::state::backups::BackupChange;
 use crate::state::ca_rotation::{CaChange, CaEvent, CaPhase, CaRotation, FormerCa, RealmCas, SealedCa};
@@ -123,7 +124,8 @@ impl ApplyContext<'_> {
     }
 
     pub(super) fn drop_old_ca_if_unused(&mut self) {
-        if self.state.is_renewing_for_ca() && self.state.unconfirmed_ca_nodes().is_empty() {
+        let overlooked = usize::from(planted::is_active(PlantedBug::DropCaEarly));
+        if self.state.is_renewing_for_ca() && self.state.unconfirmed_ca_nodes().len() <= overlooked {
             self.set_ca_phase(None, CaEvent::Finished);
         }
     }
