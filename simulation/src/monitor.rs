@@ -1,5 +1,6 @@
 //! Checks invariants during a run. Each node reports every state and leader that it sees, and the first broken invariant is stored.
 
+use crate::ca::FIRST_EPOCH;
 use crate::invariant::election_safety::ElectionSafetyChecker;
 use crate::invariant::membership::RemovalChecker;
 use crate::invariant::state_match::StateMatchChecker;
@@ -94,7 +95,8 @@ impl MonitorState {
         }
         self.terms.observe_term(node, belief.term)?;
         let Some(progress) = fresh else { return Ok(None) };
-        let log = self.logs.entry(progress.state.realm().map_or(1, |realm| realm.epoch)).or_default();
+        let log =
+            self.logs.entry(progress.state.realm().map_or(FIRST_EPOCH, |realm| realm.epoch)).or_default();
         if let Some(AppliedLogId { term, leader, index }) = progress.applied {
             log.leaders.observe_entry(node, index, (term, leader))?;
         }

@@ -7,6 +7,7 @@ mod roles;
 mod rotate_ca;
 mod zones;
 
+use crate::ca::SimulatedCa;
 use crate::context::SimContext;
 use crate::context::node::{SimPorts, Workload};
 use crate::invariant::InvariantError;
@@ -14,6 +15,7 @@ use crate::scenario::RealmOperation;
 use futures::future::BoxFuture;
 use operator::RealmOperator;
 use passquorum_domain::ports::Consensus as _;
+use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::time::Span;
 use passquorum_node::background::handover;
 use passquorum_node::keys::renewal::follower::follow_realm;
@@ -29,6 +31,7 @@ impl Workload for BackgroundTasks {
     fn run(&self, ports: SimPorts) -> BoxFuture<'static, ()> {
         Box::pin(async move {
             let cluster = Arc::clone(&ports.cluster);
+            let ca = Arc::clone(&ports.ca);
             if ports.role.holds_keys() {
                 tokio::spawn(handover::run(Arc::clone(&cluster)));
             }
@@ -38,6 +41,10 @@ impl Workload for BackgroundTasks {
                 async move { follow_realm(&*ports.cluster, &ports.credentials, &*ports.entropy).await },
             );
             loop {
+                // With a signer, an upgrade would wait for the nodes' shared name, which simulated certificates lack.
+                if cluster.local_state().level() == FeatureLevel::CURRENT {
+                    cluster.set_certificate_signer(Arc::<SimulatedCa>::clone(&ca));
+                }
                 sleep(Duration::from_secs(1)).await;
                 cluster.board().advance(Span::seconds(1));
                 cluster.board().set_ready(cluster.status().quorum);

@@ -68,6 +68,9 @@ pub async fn play(stage: Arc<SimContext>) -> Result<(), InvariantError> {
     tasks.join_all().await;
     clerks.join_all().await.into_iter().collect::<Result<(), InvariantError>>()?;
     let state = heal(&stage).await?;
+    for node in stage.nodes() {
+        membership::check_role(&state, node.id, node.role)?;
+    }
     if stage.plan.mirror {
         mirrored(&stage).await?;
     }

@@ -102,6 +102,7 @@ fn node_bars(events: &[TraceEvent], end: u64) -> Vec<TimelineBar> {
             | TraceEventKind::RogueRequest(..)
             | TraceEventKind::Term(..)
             | TraceEventKind::Client(..)
+            | TraceEventKind::Operator(_)
             | TraceEventKind::Phase(_) => {}
         }
     }

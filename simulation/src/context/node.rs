@@ -37,6 +37,7 @@ pub struct SimPorts {
     pub clock: Arc<dyn Clock>,
     pub entropy: Arc<dyn Entropy>,
     pub credentials: ProcessCredentials,
+    pub ca: Arc<SimulatedCa>,
 }
 
 /// A part of the simulation that runs on each node, as long as its process does.
@@ -233,7 +234,6 @@ impl SimulatedNode {
         let cluster = Cluster::start(settings, store, Arc::new(SimulatedNet), Arc::clone(&tls), clock)
             .await
             .map_err(|e| format!("the member does not start: {e}"))?;
-        cluster.set_certificate_signer(Arc::<SimulatedCa>::clone(&self.surroundings.ca));
         Ok(ProcessCredentials { folder, tls, cluster })
     }
 
@@ -249,6 +249,7 @@ impl SimulatedNode {
             clock: Arc::clone(&self.clock) as Arc<dyn Clock>,
             entropy: Arc::clone(&self.entropy) as Arc<dyn Entropy>,
             credentials,
+            ca: Arc::clone(&self.surroundings.ca),
         };
         tokio::spawn(monitor::follow(
             Arc::clone(&cluster),

@@ -2,6 +2,7 @@
 //! node gets no new vote. No snapshot or restart loses the membership.
 
 use super::InvariantError;
+use passquorum_domain::state::RealmState;
 use passquorum_domain::state::instance::NodeRole;
 use passquorum_domain::types::ids::NodeId;
 use passquorum_raft::{Leadership, MemberProgress};
@@ -29,6 +30,15 @@ pub fn check(node: NodeId, belief: Leadership, progress: &MemberProgress) -> Res
         return broken(format!("a {} leads term {}", role.map_or("", NodeRole::as_str), belief.term));
     }
     Ok(())
+}
+
+/// Checks that a node has the role that an operator gave it last.
+pub fn check_role(state: &RealmState, node: NodeId, role: NodeRole) -> Result<(), InvariantError> {
+    let found = state.instance(node).map(|instance| instance.role);
+    if found == Some(role) {
+        return Ok(());
+    }
+    Err(InvariantError::new("membership", format!("node {node} should be a {role}, and is {found:?}")))
 }
 
 /// The nodes whose removal has started, and when they lost their vote.

@@ -13,7 +13,7 @@ use passquorum_domain::state::RealmState;
 use passquorum_domain::state::apply::{FirstNode, NewEpoch};
 use passquorum_domain::state::instance::NodeRole;
 use passquorum_domain::types::ids::NodeId;
-use passquorum_raft::{MemberStore, RecoveredState, fill_store, recover_store};
+use passquorum_raft::{ClusterStartError, MemberStore, RecoveredState, fill_store, recover_store};
 use passquorum_storage::MemoryDisk;
 use rand::Rng as _;
 use std::error::Error;
@@ -45,10 +45,10 @@ pub(super) async fn run(operator: &mut RealmOperator) -> Result<(), InvariantErr
         let what = format!("node {} started within reach of the recovered node, and wrote", voter.id);
         return Err(InvariantError::new("one-realm", what));
     }
-    if !wait_until(|| lost.iter().all(|node| !node.role.holds_keys() || node.exit_reason().is_some())).await {
+    if !wait_until(|| lost.iter().all(|node| !node.role.holds_keys() || is_superseded(node))).await {
         return Err(InvariantError::new(
             "one-realm",
-            "an old voter goes on within reach of the recovered node",
+            "an old voter within reach of the recovered node has not stopped as superseded",
         ));
     }
     for id in lost_ids {
@@ -76,6 +76,11 @@ pub(super) async fn run(operator: &mut RealmOperator) -> Result<(), InvariantErr
     } else {
         Err(InvariantError::new("recovery-complete", format!("the learner had {kept:?}, which are gone")))
     }
+}
+
+/// Whether it refuses to start, as it must when the service manager tries again.
+fn is_superseded(node: &SimulatedNode) -> bool {
+    node.exit_reason().is_some_and(|reason| reason.ends_with(&ClusterStartError::Superseded.to_string()))
 }
 
 /// Returns the labels that the learner is known to have.

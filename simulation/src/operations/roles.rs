@@ -2,6 +2,7 @@
 
 use super::operator::RealmOperator;
 use crate::invariant::InvariantError;
+use crate::invariant::membership::check_role;
 use passquorum_domain::ports::{MembershipAdmin as _, RemovalMode, RoleChange};
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::instance::NodeRole;
@@ -27,8 +28,9 @@ pub(super) async fn switch(operator: &mut RealmOperator) -> Result<(), Invariant
         operator.strike_within(16);
         order(operator, RoleChange::SwitchTo(learner)).await?;
         std::mem::swap(&mut voter, &mut learner);
-        check_role(operator, voter, NodeRole::Voter).await?;
-        check_role(operator, learner, NodeRole::SiteLearner).await?;
+        let state = operator.read().await?;
+        check_role(&state, voter, NodeRole::Voter)?;
+        check_role(&state, learner, NodeRole::SiteLearner)?;
     }
     Ok(())
 }
@@ -36,7 +38,8 @@ pub(super) async fn switch(operator: &mut RealmOperator) -> Result<(), Invariant
 async fn set_role(operator: &mut RealmOperator, node: NodeId, role: NodeRole) -> Result<(), InvariantError> {
     operator.strike_within(8);
     order(operator, RoleChange::Set(node, role)).await?;
-    check_role(operator, node, role).await
+    let state = operator.read().await?;
+    check_role(&state, node, role)
 }
 
 async fn order(operator: &mut RealmOperator, change: RoleChange) -> Result<(), InvariantError> {
@@ -46,19 +49,4 @@ async fn order(operator: &mut RealmOperator, change: RoleChange) -> Result<(), I
             cluster.change_roles(change, RemovalMode::Safe, Actor::Realm).await
         })
         .await
-}
-
-async fn check_role(
-    operator: &mut RealmOperator,
-    node: NodeId,
-    role: NodeRole,
-) -> Result<(), InvariantError> {
-    let found = operator.read().await?.instance(node).map(|instance| instance.role);
-    if found == Some(role) {
-        return Ok(());
-    }
-    Err(InvariantError::new(
-        "membership",
-        format!("node {node} was reported to be a {role} now, and is {found:?}"),
-    ))
 }

@@ -103,7 +103,7 @@ fn each_operation_survives_its_faults() {
 }
 
 #[test]
-fn a_planted_bug_of_an_operation_breaks_its_invariant() {
+fn the_planted_bugs_of_operations_are_caught() {
     for (plant, invariant) in [
         ("demote-keeps-vote", "membership"),
         ("ignore-recovered-learner", "one-realm"),
