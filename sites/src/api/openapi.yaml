@@ -859,6 +859,7 @@ paths:
       operationId: removeNode
       tags: [nodes]
       summary: Removes a node.
+      description: Removing a voter or site learner begins a new data key, which earlier backups lack. Without a schedule, take a new backup afterwards.
       security: [{token: [nodes]}]
       x-body-limit: 65536
       parameters:
@@ -1320,6 +1321,7 @@ paths:
       operationId: rotateKey
       tags: [nodes]
       summary: Begins a new data key.
+      description: Earlier backups cannot decrypt the profiles that are saved with it. Without a schedule, take a new backup afterwards.
       security: [{token: [nodes]}]
       x-body-limit: 65536
       responses:
@@ -1865,6 +1867,7 @@ paths:
       operationId: rotateOfflineKey
       tags: [offline]
       summary: Makes a new key, which each computer takes when it next reaches the domain.
+      description: Earlier backups cannot answer those computers. Without a schedule, take a new backup afterwards.
       security: [{token: [nodes]}]
       x-body-limit: 65536
       responses:
@@ -2216,6 +2219,7 @@ paths:
       operationId: migrateProfiles
       tags: [profiles]
       summary: Moves profiles to the present attribute, under the present key.
+      description: A backup without that key cannot decrypt them. If the status has the finding `backup-lacks-key`, take a new backup first.
       security: [{token: [profiles]}]
       x-body-limit: 65536
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/Migration'}}}}

@@ -20,7 +20,8 @@ use tokio::time::{Instant, sleep};
 const POLL_INTERVAL: Duration = Duration::from_millis(250);
 const THEFT_WARNING: &str = "warning: until the replacement ends, the thief can pose as any node, and every voter and site \
     learner gets the new keys. First remove each node that was taken over, and let only the realm's hosts reach the cluster ports.\n\
-    This turns scheduled backups off. Set them again with a new key: passquorum backup schedule set";
+    This leads to a new data key. Earlier backups cannot decrypt the security questions that are saved with it.\n\
+    It also turns scheduled backups off. Set them again with a new key: passquorum backup schedule set";
 
 #[derive(Deserialize)]
 struct CaListing {
