@@ -7,6 +7,7 @@ pub mod documents;
 
 use crate::background::backup::Backup;
 use crate::background::email;
+use crate::cli::args::PeerAddress;
 use crate::cli::commands;
 use crate::cli::legacy_config::ImportPlan;
 use crate::config::{HostPort, SiteUrl, file};
@@ -53,7 +54,7 @@ impl Entropy for ConstantEntropy {
     }
 }
 
-/// Parses the text of a token or of a backup's key, and the addresses that a joining node sends.
+/// Parses the text of a token or of a backup's key, and the addresses that a joining node or `node set-peers` gives.
 pub fn tokens(data: &[u8]) {
     let Ok(text) = std::str::from_utf8(data) else { return };
     if let Ok(token) = JoinTokenText::parse(text) {
@@ -61,6 +62,9 @@ pub fn tokens(data: &[u8]) {
     }
     if let Ok(address) = text.parse::<HostPort>() {
         assert!(!host_of(address.as_str()).is_empty());
+    }
+    if let Ok(peer) = text.parse::<PeerAddress>() {
+        assert!(!host_of(peer.address.as_str()).is_empty());
     }
     if let Ok(url) = text.parse::<SiteUrl>() {
         assert!(!host_of(url.as_str()).is_empty());
@@ -255,6 +259,7 @@ mod tests {
         let seeds = vec![
             ("join", token.reveal().into_bytes()),
             ("address", b"[::1]:7400".to_vec()),
+            ("peer", b"2=[::1]:7400".to_vec()),
             ("recipient", Recipient::from_key(&WrapKey::generate(&ConstantEntropy)).to_string().into_bytes()),
             ("key", key_text(&WrapKey::generate(&ConstantEntropy)).as_bytes().to_vec()),
             ("url", b"https://pw.example.com:8443/".to_vec()),

@@ -7,6 +7,7 @@ use passquorum_domain::state::instance::NodeRole;
 use passquorum_domain::state::placement::Zone;
 use passquorum_domain::types::ids::NodeId;
 use passquorum_domain::types::time::Span;
+use std::str::FromStr;
 
 /// `node`.
 #[derive(Debug, Subcommand)]
@@ -162,7 +163,7 @@ pub struct SetPeersArgs {
     #[command(flatten)]
     pub output: OutputArgs,
     /// The id and new address of each node that has moved. The list replaces an earlier one.
-    #[arg(required = true, value_name = "ID=HOST:PORT", value_parser = parse_peer_address)]
+    #[arg(required = true, value_name = "ID=HOST:PORT")]
     pub peers: Vec<PeerAddress>,
 }
 
@@ -172,8 +173,13 @@ pub struct PeerAddress {
     pub address: HostPort,
 }
 
-fn parse_peer_address(text: &str) -> Result<PeerAddress, String> {
-    let (node, address) = text.split_once('=').ok_or("use ID=HOST:PORT, such as 2=n2.corp.example:7400")?;
-    let address = address.parse::<HostPort>().map_err(|error| error.to_string())?;
-    Ok(PeerAddress { node: parse_node_id(node)?, address })
+impl FromStr for PeerAddress {
+    type Err = String;
+
+    fn from_str(text: &str) -> Result<Self, String> {
+        let (node, address) =
+            text.split_once('=').ok_or("use ID=HOST:PORT, such as 2=n2.corp.example:7400")?;
+        let address = address.parse::<HostPort>().map_err(|error| error.to_string())?;
+        Ok(Self { node: parse_node_id(node)?, address })
+    }
 }
