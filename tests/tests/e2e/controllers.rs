@@ -31,6 +31,9 @@ async fn every_way_to_change_a_password_gets_one_verdict_and_each_fault_of_a_con
     domain.shows("the agents start", ["enforces"; 2]).await;
     the_self_test_sees_the_filter(&domain).await;
     corpus::runs_everywhere(&domain).await;
+    // The agents run on with their settings, and must take the rules that are signed from now on.
+    domain.realm.passquorum(domain.node, &["keys", "rotate-ca"]).await.unwrap();
+    domain.realm.passquorum(domain.node, &["keys", "rotate-ca", "--continue"]).await.unwrap();
     edits_reach_the_second_controller(&domain).await;
     faults_are_shown(&mut domain).await;
     rules_of_another_realm_are_not_taken(&mut domain).await;

@@ -111,6 +111,16 @@ mod tests {
     }
 
     #[test]
+    fn a_disk_that_fills_midway_stops_the_backup() {
+        let file = tempfile::tempfile().unwrap();
+        let mut writer = ReservingWriter::new(&file, 0);
+        writer.write_all(b"fits").unwrap();
+        writer.reserve_bytes = u64::MAX;
+        let error = io::copy(&mut io::repeat(0).take(2 * SYNC_INTERVAL_BYTES), &mut writer).unwrap_err();
+        assert_eq!(error.kind(), io::ErrorKind::StorageFull);
+    }
+
+    #[test]
     fn writing_ends_with_its_owner() {
         let owner = Arc::new(());
         let mut file = PacedFile::new(io::sink(), &Arc::downgrade(&owner));
