@@ -82,15 +82,25 @@ async fn a_site_learner_becomes_the_realm_and_the_other_nodes_rejoin() {
 
     main.refuses(&early.replace(&main.site, &remote.site), "PQ-TOKEN");
     dmz.refuses(&remote.invite("rejoin", "site-learner"), "must not get the realm's keys");
-    for (host, role) in [(&main, "site-learner"), (&dmz, "dmz-learner")] {
+    fs::write(main.dir.join("keys/wrap.key"), "damaged").unwrap();
+    for (host, role, verb) in
+        [(&main, "site-learner", "rejoin --json --force --not-dmz"), (&dmz, "dmz-learner", "rejoin --json")]
+    {
         let settings = [host.read("node.toml"), b"# edited\n".to_vec()].concat();
         fs::write(host.dir.join("node.toml"), &settings).unwrap();
         fs::write(host.dir.join("keys/site.pem"), "mine").unwrap();
-        let rejoined = host.must(&remote.invite("rejoin --json", role));
+        let rejoined = host.must(&remote.invite(verb, role));
         let rejoined: Value = serde_json::from_str(&rejoined.out).unwrap();
         assert!(Path::new(rejoined["kept"].as_str().unwrap()).join("store").is_dir(), "{rejoined}");
         assert_eq!(host.read("node.toml"), settings);
         assert_eq!(host.read("keys/site.pem"), b"mine");
         drop(host.start().await);
+    }
+
+    let forced = remote.invite("rejoin --force", "site-learner");
+    dmz.refuses(&format!("{forced} --not-dmz"), "must not get the realm's keys");
+    for host in [&dmz, &main] {
+        fs::write(host.dir.join("keys/node.key"), "damaged").unwrap();
+        host.refuses(&forced, "must not get the realm's keys");
     }
 }

@@ -20,4 +20,7 @@ pub struct RejoinArgs {
     /// Go on although the node may still be a member, its keys are unreadable, or the voter is from before a recovery.
     #[arg(long)]
     pub force: bool,
+    /// Confirm that a node with unreadable keys was a voter or site learner, and may get the realm's keys.
+    #[arg(long, requires = "force")]
+    pub not_dmz: bool,
 }

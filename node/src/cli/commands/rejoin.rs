@@ -70,7 +70,13 @@ pub(super) async fn run(args: &RejoinArgs) -> Result<(), CliError> {
     // This fails on a disk that takes no writes, before the token is used.
     staging.create().map_err(|error| refusal(&format!("{}: {error}", staging.path().display())))?;
     let config = NodeConfig { data: staging.clone(), ..config };
-    let is_dmz = old.is_some_and(|old| !old.role.holds_keys());
+    let is_dmz = old.map_or(!args.not_dmz, |old| !old.role.holds_keys());
+    if is_dmz && old.is_none() {
+        eprint_line(
+            "warning: this node's keys are unreadable, so it counts as a DMZ node. If it was a voter or site learner, \
+             repeat this with the same token and --not-dmz",
+        );
+    }
     let servers = std::slice::from_ref(&args.server);
     let result = join::join_with(&config, servers, &token, is_dmz).await.and_then(|grant| {
         exchange_files(data.path(), staging.path(), &kept).map_err(|error| {
