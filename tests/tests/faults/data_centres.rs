@@ -78,7 +78,10 @@ async fn lose_main_site(dir: &Path) -> String {
     load.await_resets().await;
 
     servers.nodes.network.heal().await.unwrap();
+    // A starting voter gives the recovered node 3 s for a handshake, which must not compete with the hashing of answers.
+    let pause = load.pause().await;
     start_superseded_site(&mut servers).await;
+    drop(pause);
     for slot in MAIN_SITE {
         let token = servers.run(LEARNER, &["token", "create", "--role", "voter"]).await;
         let server = site_url(LEARNER);

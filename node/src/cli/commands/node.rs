@@ -45,7 +45,13 @@ pub(super) async fn run(command: NodeCommand) -> Result<(), CliError> {
         NodeCommand::Switch(SwitchArgs { output, to, force }) => {
             let path = format!("/api/v1/nodes/{to}/switch?force={force}");
             let target = NodeArgs { output, node: to };
-            change_node(&target, Method::POST, &path, Vec::new(), "made the only voter").await
+            let result = change_node(&target, Method::POST, &path, Vec::new(), "made the only voter").await;
+            result.map_err(|mut error| {
+                error.message.push_str(
+                    "\nIf `passquorum status` now shows two voters, the realm needs both: repeat this command to finish the switch",
+                );
+                error
+            })
         }
         NodeCommand::SetUrl(SetUrlArgs { of: target, url }) => {
             let path = format!("/api/v1/nodes/{}/site-url", target.node);
