@@ -3,6 +3,7 @@
 pub(crate) mod bootstrap;
 pub(crate) mod error;
 pub(crate) mod peer_addresses;
+pub(crate) mod peer_probe;
 mod ports;
 mod reverse_stream;
 #[cfg(feature = "planted")]
@@ -25,6 +26,7 @@ use crate::replication::state_machine::Replica;
 use crate::replication::witness::WitnessTable;
 use crate::tasks::{
     announce, commits, comparison, engines, introduction, leader, missed_roles, snapshots, state_publisher,
+    supersession,
 };
 use crate::transport::client::PeerPool;
 use crate::transport::handshake_limiter::HandshakeLimiter;
@@ -248,6 +250,7 @@ impl Cluster {
             tasks.spawn(peer_addresses::expire_overrides(Arc::clone(&member)));
         }
         tasks.spawn(missed_roles::run(Arc::downgrade(&member)));
+        tasks.spawn(supersession::run(Arc::downgrade(&member)));
         tasks.spawn(reverse_stream::run(Arc::downgrade(&member)));
         tasks.spawn(introduction::run(Arc::downgrade(&member), introduction));
         tasks.spawn(comparison::run(Arc::downgrade(&member)));

@@ -16,4 +16,4 @@ pub(crate) mod missed_roles;
 mod rollback;
 pub(crate) mod snapshots;
 pub(crate) mod state_publisher;
-mod supersession;
+pub(crate) mod supersession;

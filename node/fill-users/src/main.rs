@@ -57,7 +57,7 @@ async fn main() -> Result<(), BoxError> {
         NodeKeys::load(&KeyFolder { path: config.data.keys_dir(), protection: env.protection.clone() })?;
     if is_alone {
         let store = config.data.store_dir();
-        let RecoveredState { state, log_end } = recover_state(&store).await?;
+        let RecoveredState { state, log_end, .. } = recover_state(&store).await?;
         if state.instances().count() != 1 {
             return Err("--alone needs a realm of one node".into());
         }

@@ -83,7 +83,9 @@ impl fmt::Display for ApiProblem {
             code => write!(f, "{code}: {}", self.detail)?,
         }
         for problem in &self.problems {
-            write!(f, "\n  {problem}")?;
+            if self.detail != problem.to_string() {
+                write!(f, "\n  {problem}")?;
+            }
         }
         if !self.remedy.is_empty() {
             write!(f, "\n{}", self.remedy)?;

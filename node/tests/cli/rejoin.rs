@@ -63,11 +63,15 @@ async fn a_site_learner_becomes_the_realm_and_the_other_nodes_rejoin() {
     let remote = Host::create(folder.path(), "remote", &main.invite("join", "site-learner"));
     let dmz = Host::create(folder.path(), "dmz", &main.invite("join", "dmz-learner"));
     let remote_process = remote.start().await;
+    let second = Host::create(folder.path(), "second", &main.invite("join", "site-learner"));
+    let second_process = second.start().await;
     let dmz_process = dmz.start().await;
     let early = main.invite("rejoin", "dmz-learner");
     dmz.refuses(&early, "stop it first");
     drop(dmz_process);
     dmz.refuses(&early, "belongs to that cluster already");
+    drop(second_process);
+    second.refuses("recover --yes-i-accept-data-loss", "(main) still leads");
     drop(main_process);
     drop(remote_process);
 
@@ -79,9 +83,13 @@ async fn a_site_learner_becomes_the_realm_and_the_other_nodes_rejoin() {
     let _remote_process = remote.start().await;
     assert_eq!(remote.must("methods report --no-recovery-codes").out, "user,dn,email,other_methods\n");
     main.refuses("run", "PQ-SUPERSEDED");
+    second.refuses("recover --yes-i-accept-data-loss", "(remote) was recovered already");
+    second.refuses("run", "PQ-SUPERSEDED");
 
     main.refuses(&early.replace(&main.site, &remote.site), "PQ-TOKEN");
-    dmz.refuses(&remote.invite("rejoin", "site-learner"), "must not get the realm's keys");
+    let wrong_role = remote.invite("rejoin", "site-learner");
+    dmz.refuses(&wrong_role, "must not get the realm's keys");
+    assert_eq!(dmz.run(&wrong_role).err.matches("must not get").count(), 1);
     fs::write(main.dir.join("keys/wrap.key"), "damaged").unwrap();
     for (host, role, verb) in
         [(&main, "site-learner", "rejoin --json --force --not-dmz"), (&dmz, "dmz-learner", "rejoin --json")]

@@ -116,8 +116,15 @@ async fn nodes_that_all_moved_find_each_other_and_can_move_back() {
         edit_address(dir, old[index].as_str().unwrap(), &new[index]);
         run_json(dir, &["node", "set-peers", &peers[0], &peers[1], &peers[2]]).await;
     }
-    let refused = run(&["node", "set-peers", &format!("9={}", new[0]), "--dir", &dirs[0]]);
-    assert!(refused.err.contains("knows no node 9"), "{refused:?}");
+    for (node, address, reason) in [
+        (9, &new[2], "knows no node 9"),
+        (3, &new[1], "named twice"),
+        (1, &new[2], "contradicts"),
+        (3, &new[0], "contradicts"),
+    ] {
+        let refused = run(&["node", "set-peers", &peers[1], &format!("{node}={address}"), "--dir", &dirs[0]]);
+        assert!(refused.err.contains(reason), "{refused:?}");
+    }
     for id in 1..=3 {
         realm.cluster.launch(id).unwrap();
     }

@@ -5,6 +5,7 @@ use crate::cluster::error::ClusterStartError;
 use crate::integrity::store;
 use crate::integrity::store::{ExpulsionReason, SupersessionRecord};
 use crate::replication::state_machine::Replica;
+use crate::transport::address_overrides::AddressOverrides;
 use crate::types::{NodeInfo, TypeConfig};
 use openraft::storage::RaftStateMachine as _;
 use openraft::{CommittedLeaderId, LogId, Membership, RaftLogReader as _, StorageError};
@@ -33,6 +34,7 @@ pub struct RecoveredState {
     pub state: Arc<RealmState>,
     /// The end of the log.
     pub log_end: LogEnd,
+    pub(super) overrides: AddressOverrides,
 }
 
 fn to_store_error(error: StorageError<u64>) -> StoreError {
@@ -92,7 +94,9 @@ pub async fn recover_store(
         .map_or(LogEnd { term: 0, index: 0 }, |last| LogEnd { term: last.leader_id.term, index: last.index });
     let published = state.subscribe();
     let state = published.borrow().machine.state();
-    Ok(RecoveredState { state, log_end })
+    // Damage to this record must not prevent a recovery.
+    let overrides = store::load_address_overrides(&log.records()).unwrap_or_default();
+    Ok(RecoveredState { state, log_end, overrides })
 }
 
 /// Writes the storage of a node that forms a cluster by itself, from a state with a new epoch. `log_end` is the end

@@ -16,14 +16,43 @@ use passquorum_domain::types::finding::Finding;
 use passquorum_domain::types::finding_code::FindingCode;
 use passquorum_domain::types::ids::NodeId;
 use passquorum_domain::types::time::Span;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Weak;
 use std::time::Duration;
+use tokio::time::sleep;
+
+const POLL_INTERVAL: Duration = Duration::from_secs(2);
 
 /// How long silent site learners delay the start of a voter.
-const START_TIMEOUT: Duration = Duration::from_secs(3);
+const PING_TIMEOUT: Duration = Duration::from_secs(3);
 
 /// How long a finding outlasts the last contact. An old node may call only once, and that must raise an alert.
 const FINDING_LIFE: Span = Span::minutes(5);
+
+/// Runs as long as the member lives.
+pub(crate) async fn run(member: Weak<Member>) {
+    let mut known = BTreeSet::new();
+    while let Some(member) = member.upgrade() {
+        for instance in member.state().instances() {
+            // Only once for each node: an old one that calls after that is a copy, and still runs.
+            if instance.is_active() && known.insert(instance.id) {
+                member.board.clear_event(FindingCode::OldClusterRunning, &instance.cluster_address);
+            }
+        }
+        // Otherwise only a leader keeps dialling the site learners, and one of them may have been recovered.
+        let has_leader =
+            member.is_leader() || member.leader_contact.last().elapsed() <= member.tuning.election_max;
+        if !has_leader {
+            match member.role() {
+                NodeRole::Voter => member.ping(&[NodeRole::SiteLearner]).await,
+                NodeRole::SiteLearner => member.ping(&[NodeRole::Voter, NodeRole::SiteLearner]).await,
+                NodeRole::DmzLearner => {}
+            }
+        }
+        drop(member);
+        sleep(POLL_INTERVAL).await;
+    }
+}
 
 impl Member {
     /// Returns when a newer epoch has superseded this member, which then serves no longer.
@@ -37,22 +66,27 @@ impl Member {
         if self.role() != NodeRole::Voter {
             return false;
         }
+        self.ping(&[NodeRole::SiteLearner]).await;
+        self.is_superseded_by(self.peers.drain_newer_peers()).await
+    }
+
+    /// Dials the other nodes with these roles, so that the pool learns their epochs.
+    async fn ping(&self, roles: &[NodeRole]) {
         let state = self.state();
         let mut pings = Vec::new();
         for instance in state.instances() {
-            if instance.is_active() && instance.role == NodeRole::SiteLearner && instance.id != self.node {
+            if instance.is_active() && roles.contains(&instance.role) && instance.id != self.node {
                 let address = &instance.cluster_address;
                 pings.push(self.peers.call(
                     instance.id,
                     address,
                     PeerRequestKind::Ping,
                     Bytes::new(),
-                    START_TIMEOUT,
+                    PING_TIMEOUT,
                 ));
             }
         }
         join_all(pings).await;
-        self.is_superseded_by(self.peers.drain_newer_peers()).await
     }
 
     async fn is_superseded_by(&self, peers: BTreeMap<NodeId, NewerPeer>) -> bool {

@@ -127,7 +127,7 @@ async fn restart_recovered(
 /// The calls of `passquorum recover`, on disks in memory.
 async fn recover(node: &SimulatedNode) -> Result<(), Box<dyn Error>> {
     let old_store = MemberStore::open_in_memory(&node.disk())?;
-    let RecoveredState { state, log_end } = recover_store(old_store).await?;
+    let RecoveredState { state, log_end, .. } = recover_store(old_store).await?;
     let mut state = RealmState::clone(&state);
     let at = node.clock.now();
     let founder = FirstNode::Recovered(node.id);

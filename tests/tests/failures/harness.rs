@@ -21,7 +21,7 @@ use std::time::Duration;
 pub(crate) const TIMEOUT: Duration = Duration::from_secs(100);
 
 /// These report an event, and end after their time instead of after a fix.
-const EVENTS: [&str; 3] = ["old-cluster-running", "repaired", "snapshot-rewritten"];
+const EVENTS: [&str; 2] = ["repaired", "snapshot-rewritten"];
 
 pub(crate) type Step = for<'a> fn(&'a mut World) -> Pin<Box<dyn Future<Output = ()> + 'a>>;
 

@@ -7,9 +7,12 @@ use crate::cli::args::{
     SwitchArgs,
 };
 use crate::cli::client::LocalClient;
+use crate::config::{HostPort, file};
 use crate::host::data_dir::DataDir;
+use crate::host::env::NodeEnv;
 use crate::host::last_stop;
 use crate::host::pid_file::PidFile;
+use crate::keys::node_keys::{KeyFolder, NodeKeys};
 use http::Method;
 use passquorum_domain::state::instance::NodeRole;
 use passquorum_domain::types::ids::NodeId;
@@ -122,21 +125,49 @@ fn data_dir_with_store(output: &OutputArgs) -> Result<DataDir, CliError> {
 }
 
 async fn set_peers(args: SetPeersArgs) -> Result<(), CliError> {
-    let mut addresses = BTreeMap::new();
+    let mut addresses: BTreeMap<NodeId, HostPort> = BTreeMap::new();
     for peer in args.peers {
+        if addresses.values().any(|address| *address == peer.address) {
+            return Err(CliError::usage(format!(
+                "{} is named twice; give each node its own address",
+                peer.address
+            )));
+        }
         if addresses.insert(peer.node, peer.address).is_some() {
             return Err(CliError::usage(format!("node {} is named twice; give it one address", peer.node)));
         }
     }
     let data = data_dir_with_store(&args.output)?;
     let _claim = PidFile::acquire(&data.pid_file())?;
+    check_own_address(&data, &addresses)?;
     passquorum_raft::set_peer_addresses(&data.store_dir(), &addresses).await?;
     if args.output.json {
         return print_line(&json!({ "peers": addresses }).to_string());
     }
-    print_line("this node uses these addresses until the realm has recorded the moves")?;
+    print_line("this node uses these addresses until the realm has recorded the moves:")?;
+    for (node, address) in &addresses {
+        print_line(&format!("  node {node}: {address}"))?;
+    }
     let start = data.start_command();
     print_line(&format!("check its own address under [cluster] in node.toml, then start it with: {start}"))
+}
+
+fn check_own_address(data: &DataDir, addresses: &BTreeMap<NodeId, HostPort>) -> Result<(), CliError> {
+    let folder = KeyFolder { path: data.keys_dir(), protection: NodeEnv::system()?.protection };
+    // The node's id is in its keys, and this command must work without the credential that encrypts them.
+    let Ok(keys) = NodeKeys::load(&folder) else { return Ok(()) };
+    let own = keys.tls.identity.node;
+    let configured = file::load(data)?.cluster_address;
+    for (node, address) in addresses {
+        if (*node == own) != (*address == configured) {
+            return Err(CliError::usage(format!(
+                "{node}={address} contradicts {}, which gives node {own} the address {configured}; nothing was changed. \
+                 Correct the list, or `address` under [cluster]",
+                data.config_file().display()
+            )));
+        }
+    }
+    Ok(())
 }
 
 fn resume(output: &OutputArgs) -> Result<(), CliError> {

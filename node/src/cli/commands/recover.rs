@@ -17,6 +17,7 @@ use crate::keys::certifier::CertificateSubject;
 use crate::keys::keyring::Keyring;
 use crate::keys::node_keys::{KeyFolder, NewTlsKey, NodeKeys};
 use crate::realm::epoch;
+use crate::server::compose;
 use passquorum_domain::ports::{Vault as _, VaultError};
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::apply::{EpochError, FirstNode, NewEpoch, RecoveryCodeHandling, UserLosses};
@@ -24,7 +25,7 @@ use passquorum_domain::state::instance::{Instance, NodeRole};
 use passquorum_domain::types::finding_code::FindingCode;
 use passquorum_domain::types::sealed::KeyPurpose;
 use passquorum_domain::types::time::Timestamp;
-use passquorum_raft::{LogEnd, RecoveredState, recover_state};
+use passquorum_raft::{LogEnd, RecoveredState, ServingPeer, find_serving_peer, recover_state};
 use rustix::fs::{CWD, RenameFlags, renameat_with};
 use serde_json::json;
 use std::fs::{DirBuilder, File};
@@ -47,9 +48,17 @@ pub(super) async fn run(args: &RecoverArgs) -> Result<(), CliError> {
     let instance = survivor.state.instance(node).cloned();
     let instance =
         instance.ok_or_else(|| failed(format!("the state of node {node} does not list the node itself")))?;
+    let objection = probe_peers(&survivor, &keys, &env).await;
+    // Scripts of earlier releases recover voters, so those get only a warning.
+    if let (Some(objection), NodeRole::SiteLearner) = (&objection, instance.role) {
+        return Err(failed(format!("{objection}. Nothing was changed")));
+    }
     print_plan(&data, &survivor, &instance);
     let last_entry_at = survivor.state.totals().latest;
     let losses = print_losses(args, &survivor.state, env.clock.now());
+    if let Some(objection) = objection {
+        eprint_line(&format!("warning: {objection}."));
+    }
     confirm_loss(args, &survivor.state)?;
     let summary = recover(&data, &keys, &folder, &env, survivor, &instance, args.keep_recovery_codes).await?;
     last_stop::clear(&data);
@@ -126,6 +135,25 @@ async fn check_no_newer_survivor(
         data.path().display(),
         format_position(local.log_end)
     )))
+}
+
+/// Says why not to recover, if the realm runs on a peer.
+async fn probe_peers(survivor: &RecoveredState, keys: &NodeKeys, env: &NodeEnv) -> Option<String> {
+    let tls = compose::peer_tls(keys)
+        .inspect_err(|error| {
+            eprint_line(&format!("warning: cannot check whether the other nodes run: {error}"))
+        })
+        .ok()?;
+    let peer = find_serving_peer(survivor, Arc::clone(&env.net), tls, Arc::clone(&env.clock)).await?;
+    let (node, fact, remedy) = match peer {
+        ServingPeer::Leader(node) => (node, "still leads a majority of the voters", "Start this node"),
+        ServingPeer::NewerEpoch(node) => (node, "was recovered already", "Run `passquorum rejoin` here"),
+    };
+    let name = super::escape_controls(&survivor.state.instance(node)?.name);
+    Some(format!(
+        "node {node} ({name}) {fact}, so a recovery here makes a second realm without its latest writes. {remedy} \
+         instead. To give up that cluster, stop its nodes first"
+    ))
 }
 
 fn format_position(position: LogEnd) -> String {
@@ -213,7 +241,7 @@ async fn recover(
     instance: &Instance,
     keep_recovery_codes: bool,
 ) -> Result<RecoverySummary, CliError> {
-    let RecoveredState { state, log_end: position } = survivor;
+    let RecoveredState { state, log_end: position, .. } = survivor;
     let mut state = RealmState::clone(&state);
     let (realm, old_epoch) = state.realm().map(|realm| (realm.id, realm.epoch)).ok_or(VaultError::NoKey)?;
     let keyring = Arc::new(Keyring::empty(Arc::clone(&env.entropy)));

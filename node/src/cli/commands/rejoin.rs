@@ -167,10 +167,12 @@ fn check_realm(old: &PeerIdentity, voter: &PeerIdentity) -> Result<(), CliError>
 
 fn check_epoch(old: &PeerIdentity, voter: &PeerIdentity, is_unusable: bool) -> Result<(), CliError> {
     match voter.epoch.cmp(&old.epoch) {
-        Ordering::Less => Err(refusal(
-            "that voter belongs to the cluster from before the recovery; stop it, and take the token from the recovered \
-             one. Add --force only if the recovery was a mistake",
-        )),
+        Ordering::Less => Err(refusal(&format!(
+            "this node's cluster (epoch {}) comes from a later recovery or restore than that voter's (epoch {}), and only one \
+             may run. To keep that voter's cluster and lose the changes of this one, add --force. To keep this one, stop \
+             that voter and let it rejoin",
+            old.epoch, voter.epoch
+        ))),
         Ordering::Equal if !is_unusable => Err(refusal(&format!(
             "node {} belongs to that cluster already, and may only need a start; if it was removed or is being replaced, add --force",
             old.node

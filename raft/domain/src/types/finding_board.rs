@@ -81,6 +81,11 @@ impl FindingBoard {
         self.lock().derived = findings;
     }
 
+    /// Ends an event about a subject before its time.
+    pub fn clear_event(&self, code: FindingCode, subject: &str) {
+        self.lock().events.remove(&(code, None, subject.to_owned()));
+    }
+
     /// For events: the finding ends after `life`, unless it is raised again.
     pub fn raise_for(&self, finding: Finding, life: Span) {
         let mut state = self.lock();
