@@ -1,14 +1,12 @@
 #!/usr/bin/env bash
 # Tries the role on five Debian hosts with systemd and sshd, in systemd-nspawn, on a network that leads nowhere else.
 #
-#   ops/ansible/trial.sh [--basic] FOLDER OLD NEW
+#   ops/ansible/trial.sh FOLDER OLD NEW
 #
-# OLD and NEW are two releases, each a .deb or a program. FOLDER keeps the hosts' image and the logs. --basic leaves out zones, the
-# tie-breaker and backups. It needs root, ansible-playbook, and the packages debootstrap, systemd-container, openssh-client and jq.
+# OLD and NEW are two releases, each a .deb or a program. FOLDER keeps the hosts' image and the logs.
+# It needs root, ansible-playbook, and the packages debootstrap, systemd-container, openssh-client and jq.
 set -euo pipefail
 
-arguments=("$@") is_basic=false
-if [[ ${1:-} == --basic ]]; then is_basic=true && shift; fi
 if (($# != 3)); then
     sed -n '2,/^set/{/^set/d;s/^# \{0,1\}//;p}' "$0" >&2
     exit 64
@@ -40,7 +38,7 @@ if (($$ != 1)); then
     } >"$state/cgroups"
     xargs -d '\n' mkdir <"$state/cgroups"
     trap 'xargs -d "\n" -I {} find {} -type d -delete <"$state/cgroups"; rm -rf "$state"' EXIT
-    unshare --net --mount-proc --pid --kill-child "$0" "${arguments[@]}"
+    unshare --net --mount-proc --pid --kill-child "$0" "$@"
     exit
 fi
 
@@ -68,7 +66,9 @@ boot() {
     install -m 644 "$state/key.pub" "$disk/etc/ssh/trial.pub"
     echo 'AuthorizedKeysFile /etc/ssh/trial.pub' >"$disk/etc/ssh/sshd_config.d/trial.conf"
     echo "$host" >"$disk/etc/hostname"
-    echo "127.0.0.1 localhost $host" >"$disk/etc/hosts"
+    printf '%s\n' "127.0.0.1 localhost $host" "${address[n3]} n3.corp.example" >"$disk/etc/hosts"
+    useradd --root "$disk" --create-home deploy
+    echo 'deploy ALL=(ALL) NOPASSWD: ALL' >"$disk/etc/sudoers.d/deploy"
     : >"$disk/etc/resolv.conf"
     ip netns add "$host"
     ip link add "$host" up master switch type veth peer name eth0 netns "$host"
@@ -126,6 +126,7 @@ cat >"$state/inventory.yml" <<END
 passquorum:
   vars:
     ansible_host: "{{ passquorum_address }}"
+    ansible_user: deploy
     ansible_python_interpreter: /usr/bin/python3
     ansible_ssh_common_args: -F $state/ssh
     passquorum_package: $state/old.deb
@@ -136,7 +137,7 @@ passquorum:
     dmz1: {passquorum_role: dmz-learner, passquorum_address: ${address[dmz1]}}
     n1: {passquorum_role: voter, passquorum_address: ${address[n1]}}
     n2: {passquorum_role: voter, passquorum_address: ${address[n2]}}
-    n3: {passquorum_role: voter, passquorum_address: ${address[n3]}}
+    n3: {passquorum_role: voter, passquorum_address: n3.corp.example, ansible_host: ${address[n3]}}
     branch1: {passquorum_role: site-learner, passquorum_address: ${address[branch1]}}
 END
 readonly all_joined='[.members[].role] | sort == ["learner", "learner", "voter", "voter", "voter"]'
@@ -154,11 +155,9 @@ changes_nothing install-again
 on n1 'passquorum config export --tree tree >/dev/null && tar -c tree' | tar -x -C "$state"
 set_variable passquorum_config_tree "$state/tree"
 set_organisation First
-if ! $is_basic; then
-    set_variable passquorum_zone '"zone-{{ inventory_hostname }}"'
-    echo 'passquorum_tie_breaker: true' >"$state/host_vars/n3.yml"
-    set_variable passquorum_backup "{recipient: $(on n1 passquorum backup keygen backup.key), every: 12h, keep: 3, history: true}"
-fi
+set_variable passquorum_zone '"Zone-{{ inventory_hostname }}"'
+echo 'passquorum_tie_breaker: true' >"$state/host_vars/n3.yml"
+set_variable passquorum_backup "{recipient: $(on n1 passquorum backup keygen backup.key), every: 12h, keep: 3, history: true}"
 set_variable passquorum_package "$state/new.deb"
 level=$(on n2 passquorum status --json | jq .level)
 succeeds upgrade
@@ -170,15 +169,18 @@ set_variable passquorum_finalise_upgrade true
 succeeds finalise
 expect 'upgrade status --json' '.level == .supported'
 expect 'config show' '.general.organisation == "Second"'
-if ! $is_basic; then
-    expect 'status --json' 'all(.members[]; .zone == "zone-" + .name and (.tie_breaker == true) == (.name == "n3"))'
-    expect 'backup schedule show --json' '.schedule.keep == 3 and .schedule.history'
-    on n2 passquorum backup schedule run || fail 'a node wrote no backup'
-fi
+expect 'status --json' 'all(.members[]; .zone == "zone-" + .name and (.tie_breaker == true) == (.name == "n3"))'
+expect 'backup schedule show --json' '.schedule.keep == 3 and .schedule.history'
+on n2 passquorum backup schedule run || fail 'a node wrote no backup'
 changes_nothing finalise-again
 
 refuses 'runs with its former node.toml' wrong-setting -e '{"passquorum_settings": {"site": {"unknown": 1}}}'
 [[ $(grep -c ' changed=[1-9]' "$logs/wrong-setting.log") == 1 ]] || fail 'a wrong setting reached a second node'
+
+refuses 'Run without --limit and --check' check-mode --check
+refuses 'as the site-learner branch1' wrong-role -e passquorum_role=voter
+refuses UNREACHABLE unreachable -e "{ansible_user: \"{{ 'missing' if inventory_hostname == 'n1' else 'deploy' }}\"}"
+if grep -q 'Copy the package' "$logs/unreachable.log"; then fail 'the run went on without a host'; fi
 
 on n1 systemctl stop passquorum
 refuses 'holds a node that does not answer' stopped

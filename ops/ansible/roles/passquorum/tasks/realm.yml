@@ -31,7 +31,7 @@
       loop: "{{ passquorum_hosts | selectattr('zone') }}"
       loop_control:
         label: "{{ item.host }}"
-      when: item.zone | string != passquorum_member.zone | default(none)
+      when: item.zone | string | lower != passquorum_member.zone
       changed_when: true
 
     - name: Set the tie-breakers
@@ -39,7 +39,7 @@
       loop: "{{ passquorum_hosts | rejectattr('tie_breaker', 'none') | sort(attribute='tie_breaker') }}"
       loop_control:
         label: "{{ item.host }}"
-      when: item.tie_breaker != passquorum_member.tie_breaker | default(false)
+      when: item.tie_breaker != passquorum_member.tie_breaker
       changed_when: true
 
     - name: Schedule the backups
