@@ -136,6 +136,12 @@ impl Member {
         if self.active_instance(node)?.role == NodeRole::SiteLearner {
             return Ok(());
         }
+        if other_voters(&self.state(), node).is_empty() {
+            let reason = format!(
+                "node {node} is the only voter; to swap it with a site learner, run `passquorum node switch --to ID`"
+            );
+            return Err(refusal_error(reason).into());
+        }
         let has_vote = self.voters().contains(&node.0);
         if has_vote {
             self.check_quorum_without(node, RemovalMode::Forced).await?;
@@ -196,8 +202,10 @@ impl Member {
             others.into_iter().map(|other| async move { (!self.is_following(other).await).then_some(other) });
         let Some(absent) = join_all(probes).await.into_iter().flatten().next() else { return Ok(()) };
         Err(refusal_error(format!(
-            "node {absent} does not answer or is behind, and would miss the change of voters; start or remove it, and \
-             repeat this; with --force it may then need `passquorum rejoin --force`"
+            "node {absent} does not answer or is behind, and would miss the change of voters; start or remove it, or \
+             open the firewall from node {} to its cluster port, and repeat this; with --force it may then need \
+             `passquorum rejoin --force`",
+            self.node
         )))
     }
 

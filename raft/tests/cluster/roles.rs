@@ -119,7 +119,7 @@ async fn an_unsafe_change_of_roles_is_refused() {
         (RoleChange::Set(dmz, NodeRole::SiteLearner), "dmz-learner"),
         (RoleChange::SwitchTo(dmz), "dmz-learner"),
         (RoleChange::Set(STANDBY, NodeRole::DmzLearner), "dmz-learner"),
-        (RoleChange::Set(MAIN, NodeRole::SiteLearner), "the only voter"),
+        (RoleChange::Set(MAIN, NodeRole::SiteLearner), "node switch"),
         (RoleChange::Set(STANDBY, NodeRole::Voter), "node 2 does not answer"),
         (SWITCH, "node 3 does not answer"),
     ] {

@@ -171,6 +171,11 @@ fn render(node_status: &NodeStatus) -> String {
             out,
             "\n{id:>4}  {name:<20} {role:<8} {health:<15} {applied:>10} {lag:>8}  {expiry:<11}  {engine:<7}  {at}"
         );
+        match member.joined_as {
+            Some(NodeRole::SiteLearner) => out.push_str("  site learner"),
+            Some(NodeRole::DmzLearner) => out.push_str("  DMZ node"),
+            Some(NodeRole::Voter) | None => {}
+        }
         if let Some(zone) = &member.placement.zone {
             let _ = write!(out, "  zone {zone}");
         }

@@ -114,7 +114,8 @@ fn readiness_finding(code: FindingCode, cluster: &ClusterStatus) -> Option<Findi
         }
         FindingCode::NoVoter => (
             format!("No voter is connected to {label}."),
-            "Check that the voters run. Let the voters reach this node's cluster port, then run: passquorum status",
+            "Check that the voters run. Let the voters reach this node's cluster port. If the realm was recovered or \
+             restored, stop this node and run passquorum rejoin with a new token.",
         ),
         FindingCode::NotMember => (
             format!("{label} has not received its membership from the leader."),

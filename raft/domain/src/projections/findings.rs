@@ -69,8 +69,11 @@ pub fn has_shared_names(status: &ClusterStatus) -> bool {
 
 /// What to do while no majority runs.
 const NO_QUORUM_REMEDY: &str = "Start the nodes that do not answer, or repair the network between them. If their cluster addresses have changed, \
-     stop each node and give it the new ones with passquorum node set-peers. Only when the disks of a majority are lost \
-     for good: stop the nodes that are left, and run passquorum recover on one of them, as ops/runbooks/lose-quorum.md says.";
+     stop each node and give it the new ones with passquorum node set-peers. Run passquorum recover only if a majority is lost \
+     for good (ops/runbooks/lose-quorum.md), or if its site is down for longer than you can wait (ops/runbooks/lose-site.md).";
+/// A DMZ node cannot tell stopped voters from a firewall.
+const DMZ_NO_QUORUM_REMEDY: &str = "Run passquorum status on a voter. Start the nodes that are down, and let every voter reach this node's \
+     cluster port. If the realm was recovered or restored, stop this node and run passquorum rejoin with a new token.";
 
 /// All problems of the cluster, the worst first.
 #[must_use]
@@ -105,10 +108,23 @@ fn quorum_finding(status: &ClusterStatus) -> Finding {
         Some(leader) if leader != status.node && may_have_majority => {
             return leader_unreachable_finding(status);
         }
-        Some(_) => "The leader has no majority, so changes and password resets are not possible.",
+        Some(leader) if leader == status.node => {
+            "The leader has no majority, so changes and password resets are not possible."
+        }
+        Some(_) => {
+            "This node reaches no majority of the voters, so it cannot serve changes and password resets."
+        }
         None => "No leader is known, so changes and password resets are not possible.",
     };
-    Finding::new(FindingCode::NoQuorum, message, NO_QUORUM_REMEDY)
+    let is_in_dmz = status
+        .members
+        .iter()
+        .any(|member| member.id == status.node && member.joined_as == Some(NodeRole::DmzLearner));
+    Finding::new(
+        FindingCode::NoQuorum,
+        message,
+        if is_in_dmz { DMZ_NO_QUORUM_REMEDY } else { NO_QUORUM_REMEDY },
+    )
 }
 
 /// For a node that has no quorum, while the others may have one.
@@ -214,7 +230,18 @@ fn fault_tolerance_finding(status: &ClusterStatus) -> Option<Finding> {
         member.role == MemberRole::Learner && member.joined_as == Some(NodeRole::Voter)
     };
     let pending = status.members.iter().filter(is_pending_voter).count();
+    let can_switch = status.level >= FeatureLevel::NINTH;
+    let has_site_learner =
+        status.members.iter().any(|member| member.joined_as == Some(NodeRole::SiteLearner));
     let remedy = match count + pending {
+        1 if can_switch && has_site_learner => {
+            "Before you stop it, move its vote to a site learner: passquorum node switch --to ID. If it is lost, follow \
+             ops/runbooks/lose-site.md."
+        }
+        2 if can_switch && pending == 0 => {
+            "With two servers, or after an interrupted switch, keep one voter: passquorum node switch --to ID. Otherwise let \
+             one more node join: passquorum token create --role voter"
+        }
         1 => "Let two more nodes join: passquorum token create --role voter",
         even if even % 2 == 0 => "Let one more node join: passquorum token create --role voter",
         _ => "Enough nodes have joined: each gets its vote once it runs and keeps up.",
@@ -336,6 +363,32 @@ mod tests {
         assert!(finding.remedy.contains("n1.corp.example:7400"), "{finding:?}");
         status.members[2].is_responsive = Some(false);
         assert_eq!(findings(&status)[0].code, FindingCode::NoQuorum);
+    }
+
+    #[test]
+    fn two_servers_are_advised_to_switch() {
+        let mut status = ClusterStatus { level: FeatureLevel::NINTH, ..status(2) };
+        assert!(findings(&status)[0].remedy.contains("interrupted switch"));
+        status.members[1].role = MemberRole::Learner;
+        for (role, advice) in
+            [(NodeRole::SiteLearner, "node switch"), (NodeRole::DmzLearner, "two more nodes")]
+        {
+            status.members[1].joined_as = Some(role);
+            assert!(findings(&status)[0].remedy.contains(advice), "{role}");
+        }
+    }
+
+    #[test]
+    fn a_learner_without_its_voter_gets_the_advice_for_its_role() {
+        let mut status = ClusterStatus { node: NodeId(2), quorum: false, ..status(2) };
+        status.members[0].is_responsive = Some(false);
+        status.members[1].role = MemberRole::Learner;
+        for (role, advice) in [(NodeRole::SiteLearner, "lose-site.md"), (NodeRole::DmzLearner, "rejoin")] {
+            status.members[1].joined_as = Some(role);
+            let finding = findings(&status).remove(0);
+            assert!(finding.what.starts_with("This node") && finding.remedy.contains(advice), "{finding:?}");
+            assert_eq!(finding.remedy.contains("passquorum recover"), role.holds_keys());
+        }
     }
 
     #[test]

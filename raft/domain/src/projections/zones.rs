@@ -46,13 +46,14 @@ impl ZoneLoss {
         }];
         if self.survives.is_some() && !self.silent_voters.is_empty() {
             sentences.push(format!(
-                "Voters that do not answer count as lost: {}.",
-                join(&self.silent_voters, ", ")
+                "Voters that do not answer count as lost: node {}.",
+                join(&self.silent_voters, ", node ")
             ));
         }
         if !self.voters_without_zone.is_empty() {
-            let nodes = join(&self.voters_without_zone, ", ");
-            sentences.push(format!("Voters without a zone: {nodes} (passquorum node set-zone ID ZONE)."));
+            let nodes = join(&self.voters_without_zone, ", node ");
+            sentences
+                .push(format!("Voters without a zone: node {nodes} (passquorum node set-zone ID ZONE)."));
         }
         sentences.join(" ")
     }
@@ -101,7 +102,7 @@ mod tests {
         members[4].role = MemberRole::Learner;
         assert_eq!(
             ZoneLoss::from_members(&members).summary(),
-            "The loss of zone a or b stops the realm. Voters that do not answer count as lost: 3."
+            "The loss of zone a or b stops the realm. Voters that do not answer count as lost: node 3."
         );
     }
 }

@@ -38,7 +38,7 @@ macro_rules! codes {
 
 codes! {
     NoQuorum = "PQ-NO-QUORUM", "A majority of the realm's nodes cannot be reached, so nothing was changed.",
-        "Try again in a moment. If the problem persists, start the stopped nodes or repair the network between them. Only if the disks of a majority are lost for good, run passquorum recover on a node that is left, as ops/runbooks/lose-quorum.md describes.";
+        "Try again in a moment. If the problem persists, start the stopped nodes or repair the network between them. If the disks of a majority are lost for good, run passquorum recover on a node that is left, as ops/runbooks/lose-quorum.md describes. If their site is down for longer than you can wait, follow ops/runbooks/lose-site.md.";
     Busy = "PQ-BUSY", "The node is overloaded, so nothing was done.",
         "Try again after the time in Retry-After. If the problem persists, look at pq_refused_total in the node's metrics.";
     UnknownOutcome = "PQ-UNKNOWN-OUTCOME", "The request was sent, but no answer came: it may or may not have taken effect.",
@@ -76,7 +76,7 @@ codes! {
     LastVoter = "PQ-QUORUM-AT-RISK", "This would leave the realm without a working majority; nothing was changed.",
         "Start the voters that do not answer, remove voters that are lost for good, or let another voter join first. If a majority is lost for good, you cannot remove a voter.";
     Membership = "PQ-MEMBERSHIP", "The cluster membership cannot be changed in this way now.",
-        "Look at passquorum status. If another change is in progress, wait until it has ended.";
+        "The message gives the reason. passquorum status shows the role and state of each node.";
     DirectoryUnreachable = "PQ-DIRECTORY-UNREACHABLE", "No domain controller could be reached.",
         "Check the servers of the domain connection, the network and the certificates. If the access account is not accepted, enter its password again: passquorum directory set-account.";
     DirectoryRefused = "PQ-DIRECTORY-REFUSED", "The domain controller refused the request.",

@@ -2,6 +2,7 @@
 
 use crate::commands::{START, command, create_realm, node, user, wrap};
 use passquorum_domain::state::RealmState;
+use passquorum_domain::state::apply::{FirstNode, NewEpoch};
 use passquorum_domain::state::audit::AuditEvent;
 use passquorum_domain::state::command::{Action, AdmitNode};
 use passquorum_domain::state::instance::{Instance, InstanceStatus, NodeRole};
@@ -167,6 +168,18 @@ fn the_url_of_a_node_changes_only_from_what_the_editor_saw() {
     assert_eq!(world.state.instance(one).unwrap().site_url, "https://pw.example.com");
     assert_eq!(world.events().last(), Some(&AuditEvent::SiteUrlChanged(one)));
     assert_eq!(world.act(set(one, &seen)), Err(Rejection::ConditionFailed { current: None }));
+}
+
+#[test]
+fn a_tie_breaker_loses_its_mark_when_it_is_demoted_or_recovered() {
+    let mut world = two();
+    world.act(Action::PlaceNode(TWO, PlacementChange::TieBreaker(true))).unwrap();
+    let mut recovered = world.state.clone();
+    let founder = FirstNode::Recovered(TWO);
+    recovered.begin_epoch(NewEpoch { epoch: u32::MAX, founder, at: Timestamp(START), index: 9 }).unwrap();
+    assert!(!recovered.is_tie_breaker(TWO));
+    world.act(Action::SetNodeRole(TWO, NodeRole::SiteLearner)).unwrap();
+    assert!(!world.state.is_tie_breaker(TWO));
 }
 
 #[test]

@@ -75,7 +75,7 @@ async fn the_url_of_an_instance_changes_once_that_is_confirmed_and_the_audit_tel
 async fn the_cluster_page_promises_nothing_without_a_probe_and_zones() {
     let world = World::new();
     let page = administrator(&world).await.get("/admin/nodes").await;
-    for text in ["It is not known yet whether users can reset", "Voters without a zone: 1, 2 ("] {
+    for text in ["It is not known yet whether users can reset", "Voters without a zone: node 1, node 2 ("] {
         assert!(page.html.contains(text), "{text} is missing in {}", page.html);
     }
 }

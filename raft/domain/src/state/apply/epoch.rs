@@ -194,6 +194,7 @@ impl ApplyContext<'_> {
             // Cannot fail: a founder is active.
             let _ = self.set_node_role(founder, NodeRole::Voter);
         }
+        self.unmark_tie_breaker(founder);
         self.void_one_time_secrets();
     }
 

@@ -86,6 +86,9 @@ impl ApplyContext<'_> {
         instance.ok_or(Rejection::NotFound)?.role = role;
         self.touch(CellKey::Instance(id));
         self.audit(AuditEvent::NodeRoleChanged(id, role), None);
+        if role != NodeRole::Voter {
+            self.unmark_tie_breaker(id);
+        }
         Ok(CommandEffect::Done)
     }
 

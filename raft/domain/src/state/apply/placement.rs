@@ -2,6 +2,7 @@
 
 use super::ApplyContext;
 use crate::state::audit::{Actor, AuditEvent};
+use crate::state::instance::NodeRole;
 use crate::state::outcome::{CommandEffect, CommandOutcome, Rejection};
 use crate::state::placement::{Placement, PlacementChange, Zone};
 use crate::state::{CellKey, RealmState};
@@ -43,6 +44,7 @@ impl ApplyContext<'_> {
     /// A host that joins again, under the same name and address, stands where it stood.
     pub(super) fn inherit_placement(&mut self, node: NodeId) {
         let Some(new) = self.state.instance(node) else { return };
+        let is_voter = new.role == NodeRole::Voter;
         let former = self.state.instances.values().rev().find(|former| {
             former.id != node && former.name == new.name && former.cluster_address == new.cluster_address
         });
@@ -50,8 +52,14 @@ impl ApplyContext<'_> {
         if let Some(zone) = placement.zone {
             self.change_placement(node, PlacementChange::Zone(zone));
         }
-        if placement.tie_breaker {
+        if placement.tie_breaker && is_voter {
             self.change_placement(node, PlacementChange::TieBreaker(true));
+        }
+    }
+
+    pub(super) fn unmark_tie_breaker(&mut self, node: NodeId) {
+        if self.state.is_tie_breaker(node) {
+            self.change_placement(node, PlacementChange::TieBreaker(false));
         }
     }
 
