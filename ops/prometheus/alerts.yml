@@ -242,7 +242,7 @@ groups:
         for: 1h
         labels: { severity: warning }
         annotations:
-          summary: The realm has no recent, completed backup with its newest data key.
+          summary: The realm has no recent, completed backup with its present keys.
           remedy: Run `passquorum doctor --check` on a voter for the cause and the fix.
       - alert: PassquorumBusy
         expr: sum by (instance, limit) (rate(pq_refused_total{limit!="wrong-tokens"}[5m])) > 1

@@ -173,6 +173,6 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning }
             exp_annotations:
-              summary: The realm has no recent, completed backup with its newest data key.
+              summary: The realm has no recent, completed backup with its present keys.
               remedy: Run `passquorum doctor --check` on a voter for the cause and the fix.
       - { eval_time: 75m, alertname: PassquorumNoBackup, exp_alerts: [] }

@@ -15,5 +15,6 @@ mod source;
 
 pub(crate) use contents::write_backup;
 pub use contents::{Backup, BackupManifest, SectionDigest};
+pub(crate) use folder::is_inside;
 pub(crate) use scheduler::BackupScheduler;
 pub use source::RealmBackups;

@@ -72,6 +72,9 @@ async fn agents_and_workflow_files_outlast_new_cas_until_one_is_stolen() {
         until("a backup is taken", || async { (run(&arguments).code == 0).then_some(()) }).await;
         backup
     };
+    let scheduled = path("scheduled");
+    let set = ["backup", "schedule", "set", "--recipient", recipient.trim(), "--folder", &scheduled];
+    assert!(output(&first, &set).contains("backup verify"));
     let mut backup = take_backup(&first, "first").await;
     assert_eq!(realm.stop().await, 0);
 
@@ -100,6 +103,8 @@ async fn agents_and_workflow_files_outlast_new_cas_until_one_is_stolen() {
     output(&dir, &["workflows", "export", "--policy", policy, "--out", &path("again.toml")]);
     let refused = run(&[&import[..], &["--trust", &fingerprint, "--dir", &dir]].concat());
     assert!(refused.err.contains("reported as stolen"), "{refused:?}");
+    let refused = run(&[&set[..], &["--dir", &dir]].concat());
+    assert!(refused.err.contains("the thief may have its key"), "{refused:?}");
 }
 
 #[tokio::test]

@@ -42,10 +42,12 @@ async fn each_key_holder_follows_the_schedule_of_backups() {
 
     assert!(schedule(&voter, &["run"]).err.contains("no schedule"));
     assert_eq!(set(&voter, &["--folder", "relative"]).code, 64);
+    assert_eq!(set(&voter, &["--folder", &format!("{voter}/backups")]).code, 64);
     assert!(set(learner.data_dir(), &["--folder", &backups]).err.contains("PQ-NOT-THIS-NODE"));
     for is_changed in [true, false] {
         let ran = set(&voter, &["--folder", &backups, "--command", "upload"]);
         assert!(ran.out.contains(&format!("\"changed\":{is_changed}")), "{ran:?}");
+        assert!(ran.err.contains("has no command upload"), "{ran:?}");
     }
 
     // Only the learner allows the command.
@@ -77,6 +79,7 @@ async fn each_key_holder_follows_the_schedule_of_backups() {
     assert_eq!(failed.code, 1, "{failed:?}");
     for (node, before) in status(&failed).nodes.iter().zip(&latest.nodes) {
         assert!(node.backups.failure.as_ref().unwrap().message.contains(&key), "{node:?}");
+        assert!(failed.err.contains(&format!("node {}", node.node)), "{failed:?}");
         assert_eq!(node.backups.scheduled, before.backups.scheduled);
         assert!(last_file(node).exists());
     }

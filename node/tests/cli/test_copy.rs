@@ -55,7 +55,8 @@ async fn a_test_copy_proves_a_user_and_changes_nothing_outside() {
     assert!(visitor.page().contains("PQ-TEST-COPY"), "{}", visitor.page());
     assert!(at_copy(&["token", "create", "--role", "voter"]).err.contains("PQ-TEST-COPY"));
     assert_ne!(at_copy(&["mirror", "rebuild"]).code, 0);
-    assert!(at_copy(&["doctor", "--check"]).out.contains("[test-copy]"));
+    let report = at_copy(&["doctor", "--check"]).out;
+    assert!(report.contains("[test-copy]") && !report.contains("passquorum backup"), "{report}");
 
     assert_eq!(std::fs::read_to_string(&directory).unwrap(), before);
     outside.set_nonblocking(true).unwrap();

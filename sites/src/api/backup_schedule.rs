@@ -32,6 +32,11 @@ pub(super) async fn put_schedule(
     if let Some((field, remedy)) = schedule.find_problem() {
         return Err(ApiError::bad_input(field, remedy));
     }
+    if ports.consensus.read(Consistency::Linearizable).await?.is_backup_recipient_exposed(&schedule.recipient)
+    {
+        let remedy = "the schedule had this recipient when the CA was reported as stolen, so the thief may have its key; create a new one: passquorum backup keygen FILE";
+        return Err(ApiError::bad_input("recipient", remedy));
+    }
     replace_schedule(&ports, caller, Some(schedule)).await
 }
 

@@ -20,6 +20,12 @@ use std::sync::Weak;
 const RESERVE_BYTES: u64 = 2 * RESERVED_DISK_BYTES;
 const NAME_PREFIX: &str = "passquorum-";
 
+/// Follows links. The folder need not exist yet.
+pub(crate) fn is_inside(folder: &Path, data_dir: &Path) -> io::Result<bool> {
+    let existing = folder.ancestors().find_map(|path| path.canonicalize().ok()).unwrap_or_default();
+    Ok(existing.starts_with(data_dir.canonicalize()?))
+}
+
 #[derive(Clone)]
 pub(super) struct BackupFolder {
     path: PathBuf,
@@ -38,8 +44,7 @@ impl BackupFolder {
 
     /// Creates the folder, and deletes what a crash has left unfinished.
     pub(super) fn prepare(&self, data_dir: &Path) -> io::Result<()> {
-        let existing = self.path.ancestors().find_map(|path| path.canonicalize().ok()).unwrap_or_default();
-        if existing.starts_with(data_dir.canonicalize()?) {
+        if is_inside(&self.path, data_dir)? {
             return Err(io::Error::other("it is inside the node's data directory"));
         }
         DirBuilder::new().recursive(true).mode(0o700).create(&self.path)?;

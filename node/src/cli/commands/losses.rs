@@ -44,6 +44,10 @@ pub(super) fn confirm_restore(
         return Ok(());
     }
     print(state.user_losses(now), state.totals().latest, now);
+    eprint_line(
+        "Users also lose security questions that were saved with a newer data key than the backup has, such as after an \
+         earlier restore of this file. Once the realm runs, this lists them: passquorum profiles migrate --alias ALIAS --dry-run",
+    );
     if args.yes || !stdin().is_terminal() || !stderr().is_terminal() {
         return Ok(());
     }

@@ -24,6 +24,7 @@ use std::sync::Arc;
 
 const TEST_COPY_NOTICE: &str =
     "this is a test copy: it sends nothing, writes to no directory and talks to no other node";
+const NEW_KEY_NOTICE: &str = "the realm creates a new data key when it starts, and this file cannot decrypt the security questions that are saved with it; take a new backup then: passquorum backup FILE";
 
 pub(super) async fn run(args: RestoreArgs) -> Result<(), CliError> {
     let config = join::new_node_config(&args.node)?;
@@ -119,6 +120,9 @@ pub(super) async fn run(args: RestoreArgs) -> Result<(), CliError> {
         print_line(&format!("the history is restored, with {entries} entries"))?;
     }
     ca_notices.into_iter().try_for_each(print_line)?;
+    if !args.test {
+        print_line(NEW_KEY_NOTICE)?;
+    }
     print_line(&format!("start it with: {}", config.data.start_command()))?;
     print_line(if args.test {
         TEST_COPY_NOTICE

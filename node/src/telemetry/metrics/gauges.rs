@@ -61,7 +61,7 @@ const GAUGE_HELP: [(&str, &str); 48] = [
         "pq_certificate_expiry_timestamp_seconds",
         "When a certificate of this node expires, in seconds since the Unix epoch.",
     ),
-    ("pq_backup_current", "1 when the realm has a recent, completed backup with its newest data key."),
+    ("pq_backup_current", "1 when the realm has a recent, completed backup with its present keys."),
     (
         "pq_backup_completed_timestamp_seconds",
         "When a member last completed a backup, in seconds since the Unix epoch; 0 for never.",

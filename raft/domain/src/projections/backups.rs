@@ -30,14 +30,18 @@ impl BackupStatus {
         })
     }
 
-    /// The time of the last backup, if it is recent and has the newest data key.
+    /// The time of the last backup, if it is recent and has the realm's present keys.
     ///
     /// # Errors
     /// A sentence that says why the realm needs a backup.
     pub fn check_current(&self, now: Timestamp) -> Result<Timestamp, String> {
-        match self.last_with_newest_key() {
+        let backups = self.completed().filter(|backup| backup.file.keys == self.keys);
+        match backups.map(|backup| backup.at).max() {
             Some(at) if now.since(at) <= self.max_age() => Ok(at),
             Some(at) => Err(format!("No backup was completed since {}.", utc::format(at))),
+            None if self.last_with_newest_key().is_some() => {
+                Err("The last backup is older than the realm's CA or its key for offline reset.".to_owned())
+            }
             None => Err(self
                 .describe_missing_key()
                 .unwrap_or_else(|| "No node has recorded a completed backup.".to_owned())),
@@ -141,6 +145,13 @@ mod tests {
         status.keys.generation = 2;
         assert!(status.check_current(day(0)).unwrap_err().contains("data key 2"));
         assert_eq!(codes(&status, day(0)), [FindingCode::BackupLacksKey]);
+    }
+
+    #[test]
+    fn a_backup_with_a_former_ca_is_not_current() {
+        let mut status = status(None);
+        status.keys.ca = "second".to_owned();
+        assert!(status.check_current(day(0)).unwrap_err().contains("CA"));
     }
 
     #[test]

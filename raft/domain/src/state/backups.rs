@@ -12,7 +12,7 @@ use crate::types::time::{Span, Timestamp};
 use data_encoding::{BASE64URL_NOPAD, HEXLOWER};
 use serde::{Deserialize, Serialize};
 use sha2::{Digest as _, Sha256};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 const MAX_FOLDER_BYTES: usize = 1024;
 /// When a node tries again after an attempt that left no file.
@@ -121,6 +121,9 @@ pub struct BackupState {
     pub(crate) schedule: Option<BackupSchedule>,
     pub(crate) round: u64,
     pub(crate) nodes: BTreeMap<NodeId, NodeBackups>,
+    /// The recipients of the schedules that a theft has turned off.
+    #[serde(default)]
+    pub(crate) exposed_recipients: BTreeSet<String>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -248,6 +251,12 @@ impl RealmState {
             keys: BackupKeys { generation, ca: ca.unwrap_or_default(), offline },
             nodes: nodes.collect(),
         }
+    }
+
+    /// Whether a thief may have this recipient's key.
+    #[must_use]
+    pub fn is_backup_recipient_exposed(&self, recipient: &str) -> bool {
+        self.backups.as_ref().is_some_and(|backups| backups.exposed_recipients.contains(recipient))
     }
 
     pub(crate) fn backup_nodes(&self) -> impl Iterator<Item = &Instance> {

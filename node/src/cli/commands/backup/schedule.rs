@@ -1,19 +1,25 @@
 //! `backup schedule`: sets, shows and runs the backups that the nodes take by themselves.
 
+use crate::background::backup::is_inside;
 use crate::cli::args::{BackupScheduleCommand, OutputArgs};
 use crate::cli::client::LocalClient;
-use crate::cli::commands::{CliError, data_dir, print_response};
+use crate::cli::commands::{CliError, data_dir, eprint_line, print_response};
+use crate::config::file;
+use crate::host::data_dir::DataDir;
 use http::Method;
 use passquorum_domain::state::backups::{BackupSchedule, BackupStatus, NodeBackupStatus};
 use passquorum_domain::types::time::Span;
 use passquorum_domain::types::utc;
 use serde::Deserialize;
 use serde_json::json;
+use std::path::Path;
 use std::time::Duration;
 use tokio::time::{Instant, sleep};
 
 pub(super) const API_PATH: &str = "/api/v1/backups/schedule";
 const POLL_INTERVAL: Duration = Duration::from_millis(250);
+const SET_NOTICE: &str = "the nodes take a backup now; see the result with: passquorum backup schedule show
+no node can tell whether your key opens the files, so check the first one on the host that has the key: passquorum backup verify FILE --key KEY-FILE";
 
 #[derive(Deserialize)]
 struct ChangeResponse {
@@ -24,11 +30,8 @@ pub(super) async fn run(command: BackupScheduleCommand) -> Result<(), CliError> 
     match command {
         BackupScheduleCommand::Set { output, recipient, folder, every, keep, history, command } => {
             let schedule = BackupSchedule { recipient, folder, every, keep, history, command };
-            if let Some((field, remedy)) = schedule.find_problem() {
-                return Err(CliError::usage(format!("--{field}: {remedy}")));
-            }
-            let message = "the nodes take a backup now; see the result with: passquorum backup schedule show";
-            send_change(&output, Method::PUT, serde_json::to_vec(&schedule)?, message).await
+            check_schedule(&schedule, &data_dir(&output.local.dir)?)?;
+            send_change(&output, Method::PUT, serde_json::to_vec(&schedule)?, SET_NOTICE).await
         }
         BackupScheduleCommand::Off(output) => {
             let message = "the nodes take no more backups; their files stay";
@@ -47,6 +50,36 @@ pub(super) async fn run(command: BackupScheduleCommand) -> Result<(), CliError> 
     }
 }
 
+fn check_schedule(schedule: &BackupSchedule, data: &DataDir) -> Result<(), CliError> {
+    refuse_test_copy(data)?;
+    if let Some((field, remedy)) = schedule.find_problem() {
+        return Err(CliError::usage(format!("--{field}: {remedy}")));
+    }
+    if is_inside(Path::new(&schedule.folder), data.path()).unwrap_or(false) {
+        let dir = data.path().display();
+        return Err(CliError::usage(format!("--folder: use a folder outside the data directory {dir}")));
+    }
+    // The node still writes its file, and other nodes may have the command.
+    if let Some(name) = &schedule.command
+        && file::load(data).is_ok_and(|config| !config.commands.contains_key(name))
+    {
+        eprint_line(&format!(
+            "warning: {} has no command {name}, so this node cannot pass its files on; add it to [commands], and restart the node",
+            data.config_file().display()
+        ));
+    }
+    Ok(())
+}
+
+fn refuse_test_copy(data: &DataDir) -> Result<(), CliError> {
+    if data.is_test_copy() {
+        return Err(CliError::failed(
+            "a test copy takes no scheduled backup; run this on a voter of the realm",
+        ));
+    }
+    Ok(())
+}
+
 async fn send_change(
     output: &OutputArgs,
     method: Method,
@@ -62,11 +95,7 @@ async fn send_change(
 
 async fn run_now(output: &OutputArgs, timeout: Span) -> Result<(), CliError> {
     let data = data_dir(&output.local.dir)?;
-    if data.is_test_copy() {
-        return Err(CliError::failed(
-            "a test copy takes no scheduled backup; run this on a voter of the realm",
-        ));
-    }
+    refuse_test_copy(&data)?;
     let client = LocalClient::new(data);
     let mut status: BackupStatus = client.post("/api/v1/backups/run", &json!({})).await?;
     let round = status.round;
@@ -77,19 +106,23 @@ async fn run_now(output: &OutputArgs, timeout: Span) -> Result<(), CliError> {
         status = client.get(&format!("{API_PATH}?consistency=local")).await?;
     }
     print_response(output, json!(status), |status: BackupStatus| Ok(format_status(&status)))?;
-    if let Some(failed) = status.nodes.iter().find(|node| !is_pending(node) && node.backups.failure.is_some())
-    {
-        let node = failed.node;
-        return Err(CliError::failed(format!(
-            "the backup of node {node} failed; remove the cause, and run this again"
-        )));
+    let failed = list_nodes(&status, |node| !is_pending(node) && node.backups.failure.is_some())
+        .map(|nodes| format!("the backup failed on {nodes}; remove the cause, and run this again"));
+    let pending = list_nodes(&status, is_pending).map(|nodes| {
+        format!("the backup has not finished within {timeout} on {nodes}; see which nodes run with: passquorum status")
+    });
+    match (failed, pending) {
+        (None, None) => Ok(()),
+        (None, Some(pending)) => Err(CliError::unavailable(pending)),
+        (Some(failed), None) => Err(CliError::failed(failed)),
+        (Some(failed), Some(pending)) => Err(CliError::failed(format!("{failed}\n{pending}"))),
     }
-    match status.nodes.into_iter().find(is_pending) {
-        None => Ok(()),
-        Some(NodeBackupStatus { node, .. }) => Err(CliError::unavailable(format!(
-            "node {node} has not finished within {timeout}; see whether it runs with: passquorum status"
-        ))),
-    }
+}
+
+fn list_nodes(status: &BackupStatus, is_listed: impl Fn(&NodeBackupStatus) -> bool) -> Option<String> {
+    let listed = status.nodes.iter().filter(|member| is_listed(member));
+    let names: Vec<_> = listed.map(|member| format!("node {}", member.node)).collect();
+    (!names.is_empty()).then(|| names.join(", "))
 }
 
 fn format_status(status: &BackupStatus) -> Vec<String> {

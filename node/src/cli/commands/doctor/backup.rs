@@ -4,6 +4,7 @@ use super::report::{CheckCategory, CheckVerdict, DoctorCheck};
 use super::request::{check_from_error, with_timeout};
 use crate::cli::client::{ClientError, LocalClient};
 use crate::cli::commands::backup_warning::LOCAL_STATUS_PATH;
+use crate::host::data_dir::DataDir;
 use passquorum_domain::projections::backups::MAX_MANUAL_AGE;
 use passquorum_domain::state::audit::{AuditEvent, AuditRecord};
 use passquorum_domain::state::backups::BackupStatus;
@@ -30,7 +31,15 @@ enum LastBackup {
     NotSince(Timestamp),
 }
 
-pub(super) async fn check_age(client: &LocalClient, level: FeatureLevel, now: Timestamp) -> DoctorCheck {
+pub(super) async fn check_age(
+    client: &LocalClient,
+    data: &DataDir,
+    level: FeatureLevel,
+    now: Timestamp,
+) -> DoctorCheck {
+    if data.is_test_copy() {
+        return CheckCategory::Backup.ok("A test copy needs no backup.");
+    }
     let check = if level >= FeatureLevel::NINTH {
         with_timeout(client.get::<BackupStatus>(LOCAL_STATUS_PATH))
             .await
@@ -43,7 +52,7 @@ pub(super) async fn check_age(client: &LocalClient, level: FeatureLevel, now: Ti
 
 fn evaluate_status(status: &BackupStatus, now: Timestamp) -> DoctorCheck {
     match status.check_current(now) {
-        Ok(at) => CheckCategory::Backup.ok(format!("The last backup was completed at {}.", utc::format(at))),
+        Ok(at) => CheckCategory::Backup.ok(format!("The last backup was completed at {}. Only passquorum backup verify shows whether you can open it.", utc::format(at))),
         Err(problem) => CheckCategory::Backup.finding(CheckVerdict::Warning, problem, status.remedy()),
     }
 }

@@ -35,7 +35,7 @@ pub(super) async fn run(data: &DataDir) -> DoctorReport {
         checks.extend(node_status.controllers.iter().filter_map(check_controllers));
         let (services, backup) = tokio::join!(
             check_services(&client, data, &node_status.cluster, now),
-            backup::check_age(&client, node_status.cluster.level, now)
+            backup::check_age(&client, data, node_status.cluster.level, now)
         );
         checks.extend(services.into_iter().chain([backup]));
     }

@@ -108,7 +108,10 @@ impl ApplyContext<'_> {
 
     /// New keys start a backup, and the thief may have the recipient's key or have set the schedule.
     fn remove_backup_schedule(&mut self) {
-        if self.state.backups.as_ref().is_some_and(|backups| backups.schedule.is_some()) {
+        if let Some(backups) = &mut self.state.backups
+            && let Some(schedule) = backups.schedule.clone()
+        {
+            Arc::make_mut(backups).exposed_recipients.insert(schedule.recipient);
             // Cannot fail: only reports and runs are refused.
             let _ = self.apply_backup_change(BackupChange::SetSchedule(None));
         }

@@ -135,6 +135,7 @@ fn a_theft_turns_scheduled_backups_off() {
         let ca = SealedCa { certificate: "new".to_owned(), key: sealed(1, 7) };
         restored.replace_ca(ca, is_stolen, ONE, Timestamp(world.at));
         assert_eq!(restored.backup_status().schedule.is_none(), is_stolen);
+        assert_eq!(restored.is_backup_recipient_exposed("the thief's"), is_stolen);
     }
     world.change_ca(CaChange::ReportTheft).unwrap();
     assert_eq!(world.state.backup_status().schedule, None);
