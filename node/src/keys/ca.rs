@@ -9,13 +9,13 @@ mod chain;
 mod text;
 mod trust_anchor;
 
-pub use chain::verify;
+pub use chain::{check_host, verify};
 pub use text::{has_signed, public_key_of_pem, signer_of, signer_of_pem};
 pub use trust_anchor::trust_file;
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
-use passquorum_domain::types::ids::RealmId;
+use passquorum_domain::types::ids::{NodeId, RealmId};
 use passquorum_domain::types::time::{Span, Timestamp};
 use passquorum_raft::PeerIdentity;
 use passquorum_text::CertificateFile;
@@ -77,11 +77,13 @@ pub enum CaError {
     )]
     ReservedName(String),
     /// Clients that trust the CA refuse the certificates that it signs.
-    #[error(
-        "clients that trust this authority would refuse the certificate that it signed for this node ({0}); use \
-         another authority"
-    )]
+    #[error("clients that trust this CA would refuse the certificates that it signs ({0}); use another CA")]
     Refused(String),
+    #[error(
+        "the CA's name constraints do not permit all names of node {node} ({names}); give the node a site URL and a \
+         cluster address that they permit, or use a CA that permits these names"
+    )]
+    ForbiddenName { node: NodeId, names: String },
 }
 
 /// A new CA, as `init` creates it.
@@ -128,6 +130,18 @@ impl NewCa {
         // Leaves out the certificates above it, because peers would trust all that those sign.
         let certificate = to_pem(&der);
         Ok(Self { certificate, key: Zeroizing::new(pair.serialize_der()) })
+    }
+
+    /// Browsers and load balancers apply a CA's extended key usage to what it signs. [`verify`] does not.
+    pub fn check_usage(&self) -> Result<(), CaError> {
+        let der =
+            CertificateDer::from_pem_slice(self.certificate.as_bytes()).map_err(|_| CaError::Damaged)?;
+        let (_, parsed) = X509Certificate::from_der(&der).map_err(|_| CaError::Damaged)?;
+        let usage = parsed.extended_key_usage().map_err(|_| CaError::Damaged)?;
+        if usage.is_some_and(|usage| !usage.value.server_auth) {
+            return Err(CaError::Refused("its extendedKeyUsage lacks serverAuth".to_owned()));
+        }
+        Ok(())
     }
 }
 

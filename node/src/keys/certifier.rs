@@ -3,7 +3,7 @@
 //! The names in a certificate come from the registry, and its life from the realm's configuration. A request
 //! contributes only its public key.
 
-use crate::keys::ca::{CaError, CertificateAuthority, host_of};
+use crate::keys::ca::{CaError, CertificateAuthority, host_of, verify};
 use crate::keys::keyring::Keyring;
 use passquorum_containment::{PanicError, contain};
 use passquorum_domain::ports::{Clock, Entropy, Vault as _, VaultError};
@@ -73,7 +73,20 @@ pub fn ca_key_context(realm: RealmId) -> Vec<u8> {
 }
 
 impl RealmCertifier {
-    /// Signs a certificate for the key of a signing request.
+    /// Signs a certificate for the key of a signing request, unless the other nodes would refuse it.
+    pub fn sign_verified(
+        &self,
+        state: &RealmState,
+        subject: &CertificateSubject<'_>,
+        csr: &str,
+    ) -> Result<SignedCertificate, CertifyError> {
+        let realm = state.realm().ok_or(VaultError::NoKey)?;
+        let signed = self.sign_for(state, subject, csr)?;
+        verify(&signed.certificate, &realm.authority, self.clock.now())?;
+        Ok(signed)
+    }
+
+    /// Signs without that check. A forbidden name must not prevent a recovery, since only a running realm can change it.
     pub fn sign_for(
         &self,
         state: &RealmState,
@@ -121,7 +134,7 @@ impl RealmCertifier {
 
 impl CertificateSigner for RealmCertifier {
     fn sign(&self, state: &RealmState, node: &Instance, csr: &str) -> Result<SignedCertificate, String> {
-        self.sign_for(state, &CertificateSubject::from(node), csr).map_err(|error| error.to_string())
+        self.sign_verified(state, &CertificateSubject::from(node), csr).map_err(|error| error.to_string())
     }
 
     fn reissue_ca_certificate(&self, state: &RealmState) -> Result<String, String> {

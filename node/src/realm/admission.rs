@@ -218,7 +218,7 @@ impl NodeAdmission for RealmAdmission {
         self.wrap_keys(role, &request.node)?;
         let NewNode { cluster_address, site_url, .. } = &request.node;
         let sign = |node| {
-            let signed = self.certifier.sign_for(
+            let signed = self.certifier.sign_verified(
                 &state,
                 &CertificateSubject { node, role, cluster_address, site_url },
                 &request.csr,
@@ -232,7 +232,8 @@ impl NodeAdmission for RealmAdmission {
             })
         };
         // A trial signature first, so that a bad request does not use the token up.
-        sign(NodeId(0))?;
+        let last_id = state.instances().map(|instance| instance.id.0).max().unwrap_or_default();
+        sign(NodeId(last_id.saturating_add(1)))?;
         let address = request.node.cluster_address.clone();
         let node = self.register(token.id, secret, role, &request.node).await?;
         let SignedCertificate { certificate, expires_at } = sign(node)?;

@@ -39,6 +39,10 @@ pub(crate) fn intermediate() -> (String, String) {
     let mut below = CertificateParams::default();
     below.is_ca = IsCa::Ca(BasicConstraints::Constrained(0));
     below.key_usages = vec![KeyUsagePurpose::KeyCertSign];
+    below.name_constraints = Some(rcgen::NameConstraints {
+        permitted_subtrees: Vec::new(),
+        excluded_subtrees: vec![rcgen::GeneralSubtree::DnsName("forbidden.example".to_owned())],
+    });
     below.distinguished_name.push(DnType::CommonName, "Example Passwords");
     let certificate = below.signed_by(&key, &Issuer::new(root, root_key)).unwrap();
     (certificate.pem(), key.serialize_pem())

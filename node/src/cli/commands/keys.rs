@@ -5,9 +5,11 @@ mod rotate_ca;
 use super::{CliError, data_dir, print_line};
 use crate::cli::args::{KeysCommand, OutputArgs, RetireArgs};
 use crate::cli::client::LocalClient;
+use crate::keys::ca::{CaError, check_host, host_of};
 use http::Method;
 use passquorum_domain::state::ca_rotation::CaStatus;
 use passquorum_domain::state::realm_keys::{KeyUseCounts, RealmKeys};
+use passquorum_domain::types::ids::NodeId;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
@@ -32,6 +34,17 @@ pub(super) async fn run(command: KeysCommand) -> Result<(), CliError> {
 
 fn client(output: &OutputArgs) -> Result<LocalClient, CliError> {
     Ok(LocalClient::new(data_dir(&output.local.dir)?))
+}
+
+/// Warns if the CA cannot sign for a node's new address or URL.
+pub(super) fn warn_of_forbidden_host(output: &OutputArgs, node: NodeId, address: &str) {
+    let Ok(data) = data_dir(&output.local.dir) else { return };
+    let Ok(ca) = std::fs::read_to_string(data.keys_dir().join("authority.crt")) else { return };
+    if let Err(error @ CaError::ForbiddenName { .. }) = check_host(&ca, node, host_of(address)) {
+        super::eprint_line(&format!(
+            "warning: with {address} the node cannot renew its certificate: {error}"
+        ));
+    }
 }
 
 async fn show_status(output: &OutputArgs) -> Result<(), CliError> {

@@ -37,6 +37,7 @@ pub(super) fn choose(
         None if args.new_ca => NewCa::create(realm.id, now)?,
         None => return check_not_expired(&realm.authority, now).map(|()| Vec::new()),
     };
+    ca.check_usage()?;
     let is_stolen = args.stolen || state.ca_rotation().is_some_and(|rotation| rotation.is_stolen);
     if has_stolen_key(state, pin_of_pem(&ca.certificate)?, is_stolen) {
         return Err(CliError::usage(

@@ -5,7 +5,9 @@
 //! names of AD CAs, and supports no part with several values. So rcgen gets no issuer name. This file
 //! replaces the issuer in its output with the name from the CA's certificate, and signs the result.
 
-use super::CaError;
+use super::{CaError, CertificateAuthority, NewCa, signing_request, validity_of_pem};
+use passquorum_domain::state::instance::NodeRole;
+use passquorum_domain::types::ids::{NodeId, RealmId};
 use passquorum_domain::types::time::Timestamp;
 use passquorum_raft::PeerIdentity;
 use rcgen::{KeyPair, SigningKey as _};
@@ -13,14 +15,15 @@ use rustls::RootCertStore;
 use rustls::client::WebPkiServerVerifier;
 use rustls::client::danger::ServerCertVerifier as _;
 use rustls::crypto::ring;
-use rustls::pki_types::{ServerName, UnixTime};
+use rustls::pki_types::{ServerName, TrustAnchor, UnixTime};
 use rustls_pki_types::CertificateDer;
 use rustls_pki_types::pem::PemObject as _;
 use std::fmt;
+use std::net::IpAddr;
 use std::sync::Arc;
 use std::time::Duration;
 use x509_parser::asn1_rs::{self, Any, BitString, Sequence, SerializeError, ToDer as _};
-use x509_parser::extensions::ParsedExtension;
+use x509_parser::extensions::{GeneralName, ParsedExtension};
 use x509_parser::prelude::{FromDer as _, X509Certificate};
 
 /// The number of fields before the issuer in the signed part: version, serial number and algorithm (RFC 5280, section
@@ -83,30 +86,75 @@ fn split_first_element(der: &[u8]) -> Result<(&[u8], &[u8]), CaError> {
     der.split_at_checked(der.len().saturating_sub(rest.len())).ok_or(CaError::Damaged)
 }
 
-/// Verifies that clients which trust the CA accept the certificate for this node. Both are PEM.
+/// Verifies that clients which trust the CA accept a node's certificate. Both are PEM.
 pub fn verify(certificate: &str, ca: &str, now: Timestamp) -> Result<(), CaError> {
-    let der = |pem: &str| CertificateDer::from_pem_slice(pem.as_bytes()).map_err(|_| CaError::Damaged);
-    let certificate = der(certificate)?;
-    let ca = der(ca)?;
+    verify_with_anchor(certificate, parse_anchor(ca)?, now)
+}
+
+/// Checks a host against the name constraints of a CA (PEM). A temporary CA signs, so the real one's key is not needed.
+pub fn check_host(ca: &str, node: NodeId, host: &str) -> Result<(), CaError> {
+    let validity = validity_of_pem(ca).ok_or(CaError::Damaged)?;
+    let identity = PeerIdentity { realm: RealmId(uuid::Uuid::nil()), epoch: 1, node, role: NodeRole::Voter };
+    let temporary = NewCa::create(identity.realm, validity.from)?;
+    let signer = CertificateAuthority::open(&temporary.certificate, &temporary.key)?;
+    let csr = signing_request(&KeyPair::generate()?)?;
+    let certificate = signer.sign(&csr, &identity, &[host.to_owned()], [1; 16], validity)?;
+    let mut anchor = parse_anchor(&temporary.certificate)?;
+    anchor.name_constraints = parse_anchor(ca)?.name_constraints;
+    verify_with_anchor(&certificate, anchor, validity.from)
+}
+
+fn parse_anchor(ca: &str) -> Result<TrustAnchor<'static>, CaError> {
+    let der = CertificateDer::from_pem_slice(ca.as_bytes()).map_err(|_| CaError::Damaged)?;
+    let mut store = RootCertStore::empty();
+    store.add(der).map_err(|error| CaError::Refused(error.to_string()))?;
+    store.roots.pop().ok_or(CaError::Damaged)
+}
+
+fn verify_with_anchor(
+    certificate: &str,
+    anchor: TrustAnchor<'static>,
+    now: Timestamp,
+) -> Result<(), CaError> {
+    let certificate = CertificateDer::from_pem_slice(certificate.as_bytes()).map_err(|_| CaError::Damaged)?;
     let refused = |error: &dyn fmt::Display| CaError::Refused(error.to_string());
     let identity = PeerIdentity::from_certificate(&certificate).map_err(|error| refused(&error))?;
     let name = ServerName::try_from(identity.dns_name()).map_err(|error| refused(&error))?;
-    let mut roots = RootCertStore::empty();
-    roots.add(ca).map_err(|error| refused(&error))?;
+    let roots = RootCertStore { roots: vec![anchor] };
     let provider = Arc::new(ring::default_provider());
     let verifier = WebPkiServerVerifier::builder_with_provider(roots.into(), provider).build();
     let verifier = verifier.map_err(|error| refused(&error))?;
     let now = UnixTime::since_unix_epoch(Duration::from_millis(now.0));
-    let verified = verifier.verify_server_cert(&certificate, &[], &name, &[], now);
-    verified.map(drop).map_err(|error| refused(&error))
+    match verifier.verify_server_cert(&certificate, &[], &name, &[], now) {
+        Ok(_) => Ok(()),
+        // rustls has no variant for this error.
+        Err(error) if error.to_string().contains("NameConstraintViolation") => Err(CaError::ForbiddenName {
+            node: identity.node,
+            names: list_names(&certificate).unwrap_or_default(),
+        }),
+        Err(error) => Err(refused(&error)),
+    }
+}
+
+fn list_names(certificate: &CertificateDer<'_>) -> Option<String> {
+    let (_, parsed) = X509Certificate::from_der(certificate).ok()?;
+    let extension = parsed.subject_alternative_name().ok()??;
+    let names = extension.value.general_names.iter().filter_map(|name| match *name {
+        GeneralName::DNSName(host) => Some(host.to_owned()),
+        GeneralName::IPAddress(bytes) => <[u8; 4]>::try_from(bytes)
+            .map(IpAddr::from)
+            .or_else(|_| <[u8; 16]>::try_from(bytes).map(IpAddr::from))
+            .ok()
+            .map(|address| address.to_string()),
+        _ => None,
+    });
+    Some(names.collect::<Vec<_>>().join(", "))
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::keys::ca::{CertificateAuthority, NewCa, signing_request, to_pem};
-    use passquorum_domain::state::instance::NodeRole;
-    use passquorum_domain::types::ids::{NodeId, RealmId};
+    use crate::keys::ca::to_pem;
     use passquorum_domain::types::time::Span;
 
     const NOW: Timestamp = Timestamp(1_800_000_000_000);

@@ -2,7 +2,6 @@
 
 use super::*;
 use passquorum_domain::state::instance::NodeRole;
-use passquorum_domain::types::ids::NodeId;
 use x509_parser::extensions::GeneralName;
 
 const NOW: Timestamp = Timestamp(1_800_000_000_000);
@@ -159,6 +158,19 @@ fn unusable_ca_is_rejected_with_the_reason() {
         let refused = NewCa::import(certificate, key, now).map(|_| ()).unwrap_err().to_string();
         assert!(refused.contains(reason), "{refused}");
     }
+}
+
+#[test]
+fn a_ca_with_extended_key_usage_needs_server_auth() {
+    let key = KeyPair::generate().unwrap();
+    let is_accepted = |usage| {
+        let mut params = realm_ca_params(realm(), NOW);
+        params.extended_key_usages = vec![usage];
+        let certificate = params.self_signed(&key).unwrap().pem();
+        NewCa::import(&certificate, &key.serialize_pem(), NOW).unwrap().check_usage().is_ok()
+    };
+    assert!(is_accepted(ExtendedKeyUsagePurpose::ServerAuth));
+    assert!(!is_accepted(ExtendedKeyUsagePurpose::ClientAuth));
 }
 
 #[test]

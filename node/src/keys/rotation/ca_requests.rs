@@ -84,6 +84,7 @@ impl KeyRotation {
 
 /// Tries the CA for every node, since there is no way back once it signs. A company's CA may forbid some names.
 fn check_next_ca(ca: &NewCa, state: &RealmState, realm: &Realm, now: Timestamp) -> Result<(), CaError> {
+    ca.check_usage()?;
     let pin = pin_of_pem(&ca.certificate)?;
     let mut known = state.former_cas().iter().map(|former| &former.certificate).chain([&realm.authority]);
     if known.any(|certificate| pin_of_pem(certificate).is_ok_and(|known| known == pin)) {

@@ -34,7 +34,18 @@ async fn every_node_serves_under_a_replaced_ca() {
     advance(&realm, &[], "operator", &[]).await;
     let refused = run(&["keys", "rotate-ca", "--stolen", "--dir", &realm.data_dir(1)]);
     assert!(refused.code == 1 && refused.err.contains("--cancel"), "{}", refused.err);
-    advance(&realm, &["--cancel"], "idle", &[]).await;
+    let dir = realm.data_dir(1);
+    let cancel = || run(&["keys", "rotate-ca", "--cancel", "--dir", &dir]);
+    assert!(cancel().out.contains("was cancelled"));
+    assert!(cancel().out.contains("nothing was changed"));
+
+    advance(&realm, &["--stolen"], "operator", &[]).await;
+    let warning = cancel().err;
+    assert!(warning.contains("stays in use") && warning.contains("backup schedule set"), "{warning}");
+    until("status names the theft", || async {
+        run(&["status", "--json", "--dir", &dir]).out.contains("reported as stolen").then_some(())
+    })
+    .await;
 
     advance(&realm, &["--stolen"], "operator", &[]).await;
     let dmz = Joined::start(&realm, folder.path(), "dmz-learner", |settings| settings).await;
@@ -61,4 +72,11 @@ async fn every_node_serves_under_a_replaced_ca() {
         realm.put(node, "ca", "company").await;
     }
     assert_eq!(realm.client.get(format!("{}/live", dmz.url)).send().await.unwrap().status(), 200);
+
+    let permitted = run(&["node", "set-url", "1", "https://pw.corp.example", "--dir", &dir]);
+    assert!(permitted.code == 0 && !permitted.err.contains("name constraints"), "{}", permitted.err);
+    let forbidden = run(&["node", "set-url", "1", "https://pw.forbidden.example", "--dir", &dir]);
+    assert!(forbidden.code == 0 && forbidden.err.contains("name constraints"), "{}", forbidden.err);
+    let error = run(&["node", "renew", "--dir", &dir]).err;
+    assert!(error.contains("names of node 1") && error.contains("pw.forbidden.example"), "{error}");
 }

@@ -8,6 +8,8 @@ use crate::types::time::{Span, Timestamp};
 use crate::types::utc;
 
 const WARNING_PERIOD: Span = Span::days(14);
+/// A new CA must first reach every load balancer and client.
+pub const CA_WARNING_PERIOD: Span = Span::days(180);
 
 /// The dates of the nodes' certificates and of the API tokens that are still valid.
 #[must_use]
@@ -28,7 +30,8 @@ pub fn from_state(state: &RealmState, now: Timestamp) -> Vec<Expiry> {
 #[must_use]
 pub fn expiring_finding(expiry: &Expiry, now: Timestamp) -> Option<Finding> {
     let Expiry { kind, subject, at } = expiry;
-    if *at <= now || at.since(now) > WARNING_PERIOD {
+    let period = if *kind == ExpiryKind::CaCertificate { CA_WARNING_PERIOD } else { WARNING_PERIOD };
+    if *at <= now || at.since(now) > period {
         return None;
     }
     let (label, remedy) = match kind {
@@ -49,6 +52,10 @@ pub fn expiring_finding(expiry: &Expiry, now: Timestamp) -> Option<Finding> {
         ExpiryKind::NodeCertificate => (
             "The certificate of",
             "A running node renews it by itself while the realm has a leader. On its host, run: passquorum node renew",
+        ),
+        ExpiryKind::CaCertificate => (
+            "The certificate of",
+            "Nodes cannot connect after that. Replace it before then: passquorum keys rotate-ca",
         ),
         ExpiryKind::ApiToken => (
             "The API token",
@@ -91,13 +98,17 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_date_is_named_during_the_fourteen_days_before_it() {
+    fn a_date_is_named_during_its_warning_period() {
         let now = Timestamp(1000);
-        let is_named = |days| {
+        let is_named = |kind, days| {
             let at = now.plus(Span::days(days));
-            let expiry = Expiry { kind: ExpiryKind::AccessPassword, subject: "CORP".to_owned(), at };
+            let expiry = Expiry { kind, subject: "CORP".to_owned(), at };
             expiring_finding(&expiry, now).is_some()
         };
-        assert_eq!([15, 14, 1, 0].map(is_named), [false, true, true, false]);
+        assert_eq!(
+            [15, 14, 1, 0].map(|days| is_named(ExpiryKind::AccessPassword, days)),
+            [false, true, true, false]
+        );
+        assert_eq!([181, 180].map(|days| is_named(ExpiryKind::CaCertificate, days)), [false, true]);
     }
 }

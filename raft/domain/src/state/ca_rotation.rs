@@ -42,6 +42,8 @@ pub struct RealmCas {
     pub(crate) version: u64,
     pub(crate) rotation: Option<CaRotation>,
     pub(crate) former: Vec<FormerCa>,
+    /// Outlasts a cancelled replacement.
+    pub(crate) has_unresolved_theft: bool,
 }
 
 /// A replacement that is under way.
@@ -172,6 +174,12 @@ impl RealmState {
     #[must_use]
     pub fn ca_rotation(&self) -> Option<&CaRotation> {
         self.cas.rotation.as_ref()
+    }
+
+    /// Whether a CA that was reported as stolen still signs certificates or password rules.
+    #[must_use]
+    pub fn has_unresolved_ca_theft(&self) -> bool {
+        self.cas.has_unresolved_theft
     }
 
     /// The CA that is trusted, but does not sign yet.

@@ -76,10 +76,10 @@ pub enum Rejection {
     KeysChanged,
     /// The key cannot be retired yet.
     #[error(
-        "{values} values in the realm's state are still sealed under this key, or it was in use until lately"
+        "this key still encrypts values or audit records ({values} in all), or it was in use within the last day"
     )]
     KeyInUse {
-        /// How many values are still sealed under it.
+        /// How many values and audit records are still sealed under it.
         values: u64,
     },
     /// The outbox has reached its limit.

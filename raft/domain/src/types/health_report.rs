@@ -62,6 +62,7 @@ pub enum ExpiryKind {
     SiteCertificate,
     NodeCertificate,
     ApiToken,
+    CaCertificate,
 }
 
 impl ExpiryKind {
@@ -74,12 +75,13 @@ impl ExpiryKind {
             Self::SiteCertificate => "site-certificate",
             Self::NodeCertificate => "node-certificate",
             Self::ApiToken => "api-token",
+            Self::CaCertificate => "ca-certificate",
         }
     }
 
     /// Whether each node reads such dates from the state. Another node's copy could only be outdated.
     pub(super) fn is_replicated(self) -> bool {
-        matches!(self, Self::NodeCertificate | Self::ApiToken)
+        matches!(self, Self::NodeCertificate | Self::ApiToken | Self::CaCertificate)
     }
 }
 

@@ -6,6 +6,7 @@ use crate::host::data_dir::DataDir;
 use crate::keys::ca::validity_of_pem;
 use crate::telemetry::health::NodeStatus;
 use passquorum_domain::ports::ClusterStatus;
+use passquorum_domain::projections::expiries::CA_WARNING_PERIOD;
 use passquorum_domain::projections::findings::FindingCode;
 use passquorum_domain::types::ids::NodeId;
 use passquorum_domain::types::time::{Span, Timestamp};
@@ -15,8 +16,6 @@ const MIB: u64 = 1024 * 1024;
 /// With less room, the next snapshot may not fit.
 const MIN_FREE_BYTES: u64 = 100 * MIB;
 const CERTIFICATE_WARNING_PERIOD: Span = Span::days(14);
-/// Load balancers and clients must learn a new CA, which needs planning.
-const CA_WARNING_PERIOD: Span = Span::days(180);
 
 pub(super) fn check_clock(cluster: &ClusterStatus) -> DoctorCheck {
     const CLOCK_REMEDY: &str = "Set the clocks of all nodes by NTP. On each host, run: timedatectl";

@@ -22,6 +22,10 @@ const THEFT_WARNING: &str = "warning: until the replacement ends, the thief can 
     learner gets the new keys. First remove each node that was taken over, and let only the realm's hosts reach the cluster ports.\n\
     This leads to a new data key. Earlier backups cannot decrypt the security questions that are saved with it.\n\
     It also turns scheduled backups off. Set them again with a new key: passquorum backup schedule set";
+const CANCELLED_THEFT_WARNING: &str = "warning: the stolen CA stays in use, so the thief can still pose as any node. \
+    Replace it: passquorum keys rotate-ca --stolen";
+const BACKUP_REMINDER: &str = "--stolen turned scheduled backups off. Unless you have done so, set them again with a new key: \
+    passquorum backup schedule set";
 
 #[derive(Deserialize)]
 struct CaListing {
@@ -38,7 +42,13 @@ pub(super) async fn run(args: &RotateCaArgs) -> Result<(), CliError> {
             confirm::require_name("this word", "stolen", "< /dev/null")?;
         }
     }
-    let status = request_and_wait(&LocalClient::new(data), &request, Duration::from_secs(args.wait)).await?;
+    let client = LocalClient::new(data);
+    let before = if args.proceed || args.cancel {
+        Some(client.get::<CaListing>("/api/v1/keys").await?.ca)
+    } else {
+        None
+    };
+    let status = request_and_wait(&client, &request, Duration::from_secs(args.wait)).await?;
     if args.output.json {
         print_line(&json!({ "ca": status, "bundle": bundle.display().to_string() }).to_string())?;
     } else {
@@ -46,12 +56,23 @@ pub(super) async fn run(args: &RotateCaArgs) -> Result<(), CliError> {
         if status.phase == CaProgress::Operator {
             print_line(&instructions(&status, &bundle))?;
         } else if status.phase == CaProgress::Idle {
+            let outcome = match before.as_ref().map(|before| before.phase) {
+                None | Some(CaProgress::Idle) => "No replacement is under way, so nothing was changed.",
+                Some(_) if args.cancel => "The replacement was cancelled.",
+                Some(_) => "The CA was replaced.",
+            };
             print_line(&format!(
-                "No replacement is under way, and the realm trusts only this CA. Remove any other from load balancers and \
+                "{outcome}\nThe realm trusts only this CA. Remove any other from load balancers and \
                  clients: give them {} again.",
                 bundle.display()
             ))?;
         }
+    }
+    if before.is_some_and(|before| before.stolen) {
+        if args.cancel {
+            eprint_line(CANCELLED_THEFT_WARNING);
+        }
+        eprint_line(BACKUP_REMINDER);
     }
     match status.explain().filter(|_| status.phase != CaProgress::Operator) {
         Some((what, remedy)) => Err(CliError::unavailable(format!("{what}\n{remedy}"))),
