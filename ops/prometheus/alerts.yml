@@ -21,7 +21,9 @@ groups:
           remedy: Run `passquorum status` on a voter for the cause and the fix. docs/findings.md lists the codes.
       - alert: PassquorumExpiring
         # What fails after the date is a finding.
-        expr: min by (kind, subject) (pq_expiry_timestamp_seconds - time() > 0) < 14 * 86400
+        expr: >-
+          min by (kind, subject) (pq_expiry_timestamp_seconds - time() > 0) < 14 * 86400
+          or min by (kind, subject) (pq_expiry_timestamp_seconds{kind="ca-certificate"} - time() > 0) < 180 * 86400
         labels: { severity: warning }
         annotations:
           summary: "{{ $labels.subject }} ({{ $labels.kind }}) expires in {{ $value | humanizeDuration }}."

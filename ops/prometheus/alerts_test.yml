@@ -146,16 +146,21 @@ tests:
               summary: "Finding disk-low (affected: 2)."
               remedy: Run `passquorum status` on a voter for the cause and the fix. docs/findings.md lists the codes.
 
-  - name: only a date within the next 14 days alerts
+  - name: only a date within the next 14 days alerts, or 180 for the CA
     interval: 1m
     input_series:
       - { series: 'pq_expiry_timestamp_seconds{instance="n1", kind="access-password", subject="CORP"}', values: "172860x2" }
       - { series: 'pq_expiry_timestamp_seconds{instance="n1", kind="access-account", subject="CORP"}', values: "1300000x2" }
       - { series: 'pq_expiry_timestamp_seconds{instance="n1", kind="node-certificate", subject="node 4"}', values: "1x2" }
+      - { series: 'pq_expiry_timestamp_seconds{instance="n1", kind="ca-certificate", subject="the CA"}', values: "15465660x2" }
     alert_rule_test:
       - eval_time: 1m
         alertname: PassquorumExpiring
         exp_alerts:
+          - exp_labels: { severity: warning, kind: ca-certificate, subject: the CA }
+            exp_annotations:
+              summary: the CA (ca-certificate) expires in 179d 0h 0m 0s.
+              remedy: Renew it before then. `passquorum status` says how.
           - exp_labels: { severity: warning, kind: access-password, subject: CORP }
             exp_annotations:
               summary: CORP (access-password) expires in 2d 0h 0m 0s.

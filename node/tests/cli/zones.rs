@@ -81,6 +81,7 @@ async fn init_join_and_restore_take_a_zone() {
     create(&["join", "--token", token.out.trim(), "--server", &url], "west");
     let status = run(&["status", "--dir", &first]);
     assert!(status.out.contains("The loss of zone east stops the realm."), "{status:?}");
+    assert!(status.out.contains("site learner  zone west"), "{status:?}");
 
     let backup = path("realm.backup");
     let ran = run_with_input(&["backup", &backup, "--passphrase-file", "-", "--dir", &first], PASSPHRASE);

@@ -1,7 +1,10 @@
 //! `node`: lists and changes the nodes of the realm.
 
+mod switch_advice;
+
 use super::ownership::owned_data_dir;
-use super::{CliError, data_dir, format_date, print_line};
+use super::status::findings::fetch_status;
+use super::{CliError, data_dir, eprint_line, escape_controls, format_date, print_line};
 use crate::cli::args::{
     MoveArgs, NodeArgs, NodeCommand, OutputArgs, RemoveArgs, SetPeersArgs, SetRoleArgs, SetUrlArgs,
     SwitchArgs,
@@ -15,6 +18,7 @@ use crate::host::pid_file::PidFile;
 use crate::keys::node_keys::{KeyFolder, NodeKeys};
 use http::Method;
 use passquorum_domain::state::instance::NodeRole;
+use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::NodeId;
 use passquorum_domain::types::time::Timestamp;
 use serde::Deserialize;
@@ -45,18 +49,9 @@ pub(super) async fn run(command: NodeCommand) -> Result<(), CliError> {
             let body = json!({ "role": role }).to_string();
             change_node(&target, Method::PUT, &path, body.into_bytes(), &format!("made a {role}")).await
         }
-        NodeCommand::Switch(SwitchArgs { output, to, force }) => {
-            let path = format!("/api/v1/nodes/{to}/switch?force={force}");
-            let target = NodeArgs { output, node: to };
-            let result = change_node(&target, Method::POST, &path, Vec::new(), "made the only voter").await;
-            result.map_err(|mut error| {
-                error.message.push_str(
-                    "\nIf `passquorum status` now shows two voters, the realm needs both: repeat this command to finish the switch",
-                );
-                error
-            })
-        }
+        NodeCommand::Switch(args) => switch_voter(args).await,
         NodeCommand::SetUrl(SetUrlArgs { of: target, url }) => {
+            super::keys::warn_of_forbidden_host(&target.output, target.node, url.as_str());
             let path = format!("/api/v1/nodes/{}/site-url", target.node);
             let body = json!({ "url": url });
             change_node(&target, Method::PUT, &path, body.to_string().into_bytes(), "given its URL").await
@@ -69,6 +64,7 @@ pub(super) async fn run(command: NodeCommand) -> Result<(), CliError> {
         }
         NodeCommand::Move(MoveArgs { of: target, cluster_address }) => {
             let body = json!({ "cluster_address": cluster_address.to_string() }).to_string();
+            super::keys::warn_of_forbidden_host(&target.output, target.node, cluster_address.as_str());
             let path = format!("/api/v1/nodes/{}/address", target.node);
             change_node(&target, Method::PUT, &path, body.into_bytes(), "moved").await
         }
@@ -99,6 +95,26 @@ pub(super) async fn run(command: NodeCommand) -> Result<(), CliError> {
 
 fn client(output: &OutputArgs) -> Result<LocalClient, CliError> {
     Ok(LocalClient::new(data_dir(&output.local.dir)?))
+}
+
+async fn switch_voter(args: SwitchArgs) -> Result<(), CliError> {
+    let SwitchArgs { output, to, force } = args;
+    let local = client(&output)?;
+    let findings = fetch_status(&local).await.map(|status| status.findings).unwrap_or_default();
+    for warning in switch_advice::directory_warnings(&findings, to) {
+        eprint_line(&escape_controls(&warning));
+    }
+    let path = format!("/api/v1/nodes/{to}/switch?force={force}");
+    let target = NodeArgs { output, node: to };
+    let result = change_node(&target, Method::POST, &path, Vec::new(), "made the only voter").await;
+    let Err(mut error) = result else { return Ok(()) };
+    let status = fetch_status(&local).await.ok().filter(|status| status.cluster.level >= FeatureLevel::NINTH);
+    let hint = status.and_then(|status| switch_advice::half_done_hint(&status.cluster.members, to));
+    if let Some(hint) = hint {
+        error.message.push('\n');
+        error.message.push_str(&hint);
+    }
+    Err(error)
 }
 
 #[derive(Deserialize)]

@@ -1,6 +1,7 @@
 //! Writes to the board what follows from the node's status: readiness, the mirror, the state and known dates.
 
 use super::{BreachStatus, NodeStatus, Readiness};
+use crate::keys::ca::validity_of_pem;
 use passquorum_ad_sync::mirror::MirrorStatus;
 use passquorum_domain::ports::{ClusterStatus, Consensus, MemberStatus};
 use passquorum_domain::projections::expiries;
@@ -54,6 +55,7 @@ impl FindingCollector {
             subject,
             at,
         }));
+        dates.extend(ca_expiry(&state));
         board.set_expiries(BOARD_SOURCE, dates);
 
         let is_unreported = |member: &&MemberStatus| {
@@ -183,8 +185,18 @@ fn state_findings(state: &RealmState, status: &NodeStatus) -> Vec<Finding> {
     all
 }
 
+fn ca_expiry(state: &RealmState) -> Option<Expiry> {
+    let at = validity_of_pem(&state.realm()?.authority)?.until;
+    Some(Expiry { kind: ExpiryKind::CaCertificate, subject: "the CA".to_owned(), at })
+}
+
 fn ca_rotation_finding(state: &RealmState) -> Option<Finding> {
     let status = state.ca_status();
+    if state.has_unresolved_ca_theft() && !status.stolen {
+        let what = "The realm still uses a CA that was reported as stolen: that replacement was cancelled.";
+        let remedy = "Run passquorum keys rotate-ca --stolen again.";
+        return Some(Finding::new(FindingCode::CaRotation, what, remedy).with_severity(Severity::Warning));
+    }
     let (what, remedy) = status.explain()?;
     let finding = Finding::new(FindingCode::CaRotation, what, remedy);
     Some(if status.stolen { finding.with_severity(Severity::Warning) } else { finding })

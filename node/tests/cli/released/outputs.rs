@@ -18,6 +18,8 @@ use std::process::{Command, Stdio};
 
 /// These run beside a mock node, in the folder that `write_inputs` fills. ID stands for any id.
 const COMMANDS: &[&str] = &[
+    "backup schedule off",
+    "backup schedule show",
     "backup verify release/data/realm.backup --passphrase-file -",
     "breaches check breaches --hashes export.txt",
     "computers list",
@@ -58,8 +60,10 @@ const COMMANDS: &[&str] = &[
     "node move 1 127.0.0.1:1",
     "node remove 1",
     "node renew",
+    "node set-role 1 voter",
     "node set-tie-breaker 1",
     "node set-zone 1 berlin",
+    "node switch --to 1",
     "node transfer-leader",
     "offline retire 3fa4c2d1",
     "offline rotate",
@@ -161,8 +165,19 @@ fn find_json_commands(parent: &clap::Command) -> Vec<String> {
 
 #[test]
 fn each_command_with_json_is_covered() {
-    // `running.rs` and the tests of the drills and of recovery have these outside their lists.
-    let unlisted = ["rejoin", "connection set", "demo", "drill", "node set-peers", "node resume", "recover"];
+    // `running.rs` and the tests of backups, keys, drills and recovery have these outside their lists.
+    let unlisted = [
+        "backup schedule run",
+        "backup schedule set",
+        "keys rotate-ca",
+        "rejoin",
+        "connection set",
+        "demo",
+        "drill",
+        "node set-peers",
+        "node resume",
+        "recover",
+    ];
     let covered = [COMMANDS, &running::COMMANDS, &running::WITHOUT_DIR, &unlisted].concat();
     let mut names = find_json_commands(&Cli::command());
     assert!(names.iter().any(|name| name == "directory points list"), "{names:?}");

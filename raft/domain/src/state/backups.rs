@@ -170,14 +170,6 @@ pub enum BackupEvent {
 }
 
 impl BackupEvent {
-    pub(crate) fn flat_name(self) -> &'static str {
-        match self {
-            Self::ScheduleSet | Self::ScheduleRemoved => "backup.schedule",
-            Self::Requested => "backup.request",
-            Self::Completed(_) | Self::Failed(_) => "backup.complete",
-        }
-    }
-
     #[must_use]
     pub fn describe(self) -> String {
         match self {

@@ -98,9 +98,9 @@ codes! {
     DiskFailed = "PQ-DISK-FAILED", "A write to the disk failed, so the node has stopped; nothing that it confirmed is lost.",
         "Free some space or repair the disk, then start the node again.";
     KeysChanged = "PQ-KEYS-CHANGED", "The realm's keys, or the nodes that have them, changed in the meantime, so nothing was done.",
-        "Look at passquorum keys status. Wait until a key rotation in progress has ended, then try again.";
+        "Look at passquorum keys status: it shows what is in progress, and any step that you must take before you try again.";
     KeyInUse = "PQ-KEY-IN-USE", "The key cannot be retired yet: it still encrypts data of the realm, or was in use until a day ago.",
-        "Look at passquorum keys status. The realm encrypts the configuration with the new key by itself. Audit records that need the old key expire in time.";
+        "Look at passquorum keys status. The realm encrypts the configuration with the new key by itself. An audit record needs its key until 10,000 newer records exist, however old it is.";
     KeyExposed = "PQ-KEY-EXPOSED", "Other users can read a file with a secret, or the file belongs to another user, so the node does not start.",
         "Make the user that runs the node the owner of the file, and remove all other rights: chmod 600. If another user may have read the secret, run passquorum replace on a voter and passquorum rejoin --force on this host.";
     Internal = "PQ-INTERNAL", "An unexpected error occurred.",

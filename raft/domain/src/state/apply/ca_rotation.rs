@@ -47,6 +47,7 @@ impl ApplyContext<'_> {
                 keys.due = true;
                 let exposed = keys.newest();
                 self.touch(CellKey::Keys);
+                self.cas_mut().has_unresolved_theft = true;
                 self.set_ca_phase(Some(CaPhase::DataKey { exposed }), CaEvent::TheftReported);
                 self.remove_backup_schedule();
                 self.revoke_unused_join_tokens();
@@ -100,6 +101,7 @@ impl ApplyContext<'_> {
             for ca in former {
                 ca.key = None;
             }
+            self.cas_mut().has_unresolved_theft = false;
         }
         self.set_ca_phase(Some(CaPhase::Renewal), CaEvent::Switched);
         // They pin the old CA. An admission under way would also give its node a certificate of that CA.

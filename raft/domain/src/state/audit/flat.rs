@@ -83,6 +83,16 @@ impl RealmState {
     }
 }
 
+impl BackupEvent {
+    fn flat_name(self) -> &'static str {
+        match self {
+            Self::ScheduleSet | Self::ScheduleRemoved => "backup.schedule",
+            Self::Requested => "backup.request",
+            Self::Completed(_) | Self::Failed(_) => "backup.complete",
+        }
+    }
+}
+
 impl TicketKind {
     fn flat_name(self) -> &'static str {
         match self {

@@ -102,6 +102,18 @@ fn a_theft_leaves_no_ca_key_under_an_exposed_data_key() {
     world.confirm_ca(&[ONE, TWO]);
     world.switch_ca().unwrap();
     assert_eq!(world.state.former_cas().iter().map(FormerCa::is_stolen).collect::<Vec<_>>(), [true, true]);
+    assert!(!world.state.has_unresolved_ca_theft());
+}
+
+#[test]
+fn a_theft_outlasts_a_cancellation_and_a_planned_replacement() {
+    let mut world = World::new();
+    world.change_ca(CaChange::ReportTheft).unwrap();
+    world.change_ca(CaChange::Cancel).unwrap();
+    world.begin_ca(1).unwrap();
+    world.confirm_ca(&[ONE, TWO]);
+    world.switch_ca().unwrap();
+    assert!(world.state.has_unresolved_ca_theft());
 }
 
 #[test]
