@@ -4116,15 +4116,16 @@ components:
             waiting_for: {type: array, items: {$ref: '#/components/schemas/NodeId'}}
             certificates: {type: array, items: {type: string}, description: The trusted CAs in PEM. The first one signs.}
     CaStep:
-      oneOf:
-        - type: object
-          additionalProperties: false
-          required: [action]
-          properties:
-            action: {enum: [begin]}
-            stolen: {type: boolean}
-            authority: {type: object, additionalProperties: false, required: [certificate, key], properties: {certificate: {type: string}, key: {type: string}}}
-        - {type: object, additionalProperties: false, required: [action], properties: {action: {enum: [continue, cancel]}}}
+      oneOf: [{$ref: '#/components/schemas/FirstCaStep'}, {$ref: '#/components/schemas/LaterCaStep'}]
+    FirstCaStep:
+      type: object
+      additionalProperties: false
+      required: [action]
+      properties:
+        action: {enum: [begin]}
+        stolen: {type: boolean}
+        authority: {type: object, additionalProperties: false, required: [certificate, key], properties: {certificate: {type: string}, key: {type: string}}}
+    LaterCaStep: {type: object, additionalProperties: false, required: [action], properties: {action: {enum: [continue, cancel]}}}
     Generation: {type: object, additionalProperties: false, required: [generation], properties: {generation: {type: integer}}}
     CertificateEnd: {type: object, additionalProperties: false, required: [ends_at], properties: {ends_at: {$ref: '#/components/schemas/Time'}}}
     Level: {type: object, additionalProperties: false, required: [level], properties: {level: {type: integer, minimum: 1}}}
