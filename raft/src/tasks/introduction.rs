@@ -14,8 +14,9 @@ use crate::transport::request::PeerRequestKind;
 use crate::wire::introduction::{IntroductionRequest, IntroductionResponse};
 use crate::wire::member_list::MemberList;
 use futures::future::join_all;
+use passquorum_domain::state::instance::NodeRole;
 use passquorum_domain::types::ids::NodeId;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Weak;
 use std::time::Duration;
 use tokio::time::sleep;
@@ -47,6 +48,7 @@ pub(crate) async fn run(member: Weak<Member>, introduction: IntroductionRequest)
         None => return,
     };
     let mut waiting = members.voters_without(&welcomed);
+    let mut is_unanswered = false;
     loop {
         let Some(member) = member.upgrade() else { return };
         member.record_members(members.clone());
@@ -57,8 +59,8 @@ pub(crate) async fn run(member: Weak<Member>, introduction: IntroductionRequest)
         if waiting.is_empty() {
             return;
         }
-        let introduce = |voter: NodeId| {
-            let peer = member.peer(voter, members.address(voter));
+        let introduce = |(voter, address): (NodeId, String)| {
+            let peer = member.peer(voter, address);
             let introduction = &introduction;
             async move {
                 (
@@ -78,7 +80,14 @@ pub(crate) async fn run(member: Weak<Member>, introduction: IntroductionRequest)
             // Only a voter that answers can tell that the silent ones were replaced, so each is asked in every round.
             members.voters_without(&BTreeSet::from([member.node]))
         };
-        let responses = join_all(targets.into_iter().map(introduce)).await;
+        let mut addresses = BTreeMap::new();
+        if is_unanswered && !member.integrity.gate().is_open() {
+            // The log may end before the present voters were promoted, and the earlier ones may be gone.
+            addresses.extend(member.other_nodes(NodeRole::Voter));
+        }
+        addresses.extend(targets.into_iter().map(|voter| (voter, members.address(voter))));
+        let responses = join_all(addresses.into_iter().map(introduce)).await;
+        is_unanswered = responses.iter().all(|(_, response)| response.is_err());
         let mut learned = false;
         for (voter, response) in responses {
             match response {

@@ -76,7 +76,7 @@ impl Member {
         members.await.ok().flatten()
     }
 
-    fn other_nodes(&self, role: NodeRole) -> Vec<(NodeId, String)> {
+    pub(super) fn other_nodes(&self, role: NodeRole) -> Vec<(NodeId, String)> {
         let state = self.state();
         let others = state.instances().filter(|node| node.id != self.node && !node.is_removed());
         others
