@@ -132,6 +132,9 @@ async fn restore_backup(world: &mut World) {
                    --site-address 0.0.0.0:8443 --site-url https://pw.corp.example";
     recreate(world, 1, &fill(command, &values), PASSPHRASE).await;
     join_the_others(world).await;
+    world
+        .run(1, &fill("passquorum profiles migrate --alias ALIAS --dry-run", &[("ALIAS", "DEMO")]), "")
+        .await;
 }
 
 async fn kill_all(world: &mut World) {
@@ -163,8 +166,8 @@ pub(crate) async fn join(world: &mut World, node: u64, token: &str) {
 }
 
 pub(crate) async fn rejoin(world: &mut World, node: u64, token: &str) {
-    let command = "passquorum rejoin --token - --server https://n1.corp.example:8443";
-    world.run(node, &fill(command, &[("https://n1.corp.example:8443", world.site(1))]), token).await;
+    let command = "passquorum rejoin --token - --server https://VOTER:8443";
+    world.run(node, &fill(command, &[("https://VOTER:8443", world.site(1))]), token).await;
     world.cluster.restart(node).await.unwrap();
 }
 
