@@ -103,8 +103,10 @@ async fn agents_and_workflow_files_outlast_new_cas_until_one_is_stolen() {
     output(&dir, &["workflows", "export", "--policy", policy, "--out", &path("again.toml")]);
     let refused = run(&[&import[..], &["--trust", &fingerprint, "--dir", &dir]].concat());
     assert!(refused.err.contains("reported as stolen"), "{refused:?}");
-    let refused = run(&[&set[..], &["--dir", &dir]].concat());
-    assert!(refused.err.contains("the thief may have its key"), "{refused:?}");
+    for command in [&set[..], &["backup", &path("later"), "--recipient", recipient.trim()]] {
+        let refused = run(&[command, &["--dir", &dir]].concat());
+        assert!(refused.err.contains("the thief may have its key"), "{refused:?}");
+    }
 }
 
 #[tokio::test]

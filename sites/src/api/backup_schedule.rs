@@ -2,6 +2,7 @@
 
 use super::ApiState;
 use super::auth::ApiCaller;
+use super::backup::check_recipient;
 use super::problem::ApiError;
 use super::request::{RawBody, ReadConsistency, commit, commit_with_detail};
 use axum::extract::State;
@@ -32,11 +33,7 @@ pub(super) async fn put_schedule(
     if let Some((field, remedy)) = schedule.find_problem() {
         return Err(ApiError::bad_input(field, remedy));
     }
-    if ports.consensus.read(Consistency::Linearizable).await?.is_backup_recipient_exposed(&schedule.recipient)
-    {
-        let remedy = "the schedule had this recipient when the CA was reported as stolen, so the thief may have its key; create a new one: passquorum backup keygen FILE";
-        return Err(ApiError::bad_input("recipient", remedy));
-    }
+    check_recipient(&*ports.consensus.read(Consistency::Linearizable).await?, &schedule.recipient)?;
     replace_schedule(&ports, caller, Some(schedule)).await
 }
 
