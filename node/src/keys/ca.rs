@@ -80,8 +80,8 @@ pub enum CaError {
     #[error("clients that trust this CA would refuse the certificates that it signs ({0}); use another CA")]
     Refused(String),
     #[error(
-        "the CA's name constraints do not permit all names of node {node} ({names}); give the node a site URL and a \
-         cluster address that they permit, or use a CA that permits these names"
+        "the CA's name constraints do not permit all names of node {node} ({names}); they must permit the DNS domain \
+         passquorum, and the hosts of the node's site URL and cluster address. Change these or the CA"
     )]
     ForbiddenName { node: NodeId, names: String },
 }

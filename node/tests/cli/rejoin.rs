@@ -80,11 +80,14 @@ async fn a_site_learner_becomes_the_realm_and_the_other_nodes_rejoin() {
     for text in ["The last entry is 0 h", "a passcode: 0", "warning: the recovery codes"] {
         assert!(recovered.err.contains(text), "{}", recovered.err);
     }
-    let _remote_process = remote.start().await;
+    let remote_process = remote.start().await;
     assert_eq!(remote.must("methods report --no-recovery-codes").out, "user,dn,email,other_methods\n");
     main.refuses("run", "PQ-SUPERSEDED");
     second.refuses("recover --yes-i-accept-data-loss", "(remote) was recovered already");
     second.refuses("run", "PQ-SUPERSEDED");
+    drop(remote_process);
+    second.refuses("recover --yes-i-accept-data-loss", "passquorum node resume");
+    let _remote_process = remote.start().await;
 
     main.refuses(&early.replace(&main.site, &remote.site), "PQ-TOKEN");
     let wrong_role = remote.invite("rejoin", "site-learner");

@@ -48,7 +48,7 @@ pub(super) async fn run(args: &RecoverArgs) -> Result<(), CliError> {
     let instance = survivor.state.instance(node).cloned();
     let instance =
         instance.ok_or_else(|| failed(format!("the state of node {node} does not list the node itself")))?;
-    let objection = probe_peers(&survivor, &keys, &env).await;
+    let objection = probe_peers(&survivor, &keys, &env).await.or_else(|| describe_supersession(&data));
     // Scripts of earlier releases recover voters, so those get only a warning.
     if let (Some(objection), NodeRole::SiteLearner) = (&objection, instance.role) {
         return Err(failed(format!("{objection}. Nothing was changed")));
@@ -156,6 +156,14 @@ async fn probe_peers(survivor: &RecoveredState, keys: &NodeKeys, env: &NodeEnv) 
     ))
 }
 
+fn describe_supersession(data: &DataDir) -> Option<String> {
+    last_stop::read(data).filter(|finding| finding.code == FindingCode::Superseded).map(|_| {
+        "this node stopped because another one was recovered, so a recovery here makes a second realm. Run `passquorum \
+         rejoin` here instead. Only if that node is lost too, run `passquorum node resume` first"
+            .to_owned()
+    })
+}
+
 fn format_position(position: LogEnd) -> String {
     format!("log index {} in term {}", position.index, position.term)
 }
@@ -176,6 +184,7 @@ fn print_plan(data: &DataDir, survivor: &RecoveredState, instance: &Instance) {
         others.map(|other| format!("{} ({})", other.id, super::escape_controls(&other.name))).collect();
     if !others.is_empty() {
         eprint_line(&format!("To be removed: node {}.", others.join(", node ")));
+        eprint_line("A surviving voter or site learner may have newer data: check that with --compare.");
     }
     eprint_line(
         "Do this only when a majority of the voters is lost for good. Data that only the lost nodes had is lost. If \
@@ -185,12 +194,6 @@ fn print_plan(data: &DataDir, survivor: &RecoveredState, instance: &Instance) {
         eprint_line(
             "This site learner becomes the only voter. The old voters do not need it for their majority: if they are only cut \
              off, they serve until they reach it. Keep its cluster address until they have rejoined.",
-        );
-    }
-    if last_stop::read(data).is_some_and(|finding| finding.code == FindingCode::Superseded) {
-        eprint_line(
-            "warning: the realm was already recovered on another node, and a second recovery does not stop that one. Unless \
-             it is lost too, use: passquorum rejoin",
         );
     }
 }

@@ -16,6 +16,7 @@ use passquorum_domain::types::ids::NodeId;
 use passquorum_domain::types::sealed::KeyPurpose;
 use passquorum_domain::types::time::Timestamp;
 
+const SAME_CA_NOTICE: &str = "the realm has the backup's CA; if that was replaced since, give keys/authority.crt to the load balancers again";
 const NEW_CA_NOTICE: &str = "the realm has a new CA: give keys/authority.crt to the load balancers, monitors and clients that trusted the old one, and take a new backup";
 const STOLEN_NOTICE: &str = "each controller's agent trusts the stolen CA until it has new settings: passquorum passwords agent-settings --alias ALIAS
 scheduled backups are off; set them again with a new key: passquorum backup schedule set
@@ -35,7 +36,7 @@ pub(super) fn choose(
     let ca = match args.authority_cert.as_deref().zip(args.authority_key.as_deref()) {
         Some((certificate, key)) => init::load_ca(certificate, key)?,
         None if args.new_ca => NewCa::create(realm.id, now)?,
-        None => return check_not_expired(&realm.authority, now).map(|()| Vec::new()),
+        None => return check_not_expired(&realm.authority, now).map(|()| vec![SAME_CA_NOTICE]),
     };
     ca.check_usage()?;
     let is_stolen = args.stolen || state.ca_rotation().is_some_and(|rotation| rotation.is_stolen);

@@ -193,7 +193,7 @@ fn ca_expiry(state: &RealmState) -> Option<Expiry> {
 fn ca_rotation_finding(state: &RealmState) -> Option<Finding> {
     let status = state.ca_status();
     if state.has_unresolved_ca_theft() && !status.stolen {
-        let what = "The realm still uses a CA that was reported as stolen: that replacement was cancelled.";
+        let what = "A CA was reported as stolen, but no replacement with --stolen has been completed since.";
         let remedy = "Run passquorum keys rotate-ca --stolen again.";
         return Some(Finding::new(FindingCode::CaRotation, what, remedy).with_severity(Severity::Warning));
     }
