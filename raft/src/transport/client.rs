@@ -244,9 +244,10 @@ impl PeerPool {
     }
 
     fn publish_connected_voters(&self) {
-        let connected_voters =
-            self.lock_links().keys().filter(|key| key.1 == REVERSE_STREAM_CLASS).map(|key| key.0).collect();
-        self.connected_voters.send_replace(connected_voters);
+        // Locked until the end, or an older list could replace a newer one.
+        let links = self.lock_links();
+        let voters = links.keys().filter(|key| key.1 == REVERSE_STREAM_CLASS).map(|key| key.0).collect();
+        self.connected_voters.send_replace(voters);
     }
 
     /// Closes every connection.
