@@ -69,6 +69,8 @@ pub(crate) async fn perform(
 ) -> Result<JoinSet<()>, InvariantError> {
     let mut operator =
         RealmOperator { stage: Arc::clone(stage), rng: stage.generator(), clients: JoinSet::new() };
+    // The last promotion may still be in its joint configuration, which needs a majority of the earlier voters too.
+    sleep(Duration::from_secs(1)).await;
     match operation {
         RealmOperation::Zones => zones::run(&mut operator).await?,
         RealmOperation::Roles => roles::exchange(&mut operator).await?,
