@@ -70,7 +70,9 @@ async fn a_site_learner_becomes_the_realm_and_the_other_nodes_rejoin() {
     dmz.refuses(&early, "stop it first");
     drop(dmz_process);
     dmz.refuses(&early, "belongs to that cluster already");
-    drop(second_process);
+    // A node that is killed just after it joined may start without its registry, and would then dial nobody.
+    second.must("node list");
+    second_process.stop().await.unwrap();
     second.refuses("recover --yes-i-accept-data-loss", "(main) still leads");
     drop(main_process);
     drop(remote_process);
