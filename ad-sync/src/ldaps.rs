@@ -2,6 +2,7 @@
 //! and `kinds`.
 
 pub mod controllers;
+mod logon_state;
 mod probe;
 mod push;
 mod setup;
@@ -27,6 +28,7 @@ use passquorum_domain::policy::profile::{DirectoryProfile, ProfileValue};
 use passquorum_domain::policy::scope::ScopeMemberships;
 use passquorum_domain::policy::workflow::UserAttribute;
 use passquorum_domain::ports::directory_probe::DirectoryProbe;
+use passquorum_domain::ports::logon_state::{ExpectedState, LogonState};
 use passquorum_domain::ports::{
     CheckOutcome, ControllerCheck, Directory, DirectoryError, DirectoryErrorKind, ObjectQuery, PasswordCheck,
     PasswordOwner, PushReport, ResetOptions, RightsQuery, RightsReport, UserCandidate, UserFilter,
@@ -274,7 +276,11 @@ impl Directory for LdapsDirectory {
         self.modify_and_push("reset password", user, PushKind::Password, |lease| async move {
             self.dialect.reset_password(&lease.connection, user.guid, new, options).await
         })
-        .await
+        .await?;
+        if options.unlock {
+            self.unlock_replicas(user.guid).await;
+        }
+        Ok(())
     }
 
     async fn change_password(
@@ -293,7 +299,9 @@ impl Directory for LdapsDirectory {
         self.modify_and_push("unlock account", user, PushKind::Other, |lease| async move {
             self.dialect.unlock(&lease.connection, user.guid).await
         })
-        .await
+        .await?;
+        self.unlock_replicas(user.guid).await;
+        Ok(())
     }
 
     async fn enable(&self, user: &UserRef) -> Result<(), DirectoryError> {
@@ -308,6 +316,14 @@ impl Directory for LdapsDirectory {
             self.dialect.set_must_change(&lease.connection, user.guid).await
         })
         .await
+    }
+
+    async fn logon_state(
+        &self,
+        user: &UserRef,
+        expected: ExpectedState,
+    ) -> Result<LogonState, DirectoryError> {
+        self.read_logon_state(user, expected).await
     }
 
     async fn may_change_password(&self, user: &UserRef) -> Result<bool, DirectoryError> {
@@ -429,7 +445,9 @@ impl Directory for LdapsDirectory {
                 push_sites: &self.push_sites,
                 query,
             };
-            self.dialect.check_rights(&lease.connection, origin, &params).await
+            let mut report = self.dialect.check_rights(&lease.connection, origin, &params).await?;
+            report.warnings.extend(self.local_lock_warning(&lease.connection).await);
+            Ok(report)
         });
         report.await.map(Some)
     }

@@ -19,6 +19,7 @@ use passquorum_domain::policy::scope::ScopeMemberships;
 use passquorum_domain::policy::workflow::UserAttribute;
 use passquorum_domain::ports::directory_probe::DirectoryProbe;
 use passquorum_domain::ports::discovery::DiscoveredDomain;
+use passquorum_domain::ports::logon_state::{ExpectedState, LogonState};
 use passquorum_domain::ports::{
     Clock, ClusterStatus, ConnectionPoints, Consensus, Consistency, ContainerError, ControllerCheck,
     Directory, DirectoryError, DirectoryProvider, ObjectQuery, PasswordCheck, PasswordOwner, ProposeError,
@@ -347,6 +348,14 @@ impl Directory for InstrumentedDirectory {
 
     async fn list_users(&self, filter: &UserFilter) -> Result<Box<dyn UserPages>, DirectoryError> {
         self.measure("list", self.inner.list_users(filter)).await
+    }
+
+    async fn logon_state(
+        &self,
+        user: &UserRef,
+        expected: ExpectedState,
+    ) -> Result<LogonState, DirectoryError> {
+        self.measure("logon-state", self.inner.logon_state(user, expected)).await
     }
 
     async fn may_change_password(&self, user: &UserRef) -> Result<bool, DirectoryError> {

@@ -15,6 +15,7 @@ pub mod history;
 pub mod history_admin;
 mod key_admin;
 mod leadership;
+pub mod logon_state;
 mod object_query;
 mod points;
 mod rights;

@@ -6,6 +6,7 @@
 
 mod admission;
 pub mod api;
+mod confirmation;
 pub mod dry_run;
 pub mod engine;
 pub mod outcome;

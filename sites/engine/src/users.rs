@@ -5,6 +5,7 @@ pub mod decoy;
 mod decoy_user;
 pub mod identity;
 pub(crate) mod missing_groups;
+pub(crate) mod read_back;
 pub mod roles;
 pub mod standing;
 

@@ -5,6 +5,7 @@
 pub(crate) mod by_method;
 mod kept;
 mod lost_method;
+mod read_back;
 mod verification;
 pub(crate) mod workflow;
 

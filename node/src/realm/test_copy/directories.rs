@@ -12,6 +12,7 @@ use passquorum_domain::policy::profile::{DirectoryProfile, ProfileValue};
 use passquorum_domain::policy::scope::ScopeMemberships;
 use passquorum_domain::policy::workflow::UserAttribute;
 use passquorum_domain::ports::discovery::DiscoveredDomain;
+use passquorum_domain::ports::logon_state::{ExpectedState, LogonState};
 use passquorum_domain::ports::{
     ConnectionPoints, ContainerError, Directory, DirectoryError, DirectoryErrorKind, DirectoryProvider,
     ObjectQuery, PasswordCheck, PasswordOwner, ResetOptions, RetrySafety, RightsQuery, RightsReport,
@@ -209,6 +210,10 @@ impl Directory for ReadOnlyDirectory {
 
     async fn list_users(&self, filter: &UserFilter) -> Result<Box<dyn UserPages>> {
         self.read(self.inner.list_users(filter)).await
+    }
+
+    async fn logon_state(&self, user: &UserRef, expected: ExpectedState) -> Result<LogonState> {
+        self.read(self.inner.logon_state(user, expected)).await
     }
 
     async fn may_change_password(&self, user: &UserRef) -> Result<bool> {

@@ -29,6 +29,7 @@ use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::helpdesk::HelpdeskTask;
 use passquorum_domain::policy::helpdesk::MustChangeMode;
 use passquorum_domain::ports::DirectoryError;
+use passquorum_domain::ports::logon_state::ExpectedState;
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::outcome::Rejection;
 use passquorum_domain::types::error_code::ErrorCode;
@@ -146,7 +147,10 @@ async fn load_status(
     let has_answers = matches!(&stored, StoredProfile::Profile(registered) if registered.has_questions());
     let registrant =
         UserRegistration { subject, is_registered: has_answers || has_other_methods, has_answers };
+    let logon = directory.logon_state(&record.user, ExpectedState::default()).await?;
     let mut status = PersonStatus {
+        may_change_password: directory.may_change_password(&record.user).await?,
+        may_enforce_change: logon.enforces_change != Some(false),
         verdict: ResetVerdict::evaluate(ports, state, policy, matched, &stored).await?,
         password: PasswordDates::load(ports, config, matched).await?,
         config: Arc::clone(config),
@@ -184,6 +188,7 @@ async fn load_status(
         history,
         record: (**record).clone(),
     };
+    status.record.status = logon.status;
     status.caller_methods = caller_dialogue::available_methods(context, &status).await?;
     let workflows = policy.helpdesk.workflows.iter().map(|workflow| Some(workflow.id));
     let mut workflow_ids = std::iter::once(None).chain(workflows);

@@ -5,7 +5,7 @@ use super::person_status::PersonStatus;
 use crate::connected_systems::results::SystemReport;
 use crate::error::AppError;
 use crate::error::field_errors::FieldErrors;
-use crate::locale::{Message, MessageKey};
+use crate::locale::{Message, MessageKey, Texts};
 use crate::offline::spelling::SpelledResponse;
 use crate::visitor::session::SealedCookie;
 use passquorum_domain::policy::helpdesk::HelpdeskTask;
@@ -21,6 +21,8 @@ pub type HelpdeskOutcome = Result<(PersonStatus, TaskReport), AppError>;
 #[derive(Default)]
 pub struct TaskReport {
     pub notice: Option<Message>,
+    /// Whether the notice says that the user still cannot log on.
+    pub has_obstacle: bool,
     /// The steps, if it was a workflow.
     pub run: Option<WorkflowReport>,
     /// The next page, while a method verifies the caller.
@@ -45,9 +47,33 @@ pub struct OneTimeSecrets {
     pub response: Option<SpelledResponse>,
     /// What became of a new password in the connected systems.
     pub systems: Vec<SystemReport>,
+    /// Whether the directory shows all changes of the account, if there were any.
+    pub is_confirmed: Option<bool>,
 }
 
 impl TaskReport {
+    /// After a change of the account, adds why the user still cannot log on.
+    pub(super) fn with_obstacles(mut self, user: &PersonStatus, texts: &Texts) -> Self {
+        let status = user.record.status;
+        let obstacles = [
+            (status.disabled, MessageKey("account-disabled")),
+            (status.expired, MessageKey("account-expired")),
+            (status.locked, MessageKey("account-locked")),
+        ];
+        let names: Vec<_> =
+            obstacles.iter().filter(|(holds, _)| *holds).map(|(_, name)| texts.text(name.0)).collect();
+        if self.secrets.is_confirmed.is_some() && !names.is_empty() {
+            self.has_obstacle = true;
+            let note = MessageKey("account-still-barred").with("reasons", names.join(", "));
+            self.notice = Some(join_sentences(self.notice.take().into_iter().chain([note]), texts));
+        }
+        self
+    }
+
+    pub fn is_warning(&self) -> bool {
+        self.has_obstacle || self.secrets.is_confirmed == Some(false)
+    }
+
     pub fn success(notice: MessageKey) -> Self {
         Self { notice: Some(notice.into()), ..Self::default() }
     }
@@ -55,6 +81,10 @@ impl TaskReport {
     pub fn rejected(code: ErrorCode, problems: FieldErrors) -> Self {
         Self { problems, code: Some(code), ..Self::default() }
     }
+}
+
+pub(super) fn join_sentences(sentences: impl IntoIterator<Item = Message>, texts: &Texts) -> Message {
+    sentences.into_iter().map(|sentence| texts.format(&sentence)).collect::<Vec<_>>().join(" ").into()
 }
 
 /// A passcode that was just assigned.

@@ -140,6 +140,9 @@ struct EventJson {
 #[derive(Serialize)]
 pub struct OutcomeJson {
     outcome: OutcomeKind,
+    /// Whether the directory shows the changes of the account.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    confirmed: Option<bool>,
     /// Why the task failed or may have failed.
     #[serde(skip_serializing_if = "Option::is_none")]
     code: Option<&'static str>,
@@ -290,10 +293,11 @@ impl OutcomeJson {
         let texts = &context.texts;
         let TaskReport {
             entered: _,
+            has_obstacle: _,
             notice,
             run,
             prompt,
-            secrets: OneTimeSecrets { passcode, password, response, systems },
+            secrets: OneTimeSecrets { passcode, password, response, systems, is_confirmed },
             code,
             proof,
             problems: _,
@@ -311,6 +315,7 @@ impl OutcomeJson {
                 Some(ErrorCode::UnknownOutcome) => OutcomeKind::Unknown,
                 Some(_) => OutcomeKind::Stopped,
             },
+            confirmed: is_confirmed.map(|is_confirmed| is_confirmed && code.is_none()),
             code: code.map(ErrorCode::as_str),
             text: notice.map(|notice| texts.format(&notice)),
             steps: run.into_iter().flat_map(|run| run.steps).map(step).collect(),

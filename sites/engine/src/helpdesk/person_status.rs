@@ -41,6 +41,9 @@ pub struct PersonStatus {
     pub guid: String,
     pub verdict: ResetVerdict,
     pub password: PasswordDates,
+    pub(super) may_change_password: bool,
+    /// False if the directory is known to ignore a forced change.
+    pub(super) may_enforce_change: bool,
     pub registration: PersonRegistration,
     /// Whether they can pass the policy's reset.
     pub can_reset: bool,
@@ -232,7 +235,16 @@ impl PersonStatus {
 
     /// Whether the page offers the task: it is allowed and would change something.
     pub fn offers(&self, task: HelpdeskTask) -> bool {
-        self.is_applicable(task) && self.authorize(task, None).is_ok()
+        self.is_effective(task) && self.authorize(task, None).is_ok()
+    }
+
+    pub fn can_force_change(&self) -> bool {
+        self.may_change_password && self.may_enforce_change
+    }
+
+    /// Whether the task would change something, and the directory can do it.
+    pub(super) fn is_effective(&self, task: HelpdeskTask) -> bool {
+        self.is_applicable(task) && (task != HelpdeskTask::ForceChange || self.can_force_change())
     }
 
     /// The workflows that the page offers: all tasks are allowed, and at least one would change something.
@@ -242,8 +254,7 @@ impl PersonStatus {
                 let is_usable = task != HelpdeskTask::AssignPasscode || self.policy.accepts_passcodes();
                 is_usable && self.authorize(task, Some(workflow.id)).is_ok()
             };
-            workflow.tasks.iter().all(is_allowed)
-                && workflow.tasks.iter().any(|task| self.is_applicable(task))
+            workflow.tasks.iter().all(is_allowed) && workflow.tasks.iter().any(|task| self.is_effective(task))
         })
     }
 

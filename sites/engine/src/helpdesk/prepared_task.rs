@@ -70,9 +70,9 @@ impl PreparedTask {
             Self::ResetPassword(prepared_reset) => {
                 reset::reset_password(submission, *prepared_reset, secrets).await
             }
-            Self::ForceChange => tasks::force_change(submission).await,
-            Self::UnlockAccount => tasks::unlock_account(submission).await,
-            Self::EnableAccount => tasks::enable_account(submission).await,
+            Self::ForceChange => tasks::force_change(submission, secrets).await,
+            Self::UnlockAccount => tasks::unlock_account(submission, secrets).await,
+            Self::EnableAccount => tasks::enable_account(submission, secrets).await,
             Self::RemoveMethod(id) => remove_method::remove(submission, id).await,
             Self::SendLink(options) => link::send(submission, options).await,
         }
@@ -105,11 +105,15 @@ pub async fn run_task(context: &OperatorContext, form: &FormData, task: Helpdesk
         Err(error) => return Err(error),
     };
     let had_passcode = user.passcode_until.is_some();
-    let user = context.refresh_user(form, user).await;
+    let Ok(user) = context.resolve_user(form).await else {
+        return Ok((user, TaskReport { notice: Some(notice), secrets, code, ..TaskReport::default() }));
+    };
     let notice = if had_passcode && user.passcode_until.is_none() {
         MessageKey("passcode-ended-too").with("done", notice)
     } else {
         notice
     };
-    Ok((user, TaskReport { notice: Some(notice), secrets, code, ..TaskReport::default() }))
+    let report = TaskReport { notice: Some(notice), secrets, code, ..TaskReport::default() }
+        .with_obstacles(&user, &context.texts);
+    Ok((user, report))
 }

@@ -4,9 +4,9 @@
 //! A refusal for the history tells an operator that they have guessed a password of the user. So it is audited, and limited.
 
 use super::operator::OperatorContext;
-use super::outcome::OneTimeSecrets;
+use super::outcome::{OneTimeSecrets, join_sentences};
 use super::person_status::PersonStatus;
-use super::tasks::{TaskDescriptor, TaskSubmission};
+use super::tasks::{TaskDescriptor, TaskSubmission, UNCONFIRMED};
 use crate::activity::new_password;
 use crate::connected_systems::results::{SystemReport, SystemResult, SystemTries};
 use crate::error::AppError;
@@ -21,6 +21,7 @@ use crate::visitor::FormData;
 use passquorum_domain::authentication::secret::Password;
 use passquorum_domain::email::EmailTemplate;
 use passquorum_domain::policy::helpdesk::MustChangeMode;
+use passquorum_domain::ports::logon_state::ExpectedState;
 use passquorum_domain::ports::{DirectoryErrorKind, PasswordRuleError, ResetOptions};
 use passquorum_domain::state::audit::{Actor, AuditEvent, AuditRecord};
 use passquorum_domain::state::ticket::{TicketKind, TicketResult};
@@ -139,20 +140,13 @@ pub(crate) async fn reset_password(
 ) -> Result<Message, AppError> {
     let (directory, user_ref) = submission.open_directory().await?;
     let is_temporary = must_change;
-    let (must_change, notice) = match must_change {
-        false => (false, MessageKey("reset-done")),
-        true if directory.may_change_password(&user_ref).await? => {
-            (true, MessageKey("reset-done-must-change"))
-        }
-        // The user could not log on any more.
-        true => (false, MessageKey("reset-done-cannot-change")),
-    };
-    let notice = notice.into();
+    // A user who may not change the password could not log on any more.
+    let must_change = is_temporary && submission.user.may_change_password;
     let spell = |response| SpelledResponse::new(response, &submission.context.texts);
     let pending = match offline {
         Some(PreparedResponse::Repeated(response)) => {
             secrets.response = Some(spell(response));
-            return Ok(notice);
+            return Ok(describe_result(submission, is_temporary, secrets).await);
         }
         Some(PreparedResponse::New(pending)) => Some(pending),
         None => None,
@@ -210,7 +204,35 @@ pub(crate) async fn reset_password(
     secrets.password = generated;
     secrets.systems = system_reports(submission, main_ticket, is_temporary).await;
     secrets.response = response.transpose()?.flatten().map(spell);
-    Ok(notice)
+    Ok(describe_result(submission, is_temporary, secrets).await)
+}
+
+async fn describe_result(
+    submission: &TaskSubmission<'_>,
+    is_temporary: bool,
+    secrets: &mut OneTimeSecrets,
+) -> Message {
+    const DONE: MessageKey = MessageKey("reset-done");
+    let expected =
+        ExpectedState { new_password: true, must_change: is_temporary, ..ExpectedState::default() };
+    let with_note =
+        |note: MessageKey| join_sentences([DONE, note].map(Message::from), &submission.context.texts);
+    match submission.read_back(expected, secrets).await {
+        _ if is_temporary && !submission.user.may_change_password => {
+            MessageKey("reset-done-cannot-change").into()
+        }
+        Some(state) if state.confirms(expected) && is_temporary => {
+            MessageKey("reset-done-must-change").into()
+        }
+        Some(state) if state.confirms(expected) => DONE.into(),
+        Some(state) if is_temporary && state.enforces_change == Some(false) => {
+            with_note(MessageKey("change-not-enforced"))
+        }
+        Some(state) if state.is_complete && !expected.is_met_by(state.status) => {
+            with_note(MessageKey("change-not-marked"))
+        }
+        _ => with_note(UNCONFIRMED),
+    }
 }
 
 /// A temporary password goes to no connected system, since it would stay valid there.

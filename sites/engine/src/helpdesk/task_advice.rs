@@ -43,7 +43,7 @@ impl PersonStatus {
         let mut groups: Vec<(Message, Vec<MessageKey>)> = Vec::new();
         for task in HelpdeskTask::ALL {
             let is_relevant =
-                self.is_applicable(task) && !self.is_in_workflow(task) && self.suggested_task() != Some(task);
+                self.is_effective(task) && !self.is_in_workflow(task) && self.suggested_task() != Some(task);
             let Some(reason) = self
                 .check_allowed(task, None)
                 .err()

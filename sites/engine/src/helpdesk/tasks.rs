@@ -3,6 +3,7 @@
 
 use super::intake_form;
 use super::operator::OperatorContext;
+use super::outcome::{OneTimeSecrets, join_sentences};
 use super::person_status::PersonStatus;
 use crate::error::AppError;
 use crate::locale::{Message, MessageKey};
@@ -10,9 +11,11 @@ use crate::notify;
 use crate::notify::TaskNotification;
 use crate::profiles::profile_store::{self, RegisteredProfile, StoredProfile};
 use crate::run::{TicketFuture, TicketedChange, TicketedOutcome, execute_with_ticket};
+use crate::users::read_back;
 use passquorum_domain::directory::UserRef;
 use passquorum_domain::email::EmailTemplate;
 use passquorum_domain::policy::profile::RequirementsDigest;
+use passquorum_domain::ports::logon_state::{ExpectedState, LogonState};
 use passquorum_domain::ports::{Directory, DirectoryError, DirectoryErrorKind, random_uuid};
 use passquorum_domain::state::command::Action;
 use passquorum_domain::state::ticket::{Ticket, TicketKind, TicketResult, TicketState};
@@ -21,6 +24,7 @@ use passquorum_domain::types::ids::{RequestId, TicketId};
 use passquorum_domain::types::sealed::KeyPurpose;
 use std::sync::Arc;
 
+pub(super) const UNCONFIRMED: MessageKey = MessageKey("result-unconfirmed");
 const NO_LOCK: MessageKey = MessageKey("no-lock");
 /// The longest accepted id of a form.
 const MAX_FORM_ID_LEN: usize = 64;
@@ -70,7 +74,10 @@ pub(crate) async fn lift_lock(submission: &TaskSubmission<'_>) -> Result<Message
 }
 
 /// Unlocks the account in the domain.
-pub(crate) async fn unlock_account(submission: &TaskSubmission<'_>) -> Result<Message, AppError> {
+pub(crate) async fn unlock_account(
+    submission: &TaskSubmission<'_>,
+    secrets: &mut OneTimeSecrets,
+) -> Result<Message, AppError> {
     let descriptor = TaskDescriptor {
         kind: TicketKind::Unlock,
         task: "Helpdesk: unlock account",
@@ -82,10 +89,22 @@ pub(crate) async fn unlock_account(submission: &TaskSubmission<'_>) -> Result<Me
         .await?
         .into_result()?;
     let was_locked = submission.user.record.status.locked;
-    Ok(if was_locked { MessageKey("account-unlocked") } else { MessageKey("account-was-not-locked") }.into())
+    let expected = ExpectedState { unlocked: true, ..ExpectedState::default() };
+    Ok(match submission.read_back(expected, secrets).await {
+        Some(state) if state.confirms(expected) && was_locked => MessageKey("account-unlocked").into(),
+        Some(state) if state.confirms(expected) => MessageKey("account-was-not-locked").into(),
+        Some(state) if state.status.locked => join_sentences(
+            [UNCONFIRMED, MessageKey("reset-may-unlock")].map(Message::from),
+            &submission.context.texts,
+        ),
+        _ => UNCONFIRMED.into(),
+    })
 }
 
-pub(crate) async fn enable_account(submission: &TaskSubmission<'_>) -> Result<Message, AppError> {
+pub(crate) async fn enable_account(
+    submission: &TaskSubmission<'_>,
+    secrets: &mut OneTimeSecrets,
+) -> Result<Message, AppError> {
     let descriptor = TaskDescriptor {
         kind: TicketKind::Enable,
         task: "Helpdesk: enable account",
@@ -96,11 +115,15 @@ pub(crate) async fn enable_account(submission: &TaskSubmission<'_>) -> Result<Me
         .run_ticketed(descriptor, async move { directory.enable(&user_ref).await })
         .await?
         .into_result()?;
-    Ok(MessageKey("account-enabled").into())
+    let expected = ExpectedState { enabled: true, ..ExpectedState::default() };
+    Ok(submission.confirm(expected, MessageKey("account-enabled"), secrets).await)
 }
 
 /// Makes the user change the password at the next logon.
-pub(crate) async fn force_change(submission: &TaskSubmission<'_>) -> Result<Message, AppError> {
+pub(crate) async fn force_change(
+    submission: &TaskSubmission<'_>,
+    secrets: &mut OneTimeSecrets,
+) -> Result<Message, AppError> {
     let descriptor = TaskDescriptor {
         kind: TicketKind::MustChange,
         task: "Helpdesk: force password change",
@@ -112,12 +135,22 @@ pub(crate) async fn force_change(submission: &TaskSubmission<'_>) -> Result<Mess
         .await?
     {
         TicketedOutcome::Refused(error) if error.reason == DirectoryErrorKind::NeverDemanded => {
-            Err(AppError::from(error).with_message(MessageKey("change-never-demanded")))
+            let user = submission.user;
+            let reason = if read_back::is_in_microsoft_directory(&user.config, &user.record.user) {
+                MessageKey("change-never-demanded")
+            } else {
+                MessageKey("change-not-enforced")
+            };
+            Err(AppError::from(error).with_message(reason))
         }
         TicketedOutcome::Refused(error) if error.reason == DirectoryErrorKind::CannotChange => {
             Err(AppError::from(error).with_message(MessageKey("change-not-possible")))
         }
-        outcome => outcome.into_result().map(|()| MessageKey("change-forced").into()),
+        outcome => {
+            outcome.into_result()?;
+            let expected = ExpectedState { must_change: true, ..ExpectedState::default() };
+            Ok(submission.confirm(expected, MessageKey("change-forced"), secrets).await)
+        }
     }
 }
 
@@ -149,6 +182,28 @@ impl TaskSubmission<'_> {
     pub(crate) async fn open_directory(&self) -> Result<(Arc<dyn Directory>, UserRef), AppError> {
         let user_ref = self.user.record.user.clone();
         Ok((self.context.app.ports.directories.open(user_ref.connection).await?, user_ref))
+    }
+
+    /// Reads the account after a change, and notes in `secrets` whether it is as expected.
+    pub(super) async fn read_back(
+        &self,
+        expected: ExpectedState,
+        secrets: &mut OneTimeSecrets,
+    ) -> Option<LogonState> {
+        let state = read_back::read_state(&self.context.app.ports, &self.user.record.user, expected).await;
+        *secrets.is_confirmed.get_or_insert(true) &= state.is_some_and(|state| state.confirms(expected));
+        state
+    }
+
+    /// Returns `success` only if the directory shows the change.
+    async fn confirm(
+        &self,
+        expected: ExpectedState,
+        success: MessageKey,
+        secrets: &mut OneTimeSecrets,
+    ) -> Message {
+        let state = self.read_back(expected, secrets).await;
+        Message::from(if state.is_some_and(|state| state.confirms(expected)) { success } else { UNCONFIRMED })
     }
 
     /// Runs `work` under the ticket of the form.

@@ -115,7 +115,9 @@ pub async fn run(context: &OperatorContext, form: &Arc<FormData>) -> HelpdeskOut
     };
     let code = run.error.as_ref().map(|error| error.code);
     let report = TaskReport { run: Some(run), secrets, code, ..TaskReport::default() };
-    Ok((context.refresh_user(form, user).await, report))
+    let Ok(user) = context.resolve_user(form).await else { return Ok((user, report)) };
+    let report = report.with_obstacles(&user, &context.texts);
+    Ok((user, report))
 }
 
 /// The tasks in their order, except that a passcode is assigned after those that would end it.

@@ -6,7 +6,8 @@ use super::outcome::RetryForm;
 use super::run_page::{PageContent, ProofKind};
 use super::tasks::{CONTROLLER_FIELD, DOMAIN_FIELD, LANGUAGE_FIELD, PAGE_LANGUAGE_FIELD, RequestedTask};
 use super::{
-    CurrentStep, RunSummary, SearchOutcome, SelfService, StepState, SubmitResponse, search, steps, systems,
+    CurrentStep, RunSummary, SearchOutcome, SelfService, StepState, SubmitResponse, confirmation, search,
+    steps, systems,
 };
 use crate::app::App;
 use crate::error::AppError;
@@ -266,6 +267,7 @@ impl Engine {
                     .await?
                     .map(|response| SpelledResponse::new(response, &texts));
                 let context = RunContext::new(&self.0, &run_config, progress, visitor);
+                confirmation::add_account_state(&context, run_config.activities(), end).await;
                 if systems::add_results(&context, &state, consistency, end)? {
                     end.retry = Some(RetryForm {
                         form: systems::retry_form(&texts).into(),

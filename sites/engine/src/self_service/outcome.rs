@@ -10,10 +10,16 @@ use crate::visitor::step_form::StepForm;
 use passquorum_domain::policy::workflow::{Activity, WorkflowKind};
 use serde::{Deserialize, Serialize};
 
-#[derive(Serialize, Deserialize)]
+#[derive(Default, Serialize, Deserialize)]
 pub struct EndPage {
     /// False if the directory did not answer.
     pub is_certain: bool,
+    /// Whether the directory shows the changes of the account, if the run made any.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub is_confirmed: Option<bool>,
+    /// Whether the user may still be unable to log on.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub has_warning: bool,
     pub title: String,
     pub text: Vec<String>,
     /// What the user types at a computer that is away from the network.
@@ -42,15 +48,13 @@ impl EndPage {
         if is_registration && outcome != RunOutcome::Unknown {
             let title = texts.text("done-title-methods");
             let text = vec![texts.text("done-methods")];
-            return Self { is_certain: true, title, text, response: None, systems: Vec::new(), retry: None };
+            return Self { is_certain: true, title, text, ..Self::default() };
         }
         Self {
             is_certain: outcome != RunOutcome::Unknown,
             title: texts.text(end_title(kind, outcome).0),
             text: end_texts(kind, outcome).into_iter().map(|text| texts.text(text.0)).collect(),
-            response: None,
-            systems: Vec::new(),
-            retry: None,
+            ..Self::default()
         }
     }
 }

@@ -19,6 +19,9 @@ pub struct StepJson {
 pub(super) struct EndJson {
     /// `done`, or `unknown` if the directory did not answer.
     outcome: &'static str,
+    /// Whether the directory shows the changes of the account.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    confirmed: Option<bool>,
     title: String,
     text: Vec<String>,
     /// What the user types at the computer of an offline reset.
@@ -116,10 +119,13 @@ impl From<StepForm> for StepJson {
 }
 
 impl From<EndPage> for EndJson {
-    fn from(EndPage { is_certain, title, text, response, systems, retry }: EndPage) -> Self {
+    fn from(
+        EndPage { is_certain, is_confirmed, has_warning: _, title, text, response, systems, retry }: EndPage,
+    ) -> Self {
         let response = response.map(|response| response.code());
         Self {
             outcome: if is_certain { "done" } else { "unknown" },
+            confirmed: is_confirmed,
             title,
             text,
             response,

@@ -123,6 +123,7 @@ async fn a_password_is_reset_by_questions_with_each_step_on_another_node() {
     assert_eq!(turn["step"]["kind"], "ResetPassword");
     let turn = portal.take(&NEW).await.turn();
     assert_eq!(turn["end"]["outcome"], "done");
+    assert_eq!(turn["end"]["confirmed"], true);
     assert_eq!(turn["end"]["title"], "Your password has been changed");
     assert_eq!(portal.world().directory.user("alice").password, "Correct-Horse-7");
     assert_eq!(portal.take(&NEW).await.turn()["end"], turn["end"], "it is over");

@@ -2,6 +2,7 @@
 
 use passquorum_domain::directory::{DistinguishedName, UserRecord};
 use passquorum_domain::policy::profile::{AttributeVersion, DirectoryProfile, ProfileValue};
+use passquorum_domain::ports::logon_state::LogonState;
 use passquorum_domain::types::time::Timestamp;
 
 #[derive(Debug, Clone)]
@@ -28,6 +29,8 @@ pub(crate) struct FakeUser {
     /// adminCount.
     pub(crate) is_protected: bool,
     pub(crate) may_change_password: bool,
+    /// How the state that is read back differs from the one that was written.
+    pub(crate) edit_logon_state: fn(&mut LogonState),
     pub(crate) has_logged_on: bool,
 }
 

@@ -54,6 +54,7 @@ pub(super) fn user(
         is_restricted: false,
         is_protected: false,
         may_change_password: true,
+        edit_logon_state: |_| {},
         has_logged_on: false,
     }
 }

@@ -10,6 +10,7 @@ use passquorum_domain::directory::*;
 use passquorum_domain::policy::profile::{DirectoryProfile, ProfileValue};
 use passquorum_domain::policy::scope::ScopeMemberships;
 use passquorum_domain::policy::workflow::UserAttribute;
+use passquorum_domain::ports::logon_state::{ExpectedState, LogonState};
 use passquorum_domain::ports::*;
 use passquorum_domain::types::time::{Span, Timestamp};
 use std::collections::{BTreeMap, BTreeSet};
@@ -287,6 +288,14 @@ impl Directory for FakeDirectory {
             user.record.status.must_change_password = true;
             Ok(())
         })
+    }
+
+    async fn logon_state(&self, user: &UserRef, _: ExpectedState) -> Result<LogonState, DirectoryError> {
+        let user = self.get("read", user)?;
+        let mut state =
+            LogonState { status: user.record.status, is_complete: true, enforces_change: Some(true) };
+        (user.edit_logon_state)(&mut state);
+        Ok(state)
     }
 
     async fn may_change_password(&self, user: &UserRef) -> Result<bool, DirectoryError> {

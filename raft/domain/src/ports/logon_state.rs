@@ -1,0 +1,44 @@
+//! What a directory shows of an account after a change, and whether that confirms the change.
+
+use crate::directory::AccountStatus;
+
+/// What a change should have led to. The default expects nothing.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+pub struct ExpectedState {
+    pub new_password: bool,
+    pub unlocked: bool,
+    pub enabled: bool,
+    pub must_change: bool,
+}
+
+impl ExpectedState {
+    #[must_use]
+    pub fn is_met_by(self, status: AccountStatus) -> bool {
+        let failures = [
+            self.unlocked && status.locked,
+            self.enabled && status.disabled,
+            self.must_change && !status.must_change_password,
+        ];
+        !failures.contains(&true)
+    }
+}
+
+/// The state of an account at the servers that were asked.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct LogonState {
+    /// The account is locked, disabled or expired if any of them says so.
+    pub status: AccountStatus,
+    /// False if a server did not answer, or does not have the change yet.
+    pub is_complete: bool,
+    /// Whether the directory obeys the mark that this password must be changed; `None` if its policy cannot be read.
+    pub enforces_change: Option<bool>,
+}
+
+impl LogonState {
+    #[must_use]
+    pub fn confirms(self, expected: ExpectedState) -> bool {
+        self.is_complete
+            && expected.is_met_by(self.status)
+            && (!expected.must_change || self.enforces_change == Some(true))
+    }
+}

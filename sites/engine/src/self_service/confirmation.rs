@@ -1,0 +1,71 @@
+//! Makes a run's last page say what the directory shows of the account.
+
+use super::outcome::EndPage;
+use crate::locale::MessageKey;
+use crate::run::RunContext;
+use crate::users::read_back;
+use passquorum_domain::policy::workflow::Activity;
+use passquorum_domain::ports::logon_state::ExpectedState;
+
+/// `activities` are all of the run, also those that it skipped.
+pub(super) async fn add_account_state(context: &RunContext<'_>, activities: &[Activity], page: &mut EndPage) {
+    let expected = expected_state(activities, &context.progress.skipped);
+    let Ok(user) = context.require_user() else { return };
+    if !page.is_certain || expected == ExpectedState::default() {
+        return;
+    }
+    let state = read_back::read_state(&context.app.ports, user, expected).await;
+    let is_confirmed = state.is_some_and(|state| state.confirms(expected));
+    let status = state.map(|state| state.status).unwrap_or_default();
+    let obstacles = [
+        (status.disabled, MessageKey("done-still-disabled")),
+        (status.expired, MessageKey("done-still-expired")),
+        (status.locked, MessageKey("done-still-locked")),
+    ];
+    let mut notes: Vec<_> = obstacles.into_iter().filter_map(|(holds, note)| holds.then_some(note)).collect();
+    let is_barred = !notes.is_empty();
+    if status.locked && !expected.new_password {
+        notes.push(MessageKey("reset-may-unlock"));
+    }
+    if !is_barred && !is_confirmed {
+        notes.push(MessageKey("result-unconfirmed"));
+    } else if !is_barred && status.must_change_password {
+        notes.push(MessageKey("done-must-change"));
+    }
+
+    let texts = context.texts();
+    page.is_confirmed = Some(is_confirmed);
+    page.has_warning = is_barred || !is_confirmed;
+    if expected.new_password {
+        if !read_back::is_in_microsoft_directory(context.config(), user) {
+            page.text = vec![texts.text("done-password-ldap")];
+        }
+    } else if page.has_warning {
+        let title =
+            if is_barred { MessageKey("done-title-barred") } else { MessageKey("done-title-unconfirmed") };
+        page.title = texts.text(title.0);
+        page.text.clear();
+    }
+    page.text.extend(notes.into_iter().map(|note| texts.text(note.0)));
+}
+
+fn expected_state(activities: &[Activity], skipped: &[usize]) -> ExpectedState {
+    let mut expected = ExpectedState::default();
+    for (_, activity) in activities.iter().enumerate().filter(|(index, _)| !skipped.contains(index)) {
+        match activity {
+            Activity::ResetPassword(reset) => {
+                expected.new_password = true;
+                expected.unlocked |= reset.unlock;
+                expected.must_change = reset.must_change;
+            }
+            Activity::ChangePassword(_) => {
+                expected.new_password = true;
+                expected.must_change = false;
+            }
+            Activity::UnlockAccount(_) => expected.unlocked = true,
+            Activity::EnableAccount(_) => expected.enabled = true,
+            _ => {}
+        }
+    }
+    expected
+}

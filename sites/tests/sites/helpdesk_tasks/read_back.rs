@@ -1,0 +1,77 @@
+//! Users and operators read what the directory shows after a change, not what was asked for.
+
+use super::{act, all, configure, find, hilda, named};
+use crate::browser::{ANSWERS, Browser, STEP, register, start};
+use crate::fakes::World;
+use passquorum_domain::ports::logon_state::LogonState;
+
+/// How the directory differs from what was written, and what the page then says.
+type Case = (fn(&mut LogonState), &'static str);
+
+const UNCONFIRMED: &str = "could not be confirmed";
+
+#[tokio::test]
+async fn an_unlock_promises_no_logon_that_the_directory_refuses() {
+    let world = World::raised();
+    register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
+    world.directory.edit("alice", |user| user.record.status.locked = true);
+    let mut browser = Browser::new(world.node("n1"));
+    start(&mut browser, "unlock-account", "alice").await;
+    browser.post(STEP, &ANSWERS).await;
+    assert_eq!(browser.post(STEP, &[]).await.heading(), "Your account has been unlocked");
+    let cases: [Case; 4] = [
+        (|state| state.status.locked = true, "still locked"),
+        (|state| state.status.disabled = true, "is disabled"),
+        (|state| state.status.expired = true, "has expired"),
+        (|state| state.is_complete = false, UNCONFIRMED),
+    ];
+    for (edit, expected) in cases {
+        world.directory.edit("alice", |user| user.edit_logon_state = edit);
+        let html = browser.get(STEP).await.html;
+        assert!(html.contains(expected), "{expected}: {html}");
+        assert!(!html.contains("has been unlocked") && !html.contains("You can sign in"), "{html}");
+    }
+}
+
+#[tokio::test]
+async fn operators_read_no_result_that_the_directory_does_not_show() {
+    let cases: [(&str, Case); 7] = [
+        ("reset", (|state| state.enforces_change = Some(false), "is set. The directory does not demand")),
+        (
+            "reset",
+            (|state| state.status.must_change_password = false, "is set. The directory does not demand"),
+        ),
+        ("reset", (|state| state.enforces_change = None, UNCONFIRMED)),
+        ("force-change", (|state| state.enforces_change = None, UNCONFIRMED)),
+        ("unlock-account", (|state| state.status.locked = true, "still cannot log on: Locked")),
+        ("unlock-account", (|state| state.is_complete = false, UNCONFIRMED)),
+        ("enable", (|state| state.status.expired = true, "still cannot log on: Expired")),
+    ];
+    for (task, (edit, expected)) in cases {
+        let world = World::raised();
+        configure(&world, all());
+        world.directory.edit("alice", |user| user.edit_logon_state = edit);
+        let path = format!("/helpdesk/{task}");
+        let html =
+            act(&mut hilda(&world).await, &path, &named(&world, "alice", "1"), &[("how", "made")]).await.html;
+        assert!(html.contains(expected), "{task}, {expected}: {html}");
+        assert!(!html.contains("The user has to change") && !html.contains("account is unlocked"), "{html}");
+    }
+}
+
+#[tokio::test]
+async fn the_offered_tasks_follow_the_directory() {
+    let world = World::raised();
+    configure(&world, all());
+    let mut browser = hilda(&world).await;
+    let offers =
+        |html: String| ["/force-change", "must change it", "/unlock-account"].map(|text| html.contains(text));
+    assert_eq!(offers(find(&mut browser, "alice").await.html), [true, true, false]);
+    world.directory.edit("alice", |user| {
+        user.edit_logon_state = |state| {
+            state.enforces_change = Some(false);
+            state.status.locked = true;
+        };
+    });
+    assert_eq!(offers(find(&mut browser, "alice").await.html), [false, false, true]);
+}
