@@ -327,7 +327,7 @@ impl Directory for DemoDirectory {
 
     async fn strictest_lockout(&self) -> Result<Option<DomainLockout>, DirectoryError> {
         self.with_domain("read password rules", |DemoDomain { rules, .. }, _| {
-            Ok(Some(DomainLockout { threshold: rules.lockout_threshold, window: rules.lockout_window }))
+            Ok(Some(DomainLockout::new(rules.lockout_threshold, Some(rules.lockout_window))))
         })
         .await
     }

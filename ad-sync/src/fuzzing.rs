@@ -12,7 +12,7 @@ use crate::users::profile::{self, ProfileAttributes};
 use crate::users::{find, scope, time};
 use crate::{container, kinds};
 use passquorum_domain::authentication::secret::Password;
-use passquorum_domain::directory::{DirectoryKind, DistinguishedName, LoginName, ObjectGuid};
+use passquorum_domain::directory::{DirectoryKind, DistinguishedName, LoginName, ObjectGuid, SearchFilter};
 use passquorum_domain::ports::ResetOptions;
 use passquorum_domain::types::ids::{ConnectionId, RealmId};
 use std::collections::BTreeSet;
@@ -58,6 +58,9 @@ pub fn ldap_answers(data: &[u8]) {
     str::from_utf8(responses).ok().and_then(time::parse_generalized);
     ber::is_start_tls_success(responses);
     ber::parse_policy_error(responses);
+    if let Ok(filter) = String::from_utf8_lossy(responses).parse::<SearchFilter>() {
+        assert!(ldap3::parse_filter(filter.as_str()).is_ok());
+    }
 }
 
 fn run_with_responses(task: u8, responses: &[u8]) -> Result<(), LdapRequestError> {

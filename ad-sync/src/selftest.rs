@@ -128,7 +128,8 @@ impl TestedDomain<'_> {
     ) -> Result<Arc<LdapPool>, DirectoryError> {
         pool::open(
             self.connection,
-            settings,
+            // The test's own users need not match the filters.
+            &LdapsSettings { user_filter: None, disabled_filter: None, ..settings.clone() },
             kinds::dialect_for(settings.kind).schema(),
             servers,
             ReadOnlyControllers::Skip,

@@ -3,9 +3,11 @@
 use super::schema::LdapSchema;
 use ldap3::SearchEntry;
 use passquorum_domain::directory::ObjectGuid;
+use passquorum_domain::email::EmailAddress;
+use std::sync::Arc;
 
 /// Attribute names compare without case.
-pub(crate) struct LdapEntry(pub(super) SearchEntry, pub(super) &'static LdapSchema);
+pub(crate) struct LdapEntry(pub(super) SearchEntry, pub(super) Arc<LdapSchema>);
 
 impl LdapEntry {
     pub(crate) fn dn(&self) -> &str {
@@ -29,6 +31,15 @@ impl LdapEntry {
         let attribute = self.1.attribute_name(attribute);
         let found = self.0.attrs.iter().find(|(name, _)| name.eq_ignore_ascii_case(attribute));
         found.map_or(&[], |(_, values)| values)
+    }
+
+    /// The first valid address in sorted order, or else the first value: servers return values in any order.
+    pub(crate) fn email(&self) -> Option<String> {
+        let values =
+            self.texts("mail").iter().map(|text| passquorum_text::strip_invisible(text).trim().to_owned());
+        values
+            .filter(|text| !text.is_empty())
+            .min_by_key(|text| (text.parse::<EmailAddress>().is_err(), text.to_lowercase()))
     }
 
     /// The first value, if it is a decimal number.

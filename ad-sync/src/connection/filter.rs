@@ -4,7 +4,7 @@ use super::schema::LdapSchema;
 use passquorum_domain::directory::{ComputerName, DistinguishedName, LoginName, ObjectGuid, PersonQuery};
 use passquorum_domain::ports::{ObjectKind, ObjectQuery};
 
-pub(crate) const USER: &str = LdapSchema::ACTIVE_DIRECTORY.user_filter;
+pub(crate) const USER: &str = super::schema::WINDOWS_USERS;
 
 pub(crate) const ANY_OBJECT: &str = "(objectClass=*)";
 pub(crate) const COMPUTER: &str = "(objectCategory=computer)";
@@ -28,10 +28,12 @@ pub(crate) fn user_by_name(schema: &LdapSchema, name: &LoginName, domain: Option
                 .filter(|(_, suffix)| domain.is_some_and(|domain| suffix.to_lowercase() == domain))
                 .map(|(account, _)| format!("({account_attribute}={})", escape(account)));
             let address = escape(address);
-            let implicit = in_domain.unwrap_or_default();
+            let whole =
+                (!schema.kind.is_windows_domain()).then(|| format!("({account_attribute}={address})"));
+            let accounts: String = in_domain.into_iter().chain(whole).collect();
             users_where_selective(
                 schema,
-                &[format!("(|(userPrincipalName={address})(mail={address}){implicit})")],
+                &[format!("(|(userPrincipalName={address})(mail={address}){accounts})")],
             )
         }
         // The attribute's name comes from the configuration, which accepts only valid names.
@@ -102,12 +104,23 @@ pub(crate) fn with_description(schema: &LdapSchema, description: &str, name: &st
 }
 
 pub(crate) fn users_where(schema: &LdapSchema, conditions: &[String]) -> String {
-    format!("(&{}{})", schema.user_filter, conditions.concat())
+    format!("(&{}{})", schema.users(), conditions.concat())
 }
 
 /// The same for conditions that few objects meet. They come first: Samba works from left to right, and would else begin with all users.
 fn users_where_selective(schema: &LdapSchema, conditions: &[String]) -> String {
-    format!("(&{}{})", conditions.concat(), schema.user_filter)
+    format!("(&{}{})", conditions.concat(), schema.users())
+}
+
+/// The users with this `uid`, including those whom the connection's own filter leaves out.
+pub(crate) fn uid_holders(schema: &LdapSchema, uid: &str) -> String {
+    format!("(&{}(|{}{}))", equal("uid", uid), schema.user_filter, schema.users())
+}
+
+/// Those of these objects that meet the condition.
+pub(crate) fn among(schema: &LdapSchema, guids: impl Iterator<Item = ObjectGuid>, condition: &str) -> String {
+    let term = |guid| equal(schema.attribute_name("objectGUID"), schema.guid_format.encode(guid));
+    format!("(&{}{condition})", any_of(guids.map(term)))
 }
 
 pub(crate) fn groups_where(condition: &str) -> String {

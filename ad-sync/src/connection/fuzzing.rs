@@ -23,7 +23,10 @@ pub(crate) async fn scripted_connection(
         password_policy: true,
         ..RootDseInfo::default()
     };
-    Ok(LdapConnection { schema, ..LdapConnection::new(spawn_client(client).await?, root) })
+    Ok(LdapConnection {
+        schema: schema.clone().into(),
+        ..LdapConnection::new(spawn_client(client).await?, root)
+    })
 }
 
 async fn replay_responses(mut client: DuplexStream, mut responses: &[u8]) -> Result<(), LdapGuardError> {

@@ -39,7 +39,7 @@ impl LdapConnection {
             );
             let response = collect_entries(
                 &mut ldap,
-                self.schema,
+                &self.schema,
                 base,
                 Scope::Subtree,
                 filter,

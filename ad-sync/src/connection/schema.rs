@@ -1,14 +1,20 @@
 //! How a kind of server names users, groups and their attributes. This crate and its callers write the names of Active Directory; a
 //! connection translates them in both directions.
 
+use passquorum_domain::config::LdapsSettings;
 use passquorum_domain::directory::{DirectoryKind, ObjectGuid};
 use uuid::Uuid;
 
-#[derive(Debug)]
+/// SAM_NORMAL_USER_ACCOUNT (MS-SAMR 2.2.1.9): no contacts, computers or trusts.
+pub(super) const WINDOWS_USERS: &str =
+    "(&(objectCategory=person)(objectClass=user)(sAMAccountType=805306368))";
+
+#[derive(Debug, Clone)]
 pub(crate) struct LdapSchema {
     pub(crate) kind: DirectoryKind,
-    /// The filter for user accounts.
+    /// The kind's usual filter for user accounts. [`Self::users`] is the one that applies.
     pub(crate) user_filter: &'static str,
+    pub(crate) custom_filters: CustomFilters,
     /// The filter for groups, and the attribute with a group's own name.
     pub(crate) groups: (&'static str, &'static str),
     /// The same for the objects that hold users.
@@ -16,6 +22,18 @@ pub(crate) struct LdapSchema {
     /// Names in Active Directory, each with the one that this server has instead.
     pub(crate) attribute_map: &'static [(&'static str, &'static str)],
     pub(crate) guid_format: GuidFormat,
+}
+
+/// The filters from the settings of a connection.
+#[derive(Debug, Clone)]
+pub(crate) struct CustomFilters {
+    users: Option<String>,
+    /// The negated filter for disabled accounts. An entry for which the server cannot evaluate it does not match, and so is disabled.
+    pub(crate) enabled: Option<String>,
+}
+
+impl CustomFilters {
+    pub(crate) const NONE: Self = Self { users: None, enabled: None };
 }
 
 /// How a server writes what stands for `objectGUID`.
@@ -30,8 +48,8 @@ pub(crate) enum GuidFormat {
 impl LdapSchema {
     pub(crate) const ACTIVE_DIRECTORY: Self = Self {
         kind: DirectoryKind::ActiveDirectory,
-        // SAM_NORMAL_USER_ACCOUNT (MS-SAMR 2.2.1.9): no contacts, computers or trusts.
-        user_filter: "(&(objectCategory=person)(objectClass=user)(sAMAccountType=805306368))",
+        user_filter: WINDOWS_USERS,
+        custom_filters: CustomFilters::NONE,
         groups: ("(objectCategory=group)", "name"),
         containers: (
             "(|(objectCategory=organizationalUnit)(&(objectCategory=container)(!(showInAdvancedViewOnly=TRUE))))",
@@ -40,6 +58,16 @@ impl LdapSchema {
         attribute_map: &[],
         guid_format: GuidFormat::Binary,
     };
+
+    pub(crate) fn with_filters(&self, settings: &LdapsSettings) -> Self {
+        let users = settings.user_filter.as_ref().map(|filter| format!("(&{}(uid=*))", filter.as_str()));
+        let enabled = settings.disabled_filter.as_ref().map(|filter| format!("(!{})", filter.as_str()));
+        Self { custom_filters: CustomFilters { users, enabled }, ..*self }
+    }
+
+    pub(crate) fn users(&self) -> &str {
+        self.custom_filters.users.as_deref().unwrap_or(self.user_filter)
+    }
 
     pub(crate) fn attribute_name<'n>(&self, name: &'n str) -> &'n str {
         self.attribute_map

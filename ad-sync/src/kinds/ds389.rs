@@ -6,7 +6,7 @@ use super::standard::server::{
     CONTAINER_SCHEMA, GROUP_SCHEMA, ServerPolicy, StandardServer, USER_POLICY_ATTR, parse_duration,
     parse_positive,
 };
-use crate::connection::schema::{GuidFormat, LdapSchema};
+use crate::connection::schema::{CustomFilters, GuidFormat, LdapSchema};
 use crate::connection::{AttributeChange, LdapConnection, LdapEntry, filter};
 use crate::error::LdapRequestError;
 use crate::users::dialect::AccountState;
@@ -25,9 +25,12 @@ const EXPIRATION_TIME_ATTR: &str = "passwordExpirationTime";
 const ALLOW_CHANGE_TIME_ATTR: &str = "passwordAllowChangeTime";
 /// In [`UNLOCK_TIME_ATTR`] it means for good.
 const EPOCH_TIME: &str = "19700101000000Z";
+/// In [`EXPIRATION_TIME_ATTR`] it means never.
+const END_OF_TIME: &str = "20380119031407Z";
 
 const SCHEMA: LdapSchema = LdapSchema {
     kind: DirectoryKind::Ds389,
+    custom_filters: CustomFilters::NONE,
     user_filter: "(&(|(objectClass=inetOrgPerson)(objectClass=nsOrgPerson))(uid=*))",
     groups: GROUP_SCHEMA,
     containers: CONTAINER_SCHEMA,
@@ -83,6 +86,12 @@ impl StandardServer for Ds389 {
             EXPIRATION_TIME_ATTR,
             ALLOW_CHANGE_TIME_ATTR,
             "pwdUpdateTime",
+            "lastLoginTime",
+            "createTimestamp",
+            "acctPolicySubentry",
+            "shadowExpire",
+            "shadowLastChange",
+            "shadowMax",
         ]
     }
 
@@ -141,8 +150,9 @@ impl StandardServer for Ds389 {
                 .is_true("passwordExp")
                 .then(|| parse_duration(entry, "passwordMaxAge").unwrap_or(Span::hours(24 * 100))),
             lockout: count("passwordLockout", "passwordMaxFailure", 3)
-                .map(|threshold| DomainLockout { threshold, window }),
+                .map(|threshold| DomainLockout::new(threshold, Some(window))),
             lock_duration: None,
+            max_idle: None,
             forbids_resets: false,
             enforces_must_change: entry.is_true("passwordMustChange"),
             users_may_change: entry.text("passwordChange").is_none() || entry.is_true("passwordChange"),
@@ -163,6 +173,7 @@ impl StandardServer for Ds389 {
         let is_epoch = |attribute| user.text(attribute) == Some(EPOCH_TIME);
         let threshold = policy.lockout.map_or(1, |lockout| lockout.threshold);
         let password_expires = time_of(EXPIRATION_TIME_ATTR)
+            .filter(|_| user.text(EXPIRATION_TIME_ATTR) != Some(END_OF_TIME))
             .filter(|_| policy.maximum_age.is_some() && !is_epoch(EXPIRATION_TIME_ATTR));
         let status = AccountStatus {
             locked: parse_positive(user, RETRY_COUNT_ATTR).is_some_and(|failures| failures >= threshold)

@@ -7,7 +7,7 @@ use super::standard::server::{
     CONTAINER_SCHEMA, GROUP_SCHEMA, ServerPolicy, StandardServer, USER_POLICY_ATTR, parse_duration,
     parse_positive,
 };
-use crate::connection::schema::{GuidFormat, LdapSchema};
+use crate::connection::schema::{CustomFilters, GuidFormat, LdapSchema};
 use crate::connection::{AttributeChange, LdapConnection, LdapEntry, filter};
 use crate::error::LdapRequestError;
 use crate::users::dialect::AccountState;
@@ -18,7 +18,7 @@ use passquorum_domain::directory::{
     AccountStatus, DirectoryKind, DistinguishedName, DomainLockout, DomainPasswordRules, RulesSource,
 };
 use passquorum_domain::ports::DirectoryErrorKind;
-use passquorum_domain::types::time::{Span, Timestamp};
+use passquorum_domain::types::time::Timestamp;
 
 const LOCKED_TIME_ATTR: &str = "pwdAccountLockedTime";
 /// The value of [`LOCKED_TIME_ATTR`] for a disabled account.
@@ -29,6 +29,7 @@ const MUST_CHANGE_ATTR: &str = "pwdReset";
 
 const SCHEMA: LdapSchema = LdapSchema {
     kind: DirectoryKind::Openldap,
+    custom_filters: CustomFilters::NONE,
     user_filter: "(&(objectClass=inetOrgPerson)(uid=*))",
     groups: GROUP_SCHEMA,
     containers: CONTAINER_SCHEMA,
@@ -48,6 +49,7 @@ const POLICY_ATTRS: &[&str] = &[
     "pwdInHistory",
     "pwdMinAge",
     "pwdMaxAge",
+    "pwdMaxIdle",
     "pwdLockout",
     "pwdMaxFailure",
     "pwdFailureCountInterval",
@@ -74,6 +76,10 @@ impl StandardServer for OpenLdap {
             "pwdChangedTime",
             "pwdStartTime",
             "pwdEndTime",
+            "pwdLastSuccess",
+            "shadowExpire",
+            "shadowLastChange",
+            "shadowMax",
         ]
     }
 
@@ -90,7 +96,7 @@ impl StandardServer for OpenLdap {
             parse_positive(entry, "pwdCheckQuality").and(parse_positive(entry, "pwdMinLength")).unwrap_or(0);
         let history = parse_positive(entry, "pwdInHistory").unwrap_or(0);
         // Without an interval only a successful bind clears the failures.
-        let window = parse_duration(entry, "pwdFailureCountInterval").unwrap_or(Span::hours(24 * 30));
+        let window = parse_duration(entry, "pwdFailureCountInterval");
         ServerPolicy {
             rules: DomainPasswordRules {
                 source,
@@ -103,8 +109,9 @@ impl StandardServer for OpenLdap {
             maximum_age: parse_duration(entry, "pwdMaxAge"),
             lockout: parse_positive(entry, "pwdMaxFailure")
                 .filter(|_| entry.is_true("pwdLockout"))
-                .map(|threshold| DomainLockout { threshold, window }),
+                .map(|threshold| DomainLockout::new(threshold, window)),
             lock_duration: parse_duration(entry, "pwdLockoutDuration"),
+            max_idle: parse_duration(entry, "pwdMaxIdle").filter(|_| entry.is_true("pwdLockout")),
             enforces_must_change: entry.is_true("pwdMustChange"),
             users_may_change: entry.text("pwdAllowUserChange").is_none()
                 || entry.is_true("pwdAllowUserChange"),
@@ -160,10 +167,12 @@ impl StandardServer for OpenLdap {
         let has_ended = time_of(LOCKED_TIME_ATTR)
             .zip(policy.lock_duration)
             .is_some_and(|(since, duration)| since.plus(duration) <= now);
+        let is_idle =
+            time_of("pwdLastSuccess").zip(policy.max_idle).is_some_and(|(last, max)| last.plus(max) < now);
         let password_set = time_of("pwdChangedTime");
         let password_expires = password_set.zip(policy.maximum_age).map(|(set, age)| set.plus(age));
         let status = AccountStatus {
-            locked: user.text(LOCKED_TIME_ATTR).is_some() && !disabled && !has_ended,
+            locked: !disabled && (is_idle || (user.text(LOCKED_TIME_ATTR).is_some() && !has_ended)),
             disabled,
             expired: time_of("pwdEndTime").is_some_and(|end| end <= now)
                 || time_of("pwdStartTime").is_some_and(|start| now < start),

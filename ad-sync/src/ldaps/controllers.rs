@@ -3,7 +3,7 @@
 
 use crate::connection::dns::DnsResolver;
 use crate::connection::schema::LdapSchema;
-use crate::connection::{LdapConnectError, LdapConnection, LdapEntry, connect, filter, tls};
+use crate::connection::{LdapConnectError, LdapConnection, LdapEntry, connect, filter};
 use crate::error::{self, LdapRequestError};
 use crate::pool::{self, BindPassword, BindPurpose, ControllerPreference, LdapPool, ReadOnlyControllers};
 use futures::{StreamExt as _, stream};
@@ -12,7 +12,6 @@ use passquorum_domain::directory::ControllerAddress;
 use passquorum_domain::ports::{DirectoryError, DirectoryErrorKind, Entropy};
 use passquorum_domain::state::controllers::{ControllerObservation, ProbeResults};
 use passquorum_domain::types::ids::ConnectionId;
-use passquorum_domain::types::tls_failure::TlsFailure;
 use passquorum_rules::controller::probe::{self, ProbeKind};
 use passquorum_rules::controller::published::RulesVersion;
 use passquorum_rules::controller::report::{self, AgentReport};
@@ -105,10 +104,7 @@ impl LdapsControllers {
             Arc::clone(&resolver),
             bind_password.clone(),
         )?;
-        let untrusted = |_| {
-            error::from_kind("the domain connection", "open", DirectoryErrorKind::Tls(TlsFailure::UnknownCa))
-        };
-        let tls = tls::client_config(&settings.authorities).map_err(untrusted)?;
+        let tls = Arc::clone(&pool.tls);
         Ok(Self {
             pool,
             resolver,

@@ -12,6 +12,7 @@ use passquorum_domain::directory::{DistinguishedName, LoginName};
 use passquorum_domain::ports::directory_probe::{ControllerFailure, DirectoryProbe};
 use passquorum_domain::ports::{CheckOutcome, DirectoryError, DirectoryErrorKind};
 use passquorum_domain::types::health_report::{Expiry, ExpiryKind};
+use passquorum_domain::types::time::Span;
 use tokio::time::Instant;
 
 const OPERATION: &str = "probe";
@@ -119,7 +120,10 @@ impl LdapsDirectory {
         }
         if with_lockout {
             let lockout = self.dialect.strictest_lockout(connection).await.ok().flatten();
-            probe.lockout_window = lockout.map(|lockout| lockout.window);
+            // With an unlimited window, repeated binds lock the access account however rare they are.
+            probe.lockout_window = lockout.and_then(|lockout| {
+                if lockout.has_unlimited_window { Some(Span(u64::MAX)) } else { lockout.window }
+            });
         }
     }
 

@@ -81,7 +81,7 @@ fn directory(source: &FakeController, targets: &[&FakeController]) -> LdapsDirec
             name: "svc".to_owned(),
             password: "Svc-Passw0rd-1".into(),
             user_scope: (
-                &crate::connection::schema::LdapSchema::ACTIVE_DIRECTORY,
+                crate::connection::schema::LdapSchema::ACTIVE_DIRECTORY.into(),
                 "DC=corp,DC=example,DC=test".to_owned().try_into().unwrap(),
             ),
         };

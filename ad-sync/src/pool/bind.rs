@@ -55,7 +55,7 @@ pub(crate) struct BindAccount {
     pub(crate) name: String,
     pub(crate) password: BindPassword,
     /// The schema and the search base of the users whom it serves.
-    pub(crate) user_scope: (&'static LdapSchema, DistinguishedName),
+    pub(crate) user_scope: (Arc<LdapSchema>, DistinguishedName),
 }
 
 type DialResult = Result<UnboundConnection, LdapConnectError>;
@@ -135,7 +135,7 @@ impl LdapPool {
             }
             _ => {}
         }
-        bound?.for_users(schema, base).map(Some)
+        bound?.for_users(Arc::clone(schema), base).map(Some)
     }
 }
 

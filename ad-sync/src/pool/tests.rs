@@ -9,7 +9,7 @@ fn pool(servers: &[&str]) -> Arc<LdapPool> {
         name: "svc".to_owned(),
         password: "secret".into(),
         user_scope: (
-            &LdapSchema::ACTIVE_DIRECTORY,
+            LdapSchema::ACTIVE_DIRECTORY.into(),
             "DC=corp,DC=example,DC=test".to_owned().try_into().unwrap(),
         ),
     };

@@ -37,8 +37,9 @@ pub(crate) async fn find_user(
     let entries = connection
         .search(base.as_str(), Scope::Subtree, &filter, &record_attributes(dialect), MAX_NAME_MATCHES)
         .await?;
+    let principal = if connection.schema().is_microsoft() { "userPrincipalName" } else { "uid" };
     let implicit = |entry: &LdapEntry| implicit_upn(entry.text("sAMAccountName")?, &parse_dn(entry.dn())?);
-    match name.best_matches(entries, |entry| entry.text("userPrincipalName"), implicit).as_slice() {
+    match name.best_matches(entries, |entry| entry.text(principal), implicit).as_slice() {
         [] => Ok(UserLookup::NotFound),
         [entry] => Ok(UserLookup::One(Box::new(load_record(dialect, connection, origin, entry).await?))),
         _ => Ok(UserLookup::Ambiguous),
@@ -165,7 +166,7 @@ pub(crate) fn build_record(
         display_name: text("displayName").or_else(|| text("cn")).unwrap_or_else(|| account.clone()),
         account,
         upn: text("userPrincipalName"),
-        email: text("mail"),
+        email: entry.email(),
         status: state.status,
         password_set: state.password_set,
     })

@@ -35,6 +35,9 @@ pub(crate) fn directory(controllers: &[&FakeController]) -> Arc<dyn Directory> {
         push_sites: Vec::new(),
         kind: Default::default(),
         passwords_only: false,
+        user_filter: None,
+        disabled_filter: None,
+        client_certificate: None,
         protected_groups: Vec::new(),
     };
     open(&settings, "Svc-Passw0rd-1")

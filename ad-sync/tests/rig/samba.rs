@@ -29,6 +29,9 @@ pub(crate) fn settings(samba: &DomainController, servers: &[&str]) -> LdapsSetti
         push_sites: Vec::new(),
         kind: Default::default(),
         passwords_only: false,
+        user_filter: None,
+        disabled_filter: None,
+        client_certificate: None,
         protected_groups: Vec::new(),
     }
 }

@@ -35,6 +35,9 @@ pub(crate) fn settings(
         push_sites: Vec::new(),
         kind,
         passwords_only: false,
+        user_filter: None,
+        disabled_filter: None,
+        client_certificate: None,
         protected_groups: Vec::new(),
     }
 }

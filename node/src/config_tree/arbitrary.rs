@@ -97,6 +97,9 @@ fn endpoint() -> impl Strategy<Value = DirectoryEndpoint> {
                 push_sites,
                 kind: Default::default(),
                 passwords_only: false,
+                user_filter: None,
+                disabled_filter: None,
+                client_certificate: None,
                 protected_groups: Vec::new(),
             })
         },

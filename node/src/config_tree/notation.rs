@@ -111,7 +111,18 @@ pub(super) const CONNECTION_NOTATION: FileNotation = FileNotation {
     values: &[("endpoint.ldaps.bind_password", ValueNotation::Secret)],
     order: &[(
         "endpoint.ldaps",
-        &["servers", "base", "bind_name", "bind_password", "push_sites", "protected_groups", "authorities"],
+        &[
+            "servers",
+            "base",
+            "bind_name",
+            "bind_password",
+            "push_sites",
+            "protected_groups",
+            "user_filter",
+            "disabled_filter",
+            "client_certificate",
+            "authorities",
+        ],
     )],
 };
 

@@ -8,6 +8,7 @@ mod kind;
 mod login_name;
 mod password_rules;
 mod person_query;
+mod search_filter;
 mod server;
 
 pub use ad_site::AdSite;
@@ -18,6 +19,7 @@ pub use kind::{DirectoryKind, ParseDirectoryKindError};
 pub use login_name::{LoginName, implicit_upn};
 pub use password_rules::{DomainLockout, DomainPasswordAges, DomainPasswordRules, RulesSource};
 pub use person_query::{PersonQuery, extract_digits};
+pub use search_filter::{ParseSearchFilterError, SearchFilter};
 pub use server::{
     AddressError, CLIENT_CONTROLLER, ControllerAddress, DEFAULT_CONTROLLER, START_TLS_SCHEME, ServerEntry,
 };

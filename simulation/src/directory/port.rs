@@ -66,7 +66,7 @@ impl Directory for SimulatedDirectory {
         self.call("read password rules", AccessKind::Read, |domain, _, _| {
             let threshold = domain.rules.lockout_threshold;
             let window = domain.rules.lockout_duration;
-            Ok(Some(DomainLockout { threshold, window }))
+            Ok(Some(DomainLockout::new(threshold, Some(window))))
         })
         .await
     }

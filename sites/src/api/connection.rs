@@ -26,6 +26,8 @@ use passquorum_sites_engine::configuration::service_secrets;
 use passquorum_sites_engine::ports::Ports;
 use serde::Deserialize;
 use std::collections::{BTreeMap, BTreeSet};
+use std::fmt::Display;
+use std::str::FromStr;
 
 /// A connection as a caller sends it.
 #[derive(Deserialize)]
@@ -43,6 +45,7 @@ struct NewConnection {
 
 #[derive(Deserialize)]
 #[serde(rename_all = "kebab-case")]
+#[expect(clippy::large_enum_variant, reason = "a request has one")]
 enum NewEndpoint {
     Ldaps(NewLdaps),
     Embedded,
@@ -70,6 +73,10 @@ struct NewLdaps {
     /// If missing, the present groups stay.
     #[serde(default)]
     protected_groups: Option<Vec<String>>,
+    /// If one of these three is missing, the present value stays. An empty one removes it.
+    user_filter: Option<String>,
+    disabled_filter: Option<String>,
+    client_certificate: Option<String>,
 }
 
 /// `PUT /api/v1/connections/{id}`: adds the connection, or replaces the one with this id.
@@ -213,6 +220,20 @@ fn seal_password(ports: &Ports, id: ConnectionId, plaintext: &ClearPassword) -> 
     Ok(ports.vault.seal(KeyPurpose::ServiceAccount, id.0.as_bytes(), password.expose().as_bytes())?)
 }
 
+fn update_optional<T: Clone + FromStr<Err: Display>>(
+    field: &str,
+    input: Option<&str>,
+    stored: Option<&T>,
+) -> Result<Option<T>, ApiError> {
+    match input {
+        None => Ok(stored.cloned()),
+        Some("") => Ok(None),
+        Some(text) => {
+            text.parse::<T>().map(Some).map_err(|error| ApiError::bad_input(field, error.to_string()))
+        }
+    }
+}
+
 fn build_ldaps_settings(
     ports: &Ports,
     current: &RealmConfig,
@@ -273,5 +294,20 @@ fn build_ldaps_settings(
         kind,
         passwords_only,
         protected_groups,
+        user_filter: update_optional(
+            "endpoint.ldaps.user_filter",
+            request.user_filter.as_deref(),
+            stored.and_then(|stored| stored.user_filter.as_ref()),
+        )?,
+        disabled_filter: update_optional(
+            "endpoint.ldaps.disabled_filter",
+            request.disabled_filter.as_deref(),
+            stored.and_then(|stored| stored.disabled_filter.as_ref()),
+        )?,
+        client_certificate: update_optional(
+            "endpoint.ldaps.client_certificate",
+            request.client_certificate.as_deref(),
+            stored.and_then(|stored| stored.client_certificate.as_ref()),
+        )?,
     })
 }

@@ -53,6 +53,9 @@ pub(crate) async fn world() -> World {
         push_sites: Vec::new(),
         kind: DirectoryKind::Openldap,
         passwords_only: true,
+        user_filter: None,
+        disabled_filter: None,
+        client_certificate: None,
         protected_groups: Vec::new(),
     };
     let excluded_groups = vec![DistinguishedName::parse(EXCLUDED).unwrap()];

@@ -139,6 +139,9 @@ async fn domain_outage_affects_only_dependent_users() {
             push_sites: Vec::new(),
             kind: Default::default(),
             passwords_only: false,
+            user_filter: None,
+            disabled_filter: None,
+            client_certificate: None,
             protected_groups: Vec::new(),
         });
     }
@@ -225,6 +228,9 @@ fn shared() -> World {
         push_sites: Vec::new(),
         kind: Default::default(),
         passwords_only: false,
+        user_filter: None,
+        disabled_filter: None,
+        client_certificate: None,
         protected_groups: Vec::new(),
     });
     world.consensus.configure(ConfigChange::PutConnection(Box::new(connection)));

@@ -80,7 +80,7 @@ pub(crate) async fn strictest_lockout(
     const PSO_LOCKOUT_ATTRS: [&str; 2] = ["msDS-LockoutThreshold", "msDS-LockoutObservationWindow"];
     let lockout = |entry: &LdapEntry, [threshold, window]: [&str; 2]| {
         let threshold = u32_attribute(entry, threshold).filter(|threshold| *threshold > 0)?;
-        Some(DomainLockout { threshold, window: Span(entry.number(window)?.unsigned_abs() / 10_000) })
+        Some(DomainLockout::new(threshold, Some(Span(entry.number(window)?.unsigned_abs() / 10_000))))
     };
     let head = connection.read(connection.domain(), filter::ANY_OBJECT, &DOMAIN_LOCKOUT_ATTRS).await?;
     let head = head.ok_or(LdapRequestError::Reason(DirectoryErrorKind::AccessDenied))?;

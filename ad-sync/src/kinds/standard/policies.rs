@@ -1,6 +1,7 @@
 //! Finds the password policy of each user of one request.
 
 use super::server::{ServerPolicy, StandardServer, USER_POLICY_ATTR};
+use super::{inactivity, unix};
 use crate::connection::{LdapConnection, LdapEntry, filter};
 use crate::error::LdapRequestError;
 use crate::users::dialect::AccountState;
@@ -14,6 +15,19 @@ use std::time::{SystemTime, UNIX_EPOCH};
 pub(super) fn now() -> Timestamp {
     let since_epoch = SystemTime::now().duration_since(UNIX_EPOCH).map_or(0, |span| span.as_millis());
     Timestamp(u64::try_from(since_epoch).unwrap_or(u64::MAX))
+}
+
+/// Adds what the password policy does not decide.
+pub(super) async fn complete_states(
+    connection: &LdapConnection,
+    users: &[LdapEntry],
+    states: &mut [AccountState],
+) -> Result<(), LdapRequestError> {
+    for (user, state) in users.iter().zip(states.iter_mut()) {
+        unix::apply_shadow_dates(connection, user, state, now());
+    }
+    unix::apply_disabled_filter(connection, users, states).await?;
+    inactivity::apply(connection, users, states, now()).await
 }
 
 /// Reads each policy once.
@@ -86,6 +100,8 @@ impl PolicyUser {
             identity::read_entry(connection, guid, &[server.state_attributes(), extra_attributes].concat())
                 .await?;
         let policy = ServerPolicyCache::read(server, connection).await?.policy_for(&entry).await?;
-        Ok(Self { state: server.account_state(&entry, &policy, now()), entry, policy })
+        let mut state = server.account_state(&entry, &policy, now());
+        complete_states(connection, std::slice::from_ref(&entry), std::slice::from_mut(&mut state)).await?;
+        Ok(Self { entry, policy, state })
     }
 }

@@ -54,6 +54,15 @@ pub struct ConnectionArgs {
     /// change]
     #[arg(long = "protected-group", value_name = "DN")]
     pub protected_groups: Vec<String>,
+    /// OpenLDAP and 389: an LDAP filter for the entries that are users; '' for the usual classes [default: no change]
+    #[arg(long, value_name = "FILTER")]
+    pub user_filter: Option<String>,
+    /// OpenLDAP and 389: an LDAP filter for users who count as disabled; '' for none [default: no change]
+    #[arg(long, value_name = "FILTER")]
+    pub disabled_filter: Option<String>,
+    /// The absolute path of a PEM file on each node, with a TLS client certificate and its key; '' for none [default: no change]
+    #[arg(long, value_name = "PATH")]
+    pub client_certificate: Option<String>,
     /// The user attribute that stores the encrypted Q&A profile [default: no change; for a new connection, comment, or
     /// carLicense on OpenLDAP and 389]
     #[arg(long)]

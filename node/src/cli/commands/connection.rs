@@ -13,7 +13,7 @@ use http::{HeaderName, Method, header};
 use passquorum_ad_sync::{DnsResolver, discovery};
 use passquorum_domain::config::{INVALID_BASE_MESSAGE, RealmConfig};
 use passquorum_domain::directory::{
-    AdSite, ControllerAddress, DirectoryKind, DistinguishedName, ServerEntry,
+    AdSite, ControllerAddress, DirectoryKind, DistinguishedName, SearchFilter, ServerEntry,
 };
 use passquorum_domain::ports::random_uuid;
 use passquorum_domain::types::finding::Finding;
@@ -85,6 +85,13 @@ fn validate_args(args: &ConnectionArgs) -> Result<(), CliError> {
             ))
         })?;
     }
+    for (option, filter) in
+        [("--user-filter", &args.user_filter), ("--disabled-filter", &args.disabled_filter)]
+    {
+        if let Some(filter) = filter.as_ref().filter(|filter| !filter.is_empty()) {
+            filter.parse::<SearchFilter>().map_err(|error| CliError::usage(format!("{option}: {error}")))?;
+        }
+    }
     for site in args.push_sites.iter().filter(|site| !site.is_empty()) {
         AdSite::parse(site).map_err(|error| {
             CliError::usage(format!(
@@ -132,6 +139,9 @@ fn request_body(args: &ConnectionArgs, ca_pem: &str, password: &str) -> Value {
         ("kind", json!(args.kind)),
         ("passwords_only", json!(args.passwords_only)),
         ("protected_groups", json!(groups)),
+        ("user_filter", json!(args.user_filter)),
+        ("disabled_filter", json!(args.disabled_filter)),
+        ("client_certificate", json!(args.client_certificate)),
     ]
     .into_iter();
     if let Some(fields) = ldaps.as_object_mut() {

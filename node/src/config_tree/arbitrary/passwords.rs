@@ -63,10 +63,11 @@ pub(super) fn with_systems(config: BoxedStrategy<RealmConfig>) -> impl Strategy<
         let Some((kind, label, groups, token)) = sample else { return config };
         let id = uuid::Uuid::from_u128(0x5157);
         let sealed = Sealed(Blob::from(&token[..]));
+        let filter = (kind == DirectoryKind::Openldap).then_some(r"(cn=\22*)");
         let ldaps = json!({
             "servers": ["ldaps://ldap.example"], "base": "DC=systems", "authorities": "-----BEGIN CERTIFICATE-----",
             "bind_name": "CN=svc,DC=systems", "bind_password": sealed, "kind": kind, "passwords_only": true,
-            "protected_groups": groups,
+            "protected_groups": groups, "user_filter": filter, "disabled_filter": filter, "client_certificate": "/etc/ldap.pem",
         });
         let connection =
             json!({ "id": id, "alias": "Connected directory", "endpoint": { "Ldaps": ldaps }, "profile_attribute": "comment" });

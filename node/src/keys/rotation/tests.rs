@@ -80,6 +80,9 @@ impl World {
             push_sites: Vec::new(),
             kind: Default::default(),
             passwords_only: false,
+            user_filter: None,
+            disabled_filter: None,
+            client_certificate: None,
             protected_groups: Vec::new(),
         };
         let connection = DomainConnection {

@@ -3,6 +3,7 @@
 use super::{ConfigValidator, RealmConfig, ValidationError};
 use crate::directory::{
     AdSite, CLIENT_CONTROLLER, DEFAULT_CONTROLLER, DirectoryKind, DistinguishedName, START_TLS_SCHEME,
+    SearchFilter,
 };
 use crate::types::document;
 use crate::types::feature_level::FeatureLevel;
@@ -29,6 +30,7 @@ pub struct DomainConnection {
 
 /// How a domain is reached.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[expect(clippy::large_enum_variant, reason = "only the demo has the small variant")]
 pub enum DirectoryEndpoint {
     /// Domain controllers over LDAPS.
     Ldaps(LdapsSettings),
@@ -65,6 +67,15 @@ pub struct LdapsSettings {
     /// Their members are protected accounts, beside those that Active Directory protects.
     #[serde(default, with = "document::only", skip_serializing_if = "Vec::is_empty")]
     pub protected_groups: Vec<DistinguishedName>,
+    /// Which entries are users, in place of the kind's usual classes.
+    #[serde(default, with = "document::only", skip_serializing_if = "Option::is_none")]
+    pub user_filter: Option<SearchFilter>,
+    /// Which users are disabled, beside those that the server marks.
+    #[serde(default, with = "document::only", skip_serializing_if = "Option::is_none")]
+    pub disabled_filter: Option<SearchFilter>,
+    /// The path of a PEM file on each node, with a TLS client certificate and its key.
+    #[serde(default, with = "document::only", skip_serializing_if = "Option::is_none")]
+    pub client_certificate: Option<String>,
 }
 
 /// The start of an entry in [`LdapsSettings::servers`] for controllers that DNS names.
@@ -81,7 +92,11 @@ impl LdapsSettings {
             self.servers.iter().filter_map(|server| server.strip_prefix(DNS_SCHEME)?.split_once('/'));
         let sites = dns_entries.filter_map(|(_, site)| AdSite::parse(site.trim_end_matches('/')).ok());
         let starts_tls = self.servers.iter().any(|server| server.starts_with(START_TLS_SCHEME));
-        if !self.protected_groups.is_empty() {
+        if !self.protected_groups.is_empty()
+            || self.user_filter.is_some()
+            || self.disabled_filter.is_some()
+            || self.client_certificate.is_some()
+        {
             FeatureLevel::NINTH
         } else if starts_tls || self.passwords_only || !self.kind.is_default() {
             FeatureLevel::EIGHTH
@@ -136,6 +151,22 @@ impl RealmConfig {
 }
 
 impl ConfigValidator {
+    pub(super) fn check_account_filters(&mut self, config: &RealmConfig) {
+        for (index, connection) in config.connections.iter().enumerate() {
+            let Some(ldaps) = connection.ldaps() else { continue };
+            for (field, filter) in
+                [("user_filter", &ldaps.user_filter), ("disabled_filter", &ldaps.disabled_filter)]
+            {
+                if filter.is_some() && !matches!(ldaps.kind, DirectoryKind::Openldap | DirectoryKind::Ds389) {
+                    self.add_error(
+                        format!("connections[{index}].{field}"),
+                        ValidationError::FilterUnsupported(ldaps.kind),
+                    );
+                }
+            }
+        }
+    }
+
     /// Refuses what only a Windows domain has, for connections of other kinds.
     pub(super) fn check_windows_domains(&mut self, config: &RealmConfig) {
         let general = &config.general;

@@ -376,6 +376,8 @@ pub enum ValidationError {
     IncompleteClient,
     #[error("only Active Directory has this, and the connection leads to {0}; remove it")]
     OnlyActiveDirectory(DirectoryKind),
+    #[error("this filter is for OpenLDAP and 389, and the connection leads to {0}; remove it")]
+    FilterUnsupported(DirectoryKind),
     #[error("this connection only gets passwords, and no user comes from it; name another one")]
     ConnectionWithoutUsers,
     #[error(

@@ -51,15 +51,30 @@ pub struct DomainPasswordAges {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct DomainLockout {
     pub threshold: u32,
-    /// The domain forgets wrong passwords this long after the last one.
-    pub window: Span,
+    /// The domain forgets wrong passwords this long after the last one. `None` if no policy has a limited window.
+    pub window: Option<Span>,
+    /// Whether some policy counts wrong passwords until a right one comes.
+    pub has_unlimited_window: bool,
 }
 
 impl DomainLockout {
+    /// A longer window, such as 99,999 minutes, stands for "unlimited".
+    const MAX_WINDOW: Span = Span::days(1);
+
+    #[must_use]
+    pub fn new(threshold: u32, window: Option<Span>) -> Self {
+        let window = window.filter(|window| *window <= Self::MAX_WINDOW);
+        Self { threshold, window, has_unlimited_window: window.is_none() }
+    }
+
     /// A lockout that is reached no later than either.
     #[must_use]
     pub fn stricter(self, other: Self) -> Self {
-        Self { threshold: self.threshold.min(other.threshold), window: self.window.max(other.window) }
+        Self {
+            threshold: self.threshold.min(other.threshold),
+            window: self.window.max(other.window),
+            has_unlimited_window: self.has_unlimited_window || other.has_unlimited_window,
+        }
     }
 }
 
@@ -74,4 +89,19 @@ pub enum RulesSource {
     UnreadablePso(DistinguishedName),
     /// The server does not show its rules to the access account, so its verdict is the only one.
     Unreadable,
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_unlimited_window_does_not_lengthen_a_limited_one() {
+        let limited = DomainLockout::new(5, Some(Span::hours(2)));
+        assert!(!limited.has_unlimited_window);
+        for window in [None, Some(Span::minutes(99_999)), Some(Span(u64::MAX))] {
+            let expected = DomainLockout { threshold: 3, has_unlimited_window: true, ..limited };
+            assert_eq!(DomainLockout::new(3, window).stricter(limited), expected);
+        }
+    }
 }

@@ -10,8 +10,14 @@ use std::str::FromStr;
 pub struct EmailAddress(String);
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
-#[error("this is not an email address; use one such as alice@corp.example, without a name around it")]
-pub struct ParseEmailAddressError;
+pub enum ParseEmailAddressError {
+    #[error("this is not an email address; use one such as alice@corp.example, without a name around it")]
+    Malformed,
+    #[error(
+        "an international email domain is not supported; use its ASCII form, with xn--, or another address"
+    )]
+    InternationalDomain,
+}
 
 impl EmailAddress {
     #[must_use]
@@ -56,7 +62,7 @@ impl FromStr for EmailAddress {
     /// Accepts the forms that need no quoting (RFC 5321 4.1.2, `Dot-string "@" Domain`).
     fn from_str(text: &str) -> Result<Self, ParseEmailAddressError> {
         let text = text.trim();
-        let (local, domain) = text.split_once('@').ok_or(ParseEmailAddressError)?;
+        let (local, domain) = text.split_once('@').ok_or(ParseEmailAddressError::Malformed)?;
         let is_atom_char = |c: char| c.is_ascii_alphanumeric() || "!#$%&'*+-/=?^_`{|}~".contains(c);
         let is_valid_local = local.len() <= 64
             && local.split('.').all(|part| !part.is_empty() && part.chars().all(is_atom_char));
@@ -64,11 +70,18 @@ impl FromStr for EmailAddress {
             (1..=63).contains(&part.len())
                 && !part.starts_with('-')
                 && !part.ends_with('-')
-                && part.chars().all(|c| c.is_ascii_alphanumeric() || c == '-')
+                && part.chars().all(|c| c.is_alphanumeric() || c == '-')
         };
         let is_valid =
             is_valid_local && domain.len() <= 253 && text.len() <= 254 && domain.split('.').all(is_label);
-        if is_valid { Ok(Self(text.to_owned())) } else { Err(ParseEmailAddressError) }
+        if !is_valid {
+            return Err(ParseEmailAddressError::Malformed);
+        }
+        if domain.is_ascii() {
+            Ok(Self(text.to_owned()))
+        } else {
+            Err(ParseEmailAddressError::InternationalDomain)
+        }
     }
 }
 
@@ -121,6 +134,14 @@ mod tests {
         ] {
             assert!(bad.parse::<EmailAddress>().is_err(), "{bad:?}");
         }
+    }
+
+    #[test]
+    fn an_international_domain_is_named_as_the_cause() {
+        for text in ["a@müller.example", "a@пример.example"] {
+            assert_eq!(text.parse::<EmailAddress>(), Err(ParseEmailAddressError::InternationalDomain));
+        }
+        assert!("a@xn--mller-kva.example".parse::<EmailAddress>().is_ok());
     }
 
     proptest! {

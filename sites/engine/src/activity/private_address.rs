@@ -21,7 +21,7 @@ use crate::visitor::FormData;
 use crate::visitor::step_form::{Paragraph, StepButton, StepField, StepForm, TextInputKind};
 use async_trait::async_trait;
 use passquorum_domain::directory::{UserRecord, UserRef};
-use passquorum_domain::email::EmailAddress;
+use passquorum_domain::email::{EmailAddress, ParseEmailAddressError};
 use passquorum_domain::policy::profile::{DirectoryProfile, RequirementsDigest};
 use passquorum_domain::policy::qa::QaProfile;
 use passquorum_domain::policy::workflow::{EmailCodeAuthentication, RegisterPrivateAddress};
@@ -241,7 +241,10 @@ fn parse_private_address(
     if input.trim().is_empty() {
         return Err(text::FIELD_EMPTY);
     }
-    let address: EmailAddress = input.parse().map_err(|_| text::NOT_AN_ADDRESS)?;
+    let address: EmailAddress = input.parse().map_err(|error| match error {
+        ParseEmailAddressError::Malformed => text::NOT_AN_ADDRESS,
+        ParseEmailAddressError::InternationalDomain => text::INTERNATIONAL_DOMAIN,
+    })?;
     let work_address = notify::email_address(record);
     let sender = context.config().general.email.as_ref().map(|email| &email.sender);
     if work_address.iter().chain(sender).any(|internal| internal.shares_domain(&address)) {

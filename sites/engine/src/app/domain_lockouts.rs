@@ -17,8 +17,6 @@ const CACHE_TTL: Span = Span::minutes(5);
 const RETRY_DELAY: Span = Span::seconds(30);
 /// The domain gets a password a little later than the realm counts it, and has its own clock.
 const CLOCK_MARGIN: Span = Span::minutes(1);
-/// The longest lock, for a domain that never forgets wrong passwords.
-const MAX_LOCK_DURATION: Span = Span::days(30);
 
 /// Each lockout with the time until which it is kept.
 type CachedLockouts = BTreeMap<ConnectionId, (Option<DomainLockout>, Timestamp)>;
@@ -37,8 +35,9 @@ impl DomainLockouts {
         for connection in config.user_connections() {
             lockouts.extend(self.load_lockout(ports, connection.id).await);
         }
-        let DomainLockout { threshold, window } = lockouts.into_iter().reduce(DomainLockout::stricter)?;
-        let span = Span(window.min(MAX_LOCK_DURATION).0 + CLOCK_MARGIN.0);
+        let DomainLockout { threshold, window, .. } = lockouts.into_iter().reduce(DomainLockout::stricter)?;
+        // No wait outlasts an unlimited window, so the realm's usual lock applies.
+        let span = Span(window.unwrap_or(LockoutSettings::DEFAULT.duration).0 + CLOCK_MARGIN.0);
         Some(LockoutSettings {
             threshold: threshold.saturating_sub(1).max(1),
             duration: span,

@@ -112,6 +112,8 @@ pub const ALL_SECTIONS: &[SettingsSection] = &[
             &[connection::SEARCH_BASE],
             connection::PUSH_SITES,
             connection::PROTECTED_GROUPS,
+            connection::ACCOUNT_FILTERS,
+            connection::CLIENT_CERTIFICATE,
             connection::TRUSTED_CAS,
             connection::ACCESS_ACCOUNT,
             &[connection::BIND_PASSWORD],

@@ -177,6 +177,9 @@ fn the_schemas_name_each_event_and_right_and_the_fields_that_came_later() {
         push_sites: vec![AdSite::parse("Bonn").unwrap()],
         kind: Default::default(),
         passwords_only: false,
+        user_filter: None,
+        disabled_filter: None,
+        client_certificate: None,
         protected_groups: Vec::new(),
     };
     for (schema, field, names) in [

@@ -43,6 +43,9 @@ impl Api {
             push_sites: Vec::new(),
             kind: Default::default(),
             passwords_only: false,
+            user_filter: None,
+            disabled_filter: None,
+            client_certificate: None,
             protected_groups: Vec::new(),
         });
         self.consensus.configure(ConfigChange::PutConnection(Box::new(connection)));

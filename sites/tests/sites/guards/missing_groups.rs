@@ -99,6 +99,9 @@ async fn notices_and_explanations_name_a_missing_protected_group() {
         push_sites: Vec::new(),
         kind: Default::default(),
         passwords_only: false,
+        user_filter: None,
+        disabled_filter: None,
+        client_certificate: None,
         protected_groups: vec![group("Wheel").group],
     };
     let mut connection = config(&world).connections.remove(0);

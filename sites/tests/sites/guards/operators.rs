@@ -59,6 +59,9 @@ async fn self_service_never_tries_the_password_of_an_access_account() {
         push_sites: Vec::new(),
         kind: Default::default(),
         passwords_only: false,
+        user_filter: None,
+        disabled_filter: None,
+        client_certificate: None,
         protected_groups: Vec::new(),
     });
     world.consensus.configure(ConfigChange::PutConnection(Box::new(connection)));

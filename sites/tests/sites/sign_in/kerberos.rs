@@ -53,6 +53,9 @@ fn accepting() -> World {
         push_sites: Vec::new(),
         kind: Default::default(),
         passwords_only: false,
+        user_filter: None,
+        disabled_filter: None,
+        client_certificate: None,
         protected_groups: Vec::new(),
     });
     world.consensus.configure(ConfigChange::PutConnection(Box::new(connection)));

@@ -46,8 +46,8 @@ classify! {
     }
     config::LdapsSettings {
         modelled: base, kind;
-        worst_case: passwords_only, protected_groups;
-        trusted: servers, authorities, bind_name, bind_password, push_sites;
+        worst_case: passwords_only, protected_groups, user_filter, disabled_filter;
+        trusted: servers, authorities, bind_name, bind_password, push_sites, client_certificate;
     }
     config::LogonSettings { worst_case: list_domains, identifier, search; }
     config::OfflineSettings { trusted: computers, address; }

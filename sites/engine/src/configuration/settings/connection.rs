@@ -67,6 +67,28 @@ pub const PROTECTED_GROUPS: &[Setting] = &[setting(
     SettingInput::Lines,
 )];
 
+pub const ACCOUNT_FILTERS: &[Setting] = &[
+    setting(
+        "user_filter",
+        "User filter",
+        "OpenLDAP and 389 only. An LDAP filter for the entries that are users, such as (objectClass=posixAccount). Leave empty for inetOrgPerson.",
+        SettingInput::OptionalLine,
+    ),
+    setting(
+        "disabled_filter",
+        "Filter for disabled accounts",
+        "OpenLDAP and 389 only. Users who match this LDAP filter, such as (loginShell=/bin/false), count as disabled and get no new password.",
+        SettingInput::OptionalLine,
+    ),
+];
+
+pub const CLIENT_CERTIFICATE: &[Setting] = &[setting(
+    "client_certificate",
+    "Client certificate file",
+    "For servers that demand a TLS client certificate. The absolute path of a PEM file on each node, with the certificate and its unencrypted key.",
+    SettingInput::OptionalLine,
+)];
+
 pub const TRUSTED_CAS: &[Setting] = &[setting(
     "authorities",
     "Trusted CAs",

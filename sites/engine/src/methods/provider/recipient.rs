@@ -50,29 +50,36 @@ impl RecipientLookup {
     /// The recipient, or why there is none.
     pub(super) async fn resolve(self) -> Result<Result<ProviderRecipient, String>, AppError> {
         let provider = &self.provider;
-        let mut attributes = BTreeSet::new();
+        let mut attributes = BTreeSet::<UserAttribute>::new();
         let Some(user) = &self.user else { return Ok(Err("the name is unknown".to_owned())) };
         attributes.extend(provider.uses(ProviderParameter::Account).then_some(provider.user_attribute));
         attributes.extend(provider.phone_attributes.iter().filter(|_| self.number_override.is_none()));
         let mut values = BTreeMap::new();
         if !attributes.is_empty() {
-            values = self
-                .ports
-                .directories
-                .open(user.connection)
-                .await?
-                .read_attributes(user, &attributes)
-                .await?;
+            let names = attributes
+                .iter()
+                .filter_map(|attribute| attribute.name().to_owned().try_into().ok())
+                .collect();
+            let directory = self.ports.directories.open(user.connection).await?;
+            for (name, texts) in directory.read_attribute_values(user, &names).await? {
+                values
+                    .extend(name.as_str().parse::<UserAttribute>().ok().map(|attribute| (attribute, texts)));
+            }
         }
         Ok(self.build_recipient(&values))
     }
 
-    fn build_recipient(&self, values: &BTreeMap<UserAttribute, String>) -> Result<ProviderRecipient, String> {
+    fn build_recipient(
+        &self,
+        values: &BTreeMap<UserAttribute, Vec<String>>,
+    ) -> Result<ProviderRecipient, String> {
         let provider = &self.provider;
         let mut recipient = ProviderRecipient::default();
         if provider.uses(ProviderParameter::Account) {
-            let account =
-                values.get(&provider.user_attribute).filter(|value| (1..=256).contains(&value.len()));
+            let account = values
+                .get(&provider.user_attribute)
+                .and_then(|texts| texts.first())
+                .filter(|value| (1..=256).contains(&value.len()));
             let missing = || format!("the user has no usable {}", provider.user_attribute);
             recipient.values.account.clone_from(account.ok_or_else(missing)?);
         }
@@ -86,16 +93,18 @@ impl RecipientLookup {
         Ok(recipient)
     }
 
-    fn select_number(&self, values: &BTreeMap<UserAttribute, String>) -> Result<PhoneNumber, String> {
+    fn select_number(&self, values: &BTreeMap<UserAttribute, Vec<String>>) -> Result<PhoneNumber, String> {
         if let Some((_, text)) = &self.number_override {
             return PhoneNumber::from_canonical(text, &self.provider).map_err(|error| error.to_string());
         }
         let mut cause = "the user has no phone number".to_owned();
         for attribute in &self.provider.phone_attributes {
-            match values.get(attribute).map(|text| PhoneNumber::for_provider(text, &self.provider)) {
-                Some(Ok(number)) => return Ok(number),
-                Some(Err(error)) => cause = format!("the user's {attribute} cannot be used: {error}"),
-                None => {}
+            // Sorted, since servers return values in any order.
+            for text in BTreeSet::from_iter(values.get(attribute).into_iter().flatten()) {
+                match PhoneNumber::for_provider(text, &self.provider) {
+                    Ok(number) => return Ok(number),
+                    Err(error) => cause = format!("the user's {attribute} cannot be used: {error}"),
+                }
             }
         }
         Err(cause)

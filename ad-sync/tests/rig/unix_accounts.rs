@@ -1,0 +1,83 @@
+//! Tests the filters of a connection, the dates of `shadowAccount`, and bars that a server computes.
+
+use crate::connections::{BASE, accounts, open, rights};
+use crate::ldap_server::{LdapServer, person};
+use crate::people::{first_password, one, password};
+use passquorum_domain::config::LdapsSettings;
+use passquorum_domain::directory::{DirectoryKind, PersonQuery};
+use passquorum_domain::ports::{BarredReason, Directory, DirectoryErrorKind, PasswordCheck, ResetOptions, UserFilter};
+use std::net::Ipv4Addr;
+
+const NEW: &str = "Fresh-Passw0rd-9zq";
+const RESET: ResetOptions = ResetOptions { unlock: true, must_change: false };
+
+#[tokio::test]
+async fn openldap_serves_unix_accounts() {
+    let server = LdapServer::start(DirectoryKind::Openldap, Ipv4Addr::new(127, 0, 55, 71)).await;
+    let directory = server.delegate().await;
+    filters_select_and_disable(&server).await;
+    shadow_dates_end_passwords_and_accounts(&server, directory.as_ref()).await;
+
+    let name = "guest@partner.example";
+    let entry = format!("dn: {}\nobjectClass: inetOrgPerson\nuid: {name}\ncn: G\nsn: G\n", person(name));
+    server.modify(&format!("{entry}mail: z@x.example\nmail: -\nmail: b@x.example\n")).await;
+    server.replace(&person("hugo"), "mail", name).await;
+    assert_eq!(one(directory.as_ref(), name).await.email.as_deref(), Some("b@x.example"));
+}
+
+#[tokio::test]
+async fn ds389_applies_filters_and_shows_inactivity() {
+    let server = LdapServer::start(DirectoryKind::Ds389, Ipv4Addr::new(127, 0, 56, 71)).await;
+    let directory = server.delegate().await;
+    filters_select_and_disable(&server).await;
+
+    let plugin = "cn=Account Policy Plugin,cn=plugins,cn=config";
+    server.replace(&format!("cn=config,{plugin}"), "accountInactivityLimit", "8640000").await;
+    server.replace(&person("bob"), "lastLoginTime", "20000101000000Z").await;
+    assert!(!one(directory.as_ref(), "bob").await.status.expired);
+    server.replace(plugin, "nsslapd-pluginEnabled", "on").await;
+    assert!(one(directory.as_ref(), "bob").await.status.expired);
+    assert!(!one(directory.as_ref(), "alice").await.status.expired);
+}
+
+async fn filters_select_and_disable(server: &LdapServer) {
+    server.modify(&format!("dn: uid=batch,ou=People,{BASE}\nobjectClass: account\nuid: batch\n")).await;
+    let user_filter = "(objectClass=account)".parse().ok();
+    let directory = open(&LdapsSettings { user_filter, ..server.settings() });
+    assert_eq!(accounts(directory.as_ref(), &UserFilter::default()).await, ["batch"]);
+
+    server.replace(&person("frank"), "title", "left").await;
+    let directory = open(&LdapsSettings { disabled_filter: "(title=left)".parse().ok(), ..server.settings() });
+    let frank = one(directory.as_ref(), "frank").await;
+    let refusal = directory.reset_password(&frank.user, &password(NEW), RESET).await.unwrap_err();
+    assert_eq!(refusal.reason, DirectoryErrorKind::AccountDisabled);
+    assert!(server.bind_works("frank", &first_password("frank")).await);
+    let found = directory.search_users(&PersonQuery::Email(frank.email.unwrap()), &[], 10).await.unwrap();
+    assert_eq!(found.len(), 2);
+    assert!(found.iter().all(|user| user.record.status.disabled == (user.record.account == "frank")));
+
+    server.hide(&person("frank"), "title").await;
+    assert!(one(directory.as_ref(), "frank").await.status.disabled, "a hidden mark still counts");
+}
+
+async fn shadow_dates_end_passwords_and_accounts(server: &LdapServer, directory: &dyn Directory) {
+    let dn = person("alice");
+    server.set_policy(("pwdMaxAge", "passwordMaxAge"), "0").await;
+    server.modify(&format!("dn: {dn}\nchangetype: modify\nadd: objectClass\nobjectClass: shadowAccount\n")).await;
+    server.replace(&dn, "pwdChangedTime", "20000101000000Z").await;
+    server.replace(&dn, "shadowLastChange", "10000").await;
+    let user = one(directory, "alice").await;
+    for (max, has_expired) in [("-1", false), ("99999", false), ("90", true)] {
+        server.replace(&dn, "shadowMax", max).await;
+        assert_eq!(directory.password_expiry(&user.user).await.unwrap().is_some(), has_expired, "{max}");
+        assert_eq!(one(directory, "alice").await.status.must_change_password, has_expired, "{max}");
+    }
+    directory.reset_password(&user.user, &password(NEW), RESET).await.unwrap();
+    assert!(!one(directory, "alice").await.status.must_change_password);
+    assert!(rights(directory, "People").await.warnings.iter().any(|text| text.contains("smbk5pwd")));
+
+    for (day, expected) in [("-1", PasswordCheck::Right), ("99999", PasswordCheck::Right), ("1", PasswordCheck::Barred(BarredReason::Expired))] {
+        server.replace(&dn, "shadowExpire", day).await;
+        assert_eq!(directory.check_password(&user, &password(NEW)).await.unwrap(), expected, "{day}");
+    }
+}
