@@ -19,6 +19,7 @@ use axum::Extension;
 use axum::response::{Html, IntoResponse, Response};
 use http::{HeaderValue, Method, StatusCode, header};
 use passquorum_domain::state::audit::Site;
+use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::NodeId;
 use passquorum_domain::types::time::Timestamp;
 use passquorum_sites_engine::app::App;
@@ -373,9 +374,11 @@ pub(crate) fn render_error_page(app: &App, request: &RequestContext, error: &App
     let has_own_remedy = [text::PASSCODE_NOT_FOR_STAFF, text::STANDING_UNKNOWN]
         .into_iter()
         .any(|key| message == page.format_message(&key.into()));
+    let is_explained =
+        site == Site::SelfService && error.code == ErrorCode::Forbidden && error.message.is_some();
     let template = FailurePage {
         message,
-        remedy: (!has_own_remedy).then(|| page.remedy(error)),
+        remedy: (!has_own_remedy && !is_explained).then(|| page.remedy(error)),
         code: error.code.as_str(),
         request_id: request.request_id.to_string(),
         until: error.until.map(until),

@@ -52,7 +52,7 @@ pub(crate) enum GroupMembers {
 #[derive(Default)]
 pub(crate) struct KnownMembers {
     pub(crate) names: BTreeSet<NormalizedDn>,
-    /// Account names in small letters.
+    /// The values of `memberUid`, which servers compare with case (RFC 2307).
     pub(crate) accounts: BTreeSet<String>,
     /// The values of `gidNumber` that make one of the groups a user's primary group.
     pub(crate) gid_numbers: BTreeSet<i64>,

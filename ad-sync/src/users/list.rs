@@ -31,6 +31,7 @@ pub(crate) struct UserCursor {
     empty_pages: u32,
     /// Whether to read when each password was set and expires.
     with_expiry: bool,
+    with_disabled_flag: bool,
     search_attributes: Vec<&'static str>,
 }
 
@@ -95,6 +96,7 @@ impl UserCursor {
             position,
             empty_pages: 0,
             with_expiry,
+            with_disabled_flag: user_filter.with_disabled_flag,
             search_attributes,
         })
     }
@@ -111,8 +113,10 @@ impl UserCursor {
             ListPosition::End => return Ok(None),
         };
         let required = ["objectGUID", "sAMAccountName", "whenCreated"];
-        let optional =
-            self.dialect.state_attributes(StatePart::Expiry).iter().copied().filter(|_| self.with_expiry);
+        // A computed attribute costs the controller time for each user.
+        let is_needed =
+            |name: &&str| self.with_expiry || (self.with_disabled_flag && !name.ends_with("Computed"));
+        let optional = self.dialect.state_attributes(StatePart::Expiry).iter().copied().filter(is_needed);
         let optional = optional.chain(self.members.as_ref().map(|_| "gidNumber"));
         let attributes = required.into_iter().chain(optional).chain(self.search_attributes.iter().copied());
         let attributes = Vec::from_iter(attributes.collect::<BTreeSet<&str>>());
@@ -132,7 +136,7 @@ impl UserCursor {
         }
         let mut users = page.entries;
         users.retain(|user| self.members.as_ref().is_none_or(|members| is_member(user, members)));
-        let states = if self.with_expiry {
+        let states = if self.with_expiry || self.with_disabled_flag {
             self.dialect.account_states(&self.connection, &users).await?
         } else {
             vec![AccountState::default(); users.len()]
@@ -151,10 +155,7 @@ impl UserCursor {
 
 fn is_member(user: &LdapEntry, members: &KnownMembers) -> bool {
     DistinguishedName::parse(user.dn()).is_ok_and(|dn| members.names.contains(&dn.normalized()))
-        || user
-            .texts("sAMAccountName")
-            .iter()
-            .any(|account| members.accounts.contains(&account.to_lowercase()))
+        || user.texts("sAMAccountName").iter().any(|account| members.accounts.contains(account))
         || user.number("gidNumber").is_some_and(|number| members.gid_numbers.contains(&number))
 }
 
@@ -188,6 +189,7 @@ fn to_listed_user(
             created: entry.text("whenCreated").and_then(time::parse_generalized),
             password_expires: state.password_expires.filter(|_| is_enabled),
             password_set: state.password_set.filter(|_| is_enabled && state.can_require_change),
+            is_disabled: !is_enabled,
             search_values: search_attributes
                 .iter()
                 .filter_map(|name| Some((*name, search_value(entry, name)?)))

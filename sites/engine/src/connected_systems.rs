@@ -6,7 +6,12 @@
 mod ldap;
 pub mod results;
 mod scim;
+mod scim_response;
 mod unused_accounts;
+
+pub(crate) use self::scim::support_warning;
+#[cfg(any(feature = "testing", fuzzing))]
+pub use self::scim_response::fuzz_scim_response;
 
 use self::ldap::LdapAccount;
 use self::scim::ScimAccount;
@@ -16,10 +21,11 @@ use futures::future::{join_all, try_join_all};
 use passquorum_domain::authentication::secret::Password;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::config::connected_systems::{ConnectedSystem, IdentifyingAttribute, SystemTarget};
-use passquorum_domain::directory::{DomainPasswordRules, LoginName, UserRecord, UserRef};
+use passquorum_domain::directory::{DirectoryKind, DomainPasswordRules, LoginName, UserRecord, UserRef};
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::ports::{Directory, DirectoryError, RetrySafety, UserLookup};
 use passquorum_domain::types::error_code::ErrorCode;
+use passquorum_domain::types::ids::ConnectionId;
 use passquorum_rules::context::AttributeName;
 use std::collections::BTreeSet;
 use std::time::Duration;
@@ -159,9 +165,11 @@ pub async fn check(
     user: Option<&UserRecord>,
 ) -> Result<String, String> {
     let ports = &app.ports;
-    probe(ports, system).await.map_err(|error| format!("{} cannot be used: {error}.", system.label))?;
+    let warning =
+        probe(ports, system).await.map_err(|error| format!("{} cannot be used: {error}.", system.label))?;
+    let warning = warning.map(|warning| format!(" {} {warning}", system.label)).unwrap_or_default();
     let Some(user) = user else {
-        return Ok(format!("{} answers, and has every excluded group.", system.label));
+        return Ok(format!("{} answers, and has every excluded group.{warning}", system.label));
     };
     let mut found = find_account(ports, config, system, &user.user).await;
     if found.is_found() {
@@ -170,16 +178,19 @@ pub async fn check(
             .and(found.account);
     }
     if found.is_found() {
-        Ok(format!("The password of {} would go to {}.", user.account, found.describe()))
+        Ok(format!("The password of {} would go to {}.{warning}", user.account, found.describe()))
     } else {
         Err(format!("The password of {} would not be set: {}.", user.account, found.describe()))
     }
 }
 
-/// Whether a system answers, and has every excluded group.
-pub(crate) async fn probe(ports: &Ports, system: &ConnectedSystem) -> Result<(), SystemError> {
+/// Whether a system answers, and has every excluded group. Returns what could not be checked.
+pub(crate) async fn probe(
+    ports: &Ports,
+    system: &ConnectedSystem,
+) -> Result<Option<&'static str>, SystemError> {
     match &system.target {
-        SystemTarget::Ldap(target) => with_lookup_timeout(ldap::check(ports, target)).await,
+        SystemTarget::Ldap(target) => with_lookup_timeout(ldap::check(ports, target)).await.map(|()| None),
         SystemTarget::Scim(target) => with_lookup_timeout(scim::check(ports, target)).await,
     }
 }
@@ -212,7 +223,7 @@ async fn reject_writable_attribute(
 ) -> Result<(), SystemError> {
     let directory = ports.directories.open(user.connection).await?;
     if directory.may_write_own_attribute(user, password, system.user_attribute).await? {
-        let name = system.user_attribute.ldap_name();
+        let name = attribute_name(ports, user.connection, system.user_attribute);
         return Err(SystemError::forbidden(format!(
             "the user may write their own {name}, so it proves nothing; remove that right, or match by another attribute"
         )));
@@ -236,7 +247,7 @@ async fn read_unique_value(
 ) -> Result<String, SystemError> {
     let attribute = system.user_attribute;
     let directory = ports.directories.open(user.connection).await?;
-    let name = attribute.ldap_name();
+    let name = attribute_name(ports, user.connection, attribute);
     let value = match <[String; 1]>::try_from(read_values(&*directory, user, attribute).await?) {
         Ok([value]) => value,
         Err(entries) if entries.is_empty() => {
@@ -260,6 +271,15 @@ async fn read_unique_value(
         return Err(SystemError::forbidden(format!("another user has the {name} {value:?} too")));
     }
     Ok(value)
+}
+
+/// The attribute as the administrators of this directory know it.
+fn attribute_name(ports: &Ports, connection: ConnectionId, attribute: IdentifyingAttribute) -> &'static str {
+    let kind = ports.local_config().and_then(|config| Some(config.connection(connection)?.kind()));
+    match (kind, attribute) {
+        (Some(DirectoryKind::Openldap | DirectoryKind::Ds389), IdentifyingAttribute::AccountName) => "uid",
+        _ => attribute.ldap_name(),
+    }
 }
 
 fn login_by_value(attribute: IdentifyingAttribute, value: &str) -> LoginName {

@@ -88,6 +88,10 @@ impl<'s> NewAccount<'s> {
         };
         let directory = &matched.directory;
         let user = &matched.record.user;
+        if config.connection(user.connection).is_some_and(|connection| !connection.kind().is_windows_domain())
+        {
+            return Ok(Err(MessageKey("link-needs-active-directory")));
+        }
         let usage = directory.account_use(user).await?;
         if usage.has_logged_on {
             return Ok(Err(MessageKey("link-has-logged-on")));

@@ -4,8 +4,8 @@
 //! so that neither an email nor the time to queue it reveals who has an account; a task never fails because an email could not be written.
 
 use crate::error::AppError;
-use crate::locale::MessageKey;
 use crate::locale::email::render_email;
+use crate::locale::{Locales, MessageKey};
 use crate::ports::Ports;
 use crate::users::{self, DirectoryMatch};
 use passquorum_domain::authentication::email_code::{EmailCodeText, SealedEmail};
@@ -328,12 +328,25 @@ pub fn compose_reminder(
     seal_email_with_id(id, ports, settings, address, EmailDraft { template, language, values: &values })
 }
 
-/// The first language in a user's `preferredLanguage`, which is written like `Accept-Language` (RFC 2798, 2.7).
-pub async fn preferred_language(matched: &DirectoryMatch) -> Result<Option<Language>, DirectoryError> {
+/// The best language with texts in a user's `preferredLanguage`, which is written like `Accept-Language` (RFC 2798, 2.7).
+pub async fn preferred_language(
+    ports: &Ports,
+    matched: &DirectoryMatch,
+) -> Result<Option<Language>, DirectoryError> {
     let attributes = "preferredLanguage".parse().into_iter().collect();
     let found =
         matched.directory.read_attributes(&matched.record.user, &attributes).await?.into_values().next();
-    Ok(found.and_then(|list| list.split([',', ';']).next()?.replace('_', "-").parse().ok()))
+    let languages = Language::parse_accept_language(&found.unwrap_or_default().replace('_', "-"));
+    let available = ports.local_config().filter(|_| languages.len() > 1).and_then(|config| {
+        let locales = Locales::built_in().for_realm(&config.general);
+        let has_custom_text = |language: Language| {
+            config.general.email.iter().flat_map(|email| &email.texts).any(|text| text.language == language)
+        };
+        languages.iter().find(|language| {
+            locales.nearest(language).is_some() || language.fallback_chain().any(has_custom_text)
+        })
+    });
+    Ok(available.or(languages.first()).cloned())
 }
 
 /// Writes the email that brings a user's code to an address.

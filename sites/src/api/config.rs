@@ -72,6 +72,8 @@ struct ConfigChangeRequest {
     /// The reason, for the history and the audit.
     #[serde(default)]
     comment: Option<ChangeComment>,
+    #[serde(default)]
+    dry_run: bool,
 }
 
 /// `POST /api/v1/config/changes`: one change on top of a revision.
@@ -81,11 +83,15 @@ pub(super) async fn submit_change(
     AbandonProfilesHeader(abandon_profiles): AbandonProfilesHeader,
     body: RawBody,
 ) -> Result<Response, ApiError> {
-    let ConfigChangeRequest { base, change, comment } = body.json()?;
+    let ConfigChangeRequest { base, change, comment, dry_run } = body.json()?;
     let edit = ConfigEdit {
         abandon_profiles,
         ..ConfigEdit::new(base, change, PasswordOrigin::Submitted(BTreeSet::new()))
     };
+    if dry_run {
+        DraftEdit::prepare(&ports, edit).await?.validate(&ports).await?;
+        return Ok(with_etag(base, Json(ConfigChangeResponse { revision: base, warnings: Vec::new() })));
+    }
     commit_edit_with_note(&ports, caller.actor, edit, ChangeComment::text(&comment)).await
 }
 

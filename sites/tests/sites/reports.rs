@@ -22,6 +22,16 @@ use passquorum_domain::types::utc;
 
 const SHOW: &str = "/admin/reports/show";
 
+#[tokio::test]
+async fn a_disabled_account_need_not_register() {
+    for is_disabled in [false, true] {
+        let world = World::raised();
+        world.directory.edit("bob", |user| user.record.status.disabled = is_disabled);
+        let names = column(&mut administrator(&world).await, "must-register", 0).await;
+        assert_eq!(names.iter().any(|name| name.ends_with("bob")), !is_disabled, "{names:?}");
+    }
+}
+
 /// Alice resets her password. Bob locks himself out, and Hilda unlocks him.
 pub(crate) async fn busy_day() -> World {
     let world = World::raised();

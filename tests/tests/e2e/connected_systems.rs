@@ -17,6 +17,7 @@ use tokio::net::{TcpListener, TcpStream};
 use tokio::sync::Notify;
 
 const TIMEOUT: Duration = Duration::from_secs(60);
+const ACCEPTED: &str = "It accepted the new password.";
 const SET: &str = "The new password is set.";
 const PASSWORDS: [&str; 4] =
     ["Planted-Everywhere-1", "Planted-One-Is-Down-2", "Planted-One-Refuses-3", "Planted-Node-Dies-4"];
@@ -143,12 +144,12 @@ async fn one_reset_reaches_three_systems_and_a_failed_one_is_tried_again() {
 
     let browser = Browser::start(&screenshots(), Viewport::Desktop, Scripts::Allowed).await.unwrap();
     let results = reset(&browser, &site, everywhere, "systems-set").await;
-    assert!(results.len() == 2 && results.iter().all(|result| result.contains(SET)), "{results:?}");
+    assert!(results.len() == 2 && results[0].contains(SET) && results[1].contains(ACCEPTED), "{results:?}");
     assert_eq!(works(&world, everywhere).await, [true; 3]);
 
     directory.stop().await.unwrap();
     let results = reset(&browser, &site, one_down, "systems-down").await;
-    assert!(results[0].contains("did not reach it") && results[1].contains(SET), "{results:?}");
+    assert!(results[0].contains("did not reach it") && results[1].contains(ACCEPTED), "{results:?}");
     directory.resume().await.unwrap();
     assert_eq!(works(&world, one_down).await, [true, false, true]);
     browser.fill("New password", one_down).await.unwrap();
@@ -164,7 +165,7 @@ async fn one_reset_reaches_three_systems_and_a_failed_one_is_tried_again() {
         directory.modify(&change).await.unwrap();
     }
     let results = reset(&browser, &site, one_refuses, "systems-refused").await;
-    assert!(results[0].contains("It refused") && results[1].contains(SET), "{results:?}");
+    assert!(results[0].contains("It refused") && results[1].contains(ACCEPTED), "{results:?}");
     assert_eq!(works(&world, one_refuses).await, [true, false, true]);
     browser.stop().await.unwrap();
 
@@ -206,7 +207,7 @@ async fn one_reset_reaches_three_systems_and_a_failed_one_is_tried_again() {
         assert!(visitor.page().contains(words), "{words}: {}", visitor.page());
     }
     visitor.step(&world.base(other), &[("password", node_dies)]).await;
-    assert_eq!(visitor.page().matches(SET).count(), 2, "{}", visitor.page());
+    assert!(visitor.page().contains(SET) && visitor.page().contains(ACCEPTED), "{}", visitor.page());
     assert_eq!(works(&world, node_dies).await, [true; 3]);
 
     world.realm.passquorum(other, &["connected-system", "remove", "unix"]).await.unwrap();

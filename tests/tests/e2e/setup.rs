@@ -129,7 +129,7 @@ async fn the_link_of_init_leads_to_the_first_reset_and_its_report_though_the_lea
     realm.passquorum(other, &["tasks", "run", "statistics"]).await.unwrap();
     let is_counted = || async {
         browser.open(&format!("{site}/admin/")).await.ok()?;
-        browser.text().await.ok()?.contains("1 of 8 users have registered").then_some(())
+        browser.text().await.ok()?.contains("1 of 7 users have registered").then_some(())
     };
     wait::until("the dashboard has the count", TIMEOUT, is_counted).await.unwrap();
     look(&browser, "dashboard").await;

@@ -77,7 +77,7 @@ async fn a_visitor_takes_the_tour_with_an_app_a_passkey_and_a_killed_leader() {
     visitor.send(&[], "Enter the code from your app").await;
     visitor.send(&[("Code from the app", &code)], "Choose a new password").await;
     visitor.set_password("Tour-Passphrase-77").await;
-    assert!(browser.texts(".systems li").await.unwrap()[0].contains("The new password is set."));
+    assert!(browser.texts(".systems li").await.unwrap()[0].contains("It accepted the new password."));
     assert!(visitor.guide_shows(".wiki-change").await.contains("alice"));
     assert!(visitor.guide_shows(".email").await.contains("alice@demo.example"));
 

@@ -141,7 +141,7 @@ pub(super) async fn read_members(
             pending.extend(unvisited.remove(&name));
             members.names.insert(name);
         }
-        members.accounts.extend(found.texts(MEMBER_UID_ATTR).iter().map(|account| account.to_lowercase()));
+        members.accounts.extend(found.texts(MEMBER_UID_ATTR).iter().cloned());
         members.gid_numbers.extend(found.number(GID_NUMBER_ATTR));
     }
     Ok(members)

@@ -1,5 +1,5 @@
 //! A node's copy of what operators search in a domain whose controller searches slowly. Samba has no index for a part of a name, and
-//! Active Directory has one only for its beginning.
+//! Active Directory has one only for its beginning. In other domains it adds the names that differ in accents or apostrophes.
 //!
 //! Invariant: a book only proposes users. Whoever shows one of them reads the user and their policy from the directory again.
 
@@ -11,14 +11,19 @@ use passquorum_domain::types::time::{Span, Timestamp};
 use passquorum_text::fold_accents;
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::time::Duration;
+use tokio::task::JoinHandle;
+use tokio::time::timeout;
 
-/// A domain gets a book when one of its searches takes this long.
+/// A book replaces the searches of a domain when one of them takes this long.
 pub const SLOW_SEARCH_THRESHOLD: Span = Span(1000);
 /// The age at which a search has its book read again.
 const REFRESH_INTERVAL: Span = Span::hours(1);
 /// The age at which a book no longer serves meanwhile. It outlasts a long weekend.
 const MAX_INDEX_AGE: Span = Span::days(5);
 const RETRY_DELAY: Span = Span::minutes(5);
+/// How long a search waits for a book.
+const BUILD_TIMEOUT: Duration = Duration::from_secs(2);
 /// A larger domain gets no book. This many users take about 120 MB.
 const MAX_USERS: usize = 500_000;
 
@@ -133,6 +138,7 @@ impl SearchIndex {
 
 #[derive(Default)]
 struct SearchIndexSlot {
+    is_slow: bool,
     index: Option<Arc<SearchIndex>>,
     /// When the domain may be read again. None while it is being read.
     next_refresh_at: Option<Timestamp>,
@@ -147,26 +153,40 @@ impl SearchIndexCache {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// The book of a domain, if it has one. An old book serves until its successor is ready.
+    /// The book of a slow domain, if it has one. An old book serves until its successor is ready.
     pub fn get(&self, ports: &Ports, connection: ConnectionId) -> Option<Arc<SearchIndex>> {
-        let index = self.lock_slots().get(&connection)?.index.clone()?;
+        let index = self.lock_slots().get(&connection).filter(|slot| slot.is_slow)?.index.clone()?;
         self.start_refresh(ports, connection);
         (ports.now().since(index.built_at) < MAX_INDEX_AGE).then_some(index)
     }
 
+    /// The book of any domain. It waits a short time for one that has to be read.
+    pub async fn load(&self, ports: &Ports, connection: ConnectionId) -> Option<Arc<SearchIndex>> {
+        if let Some(refresh) = self.start_refresh(ports, connection) {
+            drop(timeout(BUILD_TIMEOUT, refresh).await);
+        }
+        let index = self.lock_slots().get(&connection)?.index.clone()?;
+        (ports.now().since(index.built_at) < MAX_INDEX_AGE).then_some(index)
+    }
+
+    pub fn mark_slow(&self, ports: &Ports, connection: ConnectionId) {
+        self.start_refresh(ports, connection);
+        self.lock_slots().entry(connection).and_modify(|slot| slot.is_slow = true);
+    }
+
     /// Reads a domain in the background, unless that was done a short time ago or is under way.
-    pub fn start_refresh(&self, ports: &Ports, connection: ConnectionId) {
+    fn start_refresh(&self, ports: &Ports, connection: ConnectionId) -> Option<JoinHandle<()>> {
         let mut slots = self.lock_slots();
         if slots.get(&connection).is_some_and(|slot| slot.next_refresh_at.is_none_or(|end| ports.now() < end))
         {
-            return;
+            return None;
         }
         let config = ports.local_config();
         slots.retain(|id, _| config.as_ref().is_some_and(|config| config.connection(*id).is_some()));
         slots.entry(connection).or_default().next_refresh_at = None;
         let cache = self.clone();
         let ports = ports.clone();
-        tokio::spawn(async move {
+        Some(tokio::spawn(async move {
             let result = SearchIndex::build(&ports, connection).await;
             let mut slots = cache.lock_slots();
             let slot = slots.entry(connection).or_default();
@@ -176,6 +196,6 @@ impl SearchIndexCache {
                 Ok(index) => slot.index = index.map(Arc::new),
                 Err(error) => tracing::warn!(%error, "cannot read the users for the helpdesk's search"),
             }
-        });
+        }))
     }
 }

@@ -1,8 +1,11 @@
 //! What administrators do with connected systems: add, change, remove and check them.
 
 use crate::app::App;
+use crate::connected_systems::support_warning;
 use crate::error::AppError;
+use crate::ports::Ports;
 use crate::users::{self, UserMatch};
+use futures::future::join_all;
 use passquorum_domain::config::connected_systems::{ConnectedSystem, SystemTarget};
 use passquorum_domain::config::{ConfigChange, RealmConfig};
 use passquorum_domain::directory::LoginName;
@@ -86,19 +89,38 @@ pub async fn check_connected_system(
     })
 }
 
-/// Warns about each new or changed system that excludes nobody.
-pub(super) fn warnings(current: &RealmConfig, next: &RealmConfig) -> Vec<String> {
+/// The preview of an edit must not send a stored token under CAs that are not saved yet.
+fn changes_trusted_cas(current: &RealmConfig, system: &ConnectedSystem) -> bool {
+    let Some(target) = system.scim() else { return false };
+    let mut stored = current.general.passwords.connected_systems.iter().filter_map(ConnectedSystem::scim);
+    stored.any(|stored| stored.context() == target.context() && stored.authorities != target.authorities)
+}
+
+/// Warns about each new or changed system that excludes nobody, or that may take no passwords.
+pub(super) async fn warnings(ports: &Ports, current: &RealmConfig, next: &RealmConfig) -> Vec<String> {
     let has_no_exclusions = |system: &&ConnectedSystem| match &system.target {
         SystemTarget::Ldap(ldap) => ldap.excluded_groups.is_empty(),
         SystemTarget::Scim(scim) => scim.excluded_groups.is_empty(),
     };
     let systems = next.general.passwords.connected_systems.iter();
-    let changed = systems.filter(|system| current.connected_system(&system.name) != Some(system));
+    let changed: Vec<_> =
+        systems.filter(|system| current.connected_system(&system.name) != Some(system)).collect();
+    let lookups: Vec<_> = changed
+        .iter()
+        .filter(|system| !changes_trusted_cas(current, system))
+        .map(|system| support_warning(ports, system))
+        .collect();
+    let unsupported = join_all(lookups).await;
     let warning = |system: &ConnectedSystem| {
         format!(
             "The connected system {} excludes no group, so its administrators can get a new password too. Exclude their groups.",
             system.name
         )
     };
-    changed.filter(has_no_exclusions).map(warning).collect()
+    changed
+        .into_iter()
+        .filter(has_no_exclusions)
+        .map(warning)
+        .chain(unsupported.into_iter().flatten())
+        .collect()
 }

@@ -6,7 +6,7 @@ use passquorum_domain::config::{DirectoryEndpoint, DomainConnection, NamedObject
 use passquorum_domain::directory::DistinguishedName;
 use passquorum_domain::policy::password_policy::PasswordPolicy;
 use passquorum_domain::policy::workflow::Activity;
-use passquorum_domain::ports::DirectoryError;
+use passquorum_domain::ports::{DirectoryError, DirectoryErrorKind, UserFilter};
 use passquorum_rules::rule;
 use std::collections::BTreeSet;
 use std::time::Duration;
@@ -66,9 +66,29 @@ async fn check_names(
         directory.find_missing(&crate::users::unique_names(entries.iter().map(|entry| &entry.name))).await?;
     let names: BTreeSet<_> = attributes.iter().map(|(name, _)| name.clone()).collect();
     let unknown = directory.unknown_attributes(&Vec::from_iter(names)).await?;
+    let mut unusable_groups = Vec::new();
+    if !connection.kind().is_windows_domain() {
+        let groups: BTreeSet<_> =
+            entries.iter().filter(|entry| entry.kind == "group").map(|entry| &entry.name).collect();
+        for group in groups {
+            let filter = UserFilter { member_of: Some(group.clone()), ..UserFilter::default() };
+            match directory.list_users(&filter).await {
+                Ok(_) => {}
+                Err(error) if error.reason == DirectoryErrorKind::NotFound => {
+                    unusable_groups.push(group.clone())
+                }
+                Err(error) => return Err(error),
+            }
+        }
+    }
     let entry_warnings = entries.into_iter().filter_map(|ReferencedEntry { kind, name, used_by }| {
         if missing_entries.contains(&name) {
             return Some(format!("{alias} has no {kind} {name}, which {used_by} uses."));
+        }
+        if kind == "group" && unusable_groups.contains(&name) {
+            return Some(format!(
+                "{name}, which {used_by} uses, is not a group whose members the access account of {alias} can read. Name a group, such as a groupOfNames, or grant that right."
+            ));
         }
         let is_outside = kind == "OU" && !overlaps_search_base(connection, &name);
         is_outside.then(|| format!("{name}, which {used_by} uses, is not below the search base of {alias}, so no users are found there."))

@@ -71,7 +71,7 @@ impl<'a> OutsideService<'a> {
                     services.connect_udp(address).await.map(drop).map_err(ServiceCheckFailure::new)
                 }
                 Self::System(system) => {
-                    connected_systems::probe(ports, system).await.map_err(ServiceCheckFailure::new)
+                    connected_systems::probe(ports, system).await.map(drop).map_err(ServiceCheckFailure::new)
                 }
             }
         };

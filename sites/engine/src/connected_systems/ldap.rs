@@ -1,6 +1,6 @@
 //! A connected system that is a directory of any kind.
 
-use super::{SystemError, eq_ignore_case, login_by_value, read_values};
+use super::{SystemError, attribute_name, eq_ignore_case, login_by_value, read_values};
 use crate::ports::Ports;
 use crate::users::standing::{self, UserStanding};
 use crate::users::{self, DirectoryMatch, DirectoryMatches};
@@ -44,10 +44,11 @@ pub(super) async fn find_account(
 ) -> Result<LdapAccount, SystemError> {
     let directory = ports.directories.open(target.connection).await?;
     let attribute = target.attribute;
+    let name = attribute_name(ports, target.connection, attribute);
     let record = match directory.find_user(&login_by_value(attribute, value)).await? {
         UserLookup::One(record) => record,
-        UserLookup::NotFound => return Err(SystemError::no_account(attribute.ldap_name(), value)),
-        UserLookup::Ambiguous => return Err(SystemError::ambiguous(attribute.ldap_name(), value)),
+        UserLookup::NotFound => return Err(SystemError::no_account(name, value)),
+        UserLookup::Ambiguous => return Err(SystemError::ambiguous(name, value)),
     };
     let (stored, owner, membership, AccountViews { standings, served_as }) = tokio::try_join!(
         read_values(&*directory, &record.user, attribute),
@@ -56,7 +57,7 @@ pub(super) async fn find_account(
         read_views(ports, config, &record, &directory),
     )?;
     if !stored.iter().any(|stored| eq_ignore_case(stored, value)) {
-        return Err(SystemError::no_account(attribute.ldap_name(), value));
+        return Err(SystemError::no_account(name, value));
     }
     reject_missing_groups(&membership.not_found)?;
     let exclusions = [

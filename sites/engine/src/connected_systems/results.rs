@@ -82,7 +82,13 @@ impl SystemReport {
     pub(crate) fn new(system: &ConnectedSystem, result: SystemResult, texts: &Texts) -> Self {
         let name = system.name.to_string();
         let label = system.label.clone();
-        Self { name, label, result, text: texts.text(result.message_key().0) }
+        // A SCIM service may accept a password and ignore it.
+        let key = if result.is_set() && system.scim().is_some() {
+            MessageKey("system-accepted")
+        } else {
+            result.message_key()
+        };
+        Self { name, label, result, text: texts.text(key.0) }
     }
 }
 

@@ -1,7 +1,7 @@
 //! The list of users who match a part of a name, email address, telephone number or department.
 //!
 //! Invariants: the list has only users whom the operator may help; the slow search runs only if the quick one lists nobody, or on request;
-//! a domain with an address book is asked only on request;
+//! a slow domain with an address book is asked only on request;
 //! what an operator of single policies reads does not depend on other users, unless these crowd theirs out of the candidates.
 
 use super::lookup::may_help;
@@ -159,6 +159,14 @@ impl<'s> SearchContext<'s> {
         let started_at = ports.now();
         let mut all_hits = self.search_directories(&unindexed, &slow).await;
         let is_timed_out = ports.now().since(started_at) >= PersonQuery::SCAN_TIMEOUT;
+        if let PersonQuery::Substrings { words, digits } = &slow {
+            // A directory may tell Lefevre from Lefèvre, and one apostrophe from another.
+            let loads: Vec<_> =
+                unindexed.iter().map(|connection| indexes.load(ports, connection.id)).collect();
+            for index in join_all(loads).await.into_iter().flatten() {
+                all_hits.push(index.search(words, digits.as_deref(), MAX_CANDIDATES as usize));
+            }
+        }
         if depth == SearchDepth::Full {
             // A scan that stops early may miss what the index has found.
             all_hits.extend(quick_hits);
@@ -190,7 +198,7 @@ impl<'s> SearchContext<'s> {
                 let started_at = self.ports.now();
                 let found = directory.search_users(query, &["department"], MAX_CANDIDATES).await;
                 if self.ports.now().since(started_at) >= search_index::SLOW_SEARCH_THRESHOLD {
-                    self.indexes.start_refresh(self.ports, connection.id);
+                    self.indexes.mark_slow(self.ports, connection.id);
                 }
                 Ok(found?.into_iter().map(hit).collect())
             });

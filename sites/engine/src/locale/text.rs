@@ -132,7 +132,11 @@ pub fn error_message(code: ErrorCode) -> Message {
 /// administrators are the people whom they would call.
 pub fn error_remedy(code: ErrorCode, site: Site) -> Message {
     match (code, site) {
-        (_, Site::SelfService) => visitor_remedy(code),
+        (ErrorCode::ClockSkew, Site::SelfService) => MessageKey("remedy-no-quorum").into(),
+        (_, Site::SelfService) => {
+            visitor_remedy(code).unwrap_or_else(|| MessageKey("remedy-directory-refused").into())
+        }
+        (ErrorCode::Forbidden, _) => MessageKey("remedy-forbidden").into(),
         (ErrorCode::Locked, _) => MessageKey("remedy-staff-locked").into(),
         (ErrorCode::UnknownOutcome, _) => MessageKey("remedy-staff-unknown").into(),
         (ErrorCode::NoProfile, _) => MessageKey("remedy-staff-no-profile").into(),
@@ -156,7 +160,7 @@ pub fn error_remedy(code: ErrorCode, site: Site) -> Message {
             Site::Admin => admin_remedy(code),
             Site::Helpdesk | Site::SelfService => MessageKey("remedy-staff").into(),
         },
-        _ => visitor_remedy(code),
+        _ => visitor_remedy(code).unwrap_or_else(|| code.remedy().into()),
     }
 }
 
@@ -165,8 +169,9 @@ fn admin_remedy(code: ErrorCode) -> Message {
     format!("Try again in a few minutes. If this continues, read the log of this node. {doctor}.").into()
 }
 
-fn visitor_remedy(code: ErrorCode) -> Message {
-    match code {
+/// `None` if only staff can do something about it.
+fn visitor_remedy(code: ErrorCode) -> Option<Message> {
+    Some(match code {
         ErrorCode::NoQuorum | ErrorCode::NoVoter | ErrorCode::Busy => MessageKey("remedy-no-quorum").into(),
         ErrorCode::UnknownOutcome => MessageKey("remedy-unknown-outcome").into(),
         ErrorCode::TicketUsed => MessageKey("remedy-ticket-used").into(),
@@ -177,21 +182,16 @@ fn visitor_remedy(code: ErrorCode) -> Message {
         ErrorCode::TooManyRequests => MessageKey("remedy-too-many-requests").into(),
         ErrorCode::SessionExpired => MessageKey("remedy-session-expired").into(),
         ErrorCode::Unauthenticated => MessageKey("remedy-unauthenticated").into(),
-        ErrorCode::Forbidden => MessageKey("remedy-forbidden").into(),
         ErrorCode::Csrf => MessageKey("remedy-csrf").into(),
         ErrorCode::DirectoryUnreachable
         | ErrorCode::NoBreachList
         | ErrorCode::ServiceFailed
         | ErrorCode::Internal => MessageKey("remedy-directory-unreachable").into(),
-        ErrorCode::DirectoryRefused
-        | ErrorCode::ForeignValue
-        | ErrorCode::ProfileRewritten
-        | ErrorCode::ScriptFailed
-        | ErrorCode::CommandNotAllowed
-        | ErrorCode::RealmFull
-        | ErrorCode::CommandFailed => MessageKey("remedy-directory-refused").into(),
-        other => other.remedy().into(),
-    }
+        ErrorCode::PasswordPolicy | ErrorCode::WrongCredentials | ErrorCode::NoProfile => {
+            code.remedy().into()
+        }
+        _ => return None,
+    })
 }
 
 /// A span in words, such as `about 14 minutes`.

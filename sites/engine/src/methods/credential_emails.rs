@@ -96,7 +96,7 @@ pub(crate) async fn compose_all_removed(
     let Some(to) = email_address(record).filter(|_| policy.is_none_or(|policy| policy.notices.user)) else {
         return Ok(None);
     };
-    let language = preferred_language(&matches.first).await?;
+    let language = preferred_language(ports, &matches.first).await?;
     let texts = Locales::built_in()
         .for_realm(&config.general)
         .first_available(language.iter().chain([&settings.language]));

@@ -18,6 +18,7 @@ use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::workflow::WorkflowKind;
 use passquorum_domain::ports::history::{CensusRegistration, CensusUser};
 use passquorum_domain::types::ids::{ConnectionId, PolicyId};
+use passquorum_domain::types::time::Timestamp;
 use serde::Serialize;
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::time::Duration;
@@ -41,6 +42,9 @@ pub struct UserCount {
     /// The users since the last report, for a census.
     #[serde(skip)]
     census_users: Vec<CensusUser>,
+    /// The same for disabled accounts, which are not counted.
+    #[serde(skip)]
+    disabled_users: Vec<CensusUser>,
     /// Whether the count is finished.
     pub done: bool,
 }
@@ -181,6 +185,11 @@ pub async fn take_census(
         users.extend(
             counts.census_users.drain(..).map(|user| (user.subject, CensusUser { seen: started_at, ..user })),
         );
+        // An earlier time makes reports treat them like users who have left: only the history names them.
+        let seen = Timestamp(started_at.0.saturating_sub(1));
+        for user in counts.disabled_users.drain(..) {
+            users.entry(user.subject).or_insert(CensusUser { seen, ..user });
+        }
         last = Some(counts);
     };
     count_with_callback(ports, config, None, UserListMode::All, on_progress).await?;
@@ -238,8 +247,16 @@ pub async fn count_users(
     let left_out = Vec::new();
     let people = Vec::new();
     let census_users = Vec::new();
-    let mut counts =
-        UserCount { users: 0, unserved: 0, policies, left_out, people, census_users, done: false };
+    let mut counts = UserCount {
+        users: 0,
+        unserved: 0,
+        policies,
+        left_out,
+        people,
+        census_users,
+        disabled_users: Vec::new(),
+        done: false,
+    };
     let is_selected = |policy: &&ManagementPolicy| policy_id.is_none_or(|policy_id| policy.id == policy_id);
     let referenced = scope_connections(config.policies.iter());
     let selected = scope_connections(config.policies.iter().filter(is_selected));

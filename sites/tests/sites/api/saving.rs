@@ -38,6 +38,18 @@ async fn a_name_that_no_object_can_have_is_refused_and_one_that_is_stored_stays(
 }
 
 #[tokio::test]
+async fn a_dry_run_checks_a_change_and_saves_nothing() {
+    let api = Api::new();
+    let revision = || api.consensus.state().config().unwrap().revision;
+    let base = revision();
+    for (ou, status) in [("OU=Guests,DC=example,DC=com", 200), ("LDAP://OU=Guests,DC=example,DC=com", 422)] {
+        let body = json!({ "base": base, "change": denying(&[ou]), "dry_run": true }).to_string();
+        assert_eq!(api.call("POST", "/api/v1/config/changes", &[], body).await.status, status);
+        assert_eq!(revision(), base);
+    }
+}
+
+#[tokio::test]
 async fn missing_ou_is_saved_with_a_warning() {
     let api = Api::new();
     let gone = "OU=Later,DC=example,DC=com";

@@ -91,7 +91,7 @@ async fn a_user_is_reminded_before_the_policy_ends_a_password_that_the_domain_wo
         .details
         .lock()
         .unwrap()
-        .insert(("bob".into(), "preferredLanguage".into()), "de_CH, en;q=0.5".into());
+        .insert(("bob".into(), "preferredLanguage".into()), "fi, en;q=0.5, de_CH;q=0.8".into());
     let (tasks, _leads) = leader(&world, 1);
     let mut mails = Vec::new();
     for _ in 1..=12 {

@@ -126,6 +126,18 @@ async fn after_a_slow_search_the_node_finds_users_without_a_scan_of_the_director
 }
 
 #[tokio::test]
+async fn a_fast_domain_is_searched_with_its_address_book_too() {
+    let world = World::raised();
+    // The scan of the directory does not cover this attribute.
+    let attribute = ("alice".into(), "proxyAddresses".into());
+    world.directory.details.lock().unwrap().insert(attribute, "d’arcy.lefèvre@post.example".into());
+    let mut browser = operator(&world).await;
+    assert_eq!(listed(&find(&mut browser, "Lefevre D'Arcy").await), ["Alice Ames"]);
+    add(&world, 10, "Sue Smith", STAFF);
+    assert_eq!(listed(&find(&mut browser, "smith").await), ["Sue Smith"], "newer than the book");
+}
+
+#[tokio::test]
 async fn stale_search_cache_is_rechecked_and_reloaded() {
     let world = World::raised();
     add(&world, 10, "Sam Smith", STAFF);

@@ -20,6 +20,16 @@ fn only_self_service_errors_mention_the_helpdesk() {
     assert!(advice.contains("passquorum doctor --explain PQ-NO-QUORUM says"), "{advice}");
 }
 
+#[test]
+fn employees_get_no_advice_for_administrators() {
+    for code in ErrorCode::ALL.iter().copied() {
+        let remedy = error_remedy(code, Site::SelfService).to_string();
+        for word in ["administrator", "passquorum", "node", "voter", "token", "configuration", "realm"] {
+            assert!(!remedy.contains(word), "{code}: {remedy}");
+        }
+    }
+}
+
 /// The document quotes texts that users read.
 #[test]
 fn the_document_of_results_has_these_words() {

@@ -108,6 +108,7 @@ async fn validate_change(
         .map(|problem| escape_controls(&problem.to_string()))
         .collect();
     let ClusterStatus { level, .. } = client.get("/api/v1/status").await?;
+    let request = json!({ "base": current.revision, "change": change, "dry_run": true });
     let required_level = Action::change_config(current.revision, change).required_level();
     if required_level > level {
         problems.push(format!(
@@ -116,6 +117,17 @@ async fn validate_change(
     }
     if !problems.is_empty() {
         return Err(CliError::failed(problems.join("\n")));
+    }
+    let response: Result<Value, _> = client.post("/api/v1/config/changes", &request).await;
+    match response {
+        Ok(_) => {}
+        // A node of release 0.2 does not know the field.
+        Err(ClientError::Refused(problem))
+            if problem.code == ErrorCode::BadInput.as_str() && level < FeatureLevel::NINTH =>
+        {
+            eprint_line("warning: the node runs an earlier release, so only `config apply` makes all checks");
+        }
+        Err(error) => return Err(error.into()),
     }
     for warning in review::warnings(current, next, level, SystemClock.now()) {
         eprint_line(&format!("warning: {}", escape_controls(&warning)));

@@ -70,9 +70,9 @@ pub(super) async fn count_connection(
     let now = ports.now();
     let proofs: Vec<_> = config.policies.iter().map(|policy| ResetProofs::new(config, policy)).collect();
 
-    let mut pages = directory
-        .list_users(&UserFilter { with_expiry: list_mode == UserListMode::All, ..UserFilter::default() })
-        .await?;
+    let with_expiry = list_mode == UserListMode::All;
+    let filter = UserFilter { with_expiry, with_disabled_flag: true, ..UserFilter::default() };
+    let mut pages = directory.list_users(&filter).await?;
     while let Some(page) = pages.next_page().await? {
         for listed in page {
             let guid = listed.user.guid;
@@ -108,10 +108,12 @@ pub(super) async fn count_connection(
                     && index.and_then(outdated_for).is_some_and(|outdated| outdated.contains(&guid)),
                 locked: state.latest_lock_end(subject, now).is_some(),
             };
-            let is_counted = tally.record(counts, config.user_id(&listed.user), index, status);
+            let is_counted =
+                !listed.is_disabled && tally.record(counts, config.user_id(&listed.user), index, status);
             let name = || format!("{}\\{}", connection.alias, listed.account);
-            if list_mode == UserListMode::All && is_counted {
-                counts.census_users.push(CensusUser {
+            if list_mode == UserListMode::All && (is_counted || listed.is_disabled) {
+                let list = if is_counted { &mut counts.census_users } else { &mut counts.disabled_users };
+                list.push(CensusUser {
                     subject,
                     connection: connection.id,
                     name: name(),
@@ -136,10 +138,16 @@ pub(super) async fn count_connection(
                 counts.people.push(PendingUser { user: name(), policy: policy.id, must: action });
             }
         }
-        send_count(sender, counts).await?;
-        counts.people.clear();
-        counts.census_users.clear();
+        send_page(sender, counts).await?;
     }
+    Ok(())
+}
+
+async fn send_page(sender: &mpsc::Sender<UserCount>, counts: &mut UserCount) -> Result<(), ProfileTaskError> {
+    send_count(sender, counts).await?;
+    counts.people.clear();
+    counts.census_users.clear();
+    counts.disabled_users.clear();
     Ok(())
 }
 

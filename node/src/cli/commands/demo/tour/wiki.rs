@@ -62,11 +62,16 @@ impl SampleWiki {
 
     pub(super) fn routes(self) -> Router {
         Router::new()
+            .route("/ServiceProviderConfig", get(describe_service))
             .route("/Users", get(list_users))
             .route("/Users/{id}", patch(set_password))
             .route("/Groups", get(list_groups))
             .with_state(self)
     }
+}
+
+async fn describe_service() -> Json<Value> {
+    Json(json!({ "patch": { "supported": true }, "changePassword": { "supported": true } }))
 }
 
 fn list_response(found: Option<Value>) -> Json<Value> {
