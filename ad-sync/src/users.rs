@@ -1,6 +1,7 @@
 //! The tasks on users that are the same on every kind of server: finding, listing and reading them, and keeping their profiles.
 //! `dialect` is the contract for what differs.
 
+pub(crate) mod attributes;
 pub(crate) mod dialect;
 pub(crate) mod find;
 pub(crate) mod identity;

@@ -5,6 +5,7 @@ pub(super) mod groups;
 pub(super) mod password;
 mod password_rules;
 pub(super) mod rights;
+mod schema_ids;
 pub(crate) mod security;
 pub(super) mod self_rights;
 pub(super) mod state;

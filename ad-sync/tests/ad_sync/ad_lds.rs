@@ -61,10 +61,11 @@ async fn the_rights_are_read_from_the_users() {
     let served = rights(directory.as_ref(), "People").await;
     let protected = rights(directory.as_ref(), "Protected").await;
     assert!(served.is_complete() && served.warnings.is_empty(), "{served:?}");
-    assert!(protected.warnings[0].contains("lacks the right Change Password"), "{protected:?}");
     let writes = ["lockoutTime", "pwdLastSet", "msDS-UserAccountDisabled", "comment"];
-    let expected =
-        [&["reset passwords of users".to_owned()][..], &writes.map(|name| format!("write {name} of users"))];
+    let expected = [
+        &["reset passwords of users".to_owned(), "change passwords of users".to_owned()][..],
+        &writes.map(|name| format!("write {name} of users")),
+    ];
     assert_eq!(missing(&protected), expected.concat());
 }
 

@@ -81,6 +81,8 @@ impl Object {
         if self.is_writable() {
             entries.extend([CHANGE_PASSWORD, RESET_PASSWORD].map(|right| entry(right, &ACCESS_ACCOUNT)));
         }
+        // The right to read all attributes, padded to the size of the other entries.
+        entries.push([&[0, 0, 40, 0, 0x10, 0, 0, 0][..], &ACCESS_ACCOUNT, &[0; 20]].concat());
         let count = u8::try_from(entries.len()).unwrap();
         let head = [&[1, 0, 4, 0x80][..], &[0; 12], &[20, 0, 0, 0, 4, 0, 8 + 40 * count, 0, count, 0, 0, 0]];
         [head.concat(), entries.concat()].concat()

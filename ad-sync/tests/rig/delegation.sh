@@ -43,8 +43,59 @@ id=$(id_of accountExpires "$@")
 users="$users(OA;CIIO;RP;$id;bf967aba-0de6-11d0-a285-00aa003049e2;$sid)"
 id=$(id_of msDS-User-Account-Control-Computed "$@")
 users="$users(OA;CIIO;RP;$id;bf967aba-0de6-11d0-a285-00aa003049e2;$sid)"
+id=$(id_of msDS-UserPasswordExpiryTimeComputed "$@")
+users="$users(OA;CIIO;RP;$id;bf967aba-0de6-11d0-a285-00aa003049e2;$sid)"
+id=$(id_of msDS-ResultantPSO "$@")
+users="$users(OA;CIIO;RP;$id;bf967aba-0de6-11d0-a285-00aa003049e2;$sid)"
+id=$(id_of whenCreated "$@")
+users="$users(OA;CIIO;RP;$id;bf967aba-0de6-11d0-a285-00aa003049e2;$sid)"
+id=$(id_of logonCount "$@")
+users="$users(OA;CIIO;RP;$id;bf967aba-0de6-11d0-a285-00aa003049e2;$sid)"
+id=$(id_of adminCount "$@")
+users="$users(OA;CIIO;RP;$id;bf967aba-0de6-11d0-a285-00aa003049e2;$sid)"
+id=$(id_of primaryGroupID "$@")
+users="$users(OA;CIIO;RP;$id;bf967aba-0de6-11d0-a285-00aa003049e2;$sid)"
+id=$(id_of objectSid "$@")
+users="$users(OA;CIIO;RP;$id;bf967aba-0de6-11d0-a285-00aa003049e2;$sid)"
+id=$(id_of objectGUID "$@")
+users="$users(OA;CIIO;RP;$id;bf967aba-0de6-11d0-a285-00aa003049e2;$sid)"
+id=$(id_of objectClass "$@")
+users="$users(OA;CIIO;RP;$id;bf967aba-0de6-11d0-a285-00aa003049e2;$sid)"
+id=$(id_of objectCategory "$@")
+users="$users(OA;CIIO;RP;$id;bf967aba-0de6-11d0-a285-00aa003049e2;$sid)"
+id=$(id_of sAMAccountType "$@")
+users="$users(OA;CIIO;RP;$id;bf967aba-0de6-11d0-a285-00aa003049e2;$sid)"
+id=$(id_of sAMAccountName "$@")
+users="$users(OA;CIIO;RP;$id;bf967aba-0de6-11d0-a285-00aa003049e2;$sid)"
+id=$(id_of userPrincipalName "$@")
+users="$users(OA;CIIO;RP;$id;bf967aba-0de6-11d0-a285-00aa003049e2;$sid)"
+id=$(id_of cn "$@")
+users="$users(OA;CIIO;RP;$id;bf967aba-0de6-11d0-a285-00aa003049e2;$sid)"
+id=$(id_of displayName "$@")
+users="$users(OA;CIIO;RP;$id;bf967aba-0de6-11d0-a285-00aa003049e2;$sid)"
+id=$(id_of givenName "$@")
+users="$users(OA;CIIO;RP;$id;bf967aba-0de6-11d0-a285-00aa003049e2;$sid)"
+id=$(id_of sn "$@")
+users="$users(OA;CIIO;RP;$id;bf967aba-0de6-11d0-a285-00aa003049e2;$sid)"
+id=$(id_of mail "$@")
+users="$users(OA;CIIO;RP;$id;bf967aba-0de6-11d0-a285-00aa003049e2;$sid)"
+id=$(id_of proxyAddresses "$@")
+users="$users(OA;CIIO;RP;$id;bf967aba-0de6-11d0-a285-00aa003049e2;$sid)"
+id=$(id_of mobile "$@")
+users="$users(OA;CIIO;RP;$id;bf967aba-0de6-11d0-a285-00aa003049e2;$sid)"
+id=$(id_of telephoneNumber "$@")
+users="$users(OA;CIIO;RP;$id;bf967aba-0de6-11d0-a285-00aa003049e2;$sid)"
+id=$(id_of title "$@")
+users="$users(OA;CIIO;RP;$id;bf967aba-0de6-11d0-a285-00aa003049e2;$sid)"
+id=$(id_of department "$@")
+users="$users(OA;CIIO;RP;$id;bf967aba-0de6-11d0-a285-00aa003049e2;$sid)"
+id=$(id_of employeeID "$@")
+users="$users(OA;CIIO;RP;$id;bf967aba-0de6-11d0-a285-00aa003049e2;$sid)"
+id=$(id_of preferredLanguage "$@")
+users="$users(OA;CIIO;RP;$id;bf967aba-0de6-11d0-a285-00aa003049e2;$sid)"
 allow 'OU=People,DC=corp,DC=example,DC=test' "$users" "$@"
 allow 'OU=O'\''Brien & $(Sons),DC=corp,DC=example,DC=test' "$users" "$@"
 allow "CN=Password Settings Container,CN=System,$base" "(A;CI;LCRPLORC;;;$sid)" "$@"
 allow 'OU=Svc,DC=corp,DC=example,DC=test' "(OA;;CCDC;28630ec1-41d5-11d1-a9c1-0000f80367c1;;$sid)(OA;CIIO;RPWPSDLCLORC;;28630ec1-41d5-11d1-a9c1-0000f80367c1;$sid)" "$@"
+allow "$base" "(OA;;CR;ccc2dc7d-a6ad-4a7a-8846-c04e3cc53501;;$sid)" "$@"
 allow "$base" "(OA;;CR;1131f6ab-9c07-11d1-f79f-00c04fc2dcd2;;$sid)" "$@"

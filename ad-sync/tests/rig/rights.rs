@@ -44,6 +44,7 @@ fn rights_query() -> RightsQuery {
         users: vec![LoginName::parse("alice").unwrap()],
         containers: vec![dn(&format!("OU=Svc,{BASE}"))],
         mirror: Some(dn(&format!("CN=_QPMStorageContainer,OU=Svc,{BASE}"))),
+        attributes: vec!["company".to_owned(), "notInTheSchema".to_owned()],
         profile_size: 1_600,
         realm: Some(REALM),
     }
@@ -206,5 +207,18 @@ async fn the_script_grants_what_was_missing_and_no_more() {
         group,
         "a direct member"
     );
+    assert_eq!(directory.probe(false).await.netbios_name.as_deref(), Some("CORP"));
+
+    // The attribute company, which only the query names, and the right Unexpire Password.
+    let company = "--sddl=(OD;CIIO;RP;f0f8ff88-1191-11d0-a060-00aa006c33ed;;AU)";
+    samba.tool("samba-tool", &["dsacl", "set", "-H", &database, &object, company]).await;
+    let unexpire = "--sddl=(OD;;CR;ccc2dc7d-a6ad-4a7a-8846-c04e3cc53501;;AU)";
+    samba
+        .tool("samba-tool", &["dsacl", "set", "-H", &database, &format!("--objectdn={BASE}"), unexpire])
+        .await;
+    let missing = with(&report(directory.as_ref()).await, RightStatus::Missing);
+    for right in ["read company of users", "set passwords that do not expire at once"] {
+        assert!(missing.iter().any(|line| line.starts_with(right)), "{missing:?}");
+    }
     samba.stop().await;
 }

@@ -40,6 +40,8 @@ pub struct RealmDirectories {
     resolver: Arc<DnsResolver>,
     cache: Mutex<BTreeMap<ConnectionId, CachedDirectory>>,
     container: Mutex<Option<CachedContainer>>,
+    /// By the DNS name of the domain.
+    netbios_names: Mutex<BTreeMap<String, String>>,
     controller_domains: Mutex<BTreeMap<ConnectionId, Arc<ControllerDomain>>>,
 }
 
@@ -75,7 +77,17 @@ impl RealmDirectories {
         let resolver = Arc::new(resolver);
         let (cache, container, controller_domains) = Default::default();
         let pauses = BindPauses::new(consensus.board());
-        Self { pauses, consensus, vault, demo_file, resolver, cache, container, controller_domains }
+        Self {
+            pauses,
+            consensus,
+            vault,
+            demo_file,
+            resolver,
+            cache,
+            container,
+            netbios_names: Mutex::default(),
+            controller_domains,
+        }
     }
 
     fn connect(&self, connection: &DomainConnection) -> Result<Arc<dyn Directory>, DirectoryError> {
@@ -190,12 +202,18 @@ impl RealmDirectories {
         self.controller_domains.lock().unwrap_or_else(PoisonError::into_inner).remove(&id);
     }
 
+    fn record_netbios_name(&self, connection: &DomainConnection, probe: &DirectoryProbe) {
+        let entry = connection.dns_domain().zip(probe.netbios_name.clone());
+        self.netbios_names.lock().unwrap_or_else(PoisonError::into_inner).extend(entry);
+    }
+
     /// Probes a saved connection, and puts the dates that it learns on the board.
     pub(crate) async fn probe(&self, connection: &DomainConnection, with_lockout: bool) -> DirectoryProbe {
         let probe = match self.open(connection.id).await {
             Ok(directory) => directory.probe(with_lockout).await,
             Err(error) => DirectoryProbe::from_check(Err(error)),
         };
+        self.record_netbios_name(connection, &probe);
         if let Some(window) = probe.lockout_window {
             self.pauses.set_lockout_window(connection.id, window);
         }
@@ -316,6 +334,11 @@ impl DirectoryProvider for RealmDirectories {
         self.connect(connection)?.check_connection().await
     }
 
+    fn netbios_name(&self, connection: &DomainConnection) -> Option<String> {
+        let domain = connection.dns_domain().filter(|_| connection.kind().is_windows_domain())?;
+        self.netbios_names.lock().unwrap_or_else(PoisonError::into_inner).get(&domain).cloned()
+    }
+
     async fn diagnose(&self, connection: &DomainConnection) -> Vec<Finding> {
         if let Some(refusal) = self.pauses.of(connection).cause() {
             return vec![refusal];
@@ -324,6 +347,7 @@ impl DirectoryProvider for RealmDirectories {
             Ok(directory) => directory.probe(false).await,
             Err(error) => DirectoryProbe::from_check(Err(error)),
         };
+        self.record_netbios_name(connection, &probe);
         let mut findings = probe.findings(&connection.alias);
         findings.extend(self.pauses.of(connection).skipped_refusals(&probe));
         if findings.is_empty() && !probe.works() {

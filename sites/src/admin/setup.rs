@@ -155,8 +155,11 @@ impl SetupContext {
     ) -> Result<Response, PageError> {
         let Self { app, request, config, step, key, is_discovery, .. } = self;
         let kind = forms::directory_kind(&config, submission.as_ref().map(|(fields, _)| *fields));
-        let mut sections =
-            if is_discovery { discovery::sections() } else { forms::sections(step, &config, kind) };
+        let mut sections = if is_discovery {
+            discovery::sections()
+        } else {
+            forms::sections(&app.ports, step, &config, kind)
+        };
         let ca_source = submission
             .as_ref()
             .map(|(fields, _)| fields.text(discovery::CA_SOURCE_FIELD))
@@ -232,7 +235,7 @@ pub(super) async fn submit_step(
             None => rerender_form(context, fields, Vec::new()).await,
         };
     }
-    let sections = forms::sections(*step, config, forms::directory_kind(config, Some(&fields)));
+    let sections = forms::sections(&app.ports, *step, config, forms::directory_kind(config, Some(&fields)));
     lookup::resolve_short_names(&app.ports, config, &sections, &mut fields).await;
     let change = changes::read_step(*step, &app.ports, config, &mut fields).await?;
     let Some(change) = change.filter(|_| fields.is_valid()) else {

@@ -79,7 +79,9 @@ fn build_query(
     }
     let mirror = config.general.mirror.as_ref().filter(|mirror| mirror.connection == id);
     let mirror = mirror.map(|mirror| mirror.container.clone());
+    let attributes = directory_names::referenced_attributes(config, connection);
     Ok(RightsQuery {
+        attributes: attributes.into_iter().map(|(name, _)| name).collect(),
         user_containers,
         users,
         containers,

@@ -102,7 +102,7 @@ async fn the_self_test_passes_leaves_nothing_after_a_kill_and_fails_without_a_ri
     let skipped = ["fine-grained rules", "history of resets", "minimum age", "password filter"];
     assert_eq!(
         (checks(&results, "skipped"), checks(&results, "passed").len()),
-        (skipped.map(str::to_owned).into(), 22)
+        (skipped.map(str::to_owned).into(), 23)
     );
     assert_eq!(accounts(&world).await, OTHERS);
 
@@ -125,7 +125,7 @@ async fn the_self_test_passes_leaves_nothing_after_a_kill_and_fails_without_a_ri
         row("minimum age").starts_with("passed") && row("lockout").ends_with("the domain locks no account"),
         "{report}"
     );
-    assert!(report.ends_with("20 passed, 1 failed, 5 skipped\n"), "{report}");
+    assert!(report.ends_with("21 passed, 1 failed, 5 skipped\n"), "{report}");
     for name in ["corp", "hugo", "pqtest", "svc-sspr", BASE, &world.domain.address().to_string()] {
         assert!(!report.contains(name), "{name}: {report}");
     }

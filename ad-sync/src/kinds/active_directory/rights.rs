@@ -7,16 +7,19 @@
 
 mod realm_objects;
 
+use super::schema_ids;
 use super::security::{
     self, AccessDecision, CONTROL_ACCESS, DESCRIPTOR_ATTR, LIST_CHILDREN, READ_PROPERTY, SecurityDescriptor,
     Sid, USER_CLASS,
 };
 use crate::connection::{LdapConnection, LdapEntry, filter};
 use crate::error::LdapRequestError;
+use crate::users::attributes::required_reads;
 use crate::users::dialect::{LdapDialect, ResponseOrigin, RightsCheckParams};
 use crate::users::find;
 use crate::users::profile::ProfileAttributes;
 use crate::users::versions::{self, AttributeNumber};
+use futures::future::join_all;
 use ldap3::Scope;
 use passquorum_domain::directory::{AdSite, DistinguishedName};
 use passquorum_domain::ports::{AccessRight, RightCheck, RightStatus, RightsReport, UserLookup};
@@ -36,19 +39,7 @@ const DOMAIN_CLASS: Uuid = uuid!("19195a5b-6da0-11d0-afd3-00c04fd930c9");
 const SYNCHRONIZE_RIGHT: Uuid = uuid!("1131f6ab-9c07-11d1-f79f-00c04fc2dcd2");
 /// Read-Only-Replication-Secret-Synchronization.
 const SYNCHRONIZE_SECRETS_RIGHT: Uuid = uuid!("1131f6ae-9c07-11d1-f79f-00c04fc2dcd2");
-const MEMBERSHIP_PROPERTY_SET: Uuid = uuid!("bc0ac240-79a9-11d0-9020-00c04fc2d4cf");
-const RESTRICTIONS_PROPERTY_SET: Uuid = uuid!("4c164200-20c0-11d0-a768-00aa006e0529");
-/// The user attributes that the account must be able to read, each with its id and that of its property set. The
-/// controller treats an attribute that the account may not read as empty, so no user would seem to be in a denied
-/// group, locked or expired.
-const REQUIRED_READ_ATTRS: [(&str, [Uuid; 2]); 3] = [
-    ("memberOf", [uuid!("bf967991-0de6-11d0-a285-00aa003049e2"), MEMBERSHIP_PROPERTY_SET]),
-    ("accountExpires", [uuid!("bf967915-0de6-11d0-a285-00aa003049e2"), RESTRICTIONS_PROPERTY_SET]),
-    (
-        "msDS-User-Account-Control-Computed",
-        [uuid!("2cc4b836-b63f-4940-8d23-ea7acf06af56"), RESTRICTIONS_PROPERTY_SET],
-    ),
-];
+const UNEXPIRE_PASSWORD_RIGHT: Uuid = uuid!("ccc2dc7d-a6ad-4a7a-8846-c04e3cc53501");
 const CHANGE_RIGHTS: i64 = 4;
 
 const ALLOWED_CHILDREN_ATTR: &str = "allowedChildClassesEffective";
@@ -63,7 +54,9 @@ pub(crate) async fn check(
     let attributes = ["tokenGroups", "configurationNamingContext", versions::SCHEMA_CONTEXT_ATTR];
     let root = connection.read("", filter::ANY_OBJECT, &attributes).await?;
     let token = root.iter().flat_map(|root| root.values("tokenGroups")).map(<[u8]>::to_vec).collect();
+    let schema = root.as_ref().and_then(|root| root.text(versions::SCHEMA_CONTEXT_ATTR)).unwrap_or_default();
     let mut inspector = RightsInspector {
+        required_reads: identify_required_reads(connection, schema, params).await?,
         connection,
         token,
         conditional_dn: None,
@@ -85,8 +78,6 @@ pub(crate) async fn check(
         inspector.record_check(AccessRight::ChangeUsers, params.base, RightStatus::Missing);
     }
     if query.profile_size > 0 {
-        let schema =
-            root.as_ref().and_then(|root| root.text(versions::SCHEMA_CONTEXT_ATTR)).unwrap_or_default();
         inspector.check_attribute_size(params.base, schema, query.profile_size).await?;
     }
     for base in &query.user_containers {
@@ -105,6 +96,7 @@ pub(crate) async fn check(
         }
     }
     inspector.check_password_settings().await?;
+    inspector.check_unexpire_right().await?;
     for container in &query.containers {
         inspector.check_container(container).await?;
     }
@@ -117,6 +109,24 @@ pub(crate) async fn check(
         inspector.check_push_rights(params.push_sites, config_context).await?;
     }
     Ok(inspector.report)
+}
+
+/// Leaves out what the configuration names and the schema lacks, since no right can be granted on that.
+async fn identify_required_reads(
+    connection: &LdapConnection,
+    schema: &str,
+    params: &RightsCheckParams<'_>,
+) -> Result<Vec<(String, Vec<Uuid>)>, LdapRequestError> {
+    let names = required_reads(connection, params);
+    let results = join_all(names.iter().map(|name| schema_ids::read(connection, schema, name))).await;
+    let mut attributes = Vec::new();
+    for (name, ids) in names.into_iter().zip(results) {
+        let ids = ids?;
+        if !ids.is_empty() || !params.query.attributes.contains(&name) {
+            attributes.push((name, ids));
+        }
+    }
+    Ok(attributes)
 }
 
 const USER_ATTRIBUTES: &[&str] = &[
@@ -134,6 +144,8 @@ const USER_ATTRIBUTES: &[&str] = &[
 struct RightsInspector<'a> {
     connection: &'a LdapConnection,
     token: BTreeSet<Sid>,
+    /// Each with its ids. A hidden attribute looks empty, so only the access control list shows the right.
+    required_reads: Vec<(String, Vec<Uuid>)>,
     /// An object on which a conditional entry decides about a right. It is cleared once its warning is written.
     conditional_dn: Option<String>,
     profiles: &'a ProfileAttributes,
@@ -234,17 +246,16 @@ impl RightsInspector<'_> {
         }
         let resets: Vec<_> = users.iter().map(|user| self.reset_status(user)).collect();
         self.record_summary(AccessRight::ResetPassword, target, &users, &resets);
-        for (attribute, ids) in REQUIRED_READ_ATTRS {
+        for (attribute, ids) in self.required_reads.clone() {
             let reads: Vec<_> = users
                 .iter()
                 .map(|user| self.right_status(user, READ_PROPERTY, &ids, class_guid(user)))
                 .collect();
-            self.record_summary(AccessRight::Read(attribute.to_owned()), target, &users, &reads);
+            self.record_summary(AccessRight::Read(attribute), target, &users, &reads);
         }
         self.warn_of_condition(target);
-        for attribute in
-            ["lockoutTime", "pwdLastSet", "userAccountControl"].into_iter().chain(self.profiles.names())
-        {
+        let written: &[&str] = self.connection.schema().kind.attributes().written;
+        for attribute in written.iter().copied().chain(self.profiles.names()) {
             let right = AccessRight::Write(attribute.to_owned());
             self.check_each_user(right, target, &users, |user| {
                 held_if(has_value(user, ALLOWED_ATTRIBUTES_ATTR, attribute))
@@ -380,6 +391,19 @@ impl RightsInspector<'_> {
             }
         };
         self.record_check(AccessRight::ReadPasswordSettings, &target, status);
+        self.warn_of_condition(&target);
+        Ok(())
+    }
+
+    async fn check_unexpire_right(&mut self) -> Result<(), LdapRequestError> {
+        let Ok(target) = DistinguishedName::parse(self.connection.domain()) else { return Ok(()) };
+        let found = self.search(&target, Scope::Base, filter::ANY_OBJECT, 1, &[DESCRIPTOR_ATTR]).await?;
+        let status = found.first().map_or(RightStatus::Unknown, |domain| {
+            self.right_status(domain, CONTROL_ACCESS, &[UNEXPIRE_PASSWORD_RIGHT], DOMAIN_CLASS)
+        });
+        if status != RightStatus::Held {
+            self.record_check(AccessRight::UnexpirePassword, &target, status);
+        }
         self.warn_of_condition(&target);
         Ok(())
     }

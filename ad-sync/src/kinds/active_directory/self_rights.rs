@@ -6,6 +6,7 @@
 use super::groups;
 use super::password::ANY_USER_SIDS;
 use super::rights::class_guid;
+use super::schema_ids;
 use super::security::{
     self, AccessDecision, DESCRIPTOR_ATTR, SecurityDescriptor, WRITE_DAC, WRITE_OWNER, WRITE_PROPERTY,
 };
@@ -56,18 +57,12 @@ pub(crate) async fn may_write(
         || security::owner_sid(bytes).is_some_and(|owner| token.contains(owner)))
 }
 
-/// The ids of the attribute and of its property set, which a forest can change.
 async fn read_schema_ids(
     connection: &LdapConnection,
     attribute: &str,
 ) -> Result<Vec<Uuid>, LdapRequestError> {
-    const SCHEMA_ID_ATTRS: &[&str] = &["schemaIDGUID", "attributeSecurityGUID"];
     let root = connection.read("", filter::ANY_OBJECT, &[SCHEMA_CONTEXT_ATTR]).await?;
     let schema = root.as_ref().and_then(|root| root.text(SCHEMA_CONTEXT_ATTR)).unwrap_or_default();
-    let filter = filter::attribute_by_name(connection.schema().attribute_name(attribute));
-    let entries = connection.search(schema, Scope::OneLevel, &filter, SCHEMA_ID_ATTRS, 1).await?;
-    let values =
-        entries.iter().flat_map(|entry| SCHEMA_ID_ATTRS.iter().flat_map(move |name| entry.values(name)));
-    let ids: Vec<_> = values.filter_map(|id| Uuid::from_slice_le(id).ok()).collect();
+    let ids = schema_ids::read(connection, schema, attribute).await?;
     if ids.is_empty() { Err(LdapRequestError::Reason(DirectoryErrorKind::AccessDenied)) } else { Ok(ids) }
 }

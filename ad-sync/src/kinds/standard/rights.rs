@@ -2,12 +2,14 @@
 //! request that cannot change anything.
 
 use super::policies::ServerPolicyCache;
-use super::server::StandardServer;
+use super::server::{StandardServer, USER_POLICY_ATTR};
 use crate::connection::{AttributeChange, LdapConnection, filter};
 use crate::error::LdapRequestError;
-use crate::kinds::sampled_rights::RightsSample;
+use crate::kinds::sampled_rights::{RightsSample, SampledUser};
+use crate::users::attributes::required_reads;
 use crate::users::dialect::{LdapDialect, ResponseOrigin, RightsCheckParams};
-use passquorum_domain::directory::RulesSource;
+use futures::future::join_all;
+use passquorum_domain::directory::{DirectoryKind, RulesSource};
 use passquorum_domain::ports::{AccessRight, RightStatus, RightsReport};
 
 pub(super) const NO_SUCH_ATTRIBUTE: u32 = 16;
@@ -16,24 +18,50 @@ const INSUFFICIENT_ACCESS_RIGHTS: u32 = 50;
 /// A text that is nobody's password.
 pub(super) const PROBE_VALUE: &str = "passquorum checks a right";
 
-/// Deletes the same value twice in one modification. That fails in any case, and the server checks the right first.
+const NO_PPOLICY_WARNING: &str =
+    "the server has no overlay ppolicy, so it has no locks, forced changes or password rules";
+
+/// Deletes the same value twice in one modification, and returns the result code. That fails in any case, and the server checks the
+/// schema and the right first.
+async fn delete_twice(
+    connection: &LdapConnection,
+    dn: &str,
+    attribute: &str,
+    value: &str,
+) -> Result<u32, LdapRequestError> {
+    let twice = [value; 2].map(|value| AttributeChange::Delete(attribute, value.into()));
+    match connection.modify(dn, twice.into(), Vec::new()).await {
+        Ok(()) => Ok(0),
+        Err(LdapRequestError::Refused(result)) => Ok(result.rc),
+        Err(LdapRequestError::NoResponse) => Err(LdapRequestError::NotDone),
+        Err(error) => Err(error),
+    }
+}
+
 pub(super) async fn probe_write(
     connection: &LdapConnection,
     dn: &str,
     attribute: &str,
     value: &str,
 ) -> Result<RightStatus, LdapRequestError> {
-    let twice = [value; 2].map(|value| AttributeChange::Delete(attribute, value.into()));
-    match connection.modify(dn, twice.into(), Vec::new()).await {
-        Err(LdapRequestError::Refused(result)) => Ok(match result.rc {
-            NO_SUCH_ATTRIBUTE => RightStatus::Held,
-            INSUFFICIENT_ACCESS_RIGHTS | UNDEFINED_ATTRIBUTE => RightStatus::Missing,
-            _ => RightStatus::Unknown,
-        }),
-        Ok(()) => Ok(RightStatus::Unknown),
-        Err(LdapRequestError::NoResponse) => Err(LdapRequestError::NotDone),
-        Err(error) => Err(error),
+    Ok(match delete_twice(connection, dn, attribute, value).await? {
+        NO_SUCH_ATTRIBUTE => RightStatus::Held,
+        INSUFFICIENT_ACCESS_RIGHTS | UNDEFINED_ATTRIBUTE => RightStatus::Missing,
+        _ => RightStatus::Unknown,
+    })
+}
+
+/// `None` if the server's schema lacks the attribute.
+async fn probe_read(
+    connection: &LdapConnection,
+    dn: &str,
+    attribute: &str,
+) -> Result<Option<RightStatus>, LdapRequestError> {
+    if connection.read(dn, &filter::visibility_probe(attribute), &["1.1"]).await?.is_some() {
+        return Ok(Some(RightStatus::Held));
     }
+    let code = delete_twice(connection, dn, attribute, PROBE_VALUE).await?;
+    Ok((code != UNDEFINED_ATTRIBUTE).then_some(RightStatus::Missing))
 }
 
 pub(super) async fn check(
@@ -44,45 +72,77 @@ pub(super) async fn check(
     params: &RightsCheckParams<'_>,
 ) -> Result<RightsReport, LdapRequestError> {
     let (mut sample, users) = RightsSample::collect(dialect, connection, origin, params).await?;
-    let profiles = Vec::from_iter(params.profiles.names().map(|name| (name, PROBE_VALUE)));
+    let has_policies = connection.schema().kind != DirectoryKind::Openldap || connection.offers_password_policy()
+        // A root entry that hides its controls says nothing about the overlay.
+        || connection.read("", "(supportedControl=*)", &["1.1"]).await?.is_none();
+    let mut reads = required_reads(connection, params);
+    let mut writes: Vec<(&str, &str)> = server.written_attributes().to_vec();
+    if !has_policies {
+        reads.retain(|name| !name.starts_with("pwd"));
+        writes.clear();
+        sample.report.warnings.push(NO_PPOLICY_WARNING.to_owned());
+    }
+    writes.extend(params.profiles.names().map(|name| (name, PROBE_VALUE)));
     for sampled in &users {
         let dn = sampled.user.as_str();
-        sample.record_user(
-            sampled,
-            AccessRight::ResetPassword,
-            probe_write(connection, dn, "userPassword", PROBE_VALUE).await?,
-        );
-        for (attribute, value) in server.written_attributes().iter().chain(&profiles) {
-            let is_visible =
-                connection.read(dn, &filter::visibility_probe(attribute), &["1.1"]).await?.is_some();
-            sample.record_user(
-                sampled,
-                AccessRight::Read((*attribute).to_owned()),
-                if is_visible { RightStatus::Held } else { RightStatus::Missing },
-            );
-            sample.record_user(
-                sampled,
-                AccessRight::Write((*attribute).to_owned()),
-                probe_write(connection, dn, attribute, value).await?,
-            );
+        let reset = probe_write(connection, dn, "userPassword", PROBE_VALUE).await?;
+        sample.record_user(sampled, AccessRight::ResetPassword, reset);
+        let statuses = join_all(reads.iter().map(|name| probe_read(connection, dn, name))).await;
+        for (attribute, status) in reads.iter().zip(statuses) {
+            if let Some(status) = status? {
+                sample.record_user(sampled, AccessRight::Read(attribute.clone()), status);
+            }
+        }
+        for (attribute, value) in &writes {
+            let status = probe_write(connection, dn, attribute, value).await?;
+            sample.record_user(sampled, AccessRight::Write((*attribute).to_owned()), status);
         }
     }
-    let policy = ServerPolicyCache::read(server, connection).await?.default;
-    let is_readable = policy.rules.source != RulesSource::Unreadable;
-    sample.record_check(
-        params.base,
-        AccessRight::ReadPasswordPolicy,
-        if is_readable { RightStatus::Held } else { RightStatus::Missing },
-    );
-    if policy.forbids_resets {
-        sample.record_check(params.base, AccessRight::ResetPassword, RightStatus::Missing);
-        sample
-            .report
-            .warnings
-            .push("the default password policy refuses every reset; turn off pwdSafeModify".to_owned());
-    }
-    if !policy.enforces_must_change {
-        sample.report.warnings.push("the default password policy never demands a change, so a temporary password lasts; turn on pwdMustChange or passwordMustChange".to_owned());
+    if has_policies {
+        check_policies(server, connection, params, &users, &mut sample).await?;
     }
     Ok(sample.report)
+}
+
+async fn check_policies(
+    server: &dyn StandardServer,
+    connection: &LdapConnection,
+    params: &RightsCheckParams<'_>,
+    users: &[SampledUser],
+    sample: &mut RightsSample,
+) -> Result<(), LdapRequestError> {
+    let mut cache = ServerPolicyCache::read(server, connection).await?;
+    let mut policies = vec![cache.default.clone()];
+    for sampled in users {
+        let entry = connection.read(sampled.user.as_str(), filter::ANY_OBJECT, &[USER_POLICY_ATTR]).await?;
+        let Some(entry) = entry else { continue };
+        let policy = cache.policy_for(&entry).await?;
+        if policies.iter().all(|other| other.rules.source != policy.rules.source) {
+            policies.push(policy);
+        }
+    }
+    for policy in policies {
+        let source = &policy.rules.source;
+        let (object, name) = match source {
+            RulesSource::Pso(dn) | RulesSource::UnreadablePso(dn) => {
+                (dn, format!("the password policy {dn}"))
+            }
+            _ => (params.base, "the default password policy".to_owned()),
+        };
+        if matches!(source, RulesSource::Unreadable | RulesSource::UnreadablePso(_)) {
+            sample.record_check(object, AccessRight::ReadPasswordPolicy, RightStatus::Missing);
+            continue;
+        }
+        sample.record_check(object, AccessRight::ReadPasswordPolicy, RightStatus::Held);
+        if policy.forbids_resets {
+            sample.record_check(object, AccessRight::ResetPassword, RightStatus::Missing);
+            sample.report.warnings.push(format!("{name} refuses every reset; turn off pwdSafeModify"));
+        }
+        if !policy.enforces_must_change && *source == RulesSource::Domain {
+            sample.report.warnings.push(format!(
+                "{name} never demands a change, so a temporary password lasts; turn on pwdMustChange or passwordMustChange"
+            ));
+        }
+    }
+    Ok(())
 }

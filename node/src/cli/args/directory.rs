@@ -90,6 +90,9 @@ pub struct DelegateArgs {
     #[arg(default_value_if("form", "openldap", DirectoryKind::Openldap.default_profile_attribute()))]
     #[arg(default_value_if("form", "389", DirectoryKind::Ds389.default_profile_attribute()))]
     pub attribute: String,
+    /// A further attribute of users that the realm reads, as `directory check` names it; can be repeated.
+    #[arg(long, value_name = "ATTRIBUTE", value_parser = parse_attribute)]
+    pub read: Vec<String>,
     /// An existing container for the mirror or the service connection points; can be repeated.
     #[arg(long, value_name = "DN", value_parser = parse_dn)]
     pub container: Vec<DistinguishedName>,

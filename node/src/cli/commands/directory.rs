@@ -42,20 +42,20 @@ fn print_delegation_script(args: &DelegateArgs) -> Result<(), CliError> {
 }
 
 fn domain_delegation(args: &DelegateArgs) -> Result<DomainDelegation, String> {
-    let DelegateArgs { account, ou, attribute, container, push, .. } = args.clone();
+    let DelegateArgs { account, ou, attribute, read, container, push, .. } = args.clone();
     let push = push.map(|target| match target {
         PushTarget::Controllers => PushRights::Changes,
         PushTarget::ReadOnlyToo => PushRights::Passwords,
     });
     let account = account.parse().map_err(|error| format!("--account: {error}"))?;
-    Ok(DomainDelegation { account, ous: ou, attribute, containers: container, push })
+    Ok(DomainDelegation { account, ous: ou, attribute, extra_reads: read, containers: container, push })
 }
 
 fn server_delegation(args: &DelegateArgs) -> Result<ServerDelegation, String> {
     if args.push.is_some() || !args.container.is_empty() {
         return Err("--container and --push apply to Active Directory only; leave them out".to_owned());
     }
-    ServerDelegation::new(&args.account, &args.ou, &args.attribute)
+    Ok(ServerDelegation::new(&args.account, &args.ou, &args.attribute)?.with_extra_reads(args.read.clone()))
 }
 
 async fn set_account(args: AccountArgs) -> Result<(), CliError> {

@@ -12,6 +12,8 @@ pub struct RightsQuery {
     pub user_containers: Vec<DistinguishedName>,
     /// Check these individual users.
     pub users: Vec<LoginName>,
+    /// The attributes of users that the configuration names.
+    pub attributes: Vec<String>,
     /// Where service connection points are created and removed.
     pub containers: Vec<DistinguishedName>,
     /// The mirror's object.
@@ -55,6 +57,10 @@ pub enum AccessRight {
     PushPasswords,
     /// Read the password policy of a server that is no Windows domain.
     ReadPasswordPolicy,
+    /// The extended right *Unexpire Password* on the domain. Like the next, it is reported only if it is not held.
+    UnexpirePassword,
+    /// The extended right *Change Password* on a user of AD LDS.
+    ChangePassword,
 }
 
 impl fmt::Display for AccessRight {
@@ -68,6 +74,8 @@ impl fmt::Display for AccessRight {
             Self::ChangeUsers => f.write_str("change users through the port that is named"),
             Self::ReadPasswordSettings => f.write_str("read the fine-grained password policies"),
             Self::ReadPasswordPolicy => f.write_str("read the password policy"),
+            Self::UnexpirePassword => f.write_str("set passwords that do not expire at once"),
+            Self::ChangePassword => f.write_str("change passwords of users"),
             Self::MakeConnectionPoint => f.write_str("make service connection points"),
             Self::WriteConnectionPoints => f.write_str("write the realm's service connection points"),
             Self::RemoveConnectionPoint => f.write_str("remove service connection points"),

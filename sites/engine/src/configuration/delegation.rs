@@ -1,26 +1,23 @@
 //! A script that grants the access account the rights that it needs, and no more. This file
 //! only writes text; it contacts no server and runs nothing.
 //!
-//! In a Windows domain, on users below each OU: the extended right *Reset Password*, read and write of four attributes, and read of four
-//! more. On the container of fine-grained password policies: read. In each further container: create and delete
-//! service connection points, and write existing ones. To push changes: the extended rights for that on the domain.
+//! In a Windows domain, on users below each OU: the extended right *Reset Password*, and [`DirectoryKind::attributes`]. On the
+//! container of fine-grained password policies: read. In each further container: create and delete service connection points, and
+//! write existing ones. On the domain: *Unexpire Password*, and on request the rights to push changes.
 //! Running the script twice changes nothing more. The script looks up the ids of the attributes.
 
 mod servers;
 
 pub use servers::ServerDelegation;
 
-use passquorum_domain::directory::DistinguishedName;
+use passquorum_domain::directory::{DirectoryKind, DistinguishedName};
 
 const RESET_PASSWORD_RIGHT: &str = "00299570-246d-11d0-a768-00aa006e0529";
 const USER_CLASS_GUID: &str = "bf967aba-0de6-11d0-a285-00aa003049e2";
-/// The first shows how often each attribute was written, and so whether an earlier profile was put back. The others
-/// show a user's groups, and whether the account has expired or is locked. Hardened domains do not let every account
-/// read these three.
-const READ_ATTRIBUTES: [&str; 4] =
-    ["replPropertyMetaData", "memberOf", "accountExpires", "msDS-User-Account-Control-Computed"];
 const CONNECTION_POINT_CLASS_GUID: &str = "28630ec1-41d5-11d1-a9c1-0000f80367c1";
 
+/// Without it a password expires as soon as it is set (MS-SAMR 3.1.1.8.7).
+const UNEXPIRE_RIGHT: (&str, &str) = ("ccc2dc7d-a6ad-4a7a-8846-c04e3cc53501", "Unexpire Password");
 /// DS-Replication-Synchronize.
 const SYNCHRONIZE_RIGHT: (&str, &str) =
     ("1131f6ab-9c07-11d1-f79f-00c04fc2dcd2", "Replication Synchronization");
@@ -69,6 +66,8 @@ pub struct DomainDelegation {
     pub ous: Vec<DistinguishedName>,
     /// The attribute for profiles. The caller has checked that it is an LDAP name.
     pub attribute: String,
+    /// Further attributes to read, checked in the same way.
+    pub extra_reads: Vec<String>,
     /// Where service connection points are made.
     pub containers: Vec<DistinguishedName>,
     pub push: Option<PushRights>,
@@ -85,13 +84,23 @@ impl DomainDelegation {
         render_dsacls_script(self, &self.attributes())
     }
 
-    fn attributes(&self) -> Vec<&str> {
-        let mut attributes = vec!["lockoutTime", "pwdLastSet", "userAccountControl"];
-        if !attributes.contains(&self.attribute.as_str()) {
-            attributes.push(&self.attribute);
-        }
-        attributes
+    fn attributes(&self) -> Vec<(&str, &'static str)> {
+        property_rights(DirectoryKind::ActiveDirectory, &self.attribute, &self.extra_reads)
     }
+}
+
+/// Each attribute with its rights, in the notation of SDDL and `dsacls`.
+fn property_rights<'a>(
+    kind: DirectoryKind,
+    profile: &'a str,
+    extra_reads: &'a [String],
+) -> Vec<(&'a str, &'static str)> {
+    let list = kind.attributes();
+    let mut rights: Vec<(&str, &str)> = list.written.iter().map(|name| (*name, "RPWP")).collect();
+    rights.push((profile, "RPWP"));
+    rights.extend(list.auxiliary.iter().chain(list.read).map(|name| (*name, "RP")));
+    rights.extend(extra_reads.iter().map(|name| (name.as_str(), "RP")));
+    rights
 }
 
 fn domain_dn(dn: &DistinguishedName) -> Result<String, String> {
@@ -112,7 +121,7 @@ fn domains(delegation: &DomainDelegation) -> Result<Vec<String>, String> {
 
 /// The script asks the domain controller for the names that belong to the domain: its base and the schema of its
 /// forest.
-fn render_samba_script(delegation: &DomainDelegation, attributes: &[&str]) -> String {
+fn render_samba_script(delegation: &DomainDelegation, attributes: &[(&str, &str)]) -> String {
     let mut script = format!(
         "#!/bin/sh\n\
          # Delegates to {account} what passquorum needs, and no more. Run it as an administrator of the domain:\n\
@@ -145,8 +154,7 @@ fn render_samba_script(delegation: &DomainDelegation, attributes: &[&str]) -> St
          users=\"(OA;CIIO;CR;{RESET_PASSWORD_RIGHT};{USER_CLASS_GUID};$sid)\"\n",
         account = delegation.account.name,
     );
-    let read = READ_ATTRIBUTES.map(|name| (name, "RP"));
-    for (attribute, rights) in attributes.iter().map(|name| (*name, "RPWP")).chain(read) {
+    for (attribute, rights) in attributes {
         script.push_str(&format!(
             "id=$(id_of {attribute} \"$@\")\nusers=\"$users(OA;CIIO;{rights};$id;{USER_CLASS_GUID};$sid)\"\n"
         ));
@@ -162,18 +170,19 @@ fn render_samba_script(delegation: &DomainDelegation, attributes: &[&str]) -> St
             "allow {quoted_dn} \"(OA;;CCDC;{CONNECTION_POINT_CLASS_GUID};;$sid)(OA;CIIO;RPWPSDLCLORC;;{CONNECTION_POINT_CLASS_GUID};$sid)\" \"$@\"\n"
         ));
     }
-    for (right, _) in push_rights(delegation) {
+    for (right, _) in domain_rights(delegation) {
         script.push_str(&format!("allow \"$base\" \"(OA;;CR;{right};;$sid)\" \"$@\"\n"));
     }
     script
 }
 
-/// The extended rights to push changes, by id and by name.
-fn push_rights(delegation: &DomainDelegation) -> impl Iterator<Item = (&'static str, &'static str)> {
-    let changes = delegation.push.is_some().then_some(SYNCHRONIZE_RIGHT);
-    changes
-        .into_iter()
-        .chain((delegation.push == Some(PushRights::Passwords)).then_some(SYNCHRONIZE_SECRETS_RIGHT))
+/// The extended rights on the domain, by id and by name.
+fn domain_rights(delegation: &DomainDelegation) -> &'static [(&'static str, &'static str)] {
+    match delegation.push {
+        None => &[UNEXPIRE_RIGHT],
+        Some(PushRights::Changes) => &[UNEXPIRE_RIGHT, SYNCHRONIZE_RIGHT],
+        Some(PushRights::Passwords) => &[UNEXPIRE_RIGHT, SYNCHRONIZE_RIGHT, SYNCHRONIZE_SECRETS_RIGHT],
+    }
 }
 
 /// Quotes a text as one word for a POSIX shell.
@@ -181,7 +190,10 @@ pub fn quote_for_shell(text: &str) -> String {
     format!("'{}'", text.replace('\'', "'\\''"))
 }
 
-fn render_dsacls_script(delegation: &DomainDelegation, attributes: &[&str]) -> Result<String, String> {
+fn render_dsacls_script(
+    delegation: &DomainDelegation,
+    attributes: &[(&str, &str)],
+) -> Result<String, String> {
     let Some(domain) = &delegation.account.domain else {
         return Err("dsacls needs the account with its domain, such as CORP\\svc-sspr".to_owned());
     };
@@ -200,15 +212,14 @@ fn render_dsacls_script(delegation: &DomainDelegation, attributes: &[&str]) -> R
         Ok(())
     };
     let mut users = vec!["CA;Reset Password;user".to_owned()];
-    users.extend(attributes.iter().map(|attribute| format!("RPWP;{attribute};user")));
-    users.extend(READ_ATTRIBUTES.map(|attribute| format!("RP;{attribute};user")));
+    users.extend(attributes.iter().map(|(attribute, rights)| format!("{rights};{attribute};user")));
     for ou in &delegation.ous {
         push_line(&ou.to_windows_format(), "/I:S ", &users)?;
     }
     for domain in domains(delegation)? {
         let settings = format!("CN=Password Settings Container,CN=System,{domain}");
         push_line(&settings, "/I:T ", &["LCRPLORC".to_owned()])?;
-        for (_, right) in push_rights(delegation) {
+        for (_, right) in domain_rights(delegation) {
             push_line(&domain, "", &[format!("CA;{right}")])?;
         }
     }

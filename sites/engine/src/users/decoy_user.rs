@@ -31,7 +31,7 @@ impl<'c> DecoyUser<'c> {
             ports.vault.keyed_hash(KeyPurpose::Subject, data.as_bytes())
         };
         let name = name.normalize_blanks();
-        let (account, searched) = resolve_name(config, &name);
+        let (account, searched) = resolve_name(ports, config, &name);
         let mut candidates = Vec::new();
         for (index, connection) in config.user_connections().enumerate() {
             let mut earlier = config.user_connections().take(index);
@@ -84,13 +84,14 @@ impl<'c> DecoyUser<'c> {
 
 /// The account in a name, and the connections in which this spelling would find it.
 fn resolve_name<'n, 'c>(
+    ports: &Ports,
     config: &'c RealmConfig,
     name: &'n LoginName,
 ) -> (&'n str, Vec<&'c DomainConnection>) {
     match name {
         LoginName::Account { domain, account } | LoginName::Value { domain, value: account, .. } => {
             match domain {
-                Some(domain) => (account.as_str(), config.resolve_domain(domain)),
+                Some(domain) => (account.as_str(), super::resolve_domain(ports, config, domain)),
                 None => (account.as_str(), config.user_connections().collect()),
             }
         }

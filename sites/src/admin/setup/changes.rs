@@ -241,6 +241,7 @@ pub(super) fn delegation_script(
             account,
             ous,
             attribute,
+            extra_reads: Vec::new(),
             containers: Vec::new(),
             push: None,
         })

@@ -10,6 +10,7 @@ use passquorum_domain::directory::DirectoryKind;
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::preset::PolicyPreset;
 use passquorum_domain::ports::ObjectKind;
+use passquorum_sites_engine::ports::Ports;
 
 pub(super) const ORGANISATION_FIELD: &str = "general.organisation";
 pub(super) const KIND_FIELD: &str = "kind";
@@ -28,7 +29,12 @@ pub(super) fn directory_kind(config: &RealmConfig, submission: Option<&FormReade
     submission.and_then(|fields| fields.raw(KIND_FIELD).parse().ok()).or(saved).unwrap_or_default()
 }
 
-pub(super) fn sections(step: SetupStep, config: &RealmConfig, kind: DirectoryKind) -> Vec<FormSection> {
+pub(super) fn sections(
+    ports: &Ports,
+    step: SetupStep,
+    config: &RealmConfig,
+    kind: DirectoryKind,
+) -> Vec<FormSection> {
     let connection = config.user_connections().next();
     let base = match connection.map(|connection| &connection.endpoint) {
         Some(DirectoryEndpoint::Ldaps(ldaps)) => ldaps.base.as_str(),
@@ -92,7 +98,7 @@ pub(super) fn sections(step: SetupStep, config: &RealmConfig, kind: DirectoryKin
                 } else {
                     BIND_DN_HINT
                 },
-                &connection.map(guess_account_name).unwrap_or_default(),
+                &connection.map(|connection| guess_account_name(ports, connection)).unwrap_or_default(),
             )],
         ),
         SetupStep::Administrators | SetupStep::Finish => single_section(
@@ -159,10 +165,13 @@ fn domain_sections(connection: Option<&DomainConnection>, kind: DirectoryKind) -
 }
 
 /// A guess at the access account's name in the form that the scripts need.
-fn guess_account_name(connection: &DomainConnection) -> String {
+fn guess_account_name(ports: &Ports, connection: &DomainConnection) -> String {
     let DirectoryEndpoint::Ldaps(ldaps) = &connection.endpoint else { return String::new() };
     match ldaps.bind_name.split_once('@').filter(|_| ldaps.kind.is_windows_domain()) {
-        Some((name, _)) => format!("{}\\{name}", connection.alias),
+        Some((name, _)) => {
+            let domain = ports.directories.netbios_name(connection);
+            format!("{}\\{name}", domain.as_ref().unwrap_or(&connection.alias))
+        }
         None => ldaps.bind_name.clone(),
     }
 }

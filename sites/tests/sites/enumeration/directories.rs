@@ -51,6 +51,7 @@ async fn attempts_left_in_two_directories_do_not_reveal_a_user() {
             ("*@example.com", 3),
             ("other.com\\*", 6),
             ("*@other.com", 5),
+            ("HeadOffice\\*", 2),
         ] {
             let name = spelling.replace('*', account);
             let mut browser = Browser::new(world.node("n1"));

@@ -22,6 +22,10 @@ impl DirectoryProvider for OneDomain {
         }
     }
 
+    fn netbios_name(&self, connection: &DomainConnection) -> Option<String> {
+        (connection.dns_domain()? == "example.com").then(|| "HEADOFFICE".to_owned())
+    }
+
     /// Accepts every access account except `wrong`.
     async fn test_connection(&self, connection: &DomainConnection) -> Result<(), DirectoryError> {
         match &connection.endpoint {

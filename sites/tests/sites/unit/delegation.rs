@@ -1,7 +1,9 @@
 //! The scripts that delegate rights to the service account.
 
-use passquorum_domain::directory::DistinguishedName;
-use passquorum_sites_engine::configuration::delegation::{DomainDelegation, PushRights, quote_for_shell};
+use passquorum_domain::directory::{DirectoryKind, DistinguishedName, PersonQuery};
+use passquorum_sites_engine::configuration::delegation::{
+    DomainDelegation, PushRights, ServerDelegation, quote_for_shell,
+};
 use proptest::prelude::*;
 use std::process::Command;
 
@@ -14,6 +16,7 @@ fn delegation_for(ou: &str) -> DomainDelegation {
         ous: vec![dn(ou)],
         attribute: "comment".to_owned(),
         containers: vec![dn("CN=One Identity,CN=System,DC=a,DC=b")],
+        extra_reads: Vec::new(),
         push: None,
     }
 }
@@ -40,12 +43,13 @@ fn the_batch_file_keeps_to_the_grammar_of_dsacls() {
                  \"CORP\\svc:RPWP;userAccountControl;user\" \"CORP\\svc:RPWP;comment;user\" \
                  \"CORP\\svc:RP;replPropertyMetaData;user\" \"CORP\\svc:RP;memberOf;user\" \
                  \"CORP\\svc:RP;accountExpires;user\" \
-                 \"CORP\\svc:RP;msDS-User-Account-Control-Computed;user\" || exit /b 1";
+                 \"CORP\\svc:RP;msDS-User-Account-Control-Computed;user\" ";
     assert_eq!(lines[..2], ["@echo off", "chcp 65001 >nul"]);
-    assert_eq!(lines[3], users);
+    assert!(lines[3].starts_with(users) && lines[3].ends_with(";user\" || exit /b 1"), "{}", lines[3]);
     let settings = "dsacls \"CN=Password Settings Container,CN=System,DC=a,DC=b\" /I:T /G \"CORP\\svc:LCRPLORC\" || exit /b 1";
     assert_eq!(lines[4], settings);
-    assert!(lines[5].ends_with("/G \"CORP\\svc:CCDC;serviceConnectionPoint\" || exit /b 1"), "{}", lines[5]);
+    assert_eq!(lines[5], r#"dsacls "DC=a,DC=b" /G "CORP\svc:CA;Unexpire Password" || exit /b 1"#);
+    assert!(lines[6].ends_with("/G \"CORP\\svc:CCDC;serviceConnectionPoint\" || exit /b 1"), "{}", lines[6]);
     assert!(delegation_for("OU=a\"b,DC=a").dsacls_script().is_err());
     let pushing = DomainDelegation { push: Some(PushRights::Passwords), ..delegation_for("DC=a,DC=b") };
     let text = pushing.dsacls_script().unwrap();
@@ -69,6 +73,39 @@ fn a_name_without_its_domain_is_refused() {
     assert!(delegation_for("OU=People").dsacls_script().is_err());
     let text = delegation_for("OU=x\\,dc=y,DC=Corp,dc=example").dsacls_script().unwrap();
     assert!(text.contains("CN=System,DC=Corp,dc=example\" /I:T"), "{text}");
+}
+
+#[test]
+fn the_rig_grants_the_listed_attributes() {
+    let rights = ServerDelegation::new("uid=svc,o=x", &[], "carLicense").unwrap();
+    for (script, lists) in [
+        (rights.openldap_script(), include_str!("../../../../ops/rig/attributes/openldap.txt")),
+        (rights.ds389_script(), include_str!("../../../../ops/rig/attributes/389.txt")),
+    ] {
+        assert!(script.contains(lists), "{script}");
+    }
+}
+
+#[test]
+fn the_manual_names_the_listed_attributes() {
+    let manual = include_str!("../../../../docs/active-directory.md");
+    for kind in DirectoryKind::ALL {
+        let list = kind.attributes();
+        let read = [list.read, list.auxiliary].concat().join("`, `");
+        let row = format!("| {kind} | `{}` | `{read}` |", list.written.join("`, `"));
+        assert!(manual.contains(&row), "{row}");
+    }
+}
+
+#[test]
+fn searched_and_further_attributes_are_granted_for_reading() {
+    let rights = DomainDelegation { extra_reads: vec!["pager".to_owned()], ..delegation_for("DC=a") };
+    let script = rights.dsacls_script().unwrap();
+    for name in
+        PersonQuery::INDEXED_ATTRIBUTES.into_iter().chain(PersonQuery::SCANNED_ATTRIBUTES).chain(["pager"])
+    {
+        assert!(script.contains(&format!(":RP;{name};user")), "{name}");
+    }
 }
 
 proptest! {

@@ -8,6 +8,7 @@ use passquorum_domain::config::RealmConfig;
 use passquorum_domain::directory::DirectoryKind;
 use passquorum_domain::ports::{AccessRight, RightCheck, RightStatus, RightsReport};
 use serde_json::json;
+use std::collections::BTreeSet;
 
 pub(super) async fn check(args: CheckArgs) -> Result<(), CliError> {
     let CheckArgs { output, alias, ou, user, container } = args;
@@ -39,9 +40,18 @@ fn render(report: &RightsReport, kind: DirectoryKind) -> String {
         escape_controls(account),
         escape_controls(dc)
     );
-    for check in checks {
-        out.push_str(&render_check(check, kind));
+    let is_held_read =
+        |check: &RightCheck| matches!(check.right, AccessRight::Read(_)) && check.status == RightStatus::Held;
+    for group in
+        checks.chunk_by(|one, next| is_held_read(one) && is_held_read(next) && one.object == next.object)
+    {
+        let Some(mut check) = group.first().cloned() else { continue };
+        if group.len() > 1 {
+            check.right = AccessRight::Read(format!("{} attributes", group.len()));
+        }
+        out.push_str(&render_check(&check, kind));
     }
+    out.push_str("  note     not checked: other servers, and reading the members of groups. `passquorum directory selftest` tries both.\n");
     if let Some(example) = protected.first() {
         out.push_str(&format!(
             "  note     {} users are protected by the domain (adminCount), such as {}: they inherit no rights, as intended. Leave them out of the policies' scopes.\n",
@@ -56,8 +66,9 @@ fn render(report: &RightsReport, kind: DirectoryKind) -> String {
         |check: &RightCheck| !matches!(check.right, AccessRight::KeepProfile(_) | AccessRight::ChangeUsers);
     let is_missing = |check: &&RightCheck| check.status != RightStatus::Held;
     let form = if kind.is_windows_domain() { String::new() } else { format!(" --form {}", kind.name()) };
+    let reads = read_options(checks, kind);
     let delegate =
-        format!("`passquorum directory delegate{form}` writes the script that grants what is missing");
+        format!("`passquorum directory delegate{form}{reads}` writes the script that grants what is missing");
     out.push_str(if report.is_complete() {
         "no right is missing"
     } else if report.users > 0 && !checks.iter().filter(is_missing).any(is_grantable) {
@@ -68,6 +79,20 @@ fn render(report: &RightsReport, kind: DirectoryKind) -> String {
     out
 }
 
+/// The options for hidden attributes that the script does not grant by itself.
+fn read_options(checks: &[RightCheck], kind: DirectoryKind) -> String {
+    let mut options = BTreeSet::new();
+    for check in checks.iter().filter(|check| check.status != RightStatus::Held) {
+        if let AccessRight::Read(name) = &check.right
+            && !kind.attributes().read.contains(&name.as_str())
+            && checks.iter().all(|other| other.right != AccessRight::Write(name.clone()))
+        {
+            options.insert(format!(" --read {name}"));
+        }
+    }
+    options.into_iter().collect()
+}
+
 fn render_check(
     RightCheck { right, object, status, lacking, example }: &RightCheck,
     kind: DirectoryKind,
@@ -76,7 +101,9 @@ fn render_check(
     match status {
         RightStatus::Held => format!("  yes      {right}: {at}\n"),
         RightStatus::Unknown => {
-            format!("  unknown  {right}: {at}; the account may not read enough to check this\n")
+            format!(
+                "  unknown  {right}: {at}; the server's answer does not show whether the account has this right\n"
+            )
         }
         RightStatus::Missing => {
             let affected = example.as_ref().map_or_else(String::new, |example| {
@@ -126,6 +153,8 @@ fn windows_grant_hint(right: &AccessRight) -> String {
             "port 3269 is the global catalog, where nothing can be changed: name the controller without a port".to_owned()
         }
         AccessRight::ReadPasswordSettings | AccessRight::ReadPasswordPolicy => "grant Read on it and what is in it".to_owned(),
+        AccessRight::UnexpirePassword => "grant the extended right Unexpire Password on the domain".to_owned(),
+        AccessRight::ChangePassword => "grant the extended right Change Password on user objects, inherited".to_owned(),
         AccessRight::MakeConnectionPoint => "grant Create serviceConnectionPoint objects".to_owned(),
         AccessRight::WriteConnectionPoints => {
             "grant Write of adminDescription, keywords and serviceBindingInformation on these objects"
@@ -147,6 +176,22 @@ fn windows_grant_hint(right: &AccessRight) -> String {
 mod tests {
     use super::*;
     use passquorum_domain::directory::DistinguishedName;
+
+    #[test]
+    fn only_an_attribute_outside_the_script_needs_an_option() {
+        let check = |right| RightCheck {
+            right,
+            object: DistinguishedName::parse("DC=a").unwrap(),
+            status: RightStatus::Missing,
+            lacking: 1,
+            example: None,
+        };
+        let mut checks = ["pager", "mail", "comment", "pager"]
+            .map(|name| check(AccessRight::Read(name.to_owned())))
+            .to_vec();
+        checks.push(check(AccessRight::Write("comment".to_owned())));
+        assert_eq!(read_options(&checks, DirectoryKind::ActiveDirectory), " --read pager");
+    }
 
     #[test]
     fn missing_right_is_reported_with_example_and_remedy() {

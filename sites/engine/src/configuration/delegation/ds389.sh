@@ -3,8 +3,17 @@
 # ldapmodify. On the server, as root:
 #   sh delegate.sh -Q -Y EXTERNAL -H ldapi://%2Frun%2Fslapd-INSTANCE.socket
 set -eu
-: "${account:?}" "${attribute:?}" "${ous:?}"
+: "${account:?}" "${attribute:?}" "${ous:?}" "${written:?}" "${readable:?}" "${policy:?}"
 
+# decode ATTRIBUTE: its values in LDIF, which has those with other letters than ASCII in base64.
+decode() {
+    while IFS= read -r line; do
+        case $line in
+            "$1: "*) printf '%s\n' "${line#*: }" ;;
+            "$1:: "*) printf '%s\n' "$(printf '%s' "${line#*: }" | base64 -d | tr '\n' ' ')" ;;
+        esac
+    done
+}
 plain() { printf '%s\n' "$1" | sed 's/ *, */,/g' | tr '[:upper:]' '[:lower:]'; }
 # grant ENTRY NAME RIGHTS ATTRIBUTES ARGUMENT...
 grant() {
@@ -16,25 +25,20 @@ grant() {
     case $code in 0 | 20) ;; *) printf '%s\n' "$said" >&2; exit 1 ;; esac
 }
 
-state='nsAccountLock passwordRetryCount accountUnlockTime passwordExpirationTime passwordAllowChangeTime'
-policy='passwordCheckSyntax passwordMinLength passwordMinCategories passwordMinDigits passwordMinAlphas passwordMinUppers
-passwordMinLowers passwordMinSpecials passwordMaxRepeats passwordHistory passwordInHistory passwordMinAge passwordExp passwordMaxAge
-passwordLockout passwordMaxFailure passwordResetFailureCount passwordMustChange passwordChange'
-readable="objectClass nsUniqueId createTimestamp pwdUpdateTime pwdPolicySubentry cn ou uid displayName givenName sn mail mobile
-telephoneNumber title departmentNumber employeeNumber preferredLanguage gidNumber member uniqueMember memberUid memberURL"
-
 root=$(ldapsearch "$@" -LLL -o ldif-wrap=no -b '' -s base namingContexts)
 printf '%s\n' "$ous" | while IFS= read -r ou; do
-    suffix=$(printf '%s\n' "$root" | sed -n 's/^namingContexts: //p' | while IFS= read -r one; do
+    suffix=$(printf '%s\n' "$root" | decode namingContexts | while IFS= read -r one; do
         case ,$(plain "$ou") in *,"$(plain "$one")") printf '%s\n' "$one" ;; esac
     done | head -n 1)
     [ -n "$suffix" ] || { echo "no database of this server holds $ou" >&2; exit 1; }
-    grant "$suffix" 'read users, groups and password policies' read,search "$readable $state $policy" "$@"
-    grant "$ou" 'change users' read,search,write "$state $attribute" "$@"
+    grant "$suffix" 'read users, groups and password policies' read,search "$readable $written $policy" "$@"
+    grant "$ou" 'change users' read,search,write "$written $attribute" "$@"
     grant "$ou" 'set passwords' write userPassword "$@"
     echo "delegated on $ou"
 done
-grant cn=config 'read the password policy' read,search "objectClass nsslapd-pwpolicy-local $policy" "$@"
+grant cn=config 'read the password policy' read,search "objectClass nsslapd-pwpolicy-local passwordIsGlobalPolicy $policy" "$@"
+# The schema lacks the names of this plug-in's settings, so an ACI cannot list them.
+grant 'cn=Account Policy Plugin,cn=plugins,cn=config' 'read the limit of inactivity' read,search '*' "$@"
 echo 'delegated on cn=config: the global password policy'
 for limit in nsSizeLimit nsLookThroughLimit nsPagedSizeLimit nsPagedLookThroughLimit; do
     printf 'dn: %s\nchangetype: modify\nreplace: %s\n%s: -1\n\n' "$account" "$limit" "$limit"

@@ -1,7 +1,7 @@
 //! The scripts for directories that are not Windows domains. There the access account is a DN.
 
-use super::{READ_ATTRIBUTES, quote_for_batch, quote_for_shell};
-use passquorum_domain::directory::DistinguishedName;
+use super::{property_rights, quote_for_batch, quote_for_shell};
+use passquorum_domain::directory::{DirectoryKind, DistinguishedName};
 
 /// The templates read their variables after this line.
 const SCRIPT_PREAMBLE: &str = "set -eu\n";
@@ -10,6 +10,7 @@ pub struct ServerDelegation {
     account: String,
     ous: Vec<String>,
     attribute: String,
+    extra_reads: Vec<String>,
 }
 
 impl ServerDelegation {
@@ -31,33 +32,43 @@ impl ServerDelegation {
                 "{account}: an access rule may read * ? | and $ as a pattern; choose an access account without them"
             ));
         }
-        Ok(Self { account, ous, attribute: attribute.to_owned() })
+        Ok(Self { account, ous, attribute: attribute.to_owned(), extra_reads: Vec::new() })
+    }
+
+    /// The caller has checked that these are LDAP names.
+    #[must_use]
+    pub fn with_extra_reads(self, extra_reads: Vec<String>) -> Self {
+        Self { extra_reads, ..self }
     }
 
     pub fn openldap_script(&self) -> String {
-        self.fill_template(include_str!("openldap.sh"))
+        self.fill_template(DirectoryKind::Openldap, include_str!("openldap.sh"))
     }
 
     pub fn ds389_script(&self) -> String {
-        self.fill_template(include_str!("ds389.sh"))
+        self.fill_template(DirectoryKind::Ds389, include_str!("ds389.sh"))
     }
 
-    fn fill_template(&self, template: &str) -> String {
-        let [account, attribute, ous] =
-            [&self.account, &self.attribute, &self.ous.join("\n")].map(|text| quote_for_shell(text));
-        template.replacen(
-            SCRIPT_PREAMBLE,
-            &format!("{SCRIPT_PREAMBLE}account={account}\nattribute={attribute}\nous={ous}\n"),
-            1,
-        )
+    fn fill_template(&self, kind: DirectoryKind, template: &str) -> String {
+        let list = kind.attributes();
+        let extra_reads: Vec<_> = self.extra_reads.iter().map(String::as_str).collect();
+        let variables = [
+            ("account", self.account.clone()),
+            ("attribute", self.attribute.clone()),
+            ("ous", self.ous.join("\n")),
+            ("written", list.written.join(" ")),
+            ("readable", [list.read, list.auxiliary, extra_reads.as_slice()].concat().join(" ")),
+            ("policy", list.policy.join(" ")),
+        ];
+        let lines = variables.map(|(name, value)| format!("{name}={}\n", quote_for_shell(&value))).concat();
+        template.replacen(SCRIPT_PREAMBLE, &format!("{SCRIPT_PREAMBLE}{lines}"), 1)
     }
 
     /// The batch file takes the instance as its argument: `dsacls` needs the LDAP port, and a connection may know only that of LDAPS.
     pub fn ad_lds_script(&self) -> Result<String, String> {
-        let write_attributes = ["lockoutTime", "pwdLastSet", "msDS-UserAccountDisabled", &self.attribute];
+        let attributes = property_rights(DirectoryKind::AdLds, &self.attribute, &self.extra_reads);
         let mut grants = vec!["CA;Reset Password;user".to_owned(), "CA;Change Password;user".to_owned()];
-        grants.extend(write_attributes.map(|attribute| format!("RPWP;{attribute};user")));
-        grants.extend(READ_ATTRIBUTES.map(|attribute| format!("RP;{attribute};user")));
+        grants.extend(attributes.iter().map(|(attribute, rights)| format!("{rights};{attribute};user")));
         let grants = grants.iter().map(|grant| quote_for_batch(&format!("{}:{grant}", self.account)));
         let grants = grants.collect::<Result<Vec<_>, _>>()?.join(" ");
         let mut script = "@echo off\r\nchcp 65001 >nul\r\n\

@@ -326,6 +326,11 @@ async fn plan_for_name(
     };
     if let Some(domain) = name.domain()
         && !passquorum_text::eq_folded(domain, &connection.alias)
+        && !context
+            .ports
+            .directories
+            .netbios_name(connection)
+            .is_some_and(|own| passquorum_text::eq_folded(domain, &own))
     {
         return failed(ErrorCode::NotFound, "this name belongs to another domain");
     }
