@@ -5,6 +5,7 @@
 
 pub(crate) mod ber;
 mod change;
+pub(crate) mod client_auth;
 mod dial;
 pub(crate) mod dns;
 mod entry;
@@ -23,7 +24,7 @@ pub(crate) use dial::{LdapConnectError, UnboundConnection, connect};
 pub(crate) use entry::LdapEntry;
 
 use crate::connection::dns::DnsResolver;
-use crate::error::LdapRequestError;
+use crate::error::{LdapRequestError, from_refused_write};
 use ldap3::controls::{Control, PagedResults, RawControl};
 use ldap3::exop::PasswordModify;
 use ldap3::{Ldap, LdapError, LdapResult, Scope, SearchEntry, SearchOptions};
@@ -101,12 +102,13 @@ impl LdapConnection {
             let result = LdapResult { rc: 49, matched: String::new(), text, refs, ctrls: Vec::new() };
             return Err(LdapConnectError::BindRefused(result));
         }
+        let started = Instant::now();
         let result = unbound.ldap.with_timeout(RESPONSE_TIMEOUT).simple_bind(name, password).await;
-        let result = result.map_err(|_| unbound.unanswered_bind())?;
+        let result = result.map_err(|_| unbound.unanswered("the bind", started))?;
         if result.rc != 0 {
             return Err(LdapConnectError::BindRefused(result));
         }
-        Self::from_client(unbound.ldap).await
+        Self::from_client(&unbound).await
     }
 
     /// Connects without a bind. Returns the server's kind and the DN of its first domain or suffix.
@@ -115,7 +117,7 @@ impl LdapConnection {
         resolver: &DnsResolver,
         tls: &Arc<ClientConfig>,
     ) -> Result<(Option<DirectoryKind>, String), LdapConnectError> {
-        let connection = Self::from_client(connect(address, resolver, tls).await?.ldap).await?;
+        let connection = Self::from_client(&connect(address, resolver, tls).await?).await?;
         Ok((connection.root.kind, connection.domain().to_owned()))
     }
 
@@ -129,12 +131,9 @@ impl LdapConnection {
         }
     }
 
-    async fn from_client(ldap: Ldap) -> Result<Self, LdapConnectError> {
-        let connection = Self::new(ldap, RootDseInfo::default());
-        let root = connection.read("", filter::ANY_OBJECT, RootDseInfo::ATTRIBUTES).await.ok().flatten();
-        let root = root.ok_or_else(|| {
-            LdapConnectError::Unreachable("it does not report its naming context".to_owned())
-        })?;
+    async fn from_client(unbound: &UnboundConnection) -> Result<Self, LdapConnectError> {
+        let connection = Self::new(unbound.ldap.clone(), RootDseInfo::default());
+        let root = root_dse::read(&connection, unbound).await?;
         Ok(Self { root: Arc::new(RootDseInfo::from_entry(&root)), ..connection })
     }
 
@@ -452,7 +451,7 @@ fn check_modify_result(response: Result<LdapResult, LdapError>) -> Result<(), Ld
 fn check_write_result(response: Result<LdapResult, LdapError>) -> Result<(), LdapRequestError> {
     match response {
         Ok(result) if result.rc == 0 => Ok(()),
-        Ok(result) => Err(LdapRequestError::Refused(result)),
+        Ok(result) => Err(from_refused_write(result)),
         Err(LdapError::OpSend { .. }) => Err(LdapRequestError::NotDone),
         Err(_) => Err(LdapRequestError::NoResponse),
     }

@@ -4,7 +4,7 @@
 
 use crate::connection::dns::DnsResolver;
 use crate::connection::tls::{self, PresentedChain};
-use crate::connection::{LdapConnectError, LdapConnection};
+use crate::connection::{LdapConnectError, LdapConnection, client_auth};
 use crate::error;
 use futures::future::join_all;
 use passquorum_domain::directory::{ControllerAddress, DirectoryKind, DistinguishedName};
@@ -28,8 +28,8 @@ pub async fn discover(
     let lookup = async |domain: &str| match name.host().parse::<IpAddr>() {
         Ok(_) => Vec::new(),
         Err(_) => {
-            let found = tokio::time::timeout(DNS_TIMEOUT, resolver.lookup_controllers(domain, None)).await;
-            found.ok().and_then(Result::ok).unwrap_or_default()
+            let found = tokio::time::timeout(DNS_TIMEOUT, resolver.lookup_all_controllers(domain)).await;
+            resolver.select_controllers(found.ok().and_then(Result::ok).unwrap_or_default()).await
         }
     };
     let mut in_dns = lookup(name.host()).await;
@@ -52,7 +52,8 @@ pub async fn discover(
     );
     let mut found = results.iter().flatten().peekable();
     let Some((base, _)) = found.peek().copied() else {
-        let first = results.iter().find_map(|result| result.as_ref().err()).cloned();
+        let errors = results.iter().filter_map(|result| result.as_ref().err());
+        let first = errors.min_by_key(|error| error.reason == DirectoryErrorKind::Unreachable).cloned();
         return Err(first.unwrap_or_else(|| discovery_error(name, DirectoryErrorKind::Unreachable)));
     };
     let controllers = found
@@ -69,6 +70,7 @@ async fn probe_controller(
 ) -> Result<((DirectoryKind, DistinguishedName), DiscoveredController), DirectoryError> {
     let presented = PresentedChain::default();
     let config = tls::unverified_config(Arc::clone(&presented))
+        .map(client_auth::record_requests)
         .map_err(|_| discovery_error(address, DirectoryErrorKind::Tls(TlsFailure::Other)))?;
     let (kind, base) =
         LdapConnection::describe(address, resolver, &config).await.map_err(|error| match error {
@@ -78,8 +80,8 @@ async fn probe_controller(
                 discovery_error(address, DirectoryErrorKind::Unreachable)
             }
         })?;
-    let base =
-        DistinguishedName::parse(&base).map_err(|_| discovery_error(address, DirectoryErrorKind::Refused))?;
+    let base = DistinguishedName::parse(&base)
+        .map_err(|_| discovery_error(address, DirectoryErrorKind::RootDseHidden))?;
     let chain = presented.get().cloned().unwrap_or_default();
     let leaf = chain.first().zip(base.dns_domain());
     let is_certified_for_domain = leaf.is_some_and(|(leaf, domain)| tls::is_certified_for(leaf, &domain));

@@ -30,6 +30,7 @@ mod ldap_code {
     pub(super) const INSUFFICIENT_ACCESS_RIGHTS: u32 = 50;
     pub(super) const BUSY: u32 = 51;
     pub(super) const UNAVAILABLE: u32 = 52;
+    pub(super) const UNWILLING_TO_PERFORM: u32 = 53;
 }
 
 /// The error for a reason that this program or the network gave.
@@ -37,6 +38,7 @@ pub(crate) fn from_kind(dc: &str, operation: &'static str, reason: DirectoryErro
     let retry = match reason {
         DirectoryErrorKind::Unreachable
         | DirectoryErrorKind::NoStartTls
+        | DirectoryErrorKind::RootDseHidden
         | DirectoryErrorKind::KindMismatch(_)
         | DirectoryErrorKind::ReadOnly => RetrySafety::Safe,
         DirectoryErrorKind::Tls(failure) if !failure.is_untrusted() => RetrySafety::Safe,
@@ -91,6 +93,18 @@ pub(crate) fn from_bind_result(dc: &str, operation: &'static str, result: &LdapR
 pub(crate) fn diagnostic(result: &LdapResult) -> String {
     let text: String = result.text.chars().filter(|c| !c.is_control()).take(250).collect();
     format!("LDAP result {} {text}", result.rc).trim_end().to_owned()
+}
+
+/// The error for a refused change. Only the text tells a read-only server from one that is unwilling for another reason.
+pub(crate) fn from_refused_write(result: LdapResult) -> LdapRequestError {
+    // An OpenLDAP consumer, OpenLDAP with olcReadOnly, and 389 with nsslapd-readonly.
+    let texts = ["shadow context", "operation restricted", "database is read-only", "server is read-only"];
+    let message = result.text.to_ascii_lowercase();
+    if result.rc == ldap_code::UNWILLING_TO_PERFORM && texts.iter().any(|text| message.contains(text)) {
+        LdapRequestError::Reason(DirectoryErrorKind::ReadOnly)
+    } else {
+        LdapRequestError::Refused(result)
+    }
 }
 
 fn classify(ldap: u32, win32: Option<u32>) -> DirectoryErrorKind {
@@ -235,6 +249,21 @@ mod tests {
             from_kind("", "find", DirectoryErrorKind::Tls(TlsFailure::UnknownCa)).retry,
             RetrySafety::Pointless
         );
+    }
+
+    #[test]
+    fn only_a_read_only_server_passes_a_change_to_the_next() {
+        for (rc, text, retry) in [
+            (53, "shadow context; no update referral", RetrySafety::Safe),
+            (53, "operation restricted", RetrySafety::Safe),
+            (53, "Server is read-only", RetrySafety::Safe),
+            (53, "unwilling to verify old password", RetrySafety::Pointless),
+            (53, "0000052D: SvcErr", RetrySafety::Pointless),
+            (50, "operation restricted", RetrySafety::Pointless),
+        ] {
+            let error = from_request_error("dc1", "reset", from_refused_write(answer(rc, text)));
+            assert_eq!(error.retry, retry, "{rc} {text}");
+        }
     }
 
     proptest! {

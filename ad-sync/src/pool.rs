@@ -14,7 +14,7 @@ pub(crate) use controller_list::{ControllerPreference, PooledController};
 
 use crate::connection::dns::DnsResolver;
 use crate::connection::schema::LdapSchema;
-use crate::connection::{LdapConnectError, LdapConnection, tls};
+use crate::connection::{LdapConnectError, LdapConnection, client_auth, tls};
 use crate::error::{self, LdapRequestError};
 use controller_list::ControllerList;
 use ldap3::LdapResult;
@@ -123,7 +123,7 @@ impl LdapPool {
             controller_list,
             has_all_servers,
             read_only,
-            tls,
+            tls: client_auth::record_requests(tls),
             account,
             bind_refusal: Mutex::default(),
         });
@@ -170,7 +170,9 @@ impl LdapPool {
                 first_failure = Some(error);
             }
         }
-        self.record_reach(false);
+        if first_failure.as_ref().is_none_or(|first| first.reason != DirectoryErrorKind::ReadOnly) {
+            self.record_reach(false);
+        }
         Err(first_failure.unwrap_or_else(|| error::from_kind("", operation, DirectoryErrorKind::Unreachable)))
     }
 

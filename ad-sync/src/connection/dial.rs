@@ -2,7 +2,7 @@
 
 use super::dns::DnsResolver;
 use super::tls::{classify_tls, expiry_of};
-use super::{ber, guard};
+use super::{RESPONSE_TIMEOUT, ber, client_auth, guard};
 use ldap3::{Ldap, LdapConnAsync, LdapConnSettings, LdapError, LdapResult, StdStream};
 use passquorum_containment::contain_async;
 use passquorum_domain::directory::ControllerAddress;
@@ -18,10 +18,13 @@ use std::task::{Context, Poll};
 use std::time::Duration;
 use tokio::io::{AsyncRead, AsyncWrite, AsyncWriteExt as _, ReadBuf};
 use tokio::net::TcpStream;
+use tokio::time::Instant;
 use tokio_rustls::TlsConnector;
 
 /// The time limit for TCP, the one for StartTLS, and the one for the TLS handshake.
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(4);
+const START_TLS_PROBE_TIMEOUT: Duration = Duration::from_secs(1);
+const LDAPS_PORT: u16 = 636;
 /// The extended request StartTLS with message id 1 (RFC 4511, 4.14.1).
 const START_TLS_REQUEST: &[u8] = b"\x30\x1d\x02\x01\x01\x77\x18\x80\x161.3.6.1.4.1.1466.20037";
 
@@ -41,14 +44,19 @@ pub(crate) enum LdapConnectError {
 pub(crate) struct UnboundConnection {
     pub(super) ldap: Ldap,
     pub(crate) certificate_expires: Option<Timestamp>,
+    is_certificate_requested: bool,
     alert: Arc<OnceLock<String>>,
 }
 
 impl UnboundConnection {
-    pub(super) fn unanswered_bind(&self) -> LdapConnectError {
+    pub(super) fn unanswered(&self, request: &str, sent_at: Instant) -> LdapConnectError {
+        let text = format!("{request} was not answered");
         match self.alert.get() {
             Some(alert) => LdapConnectError::Tls(TlsFailure::ClientCertificate, alert.clone()),
-            None => LdapConnectError::Unreachable("the bind was not answered".to_owned()),
+            None if self.is_certificate_requested && sent_at.elapsed() < RESPONSE_TIMEOUT => {
+                LdapConnectError::Tls(TlsFailure::ClosedAfterCertificateRequest, text)
+            }
+            None => LdapConnectError::Unreachable(text),
         }
     }
 }
@@ -92,10 +100,22 @@ pub(crate) async fn connect(
     let server_name = ServerName::try_from(address.certificate_name().to_owned())
         .map_err(|_| LdapConnectError::Unreachable("no certificate can be for this name".to_owned()))?;
     let handshake = TlsConnector::from(Arc::clone(tls)).connect(server_name, stream);
-    let stream = tokio::time::timeout(CONNECT_TIMEOUT, handshake).await;
-    let stream = stream.map_err(|elapsed| unreachable(elapsed.into()))?.map_err(|error| {
-        LdapConnectError::Tls(classify_tls(&error).unwrap_or(TlsFailure::Other), error.to_string())
-    })?;
+    let observed = tokio::time::timeout(CONNECT_TIMEOUT, client_auth::observe(Box::pin(handshake))).await;
+    let (stream, is_certificate_requested) = observed.map_err(|elapsed| unreachable(elapsed.into()))?;
+    let stream = match stream {
+        Ok(stream) => stream,
+        Err(error) => {
+            let failure = match classify_tls(&error).unwrap_or(TlsFailure::Other) {
+                // The server chooses the cipher suite before it asks for a certificate.
+                TlsFailure::Reset | TlsFailure::NoCommonCipher if is_certificate_requested => {
+                    TlsFailure::ClosedAfterCertificateRequest
+                }
+                TlsFailure::Reset if expects_start_tls(address, resolver).await => TlsFailure::NotTls,
+                failure => failure,
+            };
+            return Err(LdapConnectError::Tls(failure, error.to_string()));
+        }
+    };
     let certificate = stream.get_ref().1.peer_certificates().and_then(|chain| chain.first());
     let certificate_expires = certificate.and_then(|certificate| expiry_of(certificate));
     let alert = Arc::new(OnceLock::new());
@@ -103,7 +123,16 @@ pub(crate) async fn connect(
     let stream = tokio::io::join(AlertReader { reader, alert: Arc::clone(&alert) }, writer);
     let ldap =
         spawn_client(stream).await.map_err(|error| LdapConnectError::Unreachable(error.to_string()))?;
-    Ok(UnboundConnection { ldap, certificate_expires, alert })
+    Ok(UnboundConnection { ldap, certificate_expires, is_certificate_requested, alert })
+}
+
+/// A port for StartTLS closes the connection when TLS begins at once, as a server without a certificate does.
+async fn expects_start_tls(address: &ControllerAddress, resolver: &DnsResolver) -> bool {
+    if address.starts_tls() || address.port() == LDAPS_PORT {
+        return false;
+    }
+    let probe = async { start_tls(&mut resolver.connect(address).await?).await };
+    matches!(tokio::time::timeout(START_TLS_PROBE_TIMEOUT, probe).await, Ok(Ok(true)))
 }
 
 pub(super) async fn spawn_client(

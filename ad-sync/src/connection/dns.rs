@@ -6,6 +6,7 @@
 
 mod runtime;
 
+use futures::future::join_all;
 use hickory_resolver::Resolver;
 use hickory_resolver::config::{ConnectionConfig, NameServerConfig, ResolverConfig};
 use hickory_resolver::net::NetError;
@@ -27,8 +28,12 @@ const CONNECT_ATTEMPT_DELAY: Duration = Duration::from_millis(250);
 
 /// The most controllers to use of one DNS answer. It limits how long a request can search for one, whatever DNS says.
 const MAX_CONTROLLERS: usize = 12;
-/// The most controllers to know of a domain when looking for the one that a user's computer names.
+/// The most controllers to know of a domain.
 const MAX_KNOWN_CONTROLLERS: usize = 2000;
+/// A request has the time to try this many controllers in turn.
+const MAX_UNPROBED_CONTROLLERS: usize = 3;
+const MAX_CONCURRENT_PROBES: usize = 128;
+const PROBE_TIMEOUT: Duration = Duration::from_secs(1);
 
 /// The name of the SRV records for all controllers of a domain.
 const DC_SRV_PREFIX: &str = "_ldap._tcp.dc._msdcs";
@@ -115,8 +120,8 @@ impl DnsResolver {
                 }
             }
         }
-        match self.lookup_controller_srv(domain, DC_SRV_PREFIX, MAX_CONTROLLERS).await {
-            Ok(all) => found.extend(all),
+        match self.lookup_all_controllers(domain).await {
+            Ok(all) => found.extend(self.select_controllers(all).await),
             Err(error) if found.is_empty() => return Err(error),
             Err(error) => {
                 tracing::warn!(%error, "cannot find the whole domain's controllers in DNS; using those of the AD site")
@@ -131,11 +136,35 @@ impl DnsResolver {
         domain: &str,
         site: &AdSite,
     ) -> Result<Vec<ControllerAddress>, DnsError> {
-        self.lookup_controller_srv(domain, &format!("_ldap._tcp.{site}._sites.dc._msdcs"), MAX_CONTROLLERS)
-            .await
+        let service = format!("_ldap._tcp.{site}._sites.dc._msdcs");
+        let all = self.lookup_controller_srv(domain, &service, MAX_KNOWN_CONTROLLERS).await?;
+        Ok(self.select_controllers(all).await)
     }
 
-    /// Every controller of a domain, in any order.
+    /// The controllers to use, those that accept a connection first. A firewall may hide all but those of one site.
+    pub(crate) async fn select_controllers(&self, all: Vec<ControllerAddress>) -> Vec<ControllerAddress> {
+        if all.len() <= MAX_UNPROBED_CONTROLLERS {
+            return all;
+        }
+        let mut reachable = Vec::new();
+        let mut unreachable = Vec::new();
+        for batch in all.chunks(MAX_CONCURRENT_PROBES) {
+            let mut probes = Vec::new();
+            for address in batch {
+                probes.push(timeout(PROBE_TIMEOUT, self.connect(address)));
+            }
+            for (result, address) in join_all(probes).await.into_iter().zip(batch) {
+                let list = if matches!(result, Ok(Ok(_))) { &mut reachable } else { &mut unreachable };
+                list.push(address.clone());
+            }
+            if reachable.len() >= MAX_CONTROLLERS {
+                break;
+            }
+        }
+        reachable.into_iter().chain(unreachable).take(MAX_CONTROLLERS).collect()
+    }
+
+    /// Every controller of a domain, by priority and weight.
     pub(crate) async fn lookup_all_controllers(
         &self,
         domain: &str,
@@ -307,6 +336,22 @@ pub(crate) mod tests {
         let address =
             ControllerAddress::parse(&format!("ldaps://{}", listener.local_addr().unwrap())).unwrap();
         assert!(DnsResolver::from_system().connect(&address).await.unwrap().nodelay().unwrap());
+    }
+
+    #[tokio::test]
+    async fn the_only_reachable_controller_comes_first_among_any_number() {
+        let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
+        let closed = tokio::net::TcpSocket::new_v4().unwrap();
+        closed.bind(([127, 0, 0, 1], 0).into()).unwrap();
+        let address = |socket: SocketAddr| ControllerAddress::parse(&format!("ldaps://{socket}")).unwrap();
+        let reachable = address(listener.local_addr().unwrap());
+        for count in [4, 13, 130] {
+            let mut all = vec![address(closed.local_addr().unwrap()); count - 1];
+            all.push(reachable.clone());
+            let selected = DnsResolver::from_system().select_controllers(all).await;
+            assert_eq!(selected[0], reachable, "{count}");
+            assert_eq!(selected.len(), count.min(MAX_CONTROLLERS));
+        }
     }
 
     fn shown(found: Result<Vec<ControllerAddress>, DnsError>) -> Vec<String> {

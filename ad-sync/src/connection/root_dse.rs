@@ -1,12 +1,36 @@
 //! What a server says about itself in its root entry (root DSE).
 
+use super::{LdapConnectError, LdapConnection, UnboundConnection, filter};
 use super::{LdapEntry, PASSWORD_POLICY_OID, POLICY_HINTS_OID};
+use crate::error::{self, LdapRequestError};
 use passquorum_domain::directory::{DirectoryKind, DistinguishedName};
+use passquorum_domain::ports::DirectoryErrorKind;
+use tokio::time::Instant;
 
 /// The capabilities of MS-ADTS 3.1.1.3.4.3: a domain controller, AD LDS, and a read-only controller.
 const CAP_ACTIVE_DIRECTORY: &str = "1.2.840.113556.1.4.800";
 const CAP_AD_LDS: &str = "1.2.840.113556.1.4.1851";
 const CAP_PARTIAL_SECRETS: &str = "1.2.840.113556.1.4.1920";
+
+/// Inappropriate authentication, insufficient access rights, and unwilling to perform.
+const DENIAL_CODES: [u32; 3] = [48, 50, 53];
+
+pub(super) async fn read(
+    connection: &LdapConnection,
+    unbound: &UnboundConnection,
+) -> Result<LdapEntry, LdapConnectError> {
+    let started = Instant::now();
+    match connection.read("", filter::ANY_OBJECT, RootDseInfo::ATTRIBUTES).await {
+        Ok(Some(root)) => Ok(root),
+        Err(LdapRequestError::Refused(result)) if !DENIAL_CODES.contains(&result.rc) => {
+            Err(LdapConnectError::Unreachable(error::diagnostic(&result)))
+        }
+        Ok(None) | Err(LdapRequestError::Refused(_)) => {
+            Err(LdapConnectError::Unsuitable(DirectoryErrorKind::RootDseHidden))
+        }
+        Err(_) => Err(unbound.unanswered("the search for its root entry", started)),
+    }
+}
 
 #[derive(Debug, Clone, Default)]
 pub(super) struct RootDseInfo {

@@ -2,6 +2,7 @@
 //! policies.
 
 mod groups;
+mod name_tokens;
 mod password;
 mod policies;
 mod rights;

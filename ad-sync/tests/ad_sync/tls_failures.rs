@@ -14,28 +14,37 @@ use rustls::server::WebPkiClientVerifier;
 use rustls::sign::{CertifiedKey, SingleCertAndKey};
 use rustls::{RootCertStore, ServerConfig};
 use std::sync::Arc;
-use tokio::io::AsyncReadExt as _;
+use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
 use tokio::net::TcpListener;
 use tokio_rustls::TlsAcceptor;
 
 /// A CA, then two certificates of it: one signed with SHA-1, and one with an RSA key of 1,024 bits.
 const WEAK: &str = include_str!("tls_failures/weak.pem");
 
+#[derive(Clone, Copy, PartialEq)]
+enum ClientAuth {
+    Off,
+    Demanded,
+    /// Like OpenLDAP, the server ends the handshake and closes the connection.
+    DemandedSilently,
+}
+
 /// `None` if TLS works. The server speaks no LDAP.
 async fn failure_of(
     certificate: &str,
     key: &KeyPair,
     trusted: &str,
-    demands_certificate: bool,
+    client_auth: ClientAuth,
 ) -> Option<TlsFailure> {
     let certificate = CertificateDer::from_pem_slice(certificate.as_bytes()).unwrap();
     let provider = Arc::new(default_provider());
-    let clients = if demands_certificate {
-        let mut roots = RootCertStore::empty();
-        roots.add(certificate.clone()).unwrap();
-        WebPkiClientVerifier::builder_with_provider(Arc::new(roots), Arc::clone(&provider)).build().unwrap()
-    } else {
-        WebPkiClientVerifier::no_client_auth()
+    let mut roots = RootCertStore::empty();
+    roots.add(certificate.clone()).unwrap();
+    let verifier = WebPkiClientVerifier::builder_with_provider(Arc::new(roots), Arc::clone(&provider));
+    let clients = match client_auth {
+        ClientAuth::Off => WebPkiClientVerifier::no_client_auth(),
+        ClientAuth::Demanded => verifier.build().unwrap(),
+        ClientAuth::DemandedSilently => verifier.allow_unauthenticated().build().unwrap(),
     };
     let key = provider
         .key_provider
@@ -66,14 +75,27 @@ async fn failure_of(
 #[tokio::test]
 async fn each_fault_of_a_certificate_has_its_own_cause() {
     use TlsFailure::{
-        ClientCertificate, Expired, NameMismatch, NoAlternativeName, NotYetValid, UnknownCa, WrongPurpose,
+        ClientCertificate, ClosedAfterCertificateRequest, Expired, NameMismatch, NoAlternativeName,
+        NotYetValid, UnknownCa, WrongPurpose,
     };
     let ca_key = KeyPair::generate().unwrap();
     let trusted = CertificateParams::default().self_signed(&ca_key).unwrap().pem();
     let issuer = Issuer::new(CertificateParams::default(), ca_key);
-    for failure in
-        [ClientCertificate, Expired, NameMismatch, NoAlternativeName, NotYetValid, UnknownCa, WrongPurpose]
-    {
+    for failure in [
+        ClientCertificate,
+        ClosedAfterCertificateRequest,
+        Expired,
+        NameMismatch,
+        NoAlternativeName,
+        NotYetValid,
+        UnknownCa,
+        WrongPurpose,
+    ] {
+        let client_auth = match failure {
+            ClientCertificate => ClientAuth::Demanded,
+            ClosedAfterCertificateRequest => ClientAuth::DemandedSilently,
+            _ => ClientAuth::Off,
+        };
         let name = if failure == NameMismatch { "other" } else { "127.0.0.1" };
         let mut parameters = CertificateParams::new(vec![name.to_owned()]).unwrap();
         parameters.is_ca = IsCa::ExplicitNoCa;
@@ -90,11 +112,23 @@ async fn each_fault_of_a_certificate_has_its_own_cause() {
         } else {
             parameters.signed_by(&key, &issuer)
         };
-        assert_eq!(
-            failure_of(&certificate.unwrap().pem(), &key, &trusted, failure == ClientCertificate).await,
-            Some(failure)
-        );
+        assert_eq!(failure_of(&certificate.unwrap().pem(), &key, &trusted, client_auth).await, Some(failure));
     }
+}
+
+#[tokio::test]
+async fn a_start_tls_port_is_not_blamed_on_a_missing_certificate() {
+    let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
+    let url = format!("ldaps://{}", listener.local_addr().unwrap());
+    tokio::spawn(async move {
+        drop(listener.accept().await.unwrap());
+        let (mut stream, _) = listener.accept().await.unwrap();
+        stream.write_all(&[0x30, 12, 2, 1, 1, 0x78, 7, 10, 1, 0, 4, 0, 4, 0]).await.unwrap();
+        stream.read_to_end(&mut Vec::new()).await.ok();
+    });
+    let directory = open(&settings(DirectoryKind::Openldap, url, WEAK.to_owned(), "svc".to_owned()));
+    let error = directory.check_connection().await.unwrap_err();
+    assert_eq!(error.reason, DirectoryErrorKind::Tls(TlsFailure::NotTls));
 }
 
 #[tokio::test]
@@ -103,7 +137,10 @@ async fn weak_cryptography_is_not_blamed_on_the_ca() {
     // The client gives up before it checks that the server has the certificate's key.
     let key = KeyPair::generate().unwrap();
     for (index, failure) in [(1, TlsFailure::WeakSignature), (2, TlsFailure::WeakKey)] {
-        assert_eq!(failure_of(certificates[index], &key, certificates[0], false).await, Some(failure));
+        assert_eq!(
+            failure_of(certificates[index], &key, certificates[0], ClientAuth::Off).await,
+            Some(failure)
+        );
     }
 }
 
@@ -114,6 +151,6 @@ async fn a_trusted_self_signed_certificate_works_without_a_name() {
         let mut parameters = CertificateParams::new(Vec::new()).unwrap();
         parameters.is_ca = is_ca;
         let certificate = parameters.self_signed(&key).unwrap().pem();
-        assert_eq!(failure_of(&certificate, &key, &certificate, false).await, None);
+        assert_eq!(failure_of(&certificate, &key, &certificate, ClientAuth::Off).await, None);
     }
 }

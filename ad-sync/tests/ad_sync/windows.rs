@@ -199,7 +199,7 @@ async fn a_controller_without_usable_tls_has_another_error_than_an_unreachable_o
         tokio::spawn(async move {
             loop {
                 let (mut stream, _) = old.accept().await.unwrap();
-                stream.read_exact(&mut [0; 64]).await.unwrap();
+                stream.read_exact(&mut [0; 5]).await.unwrap();
                 stream.write_all(answer).await.unwrap();
                 stream.shutdown().await.ok();
                 stream.read_to_end(&mut Vec::new()).await.ok();

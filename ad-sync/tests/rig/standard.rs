@@ -321,6 +321,12 @@ async fn the_rules_are_read_and_a_refusal_names_the_rule(server: &LdapServer) {
     assert_eq!(reset(&alice, "Qx7-fourteen-z").await, broken(PasswordRuleError::UsedBefore));
     if server.kind == DirectoryKind::Ds389 {
         assert_eq!(reset(&alice, "onlysmallletters").await, broken(PasswordRuleError::TooSimple));
+        assert_eq!(reset(&alice, "Qx7-sLICk-zw-48").await, broken(PasswordRuleError::NameToken(3)));
+        assert_eq!(change(NEW, "Qx7-sLICk-zw-48").await, broken(PasswordRuleError::NameToken(3)));
+    } else {
+        server.replace(&format!("cn=default,ou=Policies,{BASE}"), "pwdMaxLength", "40").await;
+        let long = "Qx7-a-password-of-more-than-forty-characters";
+        assert_eq!(reset(&alice, long).await, broken(PasswordRuleError::TooLong));
     }
 
     server.set_policy(MINIMUM_AGE, "3600").await;
@@ -341,7 +347,7 @@ async fn the_rules_are_read_and_a_refusal_names_the_rule(server: &LdapServer) {
 
     if server.kind == DirectoryKind::Openldap {
         server.replace(&format!("cn=default,ou=Policies,{BASE}"), "pwdSafeModify", "TRUE").await;
-        assert_eq!(reset(&alice, NEWER).await, Err(DirectoryErrorKind::AccessDenied));
+        assert_eq!(reset(&alice, NEWER).await, Err(DirectoryErrorKind::OldPasswordRequired));
         let report = rights(directory, "People").await;
         assert!(!report.is_complete() && report.warnings[0].contains("pwdSafeModify"), "{report:?}");
     }

@@ -5,7 +5,7 @@ use std::ptr::NonNull;
 use windows::Win32::Foundation::{E_OUTOFMEMORY, E_POINTER, E_UNEXPECTED};
 use windows::Win32::System::Com::{CoTaskMemAlloc, CoTaskMemFree};
 use windows::Win32::UI::Shell::{CPUS_LOGON, CPUS_UNLOCK_WORKSTATION, CREDENTIAL_PROVIDER_USAGE_SCENARIO};
-use windows_core::{PWSTR, Result};
+use windows_core::{Interface, PWSTR, Result};
 
 /// The other scenarios are changing a password, prompts in a session, and VPNs.
 pub(crate) fn is_logon(scenario: CREDENTIAL_PROVIDER_USAGE_SCENARIO) -> bool {
@@ -15,6 +15,23 @@ pub(crate) fn is_logon(scenario: CREDENTIAL_PROVIDER_USAGE_SCENARIO) -> bool {
 /// Turns a panic into an error. It would otherwise end the logon screen.
 pub(crate) fn catch_panic<T>(work: impl FnOnce() -> Result<T>) -> Result<T> {
     catch_unwind(AssertUnwindSafe(work)).unwrap_or_else(|_| Err(E_UNEXPECTED.into()))
+}
+
+/// Calls a method and keeps its code. The bindings would turn `S_FALSE` into `S_OK`, so it travels as an `Err`.
+macro_rules! forward {
+    ($object:expr, $method:ident $(, $argument:expr)*) => {{
+        let object = $object;
+        match (object.vtable().$method)(object.as_raw() $(, $argument)*) {
+            windows::Win32::Foundation::S_OK => Ok(()),
+            code => Err(windows_core::Error::from_hresult(code)),
+        }
+    }};
+}
+pub(crate) use forward;
+
+/// An optional interface as an argument of `forward!`.
+pub(crate) fn raw_or_null(object: Option<&impl Interface>) -> *mut std::ffi::c_void {
+    object.map_or(std::ptr::null_mut(), Interface::as_raw)
 }
 
 /// Writes a result.

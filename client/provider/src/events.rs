@@ -1,5 +1,6 @@
 //! A wrapped tile names itself when it changes a field, but the logon screen knows only ours. This puts ours in its place.
 
+use crate::com::forward;
 use windows::Win32::Foundation::HWND;
 use windows::Win32::Graphics::Gdi::HBITMAP;
 use windows::Win32::UI::Shell::{
@@ -34,7 +35,7 @@ impl ICredentialProviderCredentialEvents_Impl for TileEvents_Impl {
         field: u32,
         state: CREDENTIAL_PROVIDER_FIELD_STATE,
     ) -> Result<()> {
-        unsafe { self.screen.SetFieldState(&self.tile, field, state) }
+        unsafe { forward!(&self.screen, SetFieldState, self.tile.as_raw(), field, state) }
     }
 
     fn SetFieldInteractiveState(
@@ -43,11 +44,11 @@ impl ICredentialProviderCredentialEvents_Impl for TileEvents_Impl {
         field: u32,
         state: CREDENTIAL_PROVIDER_FIELD_INTERACTIVE_STATE,
     ) -> Result<()> {
-        unsafe { self.screen.SetFieldInteractiveState(&self.tile, field, state) }
+        unsafe { forward!(&self.screen, SetFieldInteractiveState, self.tile.as_raw(), field, state) }
     }
 
     fn SetFieldString(&self, _: WrappedTile<'_>, field: u32, text: &PCWSTR) -> Result<()> {
-        unsafe { self.screen.SetFieldString(&self.tile, field, *text) }
+        unsafe { forward!(&self.screen, SetFieldString, self.tile.as_raw(), field, *text) }
     }
 
     fn SetFieldCheckbox(
@@ -57,27 +58,27 @@ impl ICredentialProviderCredentialEvents_Impl for TileEvents_Impl {
         is_checked: BOOL,
         label: &PCWSTR,
     ) -> Result<()> {
-        unsafe { self.screen.SetFieldCheckbox(&self.tile, field, is_checked.as_bool(), *label) }
+        unsafe { forward!(&self.screen, SetFieldCheckbox, self.tile.as_raw(), field, is_checked, *label) }
     }
 
     fn SetFieldBitmap(&self, _: WrappedTile<'_>, field: u32, bitmap: HBITMAP) -> Result<()> {
-        unsafe { self.screen.SetFieldBitmap(&self.tile, field, bitmap) }
+        unsafe { forward!(&self.screen, SetFieldBitmap, self.tile.as_raw(), field, bitmap) }
     }
 
     fn SetFieldComboBoxSelectedItem(&self, _: WrappedTile<'_>, field: u32, item: u32) -> Result<()> {
-        unsafe { self.screen.SetFieldComboBoxSelectedItem(&self.tile, field, item) }
+        unsafe { forward!(&self.screen, SetFieldComboBoxSelectedItem, self.tile.as_raw(), field, item) }
     }
 
     fn DeleteFieldComboBoxItem(&self, _: WrappedTile<'_>, field: u32, item: u32) -> Result<()> {
-        unsafe { self.screen.DeleteFieldComboBoxItem(&self.tile, field, item) }
+        unsafe { forward!(&self.screen, DeleteFieldComboBoxItem, self.tile.as_raw(), field, item) }
     }
 
     fn AppendFieldComboBoxItem(&self, _: WrappedTile<'_>, field: u32, text: &PCWSTR) -> Result<()> {
-        unsafe { self.screen.AppendFieldComboBoxItem(&self.tile, field, *text) }
+        unsafe { forward!(&self.screen, AppendFieldComboBoxItem, self.tile.as_raw(), field, *text) }
     }
 
     fn SetFieldSubmitButton(&self, _: WrappedTile<'_>, field: u32, neighbour: u32) -> Result<()> {
-        unsafe { self.screen.SetFieldSubmitButton(&self.tile, field, neighbour) }
+        unsafe { forward!(&self.screen, SetFieldSubmitButton, self.tile.as_raw(), field, neighbour) }
     }
 
     fn OnCreatingWindow(&self) -> Result<HWND> {
@@ -88,11 +89,11 @@ impl ICredentialProviderCredentialEvents_Impl for TileEvents_Impl {
 // SAFETY: as above.
 impl ICredentialProviderCredentialEvents2_Impl for TileEvents_Impl {
     fn BeginFieldUpdates(&self) -> Result<()> {
-        unsafe { self.events2()?.BeginFieldUpdates() }
+        unsafe { forward!(self.events2()?, BeginFieldUpdates) }
     }
 
     fn EndFieldUpdates(&self) -> Result<()> {
-        unsafe { self.events2()?.EndFieldUpdates() }
+        unsafe { forward!(self.events2()?, EndFieldUpdates) }
     }
 
     fn SetFieldOptions(
@@ -101,6 +102,6 @@ impl ICredentialProviderCredentialEvents2_Impl for TileEvents_Impl {
         field: u32,
         options: CREDENTIAL_PROVIDER_CREDENTIAL_FIELD_OPTIONS,
     ) -> Result<()> {
-        unsafe { self.events2()?.SetFieldOptions(&self.tile, field, options) }
+        unsafe { forward!(self.events2()?, SetFieldOptions, self.tile.as_raw(), field, options) }
     }
 }

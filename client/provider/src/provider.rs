@@ -1,6 +1,6 @@
 //! `ICredentialProvider`: another provider's fields and tiles with ours behind them, or ours alone.
 
-use crate::com::{self, catch_panic, write_out};
+use crate::com::{self, catch_panic, forward, write_out};
 use crate::links::{self, TileField, TileFieldKind};
 use crate::{filter, tile};
 use passquorum_win32::policy;
@@ -129,7 +129,7 @@ struct ProviderV2(CredentialProvider, ICredentialProviderSetUserArray);
 impl ICredentialProviderSetUserArray_Impl for ProviderV2_Impl {
     fn SetUserArray(&self, users: Ref<'_, ICredentialProviderUserArray>) -> Result<()> {
         // SAFETY: the argument is the logon screen's own.
-        unsafe { self.1.SetUserArray(users.as_ref()) }
+        unsafe { forward!(&self.1, SetUserArray, com::raw_or_null(users.as_ref())) }
     }
 }
 
@@ -141,21 +141,21 @@ macro_rules! provider_methods {
             fn SetUsageScenario(&self, scenario: CREDENTIAL_PROVIDER_USAGE_SCENARIO, flags: u32) -> Result<()> {
                 match &self.0.inner {
                     _ if !com::is_logon(scenario) => Err(E_NOTIMPL.into()),
-                    Some(inner) => unsafe { inner.SetUsageScenario(scenario, flags) },
+                    Some(inner) => unsafe { forward!(inner, SetUsageScenario, scenario, flags) },
                     None => Ok(()),
                 }
             }
 
             fn SetSerialization(&self, credential: *const CREDENTIAL_PROVIDER_CREDENTIAL_SERIALIZATION) -> Result<()> {
-                unsafe { self.0.inner()?.SetSerialization(credential) }
+                unsafe { forward!(self.0.inner()?, SetSerialization, credential) }
             }
 
             fn Advise(&self, events: Ref<'_, ICredentialProviderEvents>, context: usize) -> Result<()> {
-                unsafe { self.0.inner()?.Advise(events.as_ref(), context) }
+                unsafe { forward!(self.0.inner()?, Advise, com::raw_or_null(events.as_ref()), context) }
             }
 
             fn UnAdvise(&self) -> Result<()> {
-                unsafe { self.0.inner()?.UnAdvise() }
+                unsafe { forward!(self.0.inner()?, UnAdvise) }
             }
 
             fn GetFieldDescriptorCount(&self) -> Result<u32> {

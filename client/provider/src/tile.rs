@@ -1,7 +1,7 @@
 //! `ICredentialProviderCredential`: answers for our fields, and passes all else to the wrapped tile. What the user types
 //! is passed on as a pointer and never read.
 
-use crate::com::{self, catch_panic, write_out};
+use crate::com::{self, catch_panic, forward, write_out};
 use crate::events::TileEvents;
 use crate::filter;
 use crate::links::{self, TileField, TileFieldKind};
@@ -11,10 +11,18 @@ use windows::Win32::Graphics::Gdi::HBITMAP;
 use windows::Win32::UI::Shell::{
     self as api, CREDENTIAL_PROVIDER_STATUS_ICON as Icon,
     IConnectableCredentialProviderCredential as Connectable, ICredentialProviderCredential as Credential,
-    ICredentialProviderCredential2 as UsersCredential, ICredentialProviderCredentialEvents as ScreenEvents,
+    ICredentialProviderCredentialEvents as ScreenEvents,
     ICredentialProviderCredentialWithFieldOptions as WithOptions,
 };
-use windows_core::{BOOL, IUnknownImpl as _, Interface, PCWSTR, PWSTR, Ref, Result, implement};
+use windows_core::{
+    BOOL, HRESULT, IUnknownImpl as _, Interface, PCWSTR, PWSTR, Ref, Result, implement, interface,
+};
+
+/// `ICredentialProviderCredential2`. The tile *Other user* answers `S_FALSE` and a null SID, which the bindings cannot return.
+#[interface("fd672c54-40ea-4d6e-9b49-cfb1a7507bd7")]
+unsafe trait UsersCredential: api::ICredentialProviderCredential {
+    fn get_user_sid(&self, sid: *mut PWSTR) -> HRESULT;
+}
 
 struct Tile {
     inner: Option<Credential>,
@@ -56,7 +64,7 @@ impl Tile {
         let events =
             api::ICredentialProviderCredentialEvents2::from(TileEvents { screen: screen.clone(), tile });
         // SAFETY: the wrapped tile adds its own reference.
-        unsafe { inner.Advise(&events) }
+        unsafe { forward!(inner, Advise, events.as_raw()) }
     }
 
     fn field_text(&self, field: &TileField) -> Result<PWSTR> {
@@ -71,7 +79,8 @@ impl Tile {
         self.screen.set(screen.clone());
         // SAFETY: the calls take no pointer. The SID is ours to free.
         let (user, owner) = unsafe {
-            let sid = self.inner_as::<UsersCredential>().and_then(|inner| inner.GetUserSid());
+            let sid =
+                self.inner_as::<api::ICredentialProviderCredential2>().and_then(|inner| inner.GetUserSid());
             (
                 sid.ok().and_then(|sid| com::take_text(sid)),
                 screen.and_then(|screen| screen.OnCreatingWindow().ok()),
@@ -111,7 +120,7 @@ macro_rules! tile_methods {
 
             fn UnAdvise(&self) -> Result<()> {
                 self.0.screen.set(None);
-                self.0.inner.as_ref().map_or(Ok(()), |inner| unsafe { inner.UnAdvise() })
+                self.0.inner.as_ref().map_or(Ok(()), |inner| unsafe { forward!(inner, UnAdvise) })
             }
 
             fn SetSelected(&self) -> Result<BOOL> {
@@ -119,7 +128,7 @@ macro_rules! tile_methods {
             }
 
             fn SetDeselected(&self) -> Result<()> {
-                self.0.inner.as_ref().map_or(Ok(()), |inner| unsafe { inner.SetDeselected() })
+                self.0.inner.as_ref().map_or(Ok(()), |inner| unsafe { forward!(inner, SetDeselected) })
             }
 
             fn GetFieldState(
@@ -131,7 +140,7 @@ macro_rules! tile_methods {
                 let visibility = match self.0.added_field(id).map(|field| field.kind) {
                     Some(TileFieldKind::Title) => api::CPFS_DISPLAY_IN_BOTH,
                     Some(_) => api::CPFS_DISPLAY_IN_SELECTED_TILE,
-                    None => return unsafe { self.0.inner_for_field(id)?.GetFieldState(id, state, interaction) },
+                    None => return unsafe { forward!(self.0.inner_for_field(id)?, GetFieldState, id, state, interaction) },
                 };
                 unsafe { write_out(state, visibility).and(write_out(interaction, api::CPFIS_NONE)) }
             }
@@ -148,7 +157,7 @@ macro_rules! tile_methods {
             }
 
             fn GetCheckboxValue(&self, id: u32, is_checked: *mut BOOL, label: *mut PWSTR) -> Result<()> {
-                unsafe { self.0.inner_for_field(id)?.GetCheckboxValue(id, is_checked, label) }
+                unsafe { forward!(self.0.inner_for_field(id)?, GetCheckboxValue, id, is_checked, label) }
             }
 
             fn GetSubmitButtonValue(&self, id: u32) -> Result<u32> {
@@ -156,7 +165,7 @@ macro_rules! tile_methods {
             }
 
             fn GetComboBoxValueCount(&self, id: u32, count: *mut u32, selected: *mut u32) -> Result<()> {
-                unsafe { self.0.inner_for_field(id)?.GetComboBoxValueCount(id, count, selected) }
+                unsafe { forward!(self.0.inner_for_field(id)?, GetComboBoxValueCount, id, count, selected) }
             }
 
             fn GetComboBoxValueAt(&self, id: u32, item: u32) -> Result<PWSTR> {
@@ -164,21 +173,21 @@ macro_rules! tile_methods {
             }
 
             fn SetStringValue(&self, id: u32, text: &PCWSTR) -> Result<()> {
-                unsafe { self.0.inner_for_field(id)?.SetStringValue(id, *text) }
+                unsafe { forward!(self.0.inner_for_field(id)?, SetStringValue, id, *text) }
             }
 
             fn SetCheckboxValue(&self, id: u32, is_checked: BOOL) -> Result<()> {
-                unsafe { self.0.inner_for_field(id)?.SetCheckboxValue(id, is_checked.as_bool()) }
+                unsafe { forward!(self.0.inner_for_field(id)?, SetCheckboxValue, id, is_checked) }
             }
 
             fn SetComboBoxSelectedValue(&self, id: u32, item: u32) -> Result<()> {
-                unsafe { self.0.inner_for_field(id)?.SetComboBoxSelectedValue(id, item) }
+                unsafe { forward!(self.0.inner_for_field(id)?, SetComboBoxSelectedValue, id, item) }
             }
 
             fn CommandLinkClicked(&self, id: u32) -> Result<()> {
                 match self.0.added_field(id) {
                     Some(field) => catch_panic(|| self.0.handle_click(field)),
-                    None => unsafe { self.0.inner_for_field(id)?.CommandLinkClicked(id) },
+                    None => unsafe { forward!(self.0.inner_for_field(id)?, CommandLinkClicked, id) },
                 }
             }
 
@@ -190,14 +199,14 @@ macro_rules! tile_methods {
                 icon: *mut Icon,
             ) -> Result<()> {
                 match &self.0.inner {
-                    Some(inner) => unsafe { inner.GetSerialization(response, credential, text, icon) },
+                    Some(inner) => unsafe { forward!(inner, GetSerialization, response, credential, text, icon) },
                     None => unsafe { write_out(response, api::CPGSR_NO_CREDENTIAL_NOT_FINISHED).and(clear_status(text, icon)) },
                 }
             }
 
             fn ReportResult(&self, status: NTSTATUS, detail: NTSTATUS, text: *mut PWSTR, icon: *mut Icon) -> Result<()> {
                 match &self.0.inner {
-                    Some(inner) => unsafe { inner.ReportResult(status, detail, text, icon) },
+                    Some(inner) => unsafe { forward!(inner, ReportResult, status, detail, text, icon) },
                     None => unsafe { clear_status(text, icon) },
                 }
             }
@@ -210,19 +219,22 @@ macro_rules! tile_methods {
             }
         }
 
-        impl api::ICredentialProviderCredential2_Impl for $class {
-            fn GetUserSid(&self) -> Result<PWSTR> {
-                unsafe { self.0.inner_as::<UsersCredential>()?.GetUserSid() }
+        impl UsersCredential_Impl for $class {
+            unsafe fn get_user_sid(&self, sid: *mut PWSTR) -> HRESULT {
+                match self.0.inner_as::<UsersCredential>() {
+                    Ok(inner) => unsafe { inner.get_user_sid(sid) },
+                    Err(error) => error.code(),
+                }
             }
         }
 
         impl api::IConnectableCredentialProviderCredential_Impl for $class {
             fn Connect(&self, progress: Ref<'_, api::IQueryContinueWithStatus>) -> Result<()> {
-                unsafe { self.0.inner_as::<Connectable>()?.Connect(progress.as_ref()) }
+                unsafe { forward!(self.0.inner_as::<Connectable>()?, Connect, com::raw_or_null(progress.as_ref())) }
             }
 
             fn Disconnect(&self) -> Result<()> {
-                unsafe { self.0.inner_as::<Connectable>()?.Disconnect() }
+                unsafe { forward!(self.0.inner_as::<Connectable>()?, Disconnect) }
             }
         }
     )*};

@@ -29,6 +29,7 @@ impl ResetWatch {
             DirectoryErrorKind::Refused | DirectoryErrorKind::ReadOnly => {
                 "If no right is missing, see whether the server is read-only, and read its log."
             }
+            DirectoryErrorKind::OldPasswordRequired => error.remedy(),
             _ => return,
         };
         let code = error.ad_code.map(|code| format!(" (code {code:#X})")).unwrap_or_default();

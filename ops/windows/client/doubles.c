@@ -45,7 +45,10 @@ static HRESULT WINAPI state(ICredentialProviderCredential2 *self, DWORD id, CRED
 }
 static HRESULT WINAPI get(ICredentialProviderCredential2 *self, DWORD id, WCHAR **text) { return SHStrDupW(L"Password", text); }
 static HRESULT WINAPI set(ICredentialProviderCredential2 *self, DWORD id, const WCHAR *text) { wcscpy(password, text); return S_OK; }
-static HRESULT WINAPI user(ICredentialProviderCredential2 *self, WCHAR **sid) { return SHStrDupW(L"S-1-5-21-1-2-3-1104", sid); }
+static HRESULT WINAPI user(ICredentialProviderCredential2 *self, WCHAR **sid) {
+    *sid = NULL;
+    return GetEnvironmentVariableW(L"OTHER_USER", NULL, 0) ? S_FALSE : SHStrDupW(L"S-1-5-21-1-2-3-1104", sid);
+}
 static HRESULT WINAPI serialize(ICredentialProviderCredential2 *self, CREDENTIAL_PROVIDER_GET_SERIALIZATION_RESPONSE *response,
                                 CREDENTIAL_PROVIDER_CREDENTIAL_SERIALIZATION *credential, WCHAR **text,
                                 CREDENTIAL_PROVIDER_STATUS_ICON *icon) {

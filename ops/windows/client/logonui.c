@@ -115,6 +115,10 @@ static void show_tile(ICredentialProvider *provider) {
     BOOL logs_on;
     DWORD count;
     if (!IUnknown_QueryInterface(current, &IID_ICredentialProviderCredential2, (void **)&second)) {
+        /* With this variable the double answers as the tile "Other user" does. */
+        SetEnvironmentVariableW(L"OTHER_USER", L"1");
+        OK(ICredentialProviderCredential2_GetUserSid(second, &user) == S_FALSE && !user ? S_OK : E_FAIL);
+        SetEnvironmentVariableW(L"OTHER_USER", NULL);
         OK(ICredentialProviderCredential2_GetUserSid(second, &user));
         IUnknown_Release(second);
     }

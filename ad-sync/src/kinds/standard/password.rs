@@ -3,6 +3,7 @@
 //! That operation changes nothing else, so a reset takes several requests. Once the password is set, no failure lets the pool run the
 //! request again.
 
+use super::name_tokens;
 use super::policies::{PolicyUser, now};
 use super::server::StandardServer;
 use crate::connection::{AttributeChange, LdapConnection, PASSWORD_POLICY_OID, ber};
@@ -18,10 +19,12 @@ use passquorum_domain::ports::{BarredReason, DirectoryErrorKind, PasswordCheck, 
 const PASSWORD_EXPIRED: u8 = 0;
 const ACCOUNT_LOCKED: u8 = 1;
 const CHANGE_AFTER_RESET: u8 = 2;
+const MUST_SUPPLY_OLD_PASSWORD: u8 = 4;
 const TOO_SIMPLE: u8 = 5;
 const TOO_SHORT: u8 = 6;
 const TOO_YOUNG: u8 = 7;
 const PASSWORD_IN_HISTORY: u8 = 8;
+const TOO_LONG: u8 = 9;
 
 const CONSTRAINT_VIOLATION: u32 = 19;
 /// What 389 answers for a user without a password.
@@ -80,6 +83,10 @@ async fn set_password(
         (Some(TOO_SIMPLE), _) if is_short => PasswordRuleError::TooShort,
         (Some(TOO_SIMPLE), _) => PasswordRuleError::TooSimple,
         (Some(TOO_SHORT), _) => PasswordRuleError::TooShort,
+        (Some(TOO_LONG), _) => PasswordRuleError::TooLong,
+        (Some(MUST_SUPPLY_OLD_PASSWORD), _) => {
+            return Err(LdapRequestError::Reason(DirectoryErrorKind::OldPasswordRequired));
+        }
         (Some(TOO_YOUNG), _) => PasswordRuleError::TooYoung,
         (Some(PASSWORD_IN_HISTORY), _) => PasswordRuleError::UsedBefore,
         (_, CONSTRAINT_VIOLATION) => {
@@ -98,7 +105,8 @@ pub(super) async fn reset(
     must_change: bool,
 ) -> Result<(), LdapRequestError> {
     server.ensure_resettable(connection, &user.entry).await?;
-    set_ignoring_min_age(server, connection, user, new).await?;
+    let outcome = set_ignoring_min_age(server, connection, user, new).await;
+    name_tokens::explain_refusal(outcome, connection, user, new).await?;
     // With a policy that demands changes, the server may have set the mark itself.
     if !user.policy.enforces_must_change {
         return Ok(());
@@ -163,7 +171,10 @@ pub(super) async fn change(
         (PasswordCheck::Barred(BarredReason::Expired), _) => DirectoryErrorKind::AccountExpired,
         (PasswordCheck::Barred(_), _) => DirectoryErrorKind::AccountDisabled,
         _ if !user.policy.users_may_change => DirectoryErrorKind::CannotChange,
-        (_, Some(user_connection)) => return set_password(&user_connection, user, Some(old), new).await,
+        (_, Some(user_connection)) => {
+            let outcome = set_password(&user_connection, user, Some(old), new).await;
+            return name_tokens::explain_refusal(outcome, &lease.connection, user, new).await;
+        }
         // An expired password is known to be right, but opens no connection.
         (_, None) => return reset(server, &lease.connection, user, new, false).await,
     }))

@@ -30,6 +30,8 @@ pub(crate) struct ServerPolicy {
     pub(crate) users_may_change: bool,
     /// Whether the server takes no new password without the old one.
     pub(crate) forbids_resets: bool,
+    /// A password must not have this many characters in a row from the user's names.
+    pub(crate) name_token_length: Option<u32>,
     /// Whether [`USER_POLICY_ATTR`] counts.
     pub(crate) allows_user_policy: bool,
 }
@@ -45,6 +47,7 @@ impl ServerPolicy {
         enforces_must_change: true,
         users_may_change: true,
         forbids_resets: false,
+        name_token_length: None,
         allows_user_policy: true,
     };
 }

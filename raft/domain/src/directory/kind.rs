@@ -44,6 +44,16 @@ impl DirectoryKind {
         self == Self::ActiveDirectory
     }
 
+    /// The profile attribute of a connection that was of the `previous` kind. This kind's schema may lack the other's default.
+    #[must_use]
+    pub fn adopt_profile_attribute(self, previous: Self, attribute: &str) -> &str {
+        if attribute == previous.default_profile_attribute() {
+            self.default_profile_attribute()
+        } else {
+            attribute
+        }
+    }
+
     /// An attribute of the standard schema that has room for a profile, and that is rarely in use.
     #[must_use]
     pub fn default_profile_attribute(self) -> &'static str {

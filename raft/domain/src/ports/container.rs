@@ -107,6 +107,7 @@ impl From<DirectoryError> for ContainerError {
             | DirectoryErrorKind::PasswordSealed
             | DirectoryErrorKind::ReadOnly
             | DirectoryErrorKind::NoStartTls
+            | DirectoryErrorKind::RootDseHidden
             | DirectoryErrorKind::BindRefused => Self::Unreachable(error),
             DirectoryErrorKind::AccessDenied => Self::Denied(error),
             DirectoryErrorKind::ForeignValue => Self::Foreign(error),

@@ -66,6 +66,10 @@ impl DirectoryError {
                 "no account has this name",
                 "Correct the name: passquorum directory set-account --alias ALIAS --bind-name NAME.",
             ),
+            8 | 13 | 48 => (
+                "it demands stronger authentication or encryption",
+                "Let the account bind with a password over TLS.",
+            ),
             0x52F => (
                 "a restriction forbids its password logon",
                 "Take the account out of Protected Users and of authentication policies.",
@@ -95,7 +99,7 @@ pub enum DirectoryErrorKind {
     Unreachable,
     #[error("{0}")]
     Tls(TlsFailure),
-    /// It accepts no changes and names another controller instead (LDAP 10).
+    /// It accepts no changes, and has changed nothing.
     #[error("it is read-only")]
     ReadOnly,
     /// [`DirectoryError::explanation`] adds the directory's reason.
@@ -165,6 +169,10 @@ pub enum DirectoryErrorKind {
     TestCopy,
     #[error("this node cannot decrypt the access account's password")]
     PasswordSealed,
+    #[error("it does not show its root entry (root DSE)")]
+    RootDseHidden,
+    #[error("the user's password policy refuses a new password without the old one (pwdSafeModify)")]
+    OldPasswordRequired,
 }
 
 /// A rule of the directory that a new password breaks.
@@ -178,6 +186,10 @@ pub enum PasswordRuleError {
     TooYoung,
     #[error("it was used before")]
     UsedBefore,
+    #[error("it is too long")]
+    TooLong,
+    #[error("it has {0} characters in a row from the user's names, department or email address")]
+    NameToken(u32),
 }
 
 impl DirectoryErrorKind {
@@ -202,6 +214,7 @@ impl DirectoryErrorKind {
             | Self::ReadOnly
             | Self::KindMismatch(_)
             | Self::NoStartTls
+            | Self::RootDseHidden
             | Self::BindRefused => ErrorCode::DirectoryUnreachable,
             Self::PasswordPolicy | Self::PasswordRule(_) => ErrorCode::PasswordPolicy,
             Self::WrongPassword => ErrorCode::WrongCredentials,
@@ -237,6 +250,12 @@ impl DirectoryErrorKind {
                 "Correct the kind of the connection: passquorum connection set --kind KIND."
             }
             Self::NoStartTls => "Give the server a certificate, or use ldaps://host.",
+            Self::ReadOnly => "Name a writable controller: passquorum connection set.",
+            Self::RootDseHidden => {
+                "Let the access account read that entry. The set-up reads it anonymously: if the server forbids that, \
+                 use passquorum connection set --kind KIND."
+            }
+            Self::OldPasswordRequired => "Turn off pwdSafeModify in the user's password policy.",
             reason => reason.code().remedy(),
         }
     }

@@ -45,7 +45,6 @@ impl ControllerFailure {
             DirectoryErrorKind::Unreachable => {
                 "Check that the server runs, and this node's DNS, route and firewall to it."
             }
-            DirectoryErrorKind::ReadOnly => "Name a writable controller: passquorum connection set.",
             _ => self.error.remedy(),
         };
         let what = format!("{alias}: {dc}: {}.", self.error.explanation());

@@ -26,6 +26,8 @@ pub enum TlsFailure {
     NotTls,
     #[error("it demands a TLS client certificate")]
     ClientCertificate,
+    #[error("it asks for a TLS client certificate and then closes the connection")]
+    ClosedAfterCertificateRequest,
     #[error("it answers, but no encrypted connection (TLS) can be established")]
     Other,
 }
@@ -36,7 +38,12 @@ impl TlsFailure {
     pub fn is_untrusted(self) -> bool {
         !matches!(
             self,
-            Self::Reset | Self::NoCommonCipher | Self::NotTls | Self::ClientCertificate | Self::Other
+            Self::Reset
+                | Self::NoCommonCipher
+                | Self::NotTls
+                | Self::ClientCertificate
+                | Self::ClosedAfterCertificateRequest
+                | Self::Other
         )
     }
 
@@ -64,7 +71,14 @@ impl TlsFailure {
                 "Enable TLS 1.2 or 1.3 on the server, with ECDHE and AES-GCM or ChaCha20."
             }
             Self::NotTls => "Use the server's TLS port, or StartTLS on this one.",
-            Self::ClientCertificate => "Let the server accept the nodes without a client certificate.",
+            Self::ClientCertificate => {
+                "Let the server accept the nodes without a client certificate. A connection to a directory can present \
+                 one: passquorum connection set --client-certificate FILE."
+            }
+            Self::ClosedAfterCertificateRequest => {
+                "If the server demands one, give the connection one that it trusts: passquorum connection set \
+                 --client-certificate FILE. Otherwise read the server's log."
+            }
             Self::Other => "Read the server's log, and try it with: openssl s_client -connect HOST:PORT",
         }
     }

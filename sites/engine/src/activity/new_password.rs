@@ -192,6 +192,10 @@ pub(crate) fn refusal_message(reason: DirectoryErrorKind) -> Message {
         DirectoryErrorKind::PasswordRule(PasswordRuleError::TooSimple) => MessageKey("directory-too-simple"),
         DirectoryErrorKind::PasswordRule(PasswordRuleError::TooYoung) => MessageKey("password-too-young"),
         DirectoryErrorKind::PasswordRule(PasswordRuleError::UsedBefore) => MessageKey("password-used-before"),
+        DirectoryErrorKind::PasswordRule(PasswordRuleError::TooLong) => MessageKey("directory-too-long"),
+        DirectoryErrorKind::PasswordRule(PasswordRuleError::NameToken(length)) => {
+            return MessageKey("directory-name-token").with("count", length);
+        }
         _ => text::DOMAIN_REFUSES_PASSWORD,
     }
     .into()

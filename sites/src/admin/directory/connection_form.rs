@@ -112,6 +112,10 @@ pub(crate) fn read(
         endpoint,
         ..setting_inputs::read(fields, "", settings::DOMAIN_SETTINGS, &before)
     };
+    if connection.profile_attribute == before.profile_attribute {
+        let attribute = connection.kind().adopt_profile_attribute(before.kind(), &before.profile_attribute);
+        attribute.clone_into(&mut connection.profile_attribute);
+    }
     if current.is_none() && connection.profile_attribute.is_empty() {
         connection.profile_attribute = connection.kind().default_profile_attribute().to_owned();
     }

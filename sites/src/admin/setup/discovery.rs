@@ -5,6 +5,7 @@ use crate::admin::directory::connection_form::{self, CA_CERTS_FIELD, CA_FILE_FIE
 use crate::admin::form::fields::FormReader;
 use crate::admin::form::inputs::{EditInput, FormSection};
 use passquorum_domain::directory::{ControllerAddress, START_TLS_SCHEME};
+use passquorum_domain::ports::DirectoryErrorKind;
 use passquorum_domain::ports::discovery::{DiscoveredDomain, certificate_fingerprint};
 use passquorum_sites_engine::ports::Ports;
 use passquorum_text::CertificateFile;
@@ -23,7 +24,7 @@ pub(super) fn sections() -> Vec<FormSection> {
             "",
         ),
         connection_form::ca_file_input(
-            "Recommended. On a member of a Windows domain, certutil -ca.cert ca.cer saves it. Without it, the next page asks you to compare a fingerprint.",
+            "Recommended. On the server of a Windows CA, certutil -ca.cert ca.cer saves it. Without it, the next page asks you to compare a fingerprint.",
         ),
     ];
     vec![FormSection::new(
@@ -46,6 +47,10 @@ pub(super) async fn discover_domain(ports: &Ports, fields: &mut FormReader) {
     };
     let discovery = match ports.directories.discover(&name).await {
         Ok(discovery) => discovery,
+        Err(error) if error.reason != DirectoryErrorKind::Unreachable => {
+            let message = format!("{}: {}. {}", error.dc, error.reason, error.remedy());
+            return fields.add_problem(DOMAIN_FIELD, message.trim_end_matches('.'));
+        }
         Err(error) => {
             let message = format!(
                 "{}: {}. Check the name, this node's DNS servers, and that port {} is open",

@@ -24,7 +24,9 @@ pub(super) fn resolve_connection(
     if args.id.is_none() {
         args.alias.clone_from(&existing.alias);
     }
-    args.profile_attribute.get_or_insert_with(|| existing.profile_attribute.clone());
+    let kind = args.kind.unwrap_or_else(|| existing.kind());
+    let attribute = kind.adopt_profile_attribute(existing.kind(), &existing.profile_attribute);
+    args.profile_attribute.get_or_insert_with(|| attribute.to_owned());
     (existing.id.0, args)
 }
 
@@ -74,6 +76,9 @@ mod tests {
         let (id, args) = of(typed("LABOR", &["--id", &lab.to_string()]));
         assert_eq!((id, args.alias.as_str()), (lab, "LABOR"), "by its id it can have another name");
         let sent = |alias: &str, more: &[&str]| request_body(&of(typed(alias, more)).1, "", "");
+        assert_eq!(sent("Lab", &["--kind", "openldap"])["profile_attribute"], "carLicense");
+        assert_eq!(sent("Lab", &["--kind", "ad-lds"])["profile_attribute"], "comment");
+        assert_eq!(sent("CORP", &["--kind", "389"])["profile_attribute"], "info");
         let new_id = sent("NEW", &["--passwords-only", "--kind", "389"]);
         assert_eq!(new_id["profile_attribute"], "carLicense");
         assert!(

@@ -178,6 +178,7 @@ fn is_unavailable(reason: DirectoryErrorKind) -> bool {
         | Reason::BindRefused
         | Reason::KindMismatch(_)
         | Reason::NoStartTls
+        | Reason::RootDseHidden
         | Reason::NoResponse => true,
         Reason::AccessDenied
         | Reason::PasswordPolicy
@@ -195,6 +196,7 @@ fn is_unavailable(reason: DirectoryErrorKind) -> bool {
         | Reason::Changed
         | Reason::ForeignValue
         | Reason::TooLarge
+        | Reason::OldPasswordRequired
         | Reason::TestCopy
         | Reason::Refused => false,
     }
