@@ -3,7 +3,7 @@
 
 use crate::ports::Ports;
 use passquorum_domain::config::{ConfigChange, ConfigProblem, DomainConnection, RealmConfig};
-use passquorum_domain::ports::{DirectoryError, ProfileFilter, UserFilter};
+use passquorum_domain::ports::{DirectoryError, DirectoryErrorKind, ProfileFilter, UserFilter};
 
 /// The flag with which an administrator discards the profiles.
 pub const ABANDON_FLAG: &str = "--abandon-former-profiles";
@@ -54,6 +54,14 @@ pub async fn check_connection(
         .await
         {
             Ok(0) => continue,
+            // A connection of the wrong kind could store no profile in that kind's default attribute.
+            Err(error)
+                if error.reason == DirectoryErrorKind::KindMismatch(after.kind())
+                    && attribute == before.kind().default_profile_attribute()
+                    && attribute != after.kind().default_profile_attribute() =>
+            {
+                continue;
+            }
             Ok(count) => format!("at least {count} profiles are still in {attribute}: {remedy}"),
             Err(error) => {
                 format!(
