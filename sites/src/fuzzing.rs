@@ -21,6 +21,8 @@ use passquorum_sites_engine::visitor::session::{StaffSession, decode_sealed, par
 /// The body of a form, read as fields of the Self-Service site and as the Admin site's form of a policy.
 pub fn forms(data: &[u8]) {
     drop(svg::normalize(data.to_vec()));
+    let _ =
+        passquorum_sites_engine::configuration::logo_warnings::svg_warning(&String::from_utf8_lossy(data));
     drop(path_prefix::prefix_urls("/pw", &String::from_utf8_lossy(data)));
     let Ok(form) = FormData::parse(data) else { return };
     for name in ["name", "csrf", "step", "answer-0", "password"] {

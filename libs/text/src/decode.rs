@@ -101,12 +101,35 @@ pub fn decode(bytes: &[u8]) -> Result<DecodedText, DecodeTextError> {
 /// Reads a file in the encoding that the user has named, such as `windows-1251`. A byte order mark overrides it.
 pub fn decode_as(bytes: &[u8], label: &str) -> Result<String, DecodeTextError> {
     reject_archive(bytes)?;
+    let label = match label.to_ascii_lowercase().as_str() {
+        "cp874" => "windows-874",
+        "cp932" => "shift_jis",
+        "cp936" => "gbk",
+        "cp949" => "euc-kr",
+        "cp950" => "big5",
+        _ => label,
+    };
     let encoding = encoding_rs::Encoding::for_label_no_replacement(label.as_bytes())
         .ok_or(DecodeTextError::EncodingMismatch)?;
     match encoding.decode(bytes) {
         (text, _, false) if !text.contains('\0') => Ok(normalize_newlines(&text)),
         _ => Err(DecodeTextError::EncodingMismatch),
     }
+}
+
+/// Whether a text is UTF-8 that some program has read in a code page, such as `MÃ¼nchen`.
+#[must_use]
+pub fn is_misread_utf8(text: &str) -> bool {
+    let code_pages = [encoding_rs::WINDOWS_1250, encoding_rs::WINDOWS_1251, encoding_rs::WINDOWS_1252];
+    !text.is_ascii()
+        && code_pages.into_iter().any(|code_page| {
+            let (bytes, _, has_unmappable) = code_page.encode(text);
+            let Ok(original) = std::str::from_utf8(&bytes) else { return false };
+            // A few real letters can be valid UTF-8 by chance, but then seldom that of a Latin letter.
+            let is_long = bytes.iter().filter(|byte| !byte.is_ascii()).count() >= 6;
+            !has_unmappable
+                && (is_long || original.chars().all(|letter| matches!(letter, ' '..='~' | 'À'..='ž' | '’')))
+        })
 }
 
 /// Refuses a file that begins like an archive.

@@ -7,12 +7,15 @@ use crate::certificates::{CertificateFile, contains_private_key, normalize_ca_pe
 use crate::decode::{BYTE_ORDER_MARK, DecodeTextError, DecodedText, TextEncoding, decode};
 use crate::der;
 use crate::lines::{LineError, LineReader, MAX_LINE_BYTES};
+use crate::pasted::{split_pasted_list, strip_list_marker};
 use std::io::BufReader;
 
 /// A file as text. Decoded again it stays as it is, and read line by line it has the same lines.
 pub fn texts(data: &[u8]) {
     let lines = read_lines(data);
     let Ok(DecodedText { text, encoding }) = decode(data) else { return };
+    assert!(split_pasted_list(&text).iter().all(|entry| !entry.is_empty() && !entry.contains('\n')));
+    assert!(text.ends_with(strip_list_marker(&text)));
     match decode(text.as_bytes()) {
         Ok(again) => assert!(again.text == text && again.encoding == TextEncoding::Utf8, "{text:?}"),
         // The encoding or a byte order mark has hidden that the text begins as an archive does.

@@ -15,14 +15,16 @@ mod fold;
 pub mod fuzzing;
 mod lines;
 mod lookalike;
+mod pasted;
 
 pub use certificates::{
     CertificateFile, ParseCertificateError, contains_private_key, normalize_ca_pem, normalize_pem,
 };
-pub use decode::{DecodeTextError, DecodedText, TextEncoding, decode, decode_as};
+pub use decode::{DecodeTextError, DecodedText, TextEncoding, decode, decode_as, is_misread_utf8};
 pub use fold::{
     eq_folded, find_by_name, fold_accents, fold_case, fold_lowercase, is_word_char, strip_invisible,
     transliterate, unaccented_chars,
 };
 pub use lines::{LineError, LineReader, RawLine, read_raw_line};
 pub use lookalike::add_lookalike_hint;
+pub use pasted::{split_pasted_list, strip_list_marker};

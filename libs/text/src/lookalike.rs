@@ -13,6 +13,9 @@ pub fn add_lookalike_hint(error: &str, text: &str, offset: usize) -> String {
         .find_map(|(character, column)| Some((lookalike_hint(character)?, column)))
     {
         Some((hint, column)) => format!("{error}; character {column} of the line is {hint}"),
+        None if line.contains('\\') && (error.contains("escape") || error.contains("unicode")) => {
+            format!("{error}; write each backslash twice, or put the value in single quotation marks")
+        }
         None => error.to_owned(),
     }
 }

@@ -1,5 +1,5 @@
 //! Builds the file for lookups from a published list. A list of hashes is read once, in its order, and memory holds
-//! only the number of the first entry of each bucket. Messages never quote the list; they name line numbers.
+//! only the number of the first entry of each bucket. Errors never quote the list; they name line numbers.
 //!
 //! Before the file gets its final name, a sample of the list is looked up in it, as nodes will do.
 
@@ -48,7 +48,7 @@ pub enum ListFormat {
 }
 
 /// The result of a build.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub struct BuildSummary {
     pub passwords: u64,
     pub bytes: u64,
@@ -56,8 +56,8 @@ pub struct BuildSummary {
     pub skipped_lines: u64,
     /// Whether the list is long but lacks the most common passwords.
     pub lacks_common_passwords: bool,
-    /// How the lines of a list of words were read, unless they were plain passwords.
-    pub format_note: Option<&'static str>,
+    /// How the lines of a list of words were read.
+    pub notes: Vec<String>,
 }
 
 #[derive(Debug, thiserror::Error)]
@@ -113,7 +113,7 @@ pub fn build(
         ListFormat::Words => words::read(&mut source, &temp_path),
     };
     let result = parsed.and_then(|parsed| {
-        let ParsedList { writer, sample, skipped_lines, format_note } =
+        let ParsedList { writer, sample, skipped_lines, notes } =
             parsed.ok_or_else(|| BuildError::Empty(list.to_owned()))?;
         let header = writer.finish()?;
         let lacks_common_passwords =
@@ -124,7 +124,7 @@ pub fn build(
             bytes: header.file_len(),
             skipped_lines,
             lacks_common_passwords,
-            format_note,
+            notes,
         })
     });
     if result.is_err() {
@@ -140,7 +140,7 @@ struct ParsedList {
     /// Hashes to look up again.
     sample: HashSample,
     skipped_lines: u64,
-    format_note: Option<&'static str>,
+    notes: Vec<String>,
 }
 
 /// Looks the sample up in the new file. Returns whether the list lacks the most common passwords.
@@ -216,7 +216,7 @@ fn read_hashes(source: &mut ListSource<'_>, output: &Path) -> Result<Option<Pars
         writer.append(key)?;
         sample.observe(key);
     }
-    Ok(state.map(|(.., writer)| ParsedList { writer, sample, skipped_lines: 0, format_note: None }))
+    Ok(state.map(|(.., writer)| ParsedList { writer, sample, skipped_lines: 0, notes: Vec::new() }))
 }
 
 /// The shortest line of a published list, in bytes.

@@ -209,9 +209,17 @@ fn a_list_is_never_replaced_by_the_file_that_is_built_from_it() {
 
 #[test]
 fn a_doubtful_list_gets_a_warning_and_a_line_of_spaces_among_hashes_is_empty() {
-    let reading = |list: &str| made_of(list.as_bytes(), ListFormat::Words).unwrap().0.format_note;
-    assert!(reading("dragon:120\nmonkey:80\nshadow\nmaster\n").unwrap().starts_with("warning"));
-    assert_eq!(reading("dragon\nmonkey\nshadow\n"), None);
+    let reading = |list: &str| made_of(list.as_bytes(), ListFormat::Words).unwrap().0.notes.concat();
+    assert!(reading("dragon:120\nmonkey:80\nshadow\nmaster\n").starts_with("warning"));
+    assert_eq!(
+        reading("dragon\nmonkey\nshadow\n"),
+        r#"the first passwords were read as ["dragon", "monkey", "shadow"]"#
+    );
+    for line in ["dragon;;\n", "dragon\t9,120\n", "1. dragon\n", "• dragon\n", "bob:dragon\n"] {
+        assert!(reading(&line.repeat(3)).contains("further columns"), "{line}");
+    }
+    let notes = made_of(b"dragon\n\xef\xe0\xf0\n", ListFormat::Words).unwrap().0.notes;
+    assert!(notes.concat().contains("line 2 is not UTF-8"));
     let hashes = published(&["one".into()], HashAlgorithm::Sha1) + "  \n";
     assert_eq!(made_of(hashes.as_bytes(), ListFormat::Hashes).unwrap().0.passwords, 1);
 }

@@ -19,6 +19,9 @@ pub(super) async fn open(tcp: &mut TcpStream, proxy: &OutgoingProxy, destination
     let head = send_connect(tcp, destination, &account).await?;
     let advice = match head.split_whitespace().nth(1).and_then(|status| status.parse().ok()) {
         Some(200..=299_u16) => return Ok(()),
+        Some(401 | 407) if proxy.account.as_ref().is_some_and(|account| account.user.contains(char::is_control)) => {
+            "it refused proxy.user, which has a control character; put a name with a backslash in single quotation marks".to_owned()
+        }
         // tinyproxy answers a wrong password with 401.
         Some(status @ (401 | 407)) => format!(
             "it answered {status}; check proxy.user and proxy.password_file, and allow basic authentication there"

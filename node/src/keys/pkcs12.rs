@@ -34,7 +34,8 @@ impl Pkcs12 {
         if CertificateFile::parse(bytes) != Err(ParseCertificateError::KeyStore) {
             return Ok(None);
         }
-        let archive = contain(|| Pkcs12Archive::from_pkcs12(bytes, password))
+        let open = |password: &str| Pkcs12Archive::from_pkcs12(bytes, password);
+        let archive = contain(|| open(password).or_else(|error| open(password.trim()).map_err(|_| error)))
             .map_err(|panicked| Pkcs12Error::Unreadable(panicked.to_string()))?
             .map_err(|error| match error {
                 Error::MacError(_) if password.is_empty() => Pkcs12Error::NeedsPassword,

@@ -210,6 +210,9 @@ impl Node {
         };
         let NodeRouters { health, public, local } = routers;
         let trusted = config.trusted_proxies.clone();
+        for problem in trusted.iter().filter_map(|network| network.host_bits_warning()) {
+            tracing::warn!(problem, "site.trusted_proxies may trust more hosts than intended");
+        }
         let limiter = ConnectionLimiter::new(config.site_connections, trusted, cluster.refusals());
         let with_metrics =
             |router| request_count::with_request_metrics(router, Arc::clone(&metrics), cluster.refusals());

@@ -137,6 +137,9 @@ pub struct ConfigProblem {
 }
 
 impl RealmConfig {
+    /// The largest encoded size that a leader accepts.
+    pub const MAX_BYTES: usize = 960 * 1024;
+
     /// Parses a configuration without validating it. Not generic, so that the parser is compiled here and not in each crate.
     pub fn from_json(json: &[u8]) -> Result<Self, serde_json::Error> {
         serde_json::from_slice(json)

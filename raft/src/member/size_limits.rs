@@ -16,7 +16,8 @@ use passquorum_domain::types::feature_level::FeatureLevel;
 use std::sync::Arc;
 
 /// The largest configuration. A rollback, or applying a tree, sends the whole configuration in one command.
-const MAX_CONFIG_BYTES: usize = MAX_COMMAND_BYTES - 64 * 1024;
+const MAX_CONFIG_BYTES: usize = RealmConfig::MAX_BYTES;
+const _: () = assert!(MAX_CONFIG_BYTES + 64 * 1024 <= MAX_COMMAND_BYTES);
 /// The largest size of all labels: half of the largest snapshot that the first two releases accept.
 const MAX_TOTAL_LABEL_BYTES: usize = 512 * 1024 * 1024;
 

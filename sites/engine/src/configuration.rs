@@ -10,6 +10,7 @@ pub mod directory_names;
 pub mod editing;
 pub mod history;
 pub mod legacy;
+pub mod logo_warnings;
 pub mod notices;
 mod password_warnings;
 pub mod save_warnings;

@@ -5,6 +5,7 @@
 
 mod catalogue;
 mod custom_catalogues;
+mod date_form;
 pub mod email;
 #[cfg(any(feature = "testing", fuzzing))]
 pub mod fuzzing;
@@ -14,6 +15,7 @@ pub mod realm_texts;
 #[cfg(feature = "testing")]
 pub mod testing;
 pub mod text;
+pub mod text_review;
 
 pub use catalogue::CatalogueError;
 pub use custom_catalogues::LocaleError;
@@ -251,24 +253,8 @@ impl Texts {
     /// An instant on the realm's clock, with the name of that. The reader's own time zone is unknown.
     pub fn format_time(&self, at: Timestamp) -> String {
         let local = text::format_utc(self.zone.to_local(at));
-        let [year, month, day, hour, minute, ..] = local.split(['-', ' ', ':']).collect::<Vec<_>>()[..]
-        else {
-            return local;
-        };
-        let short_month = month.trim_start_matches('0');
-        let short_day = day.trim_start_matches('0');
-        let parts = [
-            ("YYYY", year),
-            ("MM", month),
-            ("DD", day),
-            ("M", short_month),
-            ("D", short_day),
-            ("hh", hour),
-            ("mm", minute),
-        ];
-        let formatted = parts.iter().fold(self.text(MessageKey("date-time").0), |pattern, (name, value)| {
-            pattern.replace(name, value)
-        });
+        let form = self.layers.iter().find_map(|layer| layer.catalogue().date_form());
+        let formatted = date_form::format(&form.unwrap_or_default(), &local);
         format!("{formatted} {}", self.zone)
     }
 

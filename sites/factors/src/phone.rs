@@ -72,10 +72,13 @@ impl PhoneNumber {
         let strip_separators = |text: &str| text.replace([' ', '-', '.', '/', '(', ')'], "");
         // A slash follows an area code, or else it separates two numbers.
         let is_list = main.split_once('/').is_some_and(|(first, _)| strip_separators(first).len() > 9);
+        // A column of floating-point numbers adds these zeros.
+        let is_float = matches!(main.split_once('.'), Some((_, "0" | "00")));
         let dialled = strip_separators(main);
         let digits = dialled.strip_prefix('+').unwrap_or(&dialled);
         if lower.len() > MAX_INPUT_LEN
             || is_list
+            || is_float
             || (extension_split.is_some() && !is_extension)
             || !["", "()"].contains(&brackets.as_str())
             || digits.is_empty()
@@ -91,7 +94,7 @@ impl PhoneNumber {
         };
         // People write `+34 (0)` out of habit, although Spain has no trunk prefix.
         let digits = read(&dialled).or_else(|_| read(&strip_separators(&main.replacen("(0)", "", 1))))?;
-        if !(7..=15).contains(&digits.len()) {
+        if !(7..=15).contains(&digits.len()) || numbering_plan::repeats_country_code(&digits) {
             return Err(PhoneNumberError::InvalidLength);
         }
         let raw = if text.trim().eq_ignore_ascii_case(lower) { text.trim() } else { lower };
@@ -164,6 +167,9 @@ mod tests {
             ("011 15-2345-6789", Some(54), "+5491123456789"),
             ("+39 (0)35 1234567", Some(49), "+390351234567"),
             ("+34 (0)612 345 678", Some(49), "+34612345678"),
+            ("+52 1 222 123 4567", None, "+522221234567"),
+            ("+39 393 1234567", None, "+393931234567"),
+            ("+49 4921 123456", None, "+494921123456"),
             ("656 234 5678", Some(1), "+16562345678"),
             ("\u{202a}+49\u{202f}171\u{2011}5550108\u{202c}", None, "+491715550108"),
             ("+٤٩١٧١٥٥٥٠١٩٩", None, "+491715550199"),
@@ -187,6 +193,8 @@ mod tests {
             ("030 1234567 / 1234568", 49, Malformed),
             ("0171 5550108, 0172 5550109", 49, Malformed),
             ("0800 1234 TAXI", 49, Malformed),
+            ("1715550199.0", 49, Malformed),
+            ("+49 49 171 5550199", 49, InvalidLength),
             ("+49", 49, InvalidLength),
             ("+049301234", 49, InvalidLength),
             ("555-0143", 1, InvalidLength),

@@ -173,7 +173,9 @@ fn read_mirror(fields: &mut FormReader, current: &RealmConfig) -> Option<MirrorS
 
 fn read_daily_time(fields: &mut FormReader, current: DailyTime) -> DailyTime {
     const DAILY_TASKS_FIELD: &str = "general.daily_tasks";
-    fields.text(DAILY_TASKS_FIELD).parse().unwrap_or_else(|error: ParseDailyTimeError| {
+    // Pages write an offset as UTC+01:00.
+    let time = fields.text(DAILY_TASKS_FIELD).replace(" UTC+", "+").replace(" UTC-", "-");
+    time.parse().unwrap_or_else(|error: ParseDailyTimeError| {
         fields.add_problem(DAILY_TASKS_FIELD, &error.to_string());
         current
     })

@@ -47,14 +47,12 @@ impl RawBody {
 
     /// The same with the type's own parser.
     pub(super) fn parse_with<T>(&self, parse: fn(&[u8]) -> serde_json::Result<T>) -> Result<T, ApiError> {
-        self.require_object()?;
-        parse(&self.0).map_err(|error| ApiError::bad_input("body", error.to_string()))
+        parse(self.require_object()?).map_err(|error| ApiError::bad_input("body", error.to_string()))
     }
 
     /// The same for a body with a secret. An error names only its place.
     pub fn secret_json<T: DeserializeOwned>(&self) -> Result<T, ApiError> {
-        self.require_object()?;
-        serde_json::from_slice(&self.0).map_err(|error| {
+        serde_json::from_slice(self.require_object()?).map_err(|error| {
             let message = format!(
                 "not the expected JSON: a field is missing, unknown or of another type, or the syntax is \
                  wrong, at line {} column {}",
@@ -66,9 +64,16 @@ impl RawBody {
     }
 
     /// Refuses lists. Serde would also read a struct from a list, by the order of its fields, and so misread a list as a request.
-    fn require_object(&self) -> Result<(), ApiError> {
-        match self.0.trim_ascii_start() {
-            [b'{', ..] => Ok(()),
+    fn require_object(&self) -> Result<&[u8], ApiError> {
+        let text = str::from_utf8(&self.0).map_err(|_| {
+            ApiError::bad_input(
+                "body",
+                "this is not UTF-8; in PowerShell, send [Text.Encoding]::UTF8.GetBytes($json)",
+            )
+        })?;
+        let json = text.trim_start_matches('\u{feff}').as_bytes();
+        match json.trim_ascii_start() {
+            [b'{', ..] => Ok(json),
             _ => Err(ApiError::bad_input("body", "send one JSON object, which starts with {")),
         }
     }

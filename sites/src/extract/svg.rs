@@ -28,6 +28,13 @@ pub fn normalize(image: Vec<u8>) -> Vec<u8> {
     (output + rest).into_bytes()
 }
 
+/// Whether it has the parts for editing in Illustrator, which the realm's check refuses.
+pub fn has_illustrator_data(image: &[u8]) -> bool {
+    str::from_utf8(image).is_ok_and(|text| {
+        text.contains("ns.adobe.com") && (text.contains("<!ENTITY") || text.contains("<foreignObject"))
+    })
+}
+
 /// What stands for the markup at the start of `tag`, and the text after it. A document type with declarations of its own stays.
 fn replace_markup(tag: &str) -> Option<(String, &str)> {
     if let Some(section) = tag.strip_prefix("![CDATA[") {

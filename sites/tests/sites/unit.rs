@@ -43,5 +43,6 @@ mod script_runs;
 mod source_address;
 mod svg;
 mod tab;
+mod text_review;
 mod verification_reason;
 mod word_list;

@@ -59,6 +59,11 @@ impl LineFormat {
     }
 }
 
+/// Whether a password looks like a row of a table or an item of a list.
+pub(super) fn has_extra_text(password: &str) -> bool {
+    password.contains(SEPARATORS) || passquorum_text::strip_list_marker(password) != password
+}
+
 fn strip_trailing_number<'l>(line: &'l str, separators: &[char]) -> Option<&'l str> {
     let (password, number) = line.trim_end().rsplit_once(separators)?;
     is_number(number).then(|| strip_quotes(password).unwrap_or(password))

@@ -1,6 +1,6 @@
 //! Reads lists of passwords, one on each line, some with a count. The first lines show which form a list has.
 
-use super::line_format::LineFormat;
+use super::line_format::{LineFormat, has_extra_text};
 use super::{
     BreachFileWriter, BuildError, HashAlgorithm, HashSample, ListSource, ParsedList, parse_hash_line,
 };
@@ -11,7 +11,9 @@ use std::path::Path;
 const FORMAT_DETECTION_LINES: usize = 1000;
 /// One line in this many may be invalid, because every list contains some odd lines.
 const LINES_PER_INVALID_LINE: usize = 100;
+const PREVIEW_LINES: usize = 3;
 
+const EXTRA_TEXT_WARNING: &str = "warning: many lines seem to have further columns or list markers, which were read as part of the password; save the passwords alone, one on each line";
 const HASH_LIST_ERROR: &str = "this is a list of hashes; leave --words out";
 const WEB_PAGE_ERROR: &str = "this is a web page, not a list; download the file itself";
 const LINE_LENGTH_ERROR: &str =
@@ -37,7 +39,7 @@ struct WordListReader {
     skipped_lines: usize,
     /// The first line that is not a password, and why.
     first_skipped: Option<(usize, &'static str)>,
-    format_note: Option<&'static str>,
+    notes: Vec<String>,
 }
 
 impl WordListReader {
@@ -63,8 +65,10 @@ pub(super) fn read(source: &mut ListSource<'_>, output: &Path) -> Result<Option<
     let mut reader = WordListReader::default();
     let mut first_lines = Vec::new();
     let mut format = None;
+    let mut first_windows_line = None;
     while let Some(line) = source.next_line()? {
         let text = line.text();
+        let is_windows_text = text.is_some() && str::from_utf8(line.as_bytes()).is_err();
         if text.as_deref() == Some("") {
             continue;
         }
@@ -76,6 +80,9 @@ pub(super) fn read(source: &mut ListSource<'_>, output: &Path) -> Result<Option<
             }
             (Some(text), Some(format)) => reader.add_line(&text, format),
             (Some(text), None) => first_lines.push(text.into_owned()),
+        }
+        if is_windows_text {
+            first_windows_line.get_or_insert(source.lines.line_number());
         }
         if first_lines.len() == FORMAT_DETECTION_LINES {
             format = Some(read_first_lines(source, &mut reader, std::mem::take(&mut first_lines))?);
@@ -90,14 +97,17 @@ pub(super) fn read(source: &mut ListSource<'_>, output: &Path) -> Result<Option<
     {
         return Err(source.line_error_at(line, reason));
     }
-    let WordListReader { mut keys, sample, skipped_lines, format_note, .. } = reader;
+    let WordListReader { mut keys, sample, skipped_lines, mut notes, .. } = reader;
+    notes.extend(first_windows_line.map(|line| {
+        format!("warning: line {line} is not UTF-8 and was read as Windows-1252; if the list has another code page, save it as UTF-8")
+    }));
     if keys.is_empty() {
         return Ok(None);
     }
     keys.sort_unstable();
     let mut writer = BreachFileWriter::create(output, HashAlgorithm::Sha1, keys.len() as u64)?;
     keys.into_iter().try_for_each(|key| writer.append(key))?;
-    Ok(Some(ParsedList { writer, sample, skipped_lines: skipped_lines as u64, format_note }))
+    Ok(Some(ParsedList { writer, sample, skipped_lines: skipped_lines as u64, notes }))
 }
 
 /// Detects the form from the first lines, and reads them.
@@ -117,7 +127,13 @@ fn read_first_lines(
         return Err(source.line_error_at(1, WEB_PAGE_ERROR));
     }
     let (format, format_note) = LineFormat::detect(&first_lines);
-    reader.format_note = format_note;
+    reader.notes.extend(format_note.map(str::to_owned));
+    let passwords = first_lines.iter().map(|line| format.extract_password(line).unwrap_or(line));
+    if passwords.clone().filter(|password| has_extra_text(password)).count() * 5 > first_lines.len() {
+        reader.notes.push(EXTRA_TEXT_WARNING.to_owned());
+    }
+    let preview: Vec<_> = passwords.take(PREVIEW_LINES).collect();
+    reader.notes.push(format!("the first passwords were read as {preview:?}"));
     first_lines.iter().for_each(|line| reader.add_line(line, format));
     Ok(format)
 }

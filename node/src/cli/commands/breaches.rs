@@ -34,7 +34,7 @@ fn build_list(args: &BuildArgs) -> Result<CliExitCode, CliError> {
         let _ = write!(stderr(), "\r\x1b[K");
     }
     let summary = summary?;
-    summary.format_note.into_iter().for_each(eprint_line);
+    summary.notes.iter().map(String::as_str).for_each(eprint_line);
     if summary.skipped_lines > 0 {
         eprint_line(&format!("{} lines are not passwords and were skipped", summary.skipped_lines));
     }

@@ -26,7 +26,7 @@ pub(super) fn read_from(file: &Path, prompt: &str) -> Result<SecretString, CliEr
 }
 
 /// The possible readings of a passphrase. The first one is how it is read today. The others are how earlier releases
-/// read it, which kept byte order marks and the line ends of other systems.
+/// read it, which kept byte order marks and the line ends of other systems, and those with other outer spaces.
 pub(super) fn read_variants(file: &Path, prompt: &str) -> Result<Vec<SecretString>, CliError> {
     let (bytes, name) = match file == Path::new("-") {
         true => (read_stdin_line(prompt)?, "standard input".to_owned()),
@@ -44,8 +44,11 @@ fn passphrase_variants(bytes: &[u8], name: &str) -> Result<Vec<SecretString>, Cl
     };
     // The passphrase is typed now, but may have come from a file with a byte order mark then.
     let with_bom = SecretString::from(format!("\u{feff}{}", current.expose_secret()));
+    let trimmed = SecretString::from(current.expose_secret().trim());
+    // `echo words > file` in cmd.exe writes the space too.
+    let with_space = SecretString::from(format!("{} ", trimmed.expose_secret()));
     let mut variants = vec![current];
-    for other in legacy.into_iter().chain([with_bom]) {
+    for other in legacy.into_iter().chain([with_bom, trimmed, with_space]) {
         if variants.iter().all(|variant| variant.expose_secret() != other.expose_secret()) {
             variants.push(other);
         }
@@ -82,6 +85,11 @@ pub(super) fn read_new_passphrase(file: &Path) -> Result<SecretString, CliError>
         if first.expose_secret() != confirmation.expose_secret() {
             return Err(CliError::usage("the two passphrases differ"));
         }
+    }
+    if first.expose_secret().trim() != first.expose_secret() {
+        eprint_line(
+            "warning: the passphrase begins or ends with a space, which is part of it; if you did not mean that, remove it and run the command again",
+        );
     }
     Ok(first)
 }
@@ -142,14 +150,20 @@ mod tests {
     }
 
     #[test]
+    fn a_passphrase_is_tried_with_and_without_a_stray_space() {
+        assert!(readings(b"  a b ").contains(&"a b".to_owned()));
+        assert!(readings(b"a b").contains(&"a b ".to_owned()));
+    }
+
+    #[test]
     fn legacy_passphrase_decodings_are_still_tried() {
         let with_bom = format!("\u{feff}{PHRASE}");
         assert_eq!(
-            readings(PHRASE.as_bytes()),
+            readings(PHRASE.as_bytes())[..2],
             [PHRASE, &with_bom],
             "typed now, saved with a byte order mark then"
         );
-        assert_eq!(readings(format!("{with_bom}\r\n").as_bytes()), [PHRASE, &with_bom]);
+        assert_eq!(readings(format!("{with_bom}\r\n").as_bytes())[..2], [PHRASE, &with_bom]);
         assert_eq!(readings(b"a b\rc")[..2], ["a b", "a b\rc"]);
         assert_eq!(readings(b"a\0b\0c\0\n\0")[..2], ["abc", "a\0b\0c\0"]);
         assert_eq!(readings(b"an odd one\0\n")[0], "an odd one\0", "no text is read like this today");

@@ -13,6 +13,7 @@ use passquorum_domain::types::health_report::{Expiry, ExpiryKind};
 use passquorum_domain::types::ids::NodeId;
 use passquorum_domain::types::time::{Span, Timestamp};
 use passquorum_domain::types::utc;
+use passquorum_sites_engine::locale::text_review;
 use std::collections::BTreeMap;
 use std::time::Duration;
 use tokio::time::Instant;
@@ -171,6 +172,7 @@ fn mirror_findings(status: &NodeStatus) -> Vec<Finding> {
 
 fn state_findings(state: &RealmState, status: &NodeStatus) -> Vec<Finding> {
     let mut all = status.factors.clone();
+    all.extend(state.config().into_iter().flat_map(|config| text_review::findings(&config.general)));
     all.extend(status.controllers.iter().flat_map(|domain| domain.findings()));
     all.extend(status.idle_policies.iter().map(|policy| {
         let message = format!("The policy {policy} served no users at the last count.");

@@ -221,6 +221,17 @@ impl IpNetwork {
         }
     }
 
+    /// A warning for a host's address with the prefix of its network, as `ip address` prints it.
+    #[must_use]
+    pub fn host_bits_warning(&self) -> Option<String> {
+        let zeros = match self.address {
+            IpAddr::V4(address) => address.to_bits().trailing_zeros(),
+            IpAddr::V6(address) => address.to_bits().trailing_zeros(),
+        };
+        (zeros < u32::from(Self::max_prefix_len(self.address) - self.prefix))
+            .then(|| format!("{self} means its whole network; for one host, write {}", self.address))
+    }
+
     fn max_prefix_len(address: IpAddr) -> u8 {
         if address.is_ipv4() { 32 } else { 128 }
     }
@@ -279,6 +290,13 @@ impl TryFrom<String> for IpNetwork {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_network_with_host_bits_gets_a_warning() {
+        let warns = |text: &str| text.parse::<IpNetwork>().unwrap().host_bits_warning().is_some();
+        assert!(["10.0.0.128/24", "2001:db8::1/64"].into_iter().all(warns));
+        assert!(!["10.0.0.5", "10.0.1.0/24", "::/0"].into_iter().any(warns));
+    }
 
     #[test]
     fn a_site_url_may_have_a_path_prefix_and_an_international_host() {

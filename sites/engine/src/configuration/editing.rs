@@ -248,6 +248,13 @@ impl ValidatedEdit {
             Err(error) if error.code == ErrorCode::StaleRevision => {
                 Err(EditError::Stale(ports.current_config().await?))
             }
+            Err(error) if error.code == ErrorCode::TooLarge => {
+                let message = format!(
+                    "the configuration would exceed its maximum of {} KiB; remove policies, long texts, word lists or logos",
+                    RealmConfig::MAX_BYTES / 1024
+                );
+                Err(AppError::new(ErrorCode::TooLarge).with_message(message).into())
+            }
             Err(error) => Err(error.into()),
         }
     }

@@ -44,6 +44,12 @@ pub async fn warnings(ports: &Ports, current: &RealmConfig, next: &RealmConfig) 
             .map(|finding| format!("{} {}", finding.what, finding.remedy)),
     );
     messages.extend(super::notices::list_added(ports, current, next));
+    messages.extend(crate::locale::text_review::warnings(&current.general, &next.general));
+    messages.extend(super::logo_warnings::list_added(&current.general, &next.general));
+    let monitors = next.general.monitors.iter().filter(|network| !current.general.monitors.contains(network));
+    messages.extend(
+        monitors.filter_map(|network| Some(format!("The monitor {}.", network.host_bits_warning()?))),
+    );
     messages.extend(public_suffix_warning(current, next));
     // A connection that this change adds cannot be opened yet.
     let existing_connections =

@@ -1,5 +1,6 @@
 //! Checks and formats the texts of a Fluent file (<https://projectfluent.org>).
 
+use super::date_form;
 use super::message::{Message, MessageArg};
 use fluent_bundle::concurrent::FluentBundle;
 use fluent_bundle::{FluentArgs, FluentResource};
@@ -11,6 +12,9 @@ use unic_langid::{CharacterDirection, LanguageIdentifier};
 
 /// The most brackets that one text may open. The library needs stack for each that lies within another.
 const MAX_BRACKETS: usize = 200;
+
+/// A text is useless without these values.
+const REQUIRED_VALUES: [&str; 2] = ["code", "link"];
 
 pub(super) struct Catalogue(FluentBundle<FluentResource>);
 
@@ -41,7 +45,10 @@ pub(super) fn parse_keys(source: &str) -> Result<ParametersByKey, CatalogueError
     let resource = FluentResource::try_new(source.to_owned()).map_err(|(_, errors)| {
         let first = errors.first();
         let before = first.and_then(|error| source.get(..error.pos.start)).unwrap_or_default();
-        let reason = first.map(ToString::to_string).unwrap_or_default();
+        let mut reason = first.map(ToString::to_string).unwrap_or_default();
+        if reason.starts_with("Expected a message field") {
+            reason.push_str(": the text is empty, or its lines are not indented with ordinary spaces");
+        }
         CatalogueError { line: before.matches('\n').count().saturating_add(1), reason }
     })?;
     collect_keys(&resource, source)
@@ -59,6 +66,11 @@ pub(super) fn validate(source: &str) -> Result<(), CatalogueError> {
         }
     }
     Ok(())
+}
+
+pub(super) fn required_value(key: &str) -> Option<&'static str> {
+    let names = KNOWN_KEYS.get(key)?;
+    REQUIRED_VALUES.into_iter().find(|name| names.contains(*name))
 }
 
 fn identifier(language: &Language) -> LanguageIdentifier {
@@ -81,7 +93,8 @@ impl Catalogue {
         Self(bundle)
     }
 
-    /// Returns none if the text or one of its parameters is missing. `format_nested` formats messages within the message.
+    /// Returns none if the text or one of its parameters is missing, or if it leaves out a required value.
+    /// `format_nested` formats messages within the message.
     pub(super) fn format_message(
         &self,
         key: &str,
@@ -96,7 +109,30 @@ impl Catalogue {
                 MessageArg::Message(message) => args.set(*name, format_nested(message)),
             }
         }
-        self.format(key, &args)
+        let text = self.format(key, &args)?;
+        let lacks_required_value = values.iter().any(|(name, value)| {
+            REQUIRED_VALUES.contains(name)
+                && matches!(value, MessageArg::Text(value) if !text.contains(value.as_str()))
+        });
+        (!lacks_required_value).then_some(text)
+    }
+
+    pub(super) fn date_form(&self) -> Option<String> {
+        self.text(date_form::KEY).filter(|form| date_form::is_complete(form))
+    }
+
+    /// Why its text with this key is passed over for that of the next catalogue.
+    pub(super) fn defect(&self, key: &str) -> Option<String> {
+        self.0.get_message(key)?;
+        if key == date_form::KEY {
+            return self.date_form().is_none().then(|| date_form::INCOMPLETE_ERROR.to_owned());
+        }
+        let required = required_value(key)?;
+        let names = KNOWN_KEYS.get(key)?.iter();
+        let values: Vec<_> =
+            names.map(|name| (name.as_str(), MessageArg::from(format!("\0{name}")))).collect();
+        let text = self.format_message(key, &values, |_| String::new());
+        text.is_none().then(|| format!("the text must contain {{ ${required} }}, with ordinary braces"))
     }
 
     /// A text without parameters.

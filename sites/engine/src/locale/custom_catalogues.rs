@@ -1,7 +1,7 @@
 //! An operator's own catalogues: a directory of files that are named after their languages, such as `de.ftl` and `fr.ftl`.
 
 use super::Locales;
-use super::catalogue::{CatalogueError, validate};
+use super::catalogue::{CatalogueError, KNOWN_KEYS, validate};
 use super::layer::CatalogueLayer;
 use passquorum_domain::config::clock_zone::ClockZone;
 use passquorum_domain::config::languages::LanguageSettings;
@@ -58,5 +58,11 @@ fn read_catalogue(path: &Path) -> Result<Arc<CatalogueLayer>, LocaleError> {
     }
     validate(&decoded.text)
         .map_err(|error| LocaleError::InvalidCatalogue { path: path.to_owned(), error })?;
-    Ok(CatalogueLayer::new(language, decoded.text.to_string().into()))
+    let layer = CatalogueLayer::new(language, decoded.text.into());
+    for key in KNOWN_KEYS.keys() {
+        if let Some(problem) = layer.catalogue().defect(key) {
+            tracing::warn!(path = %path.display(), %key, problem, "the built-in text is used instead of this one");
+        }
+    }
+    Ok(layer)
 }

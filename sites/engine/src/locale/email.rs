@@ -2,7 +2,9 @@
 
 use super::Locales;
 use passquorum_domain::config::GeneralSettings;
-use passquorum_domain::email::{EmailParameters, EmailSettings, EmailTemplate, RenderedEmail};
+use passquorum_domain::email::{
+    EmailParameter, EmailParameters, EmailSettings, EmailTemplate, EmailText, RenderedEmail,
+};
 use passquorum_domain::types::language::Language;
 use passquorum_language::{PlainCatalogues, catalogues};
 
@@ -13,13 +15,26 @@ fn built_in_text(name: &str, language: &Language) -> Option<(String, String)> {
     Some((text(&format!("{name}-subject"))?.to_owned(), format!("{}\n", text(name)?)))
 }
 
-fn custom_text(
-    settings: &EmailSettings,
+fn custom_text<'s>(
+    settings: &'s EmailSettings,
     template: EmailTemplate,
     language: &Language,
-) -> Option<(String, String)> {
-    let text = settings.texts.iter().find(|text| text.template == template && text.language == *language)?;
-    Some((text.subject.clone(), text.body.clone()))
+) -> Option<&'s EmailText> {
+    settings.texts.iter().find(|text| text.template == template && text.language == *language)
+}
+
+fn subject_and_body(text: &EmailText) -> (String, String) {
+    (text.subject.clone(), text.body.clone())
+}
+
+/// Why the built-in email is sent instead of this one.
+pub(super) fn defect(text: &EmailText) -> Option<String> {
+    let mut parameters = text.template.parameters().iter();
+    let required =
+        parameters.find(|parameter| matches!(parameter, EmailParameter::Code | EmailParameter::Link))?;
+    let placeholder = format!("{{{}}}", required.name());
+    let is_present = text.body.contains(&placeholder) || text.subject.contains(&placeholder);
+    (!is_present).then(|| format!("the text must contain {placeholder}, with ordinary braces"))
 }
 
 /// The subject and body of an email in one language, with placeholders.
@@ -28,7 +43,9 @@ pub fn template_text(
     template: EmailTemplate,
     language: &Language,
 ) -> Option<(String, String)> {
-    custom_text(settings, template, language).or_else(|| built_in_text(template.name(), language))
+    custom_text(settings, template, language)
+        .map(subject_and_body)
+        .or_else(|| built_in_text(template.name(), language))
 }
 
 /// An email in the language nearest to the wanted one, or else to the realm's own, or else in English. The program's texts count only in
@@ -53,7 +70,9 @@ pub fn render_email(
     let found = languages.find_map(|language| {
         let offered =
             || general.languages.offers(&language).then(|| built_in_text(name, &language)).flatten();
-        let custom = custom_text(settings, template, &language).filter(|_| replacement.is_none());
+        let custom = custom_text(settings, template, &language)
+            .filter(|text| replacement.is_none() && defect(text).is_none())
+            .map(subject_and_body);
         Some((custom.or_else(offered)?, language))
     });
     let ((subject, body), language) = found.unwrap_or_default();

@@ -1,7 +1,7 @@
 //! The texts that administrators change or add: between the configuration, which has each as its Fluent pattern, and files.
 
 use super::catalogue::{Catalogue, CatalogueError, KNOWN_KEYS, check_brackets, validate};
-use super::{Locales, MessageArg, Texts};
+use super::{Locales, MessageArg, Texts, date_form, email};
 use fluent_syntax::ast::{Entry, Message, Resource};
 use passquorum_domain::config::languages::CustomTexts;
 use passquorum_domain::config::{ConfigProblem, RealmConfig};
@@ -10,7 +10,7 @@ use passquorum_domain::types::language::Language;
 const MAX_TEXT_LEN: usize = 2000;
 
 /// One message of a file. Its further lines are indented, so a text cannot begin another message.
-fn to_fluent_message(key: &str, text: &str) -> String {
+pub(super) fn to_fluent_message(key: &str, text: &str) -> String {
     let start = if text.contains('\n') { "\n    " } else { " " };
     format!("{key} ={start}{}\n", text.replace('\n', "\n    "))
 }
@@ -22,6 +22,31 @@ pub fn to_catalogue(texts: &CustomTexts) -> String {
         .map(|(key, text)| to_fluent_message(key, text))
         .filter(|message| check_brackets(message).is_ok())
         .collect()
+}
+
+/// The comments of the English source, by the key of the text below each.
+pub fn translator_notes() -> CustomTexts {
+    let english = Texts::english();
+    let source = english.layers.first().map_or("", |layer| &*layer.source);
+    let resource = fluent_syntax::parser::parse(source).unwrap_or_else(|(part, _)| part);
+    let notes = resource.body.into_iter().filter_map(|entry| {
+        let Entry::Message(message) = entry else { return None };
+        Some((message.id.name.to_owned(), message.comment?.content.join(" ")))
+    });
+    notes.collect()
+}
+
+/// The same file as [`to_catalogue`], with the notes for translators.
+pub fn to_annotated_catalogue(texts: &CustomTexts) -> String {
+    let notes = translator_notes();
+    let mut file = String::new();
+    for line in to_catalogue(texts).split_inclusive('\n') {
+        if let Some(note) = line.split_once(" =").and_then(|(key, _)| notes.get(key)) {
+            file.extend(["# ", note.as_str(), "\n"]);
+        }
+        file.push_str(line);
+    }
+    file
 }
 
 /// The texts of a file, each in one spelling, so that equal ones compare equal.
@@ -74,10 +99,15 @@ pub fn render_example(language: &Language, key: &str, text: &str, number: u64) -
         format!("{}. Write a value as {{ $name }}, and a brace as {{ \"{{\" }}", error.reason)
     })?;
     let values: Vec<_> = parameter_names(key).map(|name| (name, MessageArg::Number(number))).collect();
-    let rendered =
-        Catalogue::parse_lenient(language, &source).format_message(key, &values, |_| String::new());
-    rendered
-        .ok_or_else(|| "a text cannot refer to another text, a term or a function; write it out".to_owned())
+    let catalogue = Catalogue::parse_lenient(language, &source);
+    let rendered = catalogue
+        .format_message(key, &values, |_| String::new())
+        .ok_or("a text cannot refer to another text, a term or a function; write it out")?;
+    match catalogue.defect(key) {
+        Some(defect) => Err(defect),
+        None if key == date_form::KEY => Ok(date_form::format(&rendered, "2030-01-31 14:05")),
+        None => Ok(rendered),
+    }
 }
 
 /// The problems of the texts and languages that are new in `next`.
@@ -93,6 +123,12 @@ pub fn validate_changes(current: &RealmConfig, next: &RealmConfig) -> Vec<Config
             problems.extend(
                 render_example(language, key, text, 2).err().map(|message| ConfigProblem { field, message }),
             );
+        }
+    }
+    for (index, text) in next.general.email.iter().flat_map(|settings| &settings.texts).enumerate() {
+        if current.general.email.as_ref().is_none_or(|stored| !stored.texts.contains(text)) {
+            let field = format!("general.mail.texts[{index}].body");
+            problems.extend(email::defect(text).map(|message| ConfigProblem { field, message }));
         }
     }
     let built_in = Locales::built_in().known_languages();

@@ -8,6 +8,7 @@ use phonenumber::metadata::{DATABASE, Descriptor, Metadata};
 use regex_lite::Regex;
 
 const NORTH_AMERICA: u16 = 1;
+const MEXICO: u16 = 52;
 
 /// The plans of all regions that share a country code.
 struct NumberingPlan {
@@ -18,12 +19,25 @@ struct NumberingPlan {
 
 /// The digits after a plus sign, without a trunk prefix that was left in.
 pub(super) fn parse_international(digits: &str) -> Option<String> {
-    let (plan, rest) = (1..=3).find_map(|length| {
-        let (code, rest) = digits.split_at_checked(length).filter(|(code, _)| !code.starts_with('0'))?;
-        Some((NumberingPlan::for_country(code.parse().ok()?)?, rest))
-    })?;
+    let (plan, rest) = split_country_code(digits)?;
+    // Address books still have the 1 that Mexico's mobile numbers once needed.
+    let rest = rest.strip_prefix('1').filter(|_| plan.code == MEXICO).unwrap_or(rest);
     let national = if plan.allows(rest) { rest.to_owned() } else { plan.strip_trunk_prefix(rest)? };
     Some(format!("{}{national}", plan.code))
+}
+
+fn split_country_code(digits: &str) -> Option<(NumberingPlan, &str)> {
+    (1..=3).find_map(|length| {
+        let (code, rest) = digits.split_at_checked(length).filter(|(code, _)| !code.starts_with('0'))?;
+        Some((NumberingPlan::for_country(code.parse().ok()?)?, rest))
+    })
+}
+
+/// Whether this is a mobile number with its country code twice. Where lengths vary, the plan allows such digits.
+pub(super) fn repeats_country_code(digits: &str) -> bool {
+    let Some((plan, rest)) = split_country_code(digits) else { return false };
+    let is_mobile = |national: &str| plan.matches_kind(national, |region| region.descriptors().mobile());
+    rest.strip_prefix(&plan.code.to_string()).is_some_and(is_mobile) && !is_mobile(rest)
 }
 
 /// The number that these digits reach from a country.

@@ -96,6 +96,8 @@ pub(super) fn read<'c>(fields: &mut FormReader, config: &'c RealmConfig) -> Opti
 }
 
 fn read_selection(fields: &mut FormReader) -> BulkSelection {
+    let names = passquorum_text::split_pasted_list(fields.raw("users"));
+    fields.set("users", names.join("\n"));
     if ["users", "groups", "ous"].iter().all(|name| fields.lines(name).is_empty()) {
         fields.add_problem("users", "enter users, a group or an OU");
     }
@@ -113,7 +115,7 @@ fn read_selection(fields: &mut FormReader) -> BulkSelection {
         }
     }
     BulkSelection {
-        names: fields.lines("users"),
+        names,
         groups: fields.distinguished_names("groups"),
         ous: fields.distinguished_names("ous"),
     }

@@ -43,6 +43,10 @@ pub(crate) fn outcome_from_error(error: EditError) -> Result<EditOutcome, AppErr
             Ok(EditOutcome::Invalid(vec![ConfigProblem { field: String::new(), message }]))
         }
         EditError::NoRealm => Err(Rejection::NoRealm.into()),
+        EditError::Failed(error) if error.code == ErrorCode::TooLarge => {
+            let message = error.user_message().to_string();
+            Ok(EditOutcome::Invalid(vec![ConfigProblem { field: String::new(), message }]))
+        }
         EditError::Failed(error) => Err(error),
     }
 }

@@ -142,6 +142,9 @@ fn set_or_remove(values: &mut Map<String, Value>, field: &str, value: Option<Val
     }
 }
 
+/// The settings whose lines are email addresses.
+const ADDRESS_LIST_FIELDS: [&str; 2] = ["administrators", "recipients"];
+
 /// Stores the entered value of one setting in `values`.
 fn read_setting(fields: &mut FormReader, prefix: &str, setting: &Setting, values: &mut Map<String, Value>) {
     let input = input_name(prefix, setting.field);
@@ -151,6 +154,9 @@ fn read_setting(fields: &mut FormReader, prefix: &str, setting: &Setting, values
         SettingInput::Line => Some(fields.text(&input).into()),
         SettingInput::OptionalLine => {
             Some(fields.text(&input)).filter(|text| !text.is_empty()).map(Value::from)
+        }
+        SettingInput::Lines if ADDRESS_LIST_FIELDS.contains(&setting.field) => {
+            Some(passquorum_text::split_pasted_list(fields.raw(&input)).into())
         }
         SettingInput::Lines => Some(fields.lines(&input).into()),
         SettingInput::Block => {

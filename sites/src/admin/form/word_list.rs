@@ -13,7 +13,9 @@ pub fn parse_words<'s>(input: &str, stored: impl IntoIterator<Item = &'s str>) -
             continue;
         }
         let line = passquorum_text::strip_invisible(line);
-        let parts = line.split(WORD_SEPARATORS).map(|word| word.trim().trim_matches(QUOTE_CHARS).trim());
+        let parts = passquorum_text::strip_list_marker(&line)
+            .split(WORD_SEPARATORS)
+            .map(|word| word.trim().trim_matches(QUOTE_CHARS).trim());
         words.extend(parts.filter(|word| !word.is_empty()).map(str::to_owned));
     }
     words

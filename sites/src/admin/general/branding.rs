@@ -80,7 +80,12 @@ fn read_logo(fields: &mut FormReader, key: &str, current: Option<&Logo>) -> Opti
     if image.is_err() {
         fields.add_problem(&name, "choose the file again: the upload was incomplete");
     }
-    image.ok().map(|image| Logo::from(svg::normalize(image)))
+    let image = svg::normalize(image.ok()?);
+    if svg::has_illustrator_data(&image) {
+        fields.add_problem(&name, "this SVG picture has Illustrator's own data in it; save it without the option Preserve Illustrator Editing Capabilities");
+        return current.cloned();
+    }
+    Some(Logo::from(image))
 }
 
 fn read_branding(fields: &mut FormReader, current: &Branding) -> Branding {

@@ -30,7 +30,7 @@ pub(crate) async fn download_catalogue(
         (CONTENT_DISPOSITION, &name),
         (CACHE_CONTROL, "no-store"),
     ];
-    Ok((headers, realm_texts::to_catalogue(&texts.all_patterns())).into_response())
+    Ok((headers, realm_texts::to_annotated_catalogue(&texts.all_patterns())).into_response())
 }
 
 fn edit_form(texts: &Texts) -> EditForm {

@@ -84,6 +84,8 @@ pub(crate) async fn list_texts(
 fn edit_form(texts: &Texts, key: &str) -> Result<EditForm, AppError> {
     let found = Texts::english().all_patterns().remove(key).zip(texts.all_patterns().remove(key));
     let (english, text) = found.ok_or_else(|| AppError::new(ErrorCode::NotFound))?;
+    let english: Vec<_> =
+        std::iter::once(english).chain(realm_texts::translator_notes().remove(key)).collect();
     let values: Vec<_> = realm_texts::parameter_names(key).map(|name| format!("{{ ${name} }}")).collect();
     let values = if values.is_empty() {
         String::new()
@@ -102,7 +104,7 @@ fn edit_form(texts: &Texts, key: &str) -> Result<EditForm, AppError> {
         menu_path: PAGE_PATH,
         action: format!("{list_path}/texts/{key}"),
         sections: vec![
-            FormSection::note("In English", &[english]),
+            FormSection::note("In English", &english),
             FormSection::new(texts.name(), "", vec![input.append_hint(&values)]),
         ],
         related_links: vec![(list_path, "All texts of this language".to_owned())],

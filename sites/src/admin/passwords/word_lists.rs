@@ -12,10 +12,12 @@ use axum::response::Response;
 use passquorum_domain::config::passwords::PasswordSettings;
 use passquorum_domain::config::{ConfigProblem, RealmConfig};
 use passquorum_rules::words::{WordList, WordLists};
+use std::collections::BTreeSet;
 
 pub(in crate::admin) const WORD_LISTS_PATH: &str = "/admin/passwords/word-lists";
 const NEW_NAME_FIELD: &str = "new.name";
 const NEW_WORDS_FIELD: &str = "new.words";
+const PREVIEW_WORDS: usize = 5;
 
 /// The name of a list's input, which is also the path of its problems.
 fn field_name(name: &str) -> String {
@@ -64,6 +66,17 @@ fn read_word_lists(fields: &mut FormReader, current: &WordLists) -> WordLists {
     lists
 }
 
+/// Shows how the first new words of each list were read.
+fn preview_notes(current: &WordLists, next: &WordLists) -> Vec<String> {
+    let notes = next.iter().filter_map(|(name, words)| {
+        let stored: BTreeSet<_> = current.get(name).into_iter().flat_map(WordList::iter).collect();
+        let added: Vec<_> = words.iter().filter(|word| !stored.contains(word)).take(PREVIEW_WORDS).collect();
+        (!added.is_empty())
+            .then(|| format!("The first new words of {name} were read as “{}”.", added.join("”, “")))
+    });
+    notes.collect()
+}
+
 pub(in crate::admin) async fn show_form(context: AdminContext) -> Result<Response, PageError> {
     let config = context.config().await?;
     edit_form(&config).show(&context, config.revision, PageNotice::None)
@@ -78,10 +91,12 @@ pub(in crate::admin) async fn submit_form(
     let mut fields = FormReader::new(form);
     fields.add_missing_sections(&editor.sections);
     let word_lists = read_word_lists(&mut fields, &config.general.passwords.word_lists);
+    let notes = preview_notes(&config.general.passwords.word_lists, &word_lists);
     let edit = SubmittedEdit::new(
         &mut fields,
         config_change(&config, PasswordSettings { word_lists, ..(*config.general.passwords).clone() }),
     )?;
+    let edit = SubmittedEdit { notes, ..edit };
     let new_field = field_name(&fields.text(NEW_NAME_FIELD));
     let locate_problem = |problem: ConfigProblem| {
         if problem.field == new_field {

@@ -55,3 +55,12 @@ fn a_body_that_holds_a_secret_is_never_quoted() {
     assert!(!unknown.secret_json::<Form>().unwrap_err().detail.contains("planted"));
     assert!(unknown.json::<Form>().unwrap_err().detail.contains("planted"), "elsewhere the field is named");
 }
+
+#[test]
+fn a_body_is_utf8_with_or_without_a_byte_order_mark() {
+    let parse = |body: &'static [u8]| RawBody(Bytes::from_static(body)).secret_json::<serde_json::Value>();
+    assert!(parse(b"\xef\xbb\xbf{}").is_ok());
+    for body in [&b"{\"a\":\"\xfc\"}"[..], b"\xff\xfe{\0}\0"] {
+        assert!(format!("{:?}", parse(body)).contains("not UTF-8"));
+    }
+}

@@ -3,8 +3,8 @@
 use passquorum_domain::config::{GeneralSettings, RealmConfig};
 use passquorum_domain::email::{EmailParameters, EmailSettings, EmailTemplate, EmailText, check_template};
 use passquorum_domain::types::language::Language;
-use passquorum_sites_engine::locale::Locales;
 use passquorum_sites_engine::locale::email::{render_email, template_text};
+use passquorum_sites_engine::locale::{Locales, realm_texts, text_review};
 
 fn settings(texts: Vec<EmailText>) -> EmailSettings {
     let sender = "realm@corp.example".parse().unwrap();
@@ -70,4 +70,23 @@ fn the_nearest_language_is_taken_if_it_is_offered_or_has_an_own_text() {
     assert_eq!(["zh-hk", ""].map(|preferred| mail(&general, &settings, preferred).subject), ["own"; 2]);
     general.languages.offered = Locales::built_in().known_languages();
     assert_eq!(mail(&general, &settings, "zh-hk").language.as_str(), "zh-tw");
+}
+
+#[test]
+fn an_email_without_its_code_is_refused_or_replaced() {
+    let template = EmailTemplate::OneTimeCode;
+    let text = EmailText {
+        template,
+        language: Language::english(),
+        subject: "own".to_owned(),
+        body: "｛code｝".to_owned(),
+    };
+    let settings = settings(vec![text]);
+    let mut config = RealmConfig::empty();
+    config.general.email = Some(Box::new(settings.clone()));
+    let values = EmailParameters::examples("Org", "");
+    assert!(render_email(&config.general, &settings, template, None, &values).text.contains("123456"));
+    assert_eq!(text_review::findings(&config.general).len(), 1);
+    assert_eq!(realm_texts::validate_changes(&RealmConfig::empty(), &config).len(), 1);
+    assert!(realm_texts::validate_changes(&config, &config).is_empty());
 }

@@ -1,6 +1,21 @@
 //! The normalization of uploaded SVG files.
 
-use passquorum_sites::extract::svg::normalize;
+use passquorum_sites::extract::svg::{has_illustrator_data, normalize};
+use passquorum_sites_engine::configuration::logo_warnings::svg_warning;
+
+#[test]
+fn a_logo_that_shows_nothing_gets_a_warning() {
+    for svg in ["<svg><g></svg>", "<svg><g/>", "<svg><image href='logo.png'/></svg>"] {
+        assert!(svg_warning(svg).is_some(), "{svg}");
+    }
+    assert_eq!(svg_warning("<svg><image href='data:image/png;base64,AA'/></svg>"), None);
+}
+
+#[test]
+fn only_the_editing_data_of_illustrator_is_recognised() {
+    assert!(has_illustrator_data(b"<!DOCTYPE svg [<!ENTITY ns_ai 'http://ns.adobe.com/'>]><svg/>"));
+    assert!(!has_illustrator_data(b"<svg xmlns:x='http://ns.adobe.com/'/>"));
+}
 
 #[test]
 fn editor_markup_is_normalised_without_creating_elements() {

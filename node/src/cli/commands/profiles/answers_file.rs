@@ -2,11 +2,14 @@
 //! that spreadsheets and shells write) or a workbook. The memory with the answers is wiped afterwards. An error in
 //! one line leaves out only the user of that line.
 
+mod damage;
+
 use super::code_page;
 use super::delimited::{self, InputRow, UNCLOSED_QUOTE_ERROR};
 use super::workbook::{self, FORMULA_ERROR};
 use crate::cli::commands::{CliError, escape_controls};
 use crate::host::bounded_file;
+use damage::{AnswerStatistics, find_damage};
 use passquorum_text::{eq_folded, strip_invisible};
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
@@ -29,6 +32,8 @@ const COLUMN_NAMES: [&str; 3] = ["user", "question", "answer"];
 /// How many lines may precede the line with the column names.
 const MAX_LINES_BEFORE_HEADER: usize = 20;
 
+const MARKUP_ERROR: &str =
+    "this is HTML or XML, whatever its name says; open it in a spreadsheet and save it as xlsx";
 const EXTRA_CELLS_ERROR: &str =
     "there are more cells than columns; put cells that contain a separator in quotation marks";
 const SHORTENED_ANSWER_ERROR: &str = "the spreadsheet saved this answer in a shortened form; widen its column or format it as text, and save again";
@@ -101,7 +106,10 @@ fn parse_text(content: &[u8], encoding: Option<&str>) -> Result<AnswersFile, Str
         // The width of a row helps to distinguish line breaks in a cell from rows after a missing quotation mark.
         find_header(delimited::parse_rows(&text, separator, columns.width))
     });
-    let (columns, rows) = tables.next().ok_or_else(missing_header_error)?;
+    let (columns, rows) = tables.next().ok_or_else(|| {
+        let is_markup = ["<", "MIME-Version:"].iter().any(|start| text.trim_start().starts_with(start));
+        if is_markup { MARKUP_ERROR.to_owned() } else { missing_header_error() }
+    })?;
     let mut answers = group_by_user(columns, rows);
     answers.warnings.extend(assumption);
     Ok(answers)
@@ -145,9 +153,11 @@ fn group_by_user(positions: ColumnPositions, rows: impl Iterator<Item = InputRow
     let mut errors = Vec::new();
     let mut invalid_users = BTreeSet::new();
     let mut nameless = 0_usize;
+    let mut statistics = AnswerStatistics::default();
     for row in rows.filter(|row| !row.is_empty()) {
         match parse_row(positions, &row) {
             Ok([user, question, answer]) => {
+                statistics.add(row.line, &answer);
                 let index = *order.entry(user.to_lowercase()).or_insert_with(|| {
                     users.push((user, Vec::new(), 0));
                     users.len().saturating_sub(1)
@@ -187,7 +197,7 @@ fn group_by_user(positions: ColumnPositions, rows: impl Iterator<Item = InputRow
         batches,
         errors,
         skipped_users: invalid_users.len().saturating_add(nameless),
-        warnings: Vec::from_iter(repeated),
+        warnings: repeated.into_iter().chain(statistics.into_warnings(order.len())).collect(),
     }
 }
 
@@ -241,7 +251,10 @@ fn parse_row(positions: ColumnPositions, row: &InputRow) -> Result<[String; 3], 
     match empty {
         Some((column, _)) => Err(row_error(&format!("the {column} is empty"))),
         None if is_shortened(&answer) => Err(row_error(SHORTENED_ANSWER_ERROR)),
-        None => Ok([user, question, answer]),
+        None => match find_damage(&question, &answer) {
+            Some(reason) => Err(row_error(reason)),
+            None => Ok([user, question, answer]),
+        },
     }
 }
 
@@ -261,7 +274,9 @@ fn is_error_value(text: &str) -> bool {
     let is_excel_error = text.strip_prefix('#').is_some_and(|name| {
         let is_uppercase = name.chars().any(char::is_alphabetic) && !name.chars().any(char::is_lowercase);
         is_uppercase
-            && (name.ends_with(['!', '?']) || name.contains('/') || ["NV", "YOK", "HIÁNYZIK"].contains(&name))
+            && (name.ends_with(['!', '?'])
+                || name.contains('/')
+                || ["NV", "YOK", "HIÁNYZIK", "NENÍ_K_DISPOZICI", "NEDOSTUPNÝ"].contains(&name))
     });
     is_excel_error || text.strip_prefix("Err:").is_some_and(|code| code.parse::<u16>().is_ok())
 }

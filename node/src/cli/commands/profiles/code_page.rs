@@ -12,9 +12,12 @@ pub(super) fn decode_text(
     encoding: Option<&str>,
 ) -> Result<(Zeroizing<String>, Option<String>), String> {
     if let Some(label) = encoding {
-        return decode_as(bytes, label)
-            .map(|text| (Zeroizing::new(text), None))
-            .map_err(|error| error.to_string());
+        let text = Zeroizing::new(decode_as(bytes, label).map_err(|error| error.to_string())?);
+        let is_utf8 = !bytes.is_ascii()
+            && decode_as(bytes, "utf-8").map(Zeroizing::new).is_ok_and(|utf8| *utf8 != *text);
+        let warning =
+            is_utf8.then(|| format!("it seems to be UTF-8, but was read as {label}; leave --encoding out"));
+        return Ok((text, warning));
     }
     let decoded = decode(bytes).map_err(|error| format!("{error}, or name its code page with --encoding"))?;
     let assumption = decoded.encoding_warning();

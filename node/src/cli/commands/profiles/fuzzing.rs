@@ -79,7 +79,7 @@ fn assert_roundtrip(answers: &AnswersFile) -> usize {
         batches: answers.batches.clone(),
         errors: Vec::new(),
         skipped_users: 0,
-        warnings: Vec::new(),
+        warnings: reparsed.warnings.clone(),
     };
     assert_eq!(reparsed, expected);
     count

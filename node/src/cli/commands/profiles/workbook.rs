@@ -6,7 +6,7 @@ use calamine::{
     Data, Ods, OdsError, Reader as _, Sheets, Xls, XlsError, Xlsx, XlsxError, open_workbook_auto_from_rs,
 };
 use std::collections::BTreeMap;
-use std::io::Cursor;
+use std::io::{self, Cursor, Read as _};
 
 const FORMATTED_CELL_ERROR: &str = "the spreadsheet stores this as a date or a number and displays it differently; \
  format the column as text and type it again, or save as CSV";
@@ -16,6 +16,7 @@ pub(super) const FORMULA_ERROR: &str =
 const MAX_EXACT_NUMBER: f64 = 1e15;
 /// The width of an Excel sheet.
 const MAX_COLUMNS: u32 = 16_384;
+const MAX_UNPACKED_MIB: u64 = 512;
 
 type SheetCell = Result<String, &'static str>;
 
@@ -34,10 +35,29 @@ pub(super) fn is_workbook(bytes: &[u8]) -> bool {
 }
 
 pub(super) fn read_sheets(bytes: &[u8]) -> Result<Vec<Worksheet>, String> {
+    if exceeds_unpacked_size(bytes, MAX_UNPACKED_MIB << 20) {
+        return Err(format!(
+            "this workbook has more than {MAX_UNPACKED_MIB} MiB when it is unpacked; split it, or save it as CSV"
+        ));
+    }
     parse_workbook(bytes).map_err(|error| match has_password(bytes) {
         true => "this workbook is protected by a password; save a copy without one, and delete it after the import".to_owned(),
         false => format!("this workbook cannot be read ({error}); save it as xlsx or CSV"),
     })
+}
+
+/// Unpacks each part, because the sizes that an archive declares may be wrong.
+pub(super) fn exceeds_unpacked_size(bytes: &[u8], max_bytes: u64) -> bool {
+    let Ok(mut archive) = zip::ZipArchive::new(Cursor::new(bytes)) else { return false };
+    let mut remaining = max_bytes + 1;
+    for index in 0..archive.len() {
+        let Ok(part) = archive.by_index(index) else { continue };
+        let mut part = part.take(remaining);
+        // The reader of the workbook reports a damaged part, if it needs that part.
+        drop(io::copy(&mut part, &mut io::sink()));
+        remaining = part.limit();
+    }
+    remaining == 0
 }
 
 fn has_password(bytes: &[u8]) -> bool {

@@ -137,6 +137,9 @@ async fn find_by_name(
         return Ok(Err("This name belongs to another domain."));
     }
     Ok(match directory.find_user(&name).await? {
+        UserLookup::NotFound if input.contains(',') => Err(
+            "No user has this name. Enter one logon name or email address per line, not a display name or a DN.",
+        ),
         UserLookup::NotFound => Err("No user has this name."),
         UserLookup::Ambiguous => Err("Several users have this name."),
         UserLookup::One(record) => Ok(ListedUser::from(*record)),

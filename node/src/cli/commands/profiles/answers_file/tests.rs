@@ -210,3 +210,55 @@ fn maximum_answer_count_fits_mebibyte_requests() {
     assert_eq!((answers.user_count(), answers.skipped_users), (4, 0));
     assert!(answers.batches.iter().all(|batch| json!(batch).to_string().len() < 1 << 20));
 }
+
+#[test]
+fn a_damaged_answer_skips_its_user() {
+    let errors = |answer: &str| parse_summary(&format!("user,question,answer\nbob,Ville ?,{answer}\n")).1;
+    for answer in [
+        "??????",
+        "?? 12",
+        "M?nchen",
+        "MÃ¼nchen",
+        "РњРѕСЃРєРІР°",
+        "K\u{fffd}ln",
+        "NULL",
+        "\\N",
+        "System.Object[]",
+        "#NEDOSTUPNÝ",
+        "\"=\"\"01067\"\"\"",
+        "'01067",
+        "O&#39;Fallon",
+        "K&ouml;ln",
+    ] {
+        assert!(errors(answer).concat().ends_with("bob was skipped"), "{answer}");
+    }
+    for answer in ["Nan", "Why not?", "SÃO PAULO", "Ні", "PÓŁ", "東京", "AT&T", "'s-Hertogenbosch"] {
+        assert!(errors(answer).is_empty(), "{answer}");
+    }
+    assert_eq!(parse_summary("user,question,answer\nbob,??? ??????,Rex\n").2, 1);
+}
+
+#[test]
+fn doubtful_answers_get_a_warning() {
+    let warnings = |lines: &str, encoding| {
+        parse(format!("user,question,answer\n{lines}").as_bytes(), "f", encoding).unwrap().warnings.concat()
+    };
+    let four = "a,q,leer\nb,q,Leer\nc,q,LEER\nd,q,leer\n";
+    assert_eq!(warnings(four, None), "");
+    assert!(warnings(&format!("{four}e,q,leer\n"), None).contains("5 lines have the answer of line 2"));
+    assert!(warnings("a,q,Jos?\n", None).contains("line 2: the answer has a question mark"));
+    assert!(warnings("a,q,Köln\n", Some("cp936")).contains("leave --encoding out"));
+    assert_eq!(warnings("a,q,Köln\n", Some("utf-8")), "");
+}
+
+#[test]
+fn a_web_page_named_xls_is_refused_as_html() {
+    assert!(parse(b"\r\n<table><tr><td>user", "f.xls", None).unwrap_err().message.contains("HTML or XML"));
+}
+
+#[test]
+fn a_workbook_is_measured_unpacked() {
+    let bytes = include_bytes!("answers.xlsx");
+    assert!(workbook::exceeds_unpacked_size(bytes, bytes.len() as u64));
+    assert!(!workbook::exceeds_unpacked_size(bytes, 1 << 20));
+}

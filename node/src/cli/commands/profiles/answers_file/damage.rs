@@ -1,0 +1,101 @@
+//! Finds answers that were damaged before their file was saved. Once they are hashed, nobody can see that.
+
+use passquorum_text::{fold_case, is_misread_utf8};
+use std::cmp::Reverse;
+use std::collections::BTreeMap;
+
+/// Compared with their case, because Nan and Null are names.
+const NO_VALUE_WORDS: [&str; 19] = [
+    "NULL",
+    "null",
+    "(null)",
+    "(NULL)",
+    "<null>",
+    "[NULL]",
+    "\\N",
+    "nan",
+    "NaN",
+    "NaT",
+    "<NA>",
+    "N/A",
+    "n/a",
+    "None",
+    "undefined",
+    "#Error",
+    "#Deleted",
+    "(blank)",
+    "[object Object]",
+];
+const TYPE_NAME_PREFIXES: [&str; 2] = ["System.", "Microsoft.ActiveDirectory."];
+const MIN_SHARED_LINES: usize = 5;
+/// An answer is reported if one in this many users has it.
+const USERS_PER_SHARED_LINE: usize = 20;
+const MAX_REPORTED_ANSWERS: usize = 5;
+
+/// Why a question and its answer must not be imported.
+pub(super) fn find_damage(question: &str, answer: &str) -> Option<&'static str> {
+    if has_lost_letters(question) || has_lost_letters(answer) {
+        Some(
+            "letters were replaced by ? or other characters; export the file from its source again, as UTF-8",
+        )
+    } else if NO_VALUE_WORDS.contains(&answer)
+        || TYPE_NAME_PREFIXES.iter().any(|prefix| answer.starts_with(prefix))
+    {
+        Some("the answer is a program's word for a missing value; correct or delete the line")
+    } else if has_export_marks(answer) {
+        Some("the answer has marks of the export, such as =\"…\", &amp; or a leading apostrophe; remove them")
+    } else {
+        None
+    }
+}
+
+fn has_lost_letters(text: &str) -> bool {
+    let is_before_letter = text.split('?').skip(1).any(|rest| rest.starts_with(char::is_alphabetic));
+    let is_whole_word = text.split_whitespace().any(|word| word.starts_with("??"));
+    text == "?" || is_before_letter || is_whole_word || text.contains('\u{fffd}') || is_misread_utf8(text)
+}
+
+fn has_export_marks(answer: &str) -> bool {
+    let is_quoted_number = answer.strip_prefix('\'').is_some_and(|rest| rest.parse::<i64>().is_ok());
+    let mut entities = answer.split('&').skip(1).filter_map(|rest| rest.split_once(';'));
+    let has_entity = entities.any(|(name, _)| {
+        name.len() > 1 && name.bytes().all(|byte| byte == b'#' || byte.is_ascii_alphanumeric())
+    });
+    answer.starts_with("=\"") || is_quoted_number || has_entity
+}
+
+/// Collects the signs of damage that do not prove it.
+#[derive(Default)]
+pub(super) struct AnswerStatistics {
+    lines_by_answer: BTreeMap<String, Vec<usize>>,
+    question_mark_lines: Vec<usize>,
+}
+
+impl AnswerStatistics {
+    pub(super) fn add(&mut self, line: usize, answer: &str) {
+        self.lines_by_answer.entry(fold_case(answer)).or_default().push(line);
+        if answer.contains('?') {
+            self.question_mark_lines.push(line);
+        }
+    }
+
+    /// The warnings name lines, never answers.
+    pub(super) fn into_warnings(self, user_count: usize) -> Vec<String> {
+        let min_lines = MIN_SHARED_LINES.max(user_count / USERS_PER_SHARED_LINE);
+        let mut shared: Vec<_> =
+            self.lines_by_answer.into_values().filter(|lines| lines.len() >= min_lines).collect();
+        shared.sort_by_key(|lines| Reverse(lines.len()));
+        let shared = shared.iter().take(MAX_REPORTED_ANSWERS).filter_map(|lines| {
+            Some(format!(
+                "{} lines have the answer of line {}, so it is easy to guess; if it stands for a missing value, delete them",
+                lines.len(), lines.first()?
+            ))
+        });
+        let question_marks = self.question_mark_lines.iter().map(|line| {
+            format!(
+                "line {line}: the answer has a question mark; check that it does not stand for a lost letter"
+            )
+        });
+        shared.chain(question_marks).collect()
+    }
+}
