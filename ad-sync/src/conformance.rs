@@ -141,11 +141,23 @@ pub async fn verify(
     directory: &dyn Directory,
     fixture: &DirectoryFixture,
 ) -> Result<Vec<&'static str>, ConformanceError> {
+    verify_except(directory, fixture, &[]).await
+}
+
+/// As [`verify`], without the checks of these names.
+///
+/// # Errors
+/// The first broken rule.
+pub async fn verify_except(
+    directory: &dyn Directory,
+    fixture: &DirectoryFixture,
+    excluded: &[&str],
+) -> Result<Vec<&'static str>, ConformanceError> {
     let mut passwords = PasswordSource::new([0; 32]);
     passwords.require_min_length(fixture.rules.min_length);
     let suite = ConformanceSuite { directory, fixture, passwords: &passwords };
     let mut skipped = Vec::new();
-    for check in CHECKS {
+    for check in CHECKS.iter().filter(|check| !excluded.contains(&check.name)) {
         if let ConformanceOutcome::Skipped(_) = (check.run)(&suite).await? {
             skipped.push(check.name);
         }

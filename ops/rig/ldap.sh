@@ -8,18 +8,22 @@
 #
 # RIG_KIND=openldap or 389. For up: RIG_LISTEN=127.0.0.1:3636 for LDAPS; StartTLS is at the port below it. DIR/ca.crt is the CA,
 # and root has all rights at the socket DIR/ldapi. Needs root.
+# RIG_KIND=debian is OpenLDAP as Debian's package configures it, plus TLS: it has no password policy, and everybody may read.
+# RIG_PROVIDER=DIR makes OpenLDAP a read-only consumer of the one that runs there, with the same certificate. It sends no referrals.
 set -euo pipefail
 
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 source "$here/process.sh"
 source "$here/certificate.sh"
 
-if (($# != 2)) || [[ ${RIG_KIND:-} != openldap && ${RIG_KIND:-} != 389 ]]; then
+if (($# != 2)) || [[ ! ${RIG_KIND:-} =~ ^(openldap|debian|389)$ ]]; then
     sed -n '2,/^set/{/^set/d;s/^# \{0,1\}//;p}' "${BASH_SOURCE[0]}" >&2
     exit 64
 fi
 dir=$(realpath --canonicalize-missing "$2")
 readonly base=dc=ldap,dc=example,dc=test domain=ldap.example.test pid_file=$dir/server.pid
+readonly setup=$RIG_KIND
+RIG_KIND=${RIG_KIND/debian/openldap}
 readonly as_root=(-Q -Y EXTERNAL -H "ldapi://${dir//\//%2F}%2Fldapi")
 
 # user NAME OU [LINE...]
@@ -50,6 +54,15 @@ people() {
     group users posixGroup 'gidNumber: 100'
 }
 
+replication() {
+    if [[ -z ${RIG_PROVIDER:-} ]]; then
+        echo 'overlay syncprov'
+    else
+        echo "syncrepl rid=1 provider=ldapi://${RIG_PROVIDER//\//%2F}%2Fldapi bindmethod=sasl saslmech=EXTERNAL" \
+            "searchbase=$base type=refreshAndPersist retry=\"1 +\""
+    fi
+}
+
 create_openldap() {
     local root=gidNumber=0+uidNumber=0,cn=peercred,cn=external,cn=auth policy
     mkdir -p "$dir/db" "$dir/config"
@@ -58,6 +71,7 @@ $(printf 'include /etc/ldap/schema/%s.schema\n' core cosine inetorgperson nis dy
 modulepath /usr/lib/ldap
 moduleload back_mdb
 moduleload ppolicy
+moduleload syncprov
 TLSCertificateFile $dir/site.crt
 TLSCertificateKeyFile $dir/site.key
 access to dn.base="" by * read
@@ -71,11 +85,14 @@ suffix $base
 rootdn $root
 access to attrs=userPassword by dn.exact=uid=admin,ou=Svc,$base write by self write by anonymous auth
 access to * by dn.exact=uid=admin,ou=Svc,$base write by self read
+$(replication)
 overlay ppolicy
 ppolicy_default cn=default,ou=Policies,$base
 ppolicy_use_lockout
 END
-    {
+    if [[ -n ${RIG_PROVIDER:-} ]]; then
+        slapcat -F "$RIG_PROVIDER/config" -b "$base"
+    else
         printf 'dn: %s\nobjectClass: domain\ndc: ldap\n\n' "$base"
         people 'pwdAccountLockedTime: 000001010000Z'
         for policy in default:10 strict:16; do
@@ -83,8 +100,19 @@ END
                 'pwdAttribute: userPassword' 'pwdCheckQuality: 2' "pwdMinLength: ${policy#*:}" 'pwdInHistory: 5' 'pwdLockout: TRUE' \
                 'pwdMaxFailure: 5' 'pwdFailureCountInterval: 1800' 'pwdMustChange: TRUE' 'pwdMaxAge: 7776000' ''
         done
-    } | slapadd -q -f "$dir/slapd.conf"
+    fi | slapadd -q -w -f "$dir/slapd.conf"
     slaptest -Q -f "$dir/slapd.conf" -F "$dir/config"
+}
+
+create_debian() {
+    mkdir -p "$dir/db" "$dir/config"
+    sed -e "s|@SUFFIX@|$base|; s|@PASSWORD@|Root-Passw0rd-rig1|; s|/var/lib/ldap|$dir/db|; s|/var/run/slapd|$dir|" \
+        -e "/^cn: config\$/a olcTLSCertificateFile: $dir/site.crt\nolcTLSCertificateKeyFile: $dir/site.key" \
+        /usr/share/slapd/slapd.init.ldif | slapadd -F "$dir/config" -b cn=config
+    {
+        printf 'dn: %s\nobjectClass: domain\ndc: ldap\n\n' "$base"
+        people 'employeeType: disabled' | grep -v ^pwdPolicySubentry:
+    } | slapadd -q -F "$dir/config" -b "$base"
 }
 
 start_openldap() {
@@ -158,8 +186,9 @@ up() {
     host=${RIG_LISTEN%:*} port=${RIG_LISTEN##*:}
     mkdir -p "$dir"
     trap down EXIT
+    [[ -z ${RIG_PROVIDER:-} ]] || cp "$RIG_PROVIDER"/{ca.crt,site.*} "$dir"
     issue_certificate LDAP
-    [[ -d $dir/config ]] || "create_$RIG_KIND"
+    [[ -d $dir/config ]] || "create_$setup"
     "start_$RIG_KIND"
     wait_until 60 "the server answers (see $dir/server.log)" answers
     trap - EXIT

@@ -45,6 +45,8 @@ without_smb='-s3fs -winbindd'
 [[ ${RIG_SMB:-} != yes ]] || without_smb=
 cache=${RIG_CACHE:-${XDG_CACHE_HOME:-$HOME/.cache}/passquorum-rig}
 workgroup=${realm%%.*}
+# The NetBIOS name of the usual domain is not its first label, so that code which guesses it fails.
+[[ $workgroup != CORP ]] || workgroup=EXAMPLE
 domain=${realm,,}
 base="DC=${domain//./,DC=}"
 # The built-in Administrator of a throw-away domain that listens on loopback only.

@@ -69,7 +69,7 @@ async fn the_domains_rules_decide() {
 async fn only_the_right_password_logs_on() {
     let principal = format!("{SERVICE_ACCOUNT}@{DOMAIN}");
     for account in [
-        NtlmCredentials { domain: "CORP", ..SERVICE },
+        NtlmCredentials { domain: "EXAMPLE", ..SERVICE },
         NtlmCredentials { domain: "", user: &principal, ..SERVICE },
     ] {
         assert_eq!(bind(account).await.validate(PROBE, PADDING).await.unwrap(), ValidationStatus::Accepted);

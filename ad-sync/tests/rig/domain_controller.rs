@@ -1,5 +1,6 @@
 //! Runs a real Samba domain controller with the test users of `ops/rig/samba.sh`, and acts on it as its administrator.
 
+use crate::logons::{Logon, LogonServer};
 use std::net::Ipv4Addr;
 use std::path::PathBuf;
 use std::process::{Output, Stdio};
@@ -192,6 +193,19 @@ impl DomainController {
         let command = self.script(verb);
         let output = Command::from(command).output().await.unwrap();
         assert!(output.status.success(), "samba.sh {verb}: {}", String::from_utf8_lossy(&output.stderr));
+    }
+}
+
+impl LogonServer for DomainController {
+    async fn logon(&self, account: &str, password: &str) -> Logon {
+        Logon::from_output(
+            &self.ldap("ldapsearch", (account, password), &["-s", "base", "-b", "", "dn"]).await,
+        )
+    }
+
+    async fn set_attribute(&self, account: &str, attribute: &str, value: &str) {
+        let change = format!("changetype: modify\nreplace: {attribute}\n{attribute}: {value}");
+        self.modify(&format!("dn: CN={account},OU=People,{BASE}\n{change}\n")).await;
     }
 }
 

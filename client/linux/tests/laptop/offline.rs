@@ -135,7 +135,7 @@ pub(crate) async fn the_new_password_replaces_the_old(laptop: &Laptop, realm: &R
 
 pub(crate) async fn every_form_of_the_name_works_in_a_greeter(laptop: &Laptop, realm: &Realm) {
     for (service, user) in
-        [("lightdm", "ALICE"), ("gdm-password", "alice@Corp.Example.Test"), ("lightdm", "CORP\\Alice")]
+        [("lightdm", "ALICE"), ("gdm-password", "alice@Corp.Example.Test"), ("lightdm", "EXAMPLE\\Alice")]
     {
         let mut screen = call(laptop, "", service, user, "?").await;
         let challenge = screen.challenge().unwrap_or_else(|| panic!("{user}: {}", screen.text));
