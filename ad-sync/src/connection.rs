@@ -6,6 +6,7 @@
 pub(crate) mod ber;
 mod change;
 pub(crate) mod client_auth;
+pub(crate) mod client_certificate;
 mod dial;
 pub(crate) mod dns;
 mod entry;
@@ -72,7 +73,7 @@ pub(crate) const NO_SUCH_OBJECT: u32 = 32;
 pub(crate) struct LdapConnection {
     ldap: Ldap,
     root: Arc<RootDseInfo>,
-    schema: &'static LdapSchema,
+    schema: Arc<LdapSchema>,
     is_reserved: Arc<AtomicBool>,
     /// The deadline of the request that uses it.
     deadline: Option<Instant>,
@@ -125,7 +126,7 @@ impl LdapConnection {
         Self {
             ldap,
             root: Arc::new(root),
-            schema: &LdapSchema::ACTIVE_DIRECTORY,
+            schema: Arc::new(LdapSchema::ACTIVE_DIRECTORY),
             is_reserved: Arc::default(),
             deadline: None,
         }
@@ -140,7 +141,7 @@ impl LdapConnection {
     /// The connection for the users below `base` of a server with this schema. Fails if the server says that it is of another kind.
     pub(crate) fn for_users(
         self,
-        schema: &'static LdapSchema,
+        schema: Arc<LdapSchema>,
         base: &DistinguishedName,
     ) -> Result<Self, LdapConnectError> {
         match self.root.kind {
@@ -174,8 +175,8 @@ impl LdapConnection {
         }
     }
 
-    pub(crate) fn schema(&self) -> &'static LdapSchema {
-        self.schema
+    pub(crate) fn schema(&self) -> &LdapSchema {
+        &self.schema
     }
 
     /// Whether the server has password policies in the manner of OpenLDAP.
@@ -277,7 +278,7 @@ impl LdapConnection {
         ldap.with_search_options(SearchOptions::new().sizelimit(limit));
         let response = tokio::time::timeout(
             self.response_timeout(),
-            collect_entries(&mut ldap, self.schema, base, scope, filter, attributes, limit),
+            collect_entries(&mut ldap, &self.schema, base, scope, filter, attributes, limit),
         );
         let Ok(Ok((entries, result))) = response.await else { return Err(LdapRequestError::NotDone) };
         let is_full =
@@ -300,7 +301,7 @@ impl LdapConnection {
         let mut ldap = self.ldap.clone();
         ldap.with_controls(RawControl { crit: true, ..PagedResults { size, cookie }.into() });
         let response =
-            collect_entries(&mut ldap, self.schema, base, Scope::Subtree, filter, attributes, size);
+            collect_entries(&mut ldap, &self.schema, base, Scope::Subtree, filter, attributes, size);
         let Ok(Ok((entries, result))) = tokio::time::timeout(PAGE_TIMEOUT, response).await else {
             return Err(LdapRequestError::NotDone);
         };
@@ -329,7 +330,7 @@ impl LdapConnection {
         controls: Vec<RawControl>,
     ) -> Result<(), LdapRequestError> {
         let mut ldap = self.ldap.clone();
-        let changes = changes.into_iter().map(|change| change.into_mod(self.schema)).collect();
+        let changes = changes.into_iter().map(|change| change.into_mod(&self.schema)).collect();
         let remaining = self.write_timeout()?;
         check_modify_result(ldap.with_controls(controls).with_timeout(remaining).modify(dn, changes).await)
     }
@@ -407,7 +408,7 @@ impl LdapConnection {
 /// other servers.
 async fn collect_entries(
     ldap: &mut Ldap,
-    schema: &'static LdapSchema,
+    schema: &Arc<LdapSchema>,
     base: &str,
     scope: Scope,
     filter: &str,
@@ -424,8 +425,10 @@ async fn collect_entries(
             references += 1;
         } else {
             let read = contain(|| SearchEntry::construct(item));
-            let entry =
-                LdapEntry(read.map_err(|panicked| LdapError::from(io::Error::other(panicked)))?, schema);
+            let entry = LdapEntry(
+                read.map_err(|panicked| LdapError::from(io::Error::other(panicked)))?,
+                Arc::clone(schema),
+            );
             total_bytes += entry.estimated_bytes();
             entries.push(entry);
         }

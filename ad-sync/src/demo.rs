@@ -388,6 +388,7 @@ impl Directory for DemoDirectory {
                 created: None,
                 password_expires: None,
                 password_set: None,
+                is_disabled: filter.with_disabled_flag && user.disabled,
                 search_values: (filter.search_attributes().into_iter())
                     .filter_map(|name| Some((name, user.attribute_value(name)?.to_owned())))
                     .collect(),

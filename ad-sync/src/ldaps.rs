@@ -5,6 +5,7 @@ pub mod controllers;
 mod logon_state;
 mod probe;
 mod push;
+mod rights;
 mod setup;
 mod user_pages;
 
@@ -12,7 +13,7 @@ use crate::error::LdapRequestError;
 use crate::kinds::active_directory::computers;
 use crate::ldaps::push::{ChangePusher, PushKind};
 use crate::pool::{ControllerLease, ControllerPreference, FIND_USER, LdapPool};
-use crate::users::dialect::{LdapDialect, ResponseOrigin, RightsCheckParams};
+use crate::users::dialect::{LdapDialect, ResponseOrigin};
 use crate::users::list::UserCursor;
 use crate::users::profile::ProfileAttributes;
 use crate::users::{find, objects, profile, scope, versions};
@@ -433,23 +434,7 @@ impl Directory for LdapsDirectory {
     }
 
     async fn check_rights(&self, query: &RightsQuery) -> Result<Option<RightsReport>, DirectoryError> {
-        self.retry_paused_bind().await?;
-        self.check_base().await?;
-        let report = self.pool.run("look at rights", ControllerPreference::First, |lease| async move {
-            let origin = ResponseOrigin { connection: self.connection, dc: lease.dc() };
-            let params = RightsCheckParams {
-                account: lease.account(),
-                is_global_catalog: lease.is_global_catalog(),
-                base: &self.base,
-                profiles: &self.attributes,
-                push_sites: &self.push_sites,
-                query,
-            };
-            let mut report = self.dialect.check_rights(&lease.connection, origin, &params).await?;
-            report.warnings.extend(self.local_lock_warning(&lease.connection).await);
-            Ok(report)
-        });
-        report.await.map(Some)
+        self.report_rights(query).await.map(Some)
     }
 
     async fn probe(&self, with_lockout: bool) -> DirectoryProbe {

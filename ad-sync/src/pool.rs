@@ -67,7 +67,7 @@ pub(crate) struct LdapPool {
     /// False for the pools of the mirror and of pushes, whose failures say little about the whole connection.
     has_all_servers: bool,
     read_only: ReadOnlyControllers,
-    tls: Arc<ClientConfig>,
+    pub(crate) tls: Arc<ClientConfig>,
     account: BindAccount,
     bind_refusal: Mutex<Option<(Instant, DirectoryError)>>,
 }
@@ -375,14 +375,18 @@ pub(crate) fn open(
     resolver: Arc<DnsResolver>,
     bind_password: BindPassword,
 ) -> Result<Arc<LdapPool>, DirectoryError> {
-    let tls = tls::client_config(&settings.authorities).map_err(|problem| {
+    let mut tls = tls::client_config(&settings.authorities).map_err(|problem| {
         tracing::error!(%connection, %problem, "cannot use the certificate authorities of the domain connection");
         error::from_kind("the domain connection", "open", DirectoryErrorKind::Tls(TlsFailure::UnknownCa))
     })?;
+    if let Some(path) = &settings.client_certificate {
+        crate::connection::client_certificate::attach(Arc::make_mut(&mut tls), path)
+            .map_err(|cause| error::from_kind(path, "open", DirectoryErrorKind::Tls(cause)))?;
+    }
     let account = BindAccount {
         name: settings.bind_name.clone(),
         password: bind_password,
-        user_scope: (schema, settings.base.clone()),
+        user_scope: (Arc::new(schema.with_filters(settings)), settings.base.clone()),
     };
     let has_all_servers = parse_servers(connection, settings).is_ok_and(|all| all == servers);
     Ok(LdapPool::new(servers, read_only, resolver, tls, account, has_all_servers))

@@ -13,9 +13,10 @@ use crate::pool::{self, LdapPool, PooledController, ReadOnlyControllers};
 use crate::users::profile::ProfileAttributes;
 use crate::{error, kinds, ldaps};
 use passquorum_domain::config::LdapsSettings;
-use passquorum_domain::directory::ServerEntry;
+use passquorum_domain::directory::{LoginName, ServerEntry};
 use passquorum_domain::ports::{
-    DirectoryError, DirectoryErrorKind, SelfTestListener, SelfTestOutcome, SelfTestRequest, SelfTestResult,
+    AccessRight, Directory, DirectoryError, DirectoryErrorKind, RightStatus, RightsQuery, SelfTestListener,
+    SelfTestOutcome, SelfTestRequest, SelfTestResult,
 };
 use passquorum_domain::types::ids::ConnectionId;
 use secrecy::SecretString;
@@ -26,6 +27,8 @@ use test_objects::TestObjects;
 const MAX_OBSERVED_LEN: usize = 1000;
 const SETUP_CHECK: CheckLabel =
     CheckLabel { name: "set-up", expected: "the test's users and groups are created" };
+const ATTRIBUTES_CHECK: CheckLabel =
+    CheckLabel { name: "attributes", expected: "the access account reads all that it needs" };
 const CLEANUP_CHECK: CheckLabel =
     CheckLabel { name: "clean-up", expected: "no object of a self-test is left" };
 
@@ -223,5 +226,39 @@ impl TestedDomain<'_> {
             is_connected &= index > 0 || result.is_ok();
             reporter.report(CheckLabel { name: check.name, expected: check.expected }, result).await;
         }
+        if is_connected && reporter.should_continue {
+            let result = check_attributes(&directory, &fixture.ordinary.account).await;
+            reporter.report(ATTRIBUTES_CHECK, result).await;
+        }
+    }
+}
+
+/// A hidden attribute looks empty, so the other checks may pass without it.
+async fn check_attributes(
+    directory: &dyn Directory,
+    account: &str,
+) -> Result<ConformanceOutcome, ConformanceError> {
+    let rule = ATTRIBUTES_CHECK.expected;
+    let user = LoginName::Account { domain: None, account: account.to_owned() };
+    let query = RightsQuery { users: vec![user], ..RightsQuery::default() };
+    let report = directory
+        .check_rights(&query)
+        .await
+        .map_err(|error| ConformanceError { rule, observed: error.reason.to_string() })?;
+    let Some(report) = report.filter(|report| report.users > 0) else {
+        return Ok(ConformanceOutcome::Skipped("the test's user was not found"));
+    };
+    let reads = report
+        .checks
+        .iter()
+        .filter(|check| matches!(check.right, AccessRight::Read(_) | AccessRight::ReadUser));
+    let lacking: Vec<_> = reads
+        .filter(|check| check.status != RightStatus::Held)
+        .map(|check| check.right.to_string())
+        .collect();
+    if lacking.is_empty() {
+        Ok(ConformanceOutcome::Passed("readable".to_owned()))
+    } else {
+        Err(ConformanceError { rule, observed: format!("missing or unknown: {}", lacking.join("; ")) })
     }
 }

@@ -195,7 +195,9 @@ up() {
 }
 
 delegate() {
-    account=uid=svc-sspr,ou=Svc,$base attribute=carLicense ous=ou=People,$base \
+    local lists
+    mapfile -t lists < <(tr -d "'" <"$here/attributes/$RIG_KIND.txt")
+    env "${lists[@]}" account=uid=svc-sspr,ou=Svc,$base attribute=carLicense ous=ou=People,$base \
         sh "$here/../../sites/engine/src/configuration/delegation/${RIG_KIND/389/ds389}.sh" "${as_root[@]}"
 }
 

@@ -1,10 +1,10 @@
 //! The TLS client certificate of a connection. Its key stays in a file on each node, and is never replicated.
 
+use passquorum_domain::types::tls_failure::{ClientCertificateError, TlsFailure};
 use rustls::ClientConfig;
 use rustls::pki_types::pem::PemObject as _;
 use rustls::pki_types::{CertificateDer, PrivateKeyDer};
 use rustls::sign::{CertifiedKey, SingleCertAndKey};
-use passquorum_domain::types::tls_failure::{ClientCertificateError, TlsFailure};
 use std::path::Path;
 use std::sync::Arc;
 use zeroize::Zeroizing;

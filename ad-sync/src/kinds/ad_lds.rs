@@ -242,18 +242,20 @@ impl LdapDialect for AdLds {
             };
             sample.record_user(sampled, AccessRight::ResetPassword, status_of(RESET_PASSWORD_RIGHT));
             // A domain grants it to everyone, which an instance need not do.
-            let warning = format!(
-                "{}: the account lacks the right Change Password, so users cannot change theirs",
-                sampled.base
-            );
-            if status_of(password::CHANGE_PASSWORD_RIGHT) == RightStatus::Missing
-                && !sample.report.warnings.contains(&warning)
-            {
-                sample.report.warnings.push(warning);
+            let change = status_of(password::CHANGE_PASSWORD_RIGHT);
+            if change != RightStatus::Held {
+                sample.record_user(sampled, AccessRight::ChangePassword, change);
             }
-            for attribute in
-                ["lockoutTime", "pwdLastSet", DISABLED_ATTR].into_iter().chain(params.profiles.names())
-            {
+            // Only the right to read all attributes is evaluated, which the role Readers has.
+            let reads_all = descriptor.as_ref().is_some_and(|rights| {
+                rights.check_access(&token, security::READ_PROPERTY, &[], class_guid(user))
+                    == AccessDecision::Allowed
+            });
+            if !reads_all {
+                sample.record_user(sampled, AccessRight::ReadUser, RightStatus::Unknown);
+            }
+            let written: &[&str] = DirectoryKind::AdLds.attributes().written;
+            for attribute in written.iter().copied().chain(params.profiles.names()) {
                 sample.record_user(
                     sampled,
                     AccessRight::Write(attribute.to_owned()),

@@ -19,6 +19,7 @@ use passquorum_domain::directory::{
 };
 use passquorum_domain::ports::DirectoryErrorKind;
 use passquorum_domain::types::time::Timestamp;
+use passquorum_rules::rule::{LengthRule, Rule};
 
 const LOCKED_TIME_ATTR: &str = "pwdAccountLockedTime";
 /// The value of [`LOCKED_TIME_ATTR`] for a disabled account.
@@ -46,6 +47,7 @@ const SCHEMA: LdapSchema = LdapSchema {
 const POLICY_ATTRS: &[&str] = &[
     "pwdCheckQuality",
     "pwdMinLength",
+    "pwdMaxLength",
     "pwdInHistory",
     "pwdMinAge",
     "pwdMaxAge",
@@ -94,6 +96,8 @@ impl StandardServer for OpenLdap {
     fn parse_policy(&self, entry: &LdapEntry, source: RulesSource) -> ServerPolicy {
         let min_length =
             parse_positive(entry, "pwdCheckQuality").and(parse_positive(entry, "pwdMinLength")).unwrap_or(0);
+        let max_length = parse_positive(entry, "pwdCheckQuality").and(parse_positive(entry, "pwdMaxLength"));
+        let length_rule = max_length.map(|max| Rule::Length(LengthRule { min: min_length.max(1), max }));
         let history = parse_positive(entry, "pwdInHistory").unwrap_or(0);
         // Without an interval only a successful bind clears the failures.
         let window = parse_duration(entry, "pwdFailureCountInterval");
@@ -103,7 +107,7 @@ impl StandardServer for OpenLdap {
                 min_length,
                 complexity: false,
                 history,
-                further: Vec::new(),
+                further: Vec::from_iter(length_rule),
             },
             minimum_age: parse_duration(entry, "pwdMinAge"),
             maximum_age: parse_duration(entry, "pwdMaxAge"),
@@ -116,6 +120,7 @@ impl StandardServer for OpenLdap {
             users_may_change: entry.text("pwdAllowUserChange").is_none()
                 || entry.is_true("pwdAllowUserChange"),
             forbids_resets: entry.is_true("pwdSafeModify"),
+            name_token_length: None,
             allows_user_policy: true,
         }
     }
@@ -140,7 +145,10 @@ impl StandardServer for OpenLdap {
         let Some(database) =
             settings.iter().find(|entry| entry.texts("olcSuffix").iter().any(is_user_suffix))
         else {
-            return Ok(ServerPolicy::UNREADABLE);
+            // A root entry that hides its controls says nothing about the overlay.
+            let lacks_overlay = !connection.offers_password_policy()
+                && connection.read("", "(supportedControl=*)", &["1.1"]).await?.is_some();
+            return Ok(if lacks_overlay { absent_policy() } else { ServerPolicy::UNREADABLE });
         };
         let policy_under = |parent: &str| {
             settings
@@ -151,9 +159,7 @@ impl StandardServer for OpenLdap {
         let Some(default) =
             policy_under(database.dn()).or_else(|| policy_under("olcDatabase={-1}frontend,cn=config"))
         else {
-            let rules =
-                DomainPasswordRules { source: RulesSource::Domain, ..DomainPasswordRules::UNREADABLE };
-            return Ok(ServerPolicy { rules, enforces_must_change: false, ..ServerPolicy::UNREADABLE });
+            return Ok(absent_policy());
         };
         let entry =
             scope::read_object(connection, &default, &filter::visibility_probe("pwdMinLength"), POLICY_ATTRS)
@@ -231,6 +237,11 @@ impl StandardServer for OpenLdap {
     fn minimum_age_exemption(&self) -> (&'static str, Vec<Vec<u8>>) {
         (MUST_CHANGE_ATTR, vec![b"TRUE".to_vec()])
     }
+}
+
+fn absent_policy() -> ServerPolicy {
+    let rules = DomainPasswordRules { source: RulesSource::Domain, ..DomainPasswordRules::UNREADABLE };
+    ServerPolicy { rules, enforces_must_change: false, ..ServerPolicy::UNREADABLE }
 }
 
 /// Tools write the mark with or without seconds.

@@ -46,7 +46,7 @@ impl RightsSample {
         for base in bases {
             let attributes = ["objectGUID", "sAMAccountName"];
             let found = match connection
-                .search(base.as_str(), Scope::Subtree, dialect.schema().user_filter, &attributes, SAMPLE_SIZE)
+                .search(base.as_str(), Scope::Subtree, connection.schema().users(), &attributes, SAMPLE_SIZE)
                 .await
             {
                 Err(LdapRequestError::Refused(result)) if result.rc == NO_SUCH_OBJECT => Vec::new(),

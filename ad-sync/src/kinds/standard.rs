@@ -2,11 +2,13 @@
 //! policies.
 
 mod groups;
+mod inactivity;
 mod name_tokens;
 mod password;
 mod policies;
 mod rights;
 pub(super) mod server;
+mod unix;
 
 use crate::connection::schema::LdapSchema;
 use crate::connection::{LdapConnection, LdapEntry, filter};
@@ -26,7 +28,7 @@ use passquorum_domain::policy::scope::ScopeMemberships;
 use passquorum_domain::ports::{
     DirectoryErrorKind, PasswordCheck, PasswordOwner, ResetOptions, RightStatus, RightsReport,
 };
-use policies::{PolicyUser, ServerPolicyCache, now};
+use policies::{PolicyUser, ServerPolicyCache, complete_states, now};
 use server::StandardServer;
 
 pub(super) struct StandardDialect(pub(super) &'static dyn StandardServer);
@@ -51,6 +53,7 @@ impl LdapDialect for StandardDialect {
         for user in users {
             states.push(self.0.account_state(user, &policies.policy_for(user).await?, now()));
         }
+        complete_states(connection, users, &mut states).await?;
         Ok(states)
     }
 
@@ -106,8 +109,12 @@ impl LdapDialect for StandardDialect {
     async fn unlock(&self, connection: &LdapConnection, guid: ObjectGuid) -> Result<(), LdapRequestError> {
         let user = PolicyUser::read(self.0, connection, guid, &[]).await?;
         match connection.modify(user.entry.dn(), self.0.changes_to_unlock(&user.entry), Vec::new()).await {
-            // It is not locked, or not any more.
-            Err(LdapRequestError::Refused(result)) if result.rc == rights::NO_SUCH_ATTRIBUTE => Ok(()),
+            // It is not locked, or not any more, or the server has no locks.
+            Err(LdapRequestError::Refused(result))
+                if matches!(result.rc, rights::NO_SUCH_ATTRIBUTE | rights::UNDEFINED_ATTRIBUTE) =>
+            {
+                Ok(())
+            }
             outcome => outcome,
         }
     }
@@ -218,7 +225,9 @@ impl LdapDialect for StandardDialect {
         origin: ResponseOrigin<'_>,
         params: &RightsCheckParams<'_>,
     ) -> Result<RightsReport, LdapRequestError> {
-        rights::check(self, self.0, connection, origin, params).await
+        let mut report = rights::check(self, self.0, connection, origin, params).await?;
+        report.warnings.extend(unix::warnings(connection, params.base.as_str()).await?);
+        Ok(report)
     }
 }
 

@@ -19,6 +19,20 @@ const OPERATION: &str = "probe";
 /// The lookup need not find anybody.
 const PROBED_ACCOUNT: &str = "passquorum-probe";
 
+/// From the domain's `crossRef` (MS-ADTS 6.1.1.2.1.1.4).
+async fn read_netbios_name(connection: &LdapConnection) -> Option<String> {
+    const CONTEXT_ATTR: &str = "configurationNamingContext";
+    const NAME_ATTR: &str = "nETBIOSName";
+    if !connection.schema().kind.is_windows_domain() {
+        return None;
+    }
+    let root = connection.read("", filter::ANY_OBJECT, &[CONTEXT_ATTR]).await.ok()??;
+    let partitions = format!("CN=Partitions,{}", root.text(CONTEXT_ATTR)?);
+    let filter = filter::equal("nCName", connection.domain());
+    let found = connection.search(&partitions, Scope::OneLevel, &filter, &[NAME_ATTR], 1).await.ok()?;
+    found.first()?.text(NAME_ATTR).map(str::to_owned)
+}
+
 impl LdapsDirectory {
     pub(super) async fn probe_controllers(&self, with_lockout: bool) -> DirectoryProbe {
         let mut probe = DirectoryProbe::default();
@@ -51,6 +65,7 @@ impl LdapsDirectory {
                 Ok(Some(connection)) => {
                     if !probe.works() {
                         self.read_dates(&connection, with_lockout, &mut probe).await;
+                        probe.netbios_name = read_netbios_name(&connection).await;
                     }
                     probe.serving.push(dc);
                 }

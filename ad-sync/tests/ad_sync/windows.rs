@@ -215,6 +215,9 @@ async fn a_controller_without_usable_tls_has_another_error_than_an_unreachable_o
             push_sites: Vec::new(),
             kind: Default::default(),
             passwords_only: false,
+            user_filter: None,
+            disabled_filter: None,
+            client_certificate: None,
             protected_groups: Vec::new(),
         };
         let alone = LdapsSettings { servers: settings.servers[..1].to_vec(), ..settings.clone() };

@@ -24,4 +24,5 @@ mod samba_faults;
 mod standard;
 mod two_controllers;
 mod two_writers;
+mod unix_accounts;
 mod untidy;

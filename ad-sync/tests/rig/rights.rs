@@ -6,7 +6,8 @@ use crate::domain_controller::{BASE, DOMAIN, DomainController};
 use crate::ldaps::{names, open};
 use crate::people::{CONNECTION, Layout, dn, fixture, one};
 use crate::samba::settings;
-use passquorum_ad_sync::{ProfileAttributes, conformance, ldaps};
+use crate::untidy::a_hardened_domain_conforms;
+use passquorum_ad_sync::{ProfileAttributes, ldaps};
 use passquorum_domain::config::LdapsSettings;
 use passquorum_domain::directory::{AdSite, LoginName};
 use passquorum_domain::ports::{Directory, RightStatus, RightsQuery, RightsReport};
@@ -159,7 +160,6 @@ async fn the_script_grants_what_was_missing_and_no_more() {
         "without a user the report is not complete: {nowhere:?}"
     );
 
-    // The suite's rule on refused changes uses a user outside the delegated OU.
     let layout = Layout {
         email_domain: DOMAIN,
         base: BASE,
@@ -167,8 +167,8 @@ async fn the_script_grants_what_was_missing_and_no_more() {
         admins: &format!("CN=SSPR-Admins,OU=Svc,{BASE}"),
         primary_group: &format!("CN=Domain Users,CN=Users,{BASE}"),
     };
-    let skipped = conformance::verify(directory.as_ref(), &fixture(&layout)).await.unwrap();
-    assert_eq!(skipped, ["history of resets", "minimum age"]);
+    let unconnected = bound_as(&samba, ACCOUNT, PASSWORD);
+    a_hardened_domain_conforms(&samba, unconnected.as_ref(), fixture(&layout)).await;
 
     // Without the right to read versions the report is complete, but warns of the consequence.
     let denied = "(OD;CIIO;RP;281416c0-1968-11d0-a28f-00aa003049e2;bf967aba-0de6-11d0-a285-00aa003049e2;AU)";
@@ -207,7 +207,7 @@ async fn the_script_grants_what_was_missing_and_no_more() {
         group,
         "a direct member"
     );
-    assert_eq!(directory.probe(false).await.netbios_name.as_deref(), Some("CORP"));
+    assert_eq!(directory.probe(false).await.netbios_name.as_deref(), Some("EXAMPLE"));
 
     // The attribute company, which only the query names, and the right Unexpire Password.
     let company = "--sddl=(OD;CIIO;RP;f0f8ff88-1191-11d0-a060-00aa006c33ed;;AU)";

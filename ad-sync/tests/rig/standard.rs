@@ -4,6 +4,7 @@ use crate::connections::{BASE, PLAIN, accounts, missing, open, people, rights, s
 use crate::domain_controller::ADMINISTRATOR;
 use crate::ldap_server::{LdapServer, person};
 use crate::ldaps::names;
+use crate::logons::{Situation, results_agree_with_binds};
 use crate::people::{dn, first_password, one, password};
 use passquorum_ad_sync::conformance::{self, DirectoryFixture};
 use passquorum_ad_sync::discovery::discover;
@@ -66,7 +67,10 @@ async fn a_real_server_conforms(server: &LdapServer) {
     let directory = server.delegate().await;
     let directory = directory.as_ref();
     let report = rights(directory, "People").await;
-    assert!(report.is_complete() && report.warnings.is_empty(), "{report:?}");
+    assert!(
+        report.is_complete() && report.warnings.iter().all(|text| text.contains("--disabled-filter")),
+        "{report:?}"
+    );
     let elsewhere = missing(&rights(directory, "Protected").await);
     for right in ["reset passwords of users", "write carLicense of users"] {
         assert!(elsewhere.iter().any(|missing| missing == right), "{right}: {elsewhere:?}");
@@ -89,7 +93,10 @@ async fn a_real_server_conforms(server: &LdapServer) {
     assert_eq!(conformance::verify(directory, &fixture).await.unwrap(), ["profile versions", "minimum age"]);
 
     the_kind_is_detected_also_by_start_tls(server).await;
+    results_agree_with_binds(server, directory, &server.situations()).await;
     the_selftest_follows_the_policy(server).await;
+    // That has turned the policy's rules off.
+    results_agree_with_binds(server, directory, &[Situation::NoForcedChange]).await;
 }
 
 async fn the_selftest_follows_the_policy(server: &LdapServer) {
@@ -225,7 +232,7 @@ async fn a_demanded_change_ends_with_the_change(server: &LdapServer, directory: 
         directory.set_must_change(&carol.user).await.unwrap_err().reason,
         DirectoryErrorKind::NeverDemanded
     );
-    assert_eq!(rights(directory, "People").await.warnings.len(), 1);
+    assert_eq!(rights(directory, "People").await.warnings.len(), 2);
     server.set_policy(MUST_CHANGE, server.either("TRUE", "on")).await;
 }
 
@@ -380,6 +387,7 @@ async fn groups_and_lists_are_complete(server: &LdapServer) {
     }
     let of = |group| UserFilter { member_of: Some(group), ..UserFilter::default() };
     assert_eq!(accounts(directory, &of(all)).await, ["alice", "bob", "carol", "dave", "grace", "heidi"]);
+    server.modify(&format!("dn: {helpdesk}\nchangetype: modify\nadd: memberUid\nmemberUid: BOB\n")).await;
     assert_eq!(accounts(directory, &of(helpdesk.clone())).await, ["grace"]);
 
     // A group that denies access must not look empty.

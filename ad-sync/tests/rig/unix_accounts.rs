@@ -5,7 +5,9 @@ use crate::ldap_server::{LdapServer, person};
 use crate::people::{first_password, one, password};
 use passquorum_domain::config::LdapsSettings;
 use passquorum_domain::directory::{DirectoryKind, PersonQuery};
-use passquorum_domain::ports::{BarredReason, Directory, DirectoryErrorKind, PasswordCheck, ResetOptions, UserFilter};
+use passquorum_domain::ports::{
+    BarredReason, Directory, DirectoryErrorKind, PasswordCheck, ResetOptions, UserFilter,
+};
 use std::net::Ipv4Addr;
 
 const NEW: &str = "Fresh-Passw0rd-9zq";
@@ -47,7 +49,8 @@ async fn filters_select_and_disable(server: &LdapServer) {
     assert_eq!(accounts(directory.as_ref(), &UserFilter::default()).await, ["batch"]);
 
     server.replace(&person("frank"), "title", "left").await;
-    let directory = open(&LdapsSettings { disabled_filter: "(title=left)".parse().ok(), ..server.settings() });
+    let directory =
+        open(&LdapsSettings { disabled_filter: "(title=left)".parse().ok(), ..server.settings() });
     let frank = one(directory.as_ref(), "frank").await;
     let refusal = directory.reset_password(&frank.user, &password(NEW), RESET).await.unwrap_err();
     assert_eq!(refusal.reason, DirectoryErrorKind::AccountDisabled);
@@ -63,7 +66,9 @@ async fn filters_select_and_disable(server: &LdapServer) {
 async fn shadow_dates_end_passwords_and_accounts(server: &LdapServer, directory: &dyn Directory) {
     let dn = person("alice");
     server.set_policy(("pwdMaxAge", "passwordMaxAge"), "0").await;
-    server.modify(&format!("dn: {dn}\nchangetype: modify\nadd: objectClass\nobjectClass: shadowAccount\n")).await;
+    server
+        .modify(&format!("dn: {dn}\nchangetype: modify\nadd: objectClass\nobjectClass: shadowAccount\n"))
+        .await;
     server.replace(&dn, "pwdChangedTime", "20000101000000Z").await;
     server.replace(&dn, "shadowLastChange", "10000").await;
     let user = one(directory, "alice").await;
@@ -76,7 +81,11 @@ async fn shadow_dates_end_passwords_and_accounts(server: &LdapServer, directory:
     assert!(!one(directory, "alice").await.status.must_change_password);
     assert!(rights(directory, "People").await.warnings.iter().any(|text| text.contains("smbk5pwd")));
 
-    for (day, expected) in [("-1", PasswordCheck::Right), ("99999", PasswordCheck::Right), ("1", PasswordCheck::Barred(BarredReason::Expired))] {
+    for (day, expected) in [
+        ("-1", PasswordCheck::Right),
+        ("99999", PasswordCheck::Right),
+        ("1", PasswordCheck::Barred(BarredReason::Expired)),
+    ] {
         server.replace(&dn, "shadowExpire", day).await;
         assert_eq!(directory.check_password(&user, &password(NEW)).await.unwrap(), expected, "{day}");
     }

@@ -157,6 +157,10 @@ impl DirectoryProvider for InstrumentedDirectories {
         Ok(Arc::new(InstrumentedDirectory { inner, resets, metrics: Arc::clone(&self.metrics) }))
     }
 
+    fn netbios_name(&self, connection: &DomainConnection) -> Option<String> {
+        self.inner.netbios_name(connection)
+    }
+
     async fn test_connection(&self, connection: &DomainConnection) -> Result<(), DirectoryError> {
         self.inner.test_connection(connection).await
     }

@@ -298,6 +298,7 @@ impl RealmConfig {
         validator.check_passwords("general.passwords", self);
         validator.check_connected_systems(self);
         validator.check_windows_domains(self);
+        validator.check_account_filters(self);
         validator.check_offline(&self.general);
         validator.check_reports(&self.general.reports);
         validator.check_history(&self.general.history);

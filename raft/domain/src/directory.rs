@@ -1,6 +1,7 @@
 //! The terms of directories, in the words of Active Directory: object ids, logon names, and what a user record says.
 
 mod ad_site;
+mod attributes;
 mod computer;
 mod dn_syntax;
 mod identity;
@@ -12,6 +13,7 @@ mod search_filter;
 mod server;
 
 pub use ad_site::AdSite;
+pub use attributes::DirectoryAttributes;
 pub use computer::{ComputerAccount, ComputerName};
 pub use dn_syntax::DnSyntaxError;
 pub use identity::{DirectoryId, NamingRoot, UserId};
@@ -285,6 +287,8 @@ pub struct ListedUser {
     pub password_expires: Option<Timestamp>,
     /// When the password was set, if that was requested and the domain can demand a change of it.
     pub password_set: Option<Timestamp>,
+    /// Whether the account is disabled, if that was requested.
+    pub is_disabled: bool,
     /// The values in which operators search, by attribute, if they were requested.
     pub search_values: BTreeMap<&'static str, String>,
 }
@@ -298,6 +302,7 @@ impl From<UserRecord> for ListedUser {
             created: None,
             password_expires: None,
             password_set: None,
+            is_disabled: false,
             search_values: BTreeMap::new(),
         }
     }

@@ -110,6 +110,9 @@ mod tests {
             push_sites: Vec::new(),
             kind: Default::default(),
             passwords_only: false,
+            user_filter: None,
+            disabled_filter: None,
+            client_certificate: None,
             protected_groups: Vec::new(),
         };
         DomainConnection {

@@ -379,7 +379,7 @@ pub fn compose_test_email(
 /// The email address of a user, if the directory has a valid one.
 pub fn email_address(record: &UserRecord) -> Option<EmailAddress> {
     let email = record.email.as_deref()?;
-    let address = email.parse().ok();
+    let address = passquorum_text::strip_invisible(email).trim().parse().ok();
     if address.is_none() {
         tracing::warn!(user = %record.user.guid, "the mail attribute of a user holds no valid mail address");
     }

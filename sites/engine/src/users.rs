@@ -84,6 +84,25 @@ impl DirectoryMatches {
     }
 }
 
+/// The connections that `DOMAIN\name` can mean. The NetBIOS name comes last, so that reading it redirects no name that has a meaning.
+pub(crate) fn resolve_domain<'c>(
+    ports: &Ports,
+    config: &'c RealmConfig,
+    domain: &str,
+) -> Vec<&'c DomainConnection> {
+    let configured = config.resolve_domain(domain);
+    if !configured.is_empty() {
+        return configured;
+    }
+    let has_name = |connection: &&DomainConnection| {
+        ports
+            .directories
+            .netbios_name(connection)
+            .is_some_and(|name| passquorum_text::eq_folded(&name, domain))
+    };
+    config.user_connections().filter(has_name).collect()
+}
+
 /// Looks a name up in the connections that it may belong to.
 pub async fn find(
     ports: &Ports,
@@ -152,7 +171,7 @@ async fn find_in_connections(
     used: &BTreeSet<ConnectionId>,
 ) -> Result<UserMatch, DirectoryError> {
     let named: Vec<_> = match name.domain() {
-        Some(domain) => config.resolve_domain(domain),
+        Some(domain) => resolve_domain(ports, config, domain),
         None => config.user_connections().collect(),
     };
     let is_named = |connection: &DomainConnection| named.iter().any(|one| one.id == connection.id);

@@ -2627,6 +2627,7 @@ components:
       additionalProperties: false
       required: [base, change]
       properties:
+        dry_run: {type: boolean, description: 'Only checks the change. The response has the present revision, and no warnings.'}
         base: {type: integer, minimum: 0}
         change: {$ref: '#/components/schemas/ConfigChange'}
         comment: {$ref: '#/components/schemas/Comment'}
@@ -2749,6 +2750,9 @@ components:
         push_sites: {$ref: '#/components/schemas/PushSites', title: 'AD sites to push to', description: 'Active Directory only. The service sends each change of a user to every controller in these sites at once, without waiting for replication. The access account needs a right for this (passquorum directory check).'}
         kind: {enum: [active-directory, openldap, '389', ad-lds], default: active-directory, title: 'Kind of directory'}
         protected_groups: {$ref: '#/components/schemas/Names', title: 'Protected groups', description: 'DNs of groups whose members are protected accounts, as members of Domain Admins always are. While one of these groups is missing, every account counts as protected.'}
+        user_filter: {$ref: '#/components/schemas/TextOrNone', title: 'User filter', description: 'OpenLDAP and 389 only. An LDAP filter for the entries that are users, such as (objectClass=posixAccount). Leave empty for inetOrgPerson.'}
+        disabled_filter: {$ref: '#/components/schemas/TextOrNone', title: 'Filter for disabled accounts', description: 'OpenLDAP and 389 only. Users who match this LDAP filter, such as (loginShell=/bin/false), count as disabled and get no new password.'}
+        client_certificate: {$ref: '#/components/schemas/TextOrNone', title: 'Client certificate file', description: 'For servers that demand a TLS client certificate. The absolute path of a PEM file on each node, with the certificate and its unencrypted key.'}
         passwords_only: {type: boolean, default: false, title: 'Passwords only', description: 'The directory only gets new passwords, as a connected system. No users or staff come from it.'}
     PushSites: {type: array, maxItems: 16, items: {type: string, minLength: 1, maxLength: 63}, description: AD sites to whose domain controllers a change of a user is pushed at once.}
     AdministratorGroup:
@@ -3891,6 +3895,9 @@ components:
         push_sites: {description: 'Leave out to keep the current entries. An empty list removes them.', oneOf: [{type: 'null'}, {$ref: '#/components/schemas/PushSites'}]}
         kind: {enum: [active-directory, openldap, '389', ad-lds, null]}
         protected_groups: {description: 'Leave out to keep the current entries. An empty list removes them.', oneOf: [{type: 'null'}, {$ref: '#/components/schemas/Names'}]}
+        user_filter: {type: [string, 'null'], description: 'Leave out to keep the current value. An empty value removes it.'}
+        disabled_filter: {type: [string, 'null'], description: 'Leave out to keep the current value. An empty value removes it.'}
+        client_certificate: {type: [string, 'null'], description: 'Leave out to keep the current value. An empty value removes it.'}
         passwords_only: {type: [boolean, 'null'], description: 'It serves only as a connected system, and no user comes from it.'}
     NewAccount:
       type: object
@@ -3984,7 +3991,7 @@ components:
       additionalProperties: false
       required: [right, at, standing, lacking, example]
       properties:
-        right: {oneOf: [{enum: [read-user, reset-password, change-users, read-password-settings, make-connection-point, write-connection-points, remove-connection-point, write-mirror, push-changes, push-passwords, read-password-policy]}, {type: object, additionalProperties: false, required: [read], properties: {read: {type: string}}}, {type: object, additionalProperties: false, required: [write], properties: {write: {type: string}}}, {type: object, additionalProperties: false, required: [keep-profile], properties: {keep-profile: {type: string, description: An attribute that has to have room for a profile.}}}]}
+        right: {oneOf: [{enum: [read-user, reset-password, change-users, read-password-settings, make-connection-point, write-connection-points, remove-connection-point, write-mirror, push-changes, push-passwords, read-password-policy, unexpire-password, change-password]}, {type: object, additionalProperties: false, required: [read], properties: {read: {type: string}}}, {type: object, additionalProperties: false, required: [write], properties: {write: {type: string}}}, {type: object, additionalProperties: false, required: [keep-profile], properties: {keep-profile: {type: string, description: An attribute that has to have room for a profile.}}}]}
         at: {$ref: '#/components/schemas/Name'}
         standing: {enum: [held, missing, unknown]}
         lacking: {$ref: '#/components/schemas/Count'}
@@ -4615,6 +4622,7 @@ components:
           properties:
             outcome: {enum: [done, unknown], description: '`unknown`: it was sent to the directory, and no answer came.'}
             title: {type: string}
+            confirmed: {type: boolean, description: 'After a new password, an unlock, a forced change or enabling: whether the account was read again and is as requested. The text says if the user still cannot log on.'}
             response: {type: string, description: 'Offline reset: what the user types at the computer.'}
             text: {type: array, items: {type: string}}
             systems: {type: array, items: {$ref: '#/components/schemas/SystemResult'}, description: 'What each connected system did with the new password.'}
@@ -4825,6 +4833,7 @@ components:
       properties:
         outcome: {enum: [done, stopped, unknown, step], description: '`step`: a method asks for more; `stopped`: a task of the workflow failed; `unknown`: the directory gave no answer.'}
         code: {type: string, pattern: '^PQ-[A-Z-]+$', description: 'Why, where it is not done.'}
+        confirmed: {type: boolean, description: 'After a new password, an unlock, a forced change or enabling: whether the account was read again and is as requested. The text says if the user still cannot log on.'}
         text: {type: string, description: 'The result, for the operator.', examples: [The new password is set.]}
         steps: {type: array, minItems: 1, items: {type: object, additionalProperties: false, required: [task, end, text], properties: {task: {$ref: '#/components/schemas/HelpdeskTask'}, end: {enum: [done, nothing-to-do, stopped, not-begun]}, text: {type: string}}}, description: The tasks of a workflow.}
         password: {type: string, description: 'A generated password. It is returned only this once.'}

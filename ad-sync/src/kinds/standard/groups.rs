@@ -94,7 +94,7 @@ async fn owns_uid(
     if !user.dn().to_lowercase().starts_with(&format!("uid={},", uid.to_lowercase())) {
         return Ok(false);
     }
-    let filter = filter::users_where(connection.schema(), &[filter::equal("uid", uid)]);
+    let filter = filter::uid_holders(connection.schema(), uid);
     Ok(connection.search(connection.domain(), Scope::Subtree, &filter, &["1.1"], 2).await?.len() == 1)
 }
 

@@ -15,7 +15,12 @@ const LIMIT_ATTR: &str = "accountInactivityLimit";
 const LAST_LOGIN_ATTR: &str = "lastLoginTime";
 
 /// Marks such users as expired.
-pub(super) async fn apply(connection: &LdapConnection, users: &[LdapEntry], states: &mut [AccountState], now: Timestamp) -> Result<(), LdapRequestError> {
+pub(super) async fn apply(
+    connection: &LdapConnection,
+    users: &[LdapEntry],
+    states: &mut [AccountState],
+    now: Timestamp,
+) -> Result<(), LdapRequestError> {
     let Some(config) = read_config(connection).await? else { return Ok(()) };
     let fallback = config.text("altstateattrname").unwrap_or("createTimestamp");
     let mut limits = BTreeMap::from([(None, parse_duration(&config, LIMIT_ATTR))]);
@@ -25,7 +30,8 @@ pub(super) async fn apply(connection: &LdapConnection, users: &[LdapEntry], stat
             let entry = scope::read_object(connection, dn, filter::ANY_OBJECT, &[LIMIT_ATTR]).await?;
             limits.insert(policy.clone(), entry.and_then(|entry| parse_duration(&entry, LIMIT_ATTR)));
         }
-        let last = user.text(LAST_LOGIN_ATTR).or_else(|| user.text(fallback)).and_then(time::parse_generalized);
+        let last =
+            user.text(LAST_LOGIN_ATTR).or_else(|| user.text(fallback)).and_then(time::parse_generalized);
         let limit = limits.get(&policy).copied().flatten();
         state.status.expired |= last.zip(limit).is_some_and(|(last, limit)| last.plus(limit) < now);
     }
@@ -38,12 +44,15 @@ async fn read_config(connection: &LdapConnection) -> Result<Option<LdapEntry>, L
         return Ok(None);
     }
     let attributes = ["nsslapd-pluginEnabled", "stateattrname", "altstateattrname", LIMIT_ATTR];
-    let entries = match connection.search(PLUGIN_DN, Scope::Subtree, filter::ANY_OBJECT, &attributes, 10).await {
-        Err(LdapRequestError::Refused(_)) => return Ok(None),
-        found => found?,
-    };
+    let entries =
+        match connection.search(PLUGIN_DN, Scope::Subtree, filter::ANY_OBJECT, &attributes, 10).await {
+            Err(LdapRequestError::Refused(_)) => return Ok(None),
+            found => found?,
+        };
     let is_on = entries.iter().any(|entry| entry.is_true("nsslapd-pluginEnabled"));
     Ok(entries.into_iter().find(|entry| {
-        is_on && entry.dn().starts_with("cn=config,") && entry.text("stateattrname").is_none_or(|name| name.eq_ignore_ascii_case(LAST_LOGIN_ATTR))
+        is_on
+            && entry.dn().starts_with("cn=config,")
+            && entry.text("stateattrname").is_none_or(|name| name.eq_ignore_ascii_case(LAST_LOGIN_ATTR))
     }))
 }

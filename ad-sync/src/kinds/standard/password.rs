@@ -48,11 +48,11 @@ pub(super) async fn bind_as_user(
     let is_bound = response.rc == 0;
     let check = match (response.rc, policy_error(&response)) {
         _ if status.disabled => PasswordCheck::Barred(BarredReason::Disabled),
+        _ if status.expired => PasswordCheck::Barred(BarredReason::Expired),
         (0, Some(PASSWORD_EXPIRED | CHANGE_AFTER_RESET)) | (INVALID_CREDENTIALS, Some(PASSWORD_EXPIRED)) => {
             PasswordCheck::RightButMustChange
         }
         (0, _) => PasswordCheck::Right,
-        _ if status.expired => PasswordCheck::Barred(BarredReason::Expired),
         (_, Some(ACCOUNT_LOCKED)) | (CONSTRAINT_VIOLATION, _) => PasswordCheck::Barred(BarredReason::Locked),
         // OpenLDAP tells of a lock only with ppolicy_use_lockout.
         (INVALID_CREDENTIALS, _) if status.locked => PasswordCheck::Barred(BarredReason::Locked),
@@ -104,6 +104,10 @@ pub(super) async fn reset(
     new: &Password,
     must_change: bool,
 ) -> Result<(), LdapRequestError> {
+    // The mark that the filter finds may be part of the old hash.
+    if user.state.status.disabled && connection.schema().custom_filters.enabled.is_some() {
+        return Err(LdapRequestError::Reason(DirectoryErrorKind::AccountDisabled));
+    }
     server.ensure_resettable(connection, &user.entry).await?;
     let outcome = set_ignoring_min_age(server, connection, user, new).await;
     name_tokens::explain_refusal(outcome, connection, user, new).await?;
@@ -124,8 +128,8 @@ pub(super) async fn reset(
                 fault = ?error,
                 "a password was set, but not whether it must be changed; see passquorum directory check"
             );
-            // A temporary password that lasts is not what was asked for.
-            if must_change { Err(LdapRequestError::NoResponse) } else { Ok(()) }
+            // The password is in force. Reading the state back shows whether the mark is.
+            Ok(())
         }
     }
 }

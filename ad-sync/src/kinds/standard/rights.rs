@@ -13,7 +13,7 @@ use passquorum_domain::directory::{DirectoryKind, RulesSource};
 use passquorum_domain::ports::{AccessRight, RightStatus, RightsReport};
 
 pub(super) const NO_SUCH_ATTRIBUTE: u32 = 16;
-const UNDEFINED_ATTRIBUTE: u32 = 17;
+pub(super) const UNDEFINED_ATTRIBUTE: u32 = 17;
 const INSUFFICIENT_ACCESS_RIGHTS: u32 = 50;
 /// A text that is nobody's password.
 pub(super) const PROBE_VALUE: &str = "passquorum checks a right";

@@ -25,6 +25,8 @@ pub(crate) struct ServerPolicy {
     pub(crate) lockout: Option<DomainLockout>,
     /// `None` if a lock lasts until an administrator ends it.
     pub(crate) lock_duration: Option<Span>,
+    /// An account is locked this long after its last bind, until it gets a new password.
+    pub(crate) max_idle: Option<Span>,
     /// Whether the server obeys the mark that a password must be changed.
     pub(crate) enforces_must_change: bool,
     pub(crate) users_may_change: bool,
@@ -44,6 +46,7 @@ impl ServerPolicy {
         maximum_age: None,
         lockout: None,
         lock_duration: None,
+        max_idle: None,
         enforces_must_change: true,
         users_may_change: true,
         forbids_resets: false,

@@ -22,7 +22,12 @@ const PASSWORD_COPIES: [(&str, &str, &str); 4] = [
     ("krbPrincipalKey", "krbPrincipalAux", "smbkrb5pwd"),
 ];
 
-pub(super) fn apply_shadow_dates(connection: &LdapConnection, user: &LdapEntry, state: &mut AccountState, now: Timestamp) {
+pub(super) fn apply_shadow_dates(
+    connection: &LdapConnection,
+    user: &LdapEntry,
+    state: &mut AccountState,
+    now: Timestamp,
+) {
     let date = |attribute| parse_positive(user, attribute).map(|days| Timestamp(Span::days(days).0));
     state.status.expired |= date("shadowExpire").is_some_and(|end| end <= now);
     let max_days = parse_positive(user, "shadowMax").filter(|days| *days < UNLIMITED_DAYS);
@@ -35,15 +40,24 @@ pub(super) fn apply_shadow_dates(connection: &LdapConnection, user: &LdapEntry, 
 }
 
 /// Several users must have been read with their `objectGUID`.
-pub(super) async fn apply_disabled_filter(connection: &LdapConnection, users: &[LdapEntry], states: &mut [AccountState]) -> Result<(), LdapRequestError> {
+pub(super) async fn apply_disabled_filter(
+    connection: &LdapConnection,
+    users: &[LdapEntry],
+    states: &mut [AccountState],
+) -> Result<(), LdapRequestError> {
     let Some(is_enabled) = &connection.schema().custom_filters.enabled else { return Ok(()) };
     let mut enabled = Vec::new();
     for batch in users.chunks(BATCH_SIZE.into()) {
         if let [user] = batch {
             enabled.extend(connection.read(user.dn(), is_enabled, &["1.1"]).await?);
         } else {
-            let filter = filter::among(connection.schema(), batch.iter().filter_map(LdapEntry::guid), is_enabled);
-            enabled.extend(connection.search(connection.domain(), Scope::Subtree, &filter, &["1.1"], BATCH_SIZE.into()).await?);
+            let filter =
+                filter::among(connection.schema(), batch.iter().filter_map(LdapEntry::guid), is_enabled);
+            enabled.extend(
+                connection
+                    .search(connection.domain(), Scope::Subtree, &filter, &["1.1"], BATCH_SIZE.into())
+                    .await?,
+            );
         }
     }
     let enabled: BTreeSet<_> = enabled.iter().map(LdapEntry::dn).collect();
@@ -54,7 +68,10 @@ pub(super) async fn apply_disabled_filter(connection: &LdapConnection, users: &[
 }
 
 /// What `directory check` says about the users below `base`.
-pub(super) async fn warnings(connection: &LdapConnection, base: &str) -> Result<Vec<String>, LdapRequestError> {
+pub(super) async fn warnings(
+    connection: &LdapConnection,
+    base: &str,
+) -> Result<Vec<String>, LdapRequestError> {
     let schema = connection.schema();
     let is_openldap = schema.kind == DirectoryKind::Openldap;
     let mut warnings = Vec::new();
@@ -76,7 +93,11 @@ pub(super) async fn warnings(connection: &LdapConnection, base: &str) -> Result<
     Ok(warnings)
 }
 
-async fn has_user(connection: &LdapConnection, base: &str, condition: String) -> Result<bool, LdapRequestError> {
+async fn has_user(
+    connection: &LdapConnection,
+    base: &str,
+    condition: String,
+) -> Result<bool, LdapRequestError> {
     let filter = filter::users_where(connection.schema(), &[condition]);
     match connection.search(base, Scope::Subtree, &filter, &["1.1"], 1).await {
         // The check of the rights reports an account that may not search.

@@ -137,7 +137,11 @@ fn parse_attribute(text: &str) -> Result<String, String> {
 }
 
 fn parse_dn(text: &str) -> Result<DistinguishedName, String> {
-    DistinguishedName::parse(text).map_err(|problem| problem.to_string())
+    let name = DistinguishedName::parse(text).map_err(|problem| problem.to_string())?;
+    match name.syntax_error() {
+        Some(_) => Err(r"use one DN without LDAP://, and write a comma within a name as \,".to_owned()),
+        None => Ok(name),
+    }
 }
 
 /// `directory points`.

@@ -62,6 +62,10 @@ impl DirectoryProvider for ReadOnlyDirectories {
         Ok(directory)
     }
 
+    fn netbios_name(&self, connection: &DomainConnection) -> Option<String> {
+        self.inner.netbios_name(connection)
+    }
+
     async fn test_connection(&self, connection: &DomainConnection) -> Result<()> {
         self.inner.test_connection(connection).await
     }

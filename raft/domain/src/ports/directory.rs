@@ -92,6 +92,8 @@ pub struct UserFilter {
     pub foreign_value_in: Option<String>,
     /// Whether to find out when their passwords were set and expire, which costs the controller work for each user.
     pub with_expiry: bool,
+    /// Whether to read which accounts are disabled.
+    pub with_disabled_flag: bool,
     /// Whether to read the values in which operators search.
     pub with_search_values: bool,
 }
@@ -430,6 +432,11 @@ pub trait DirectoryProvider: Send + Sync {
     /// As [`Self::test_connection`], with causes and remedies. Any finding above a note is a failure.
     async fn diagnose(&self, connection: &DomainConnection) -> Vec<Finding> {
         DirectoryProbe::from_check(self.test_connection(connection).await).findings(&connection.alias)
+    }
+
+    /// The NetBIOS name of the connection's domain, once a probe of this node has read it.
+    fn netbios_name(&self, _: &DomainConnection) -> Option<String> {
+        None
     }
 
     /// Finds a domain by its DNS name or by one of its controllers. It sends no credentials.

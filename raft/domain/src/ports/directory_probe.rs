@@ -68,6 +68,7 @@ pub struct DirectoryProbe {
     pub account_expires: Option<Timestamp>,
     pub password_expires: Option<Timestamp>,
     pub lockout_window: Option<Span>,
+    pub netbios_name: Option<String>,
 }
 
 impl DirectoryProbe {

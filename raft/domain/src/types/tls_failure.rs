@@ -26,10 +26,28 @@ pub enum TlsFailure {
     NotTls,
     #[error("it demands a TLS client certificate")]
     ClientCertificate,
+    #[error("the file of the client certificate cannot be used: {0}")]
+    ClientCertificateFile(ClientCertificateError),
     #[error("it asks for a TLS client certificate and then closes the connection")]
     ClosedAfterCertificateRequest,
     #[error("it answers, but no encrypted connection (TLS) can be established")]
     Other,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
+pub enum ClientCertificateError {
+    #[error("its path is not absolute")]
+    RelativePath,
+    #[error("{0}")]
+    Unreadable(std::io::ErrorKind),
+    #[error("it has no X.509 v3 certificate in PEM")]
+    NoCertificate,
+    #[error("it has no unencrypted private key")]
+    NoKey,
+    #[error("its key does not belong to its first certificate")]
+    KeyMismatch,
+    #[error("its key is not RSA with 2,048 to 4,096 bits, P-256, P-384 or Ed25519")]
+    UnsupportedKey,
 }
 
 impl TlsFailure {
@@ -42,6 +60,7 @@ impl TlsFailure {
                 | Self::NoCommonCipher
                 | Self::NotTls
                 | Self::ClientCertificate
+                | Self::ClientCertificateFile(_)
                 | Self::ClosedAfterCertificateRequest
                 | Self::Other
         )
@@ -71,6 +90,9 @@ impl TlsFailure {
                 "Enable TLS 1.2 or 1.3 on the server, with ECDHE and AES-GCM or ChaCha20."
             }
             Self::NotTls => "Use the server's TLS port, or StartTLS on this one.",
+            Self::ClientCertificateFile(_) => {
+                "Put the certificate and its key into that file on each node, and let the service read it."
+            }
             Self::ClientCertificate => {
                 "Let the server accept the nodes without a client certificate. A connection to a directory can present \
                  one: passquorum connection set --client-certificate FILE."

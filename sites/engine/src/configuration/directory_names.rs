@@ -121,7 +121,7 @@ fn referenced_entries(config: &RealmConfig, connection: &DomainConnection) -> Ve
 }
 
 /// Each attribute's name, and what uses it.
-fn referenced_attributes(config: &RealmConfig, connection: &DomainConnection) -> Vec<(String, String)> {
+pub fn referenced_attributes(config: &RealmConfig, connection: &DomainConnection) -> Vec<(String, String)> {
     if !connection.has_users() {
         return Vec::new();
     }

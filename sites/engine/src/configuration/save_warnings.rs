@@ -31,7 +31,9 @@ pub async fn warnings(ports: &Ports, current: &RealmConfig, next: &RealmConfig) 
     messages.extend(next.policies.iter().flat_map(|policy| method_warnings(current, next, policy)));
     messages.extend(attack_path_warnings(ports, current, next));
     messages.extend(super::password_warnings::list_added(current, next));
-    messages.extend(super::connected_systems::warnings(current, next));
+    messages.extend(super::connected_systems::warnings(ports, current, next).await);
+    let known = link_warnings(current);
+    messages.extend(link_warnings(next).into_iter().filter(|warning| !known.contains(warning)));
     messages.extend(passkey_domain_warning(ports, current, next).await);
     let is_new = |issuer: &&OidcIssuer| current.unassured_issuers().all(|existing| existing != *issuer);
     let unassured =
@@ -69,6 +71,20 @@ pub async fn warnings(ports: &Ports, current: &RealmConfig, next: &RealmConfig) 
 pub fn attack_path_warnings(ports: &Ports, current: &RealmConfig, next: &RealmConfig) -> Vec<String> {
     let level = ports.consensus.local_state().level();
     super::attack_paths::review::warnings(current, next, level, ports.now())
+}
+
+fn link_warnings(config: &RealmConfig) -> Vec<String> {
+    let mut messages = Vec::new();
+    for policy in config.policies.iter().filter(|policy| policy.first_password.enabled) {
+        let connections = policy.scope.iter().filter_map(|scope| config.connection(scope.connection));
+        messages.extend(connections.filter(|connection| !connection.kind().is_windows_domain()).map(|connection| {
+            format!(
+                "The policy {} sends no links for a first password to users of {}: only Active Directory shows that an account is unused. Give them a passcode.",
+                policy.name, connection.alias
+            )
+        }));
+    }
+    messages
 }
 
 /// Warns when a policy begins to refuse resets that it allowed.

@@ -87,7 +87,7 @@ pub async fn list_users(
     let ports = &context.app.ports;
     let config = ports.current_config().await?;
     let (connections, text) = match input.trim().split_once('\\') {
-        Some((domain, text)) => (config.resolve_domain(domain), text),
+        Some((domain, text)) => (users::resolve_domain(ports, &config, domain), text),
         None => (config.user_connections().collect(), input),
     };
     let Ok([quick, slow]) = PersonQuery::for_operator(text) else { return Ok(None) };

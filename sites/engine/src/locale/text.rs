@@ -44,6 +44,7 @@ pub const STEP_NOT_DONE: MessageKey = MessageKey("step-not-done");
 pub const PROFILE_CHANGED: MessageKey = MessageKey("profile-changed");
 pub const ATTEMPT_UNSURE: MessageKey = MessageKey("attempt-unsure");
 pub const TICKET_UNSURE: MessageKey = MessageKey("ticket-unsure");
+pub const INTERNATIONAL_DOMAIN: MessageKey = MessageKey("international-domain");
 pub const NOT_AN_ADDRESS: MessageKey = MessageKey("not-an-address");
 pub const NOT_A_PRIVATE_ADDRESS: MessageKey = MessageKey("not-a-private-address");
 pub const QUESTIONS_FIRST: MessageKey = MessageKey("questions-first");

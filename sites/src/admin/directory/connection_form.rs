@@ -75,8 +75,10 @@ fn ldaps_sections(current: Option<&LdapsSettings>) -> [FormSection; 3] {
     controllers.push(setting_inputs::custom_input("", &settings::SEARCH_BASE, InputControl::Line(base)));
     controllers.extend(inputs(settings::PUSH_SITES));
     controllers.extend(inputs(settings::PROTECTED_GROUPS));
+    controllers.extend(inputs(settings::ACCOUNT_FILTERS));
     let mut trust = inputs(settings::TRUSTED_CAS);
     trust.push(ca_file_input("PEM, DER or PKCS#7. Its certificates are added to the trusted CAs."));
+    trust.extend(inputs(settings::CLIENT_CERTIFICATE));
     let mut account = inputs(settings::ACCESS_ACCOUNT);
     account.push(setting_inputs::custom_input("", &settings::BIND_PASSWORD, InputControl::Secret(None)));
     [
@@ -163,6 +165,9 @@ fn read_ldaps(
         push_sites: Vec::new(),
         kind: Default::default(),
         passwords_only: false,
+        user_filter: None,
+        disabled_filter: None,
+        client_certificate: None,
         protected_groups: Vec::new(),
     };
     let plain = [
@@ -170,6 +175,8 @@ fn read_ldaps(
         settings::CONTROLLER_SETTINGS,
         settings::PUSH_SITES,
         settings::PROTECTED_GROUPS,
+        settings::ACCOUNT_FILTERS,
+        settings::CLIENT_CERTIFICATE,
         settings::TRUSTED_CAS,
         settings::ACCESS_ACCOUNT,
     ]

@@ -140,7 +140,7 @@ pub(super) fn closest_preset(policy: &ManagementPolicy) -> PolicyPreset {
 /// The form of a domain, without the settings that no first day needs.
 fn domain_sections(connection: Option<&DomainConnection>, kind: DirectoryKind) -> Vec<FormSection> {
     let is_needless = |input: &EditInput| {
-        ["former_profile_attribute", "push_sites", "passwords_only", "protected_groups"]
+        ["former_profile_attribute", "push_sites", "passwords_only", "protected_groups", "disabled_filter"]
             .contains(&input.name.as_str())
             && input.initial_value().is_none_or(|value| value.is_empty())
     };

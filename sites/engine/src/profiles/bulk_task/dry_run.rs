@@ -81,7 +81,8 @@ pub async fn dry_run(
     }
     let mut matched = BTreeMap::new();
     let mut skipped = Vec::new();
-    let find = async |input: String| (find_by_name(&*directory, &config, connection, &input).await, input);
+    let find =
+        async |input: String| (find_by_name(ports, &*directory, &config, connection, &input).await, input);
     let mut found = stream::iter(selection.names.clone()).map(find).buffered(CONCURRENT_USERS);
     while let Some((user, input)) = found.next().await {
         match user? {
@@ -124,6 +125,7 @@ pub async fn dry_run(
 
 /// The user with this name, or why there is none.
 async fn find_by_name(
+    ports: &Ports,
     directory: &dyn Directory,
     config: &RealmConfig,
     connection: &DomainConnection,
@@ -132,7 +134,8 @@ async fn find_by_name(
     let Ok(name) = LoginName::parse(input) else {
         return Ok(Err("This is not a logon name, user principal name or email address."));
     };
-    let is_this_domain = |domain| config.resolve_domain(domain).iter().any(|other| other.id == connection.id);
+    let is_this_domain =
+        |domain| users::resolve_domain(ports, config, domain).iter().any(|other| other.id == connection.id);
     if !name.domain().is_none_or(is_this_domain) {
         return Ok(Err("This name belongs to another domain."));
     }

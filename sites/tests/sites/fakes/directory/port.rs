@@ -19,7 +19,7 @@ use std::collections::{BTreeMap, BTreeSet};
 impl Directory for FakeDirectory {
     async fn strictest_lockout(&self) -> Result<Option<DomainLockout>, DirectoryError> {
         self.reach("read password rules")?;
-        Ok(Some(DomainLockout { threshold: 5, window: Span::minutes(30) }))
+        Ok(Some(DomainLockout::new(5, Some(Span::minutes(30)))))
     }
 
     async fn account_use(&self, user: &UserRef) -> Result<AccountUse, DirectoryError> {
@@ -208,6 +208,7 @@ impl Directory for FakeDirectory {
             created: user.created,
             password_expires: user.password_expires.filter(|_| filter.with_expiry),
             password_set: user.record.password_set.filter(|_| filter.with_expiry),
+            is_disabled: filter.with_disabled_flag && user.record.status.disabled,
             search_values: (filter.search_attributes().into_iter())
                 .filter_map(|name| {
                     let own = user.record.attribute(name).map(str::to_owned);
