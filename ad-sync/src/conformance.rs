@@ -45,6 +45,8 @@ pub struct DirectoryFixture {
     /// An ordinary user whom the suite locks out.
     pub lockable: FixtureUser,
     pub disabled: FixtureUser,
+    /// False if the server has no mark for disabled accounts.
+    pub can_disable: bool,
     /// A user whose UPN is the email address of this user and of another.
     pub strict: FixtureUser,
     /// A member of `inner_group` only.

@@ -184,6 +184,13 @@ impl LdapConnection {
         self.root.password_policy
     }
 
+    /// Whether this is OpenLDAP without the overlay ppolicy. A root entry that hides its controls says nothing about that.
+    pub(crate) async fn lacks_ppolicy(&self) -> Result<bool, LdapRequestError> {
+        Ok(self.schema().kind == DirectoryKind::Openldap
+            && !self.offers_password_policy()
+            && self.read("", "(supportedControl=*)", &["1.1"]).await?.is_some())
+    }
+
     fn policy_control(&self) -> Vec<RawControl> {
         Vec::from_iter(self.offers_password_policy().then(|| RawControl {
             ctype: PASSWORD_POLICY_OID.to_owned(),

@@ -88,6 +88,11 @@ impl ConformanceSuite<'_> {
     }
 
     pub(super) async fn check_disabled(&self) -> ConformanceResult {
+        if !self.fixture.can_disable {
+            return Ok(ConformanceOutcome::Skipped(
+                "without the overlay ppolicy the test cannot disable a user; try the filter for disabled accounts by hand",
+            ));
+        }
         let fixture_user = &self.fixture.disabled;
         let user = self.find_user(fixture_user).await?;
         let rule = "a disabled account is found, and cannot log on";

@@ -145,9 +145,7 @@ impl StandardServer for OpenLdap {
         let Some(database) =
             settings.iter().find(|entry| entry.texts("olcSuffix").iter().any(is_user_suffix))
         else {
-            // A root entry that hides its controls says nothing about the overlay.
-            let lacks_overlay = !connection.offers_password_policy()
-                && connection.read("", "(supportedControl=*)", &["1.1"]).await?.is_some();
+            let lacks_overlay = connection.lacks_ppolicy().await?;
             return Ok(if lacks_overlay { absent_policy() } else { ServerPolicy::UNREADABLE });
         };
         let policy_under = |parent: &str| {

@@ -272,7 +272,7 @@ impl TestAccounts for StandardDialect {
             self.reset_password(connection, guid, new, ResetOptions { unlock: false, must_change: false })
                 .await?;
         }
-        if user.is_disabled {
+        if user.is_disabled && !connection.lacks_ppolicy().await? {
             connection.modify(dn, vec![self.0.change_to_disable()], Vec::new()).await?;
         }
         Ok(())

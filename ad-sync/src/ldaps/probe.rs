@@ -67,6 +67,9 @@ impl LdapsDirectory {
                         self.read_dates(&connection, with_lockout, &mut probe).await;
                         probe.netbios_name = read_netbios_name(&connection).await;
                     }
+                    if !probe.works() || probe.lacks_locks {
+                        probe.lacks_locks = connection.lacks_ppolicy().await.unwrap_or(false);
+                    }
                     probe.serving.push(dc);
                 }
                 Err(failure) => probe.failures.push(failure),

@@ -129,6 +129,11 @@ impl TestObjects<'_> {
                 dialect.describe_server(&connection).await
             })
             .await?;
+        let lacks_ppolicy =
+            self.run_setup_step("read the root entry", |connection| async move {
+                connection.lacks_ppolicy().await
+            })
+            .await?;
         let mut seed = [0; 32];
         let mut name = [0; 4];
         request.entropy.fill(&mut seed);
@@ -184,6 +189,7 @@ impl TestObjects<'_> {
             protected: is_protected.then_some(protected),
             shared_email,
             strict_rules: None,
+            can_disable: !lacks_ppolicy,
             is_microsoft: dialect.schema().is_microsoft(),
             list_base: Some(self.ou.clone()),
             // A profile is stored in base64, behind a short head.

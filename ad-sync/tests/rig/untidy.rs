@@ -1,6 +1,6 @@
 //! Runs the conformance suite on a hardened domain, on OpenLDAP as Debian installs it, and on a provider with a consumer.
 
-use crate::connections::{PLAIN, open, people, rights};
+use crate::connections::{PLAIN, open, people, rights, selftest};
 use crate::domain_controller::{BASE, DomainController};
 use crate::ldap_server::{LdapServer, ReplicatedLdap};
 use crate::logons::{Situation, results_agree_with_binds};
@@ -89,6 +89,11 @@ async fn openldap_as_debian_installs_it_conforms() {
     }
     assert!(!server.bind_works("heidi", NEW).await);
     results_agree_with_binds(&server, directory, &[Situation::NoForcedChange]).await;
+
+    assert!(directory.probe(false).await.lacks_locks);
+    let creator = format!("cn=admin,{}", crate::connections::BASE);
+    let skipped = selftest(&server.settings(), &creator, "Root-Passw0rd-rig1").await;
+    assert_eq!(skipped, [without_policy.as_slice(), &["disabled account", "missing right"]].concat());
 }
 
 #[tokio::test]
@@ -102,6 +107,7 @@ async fn a_provider_with_a_consumer_conforms() {
     let directory = open_both(&pair.provider, &pair.consumer);
     let skipped = conformance::verify(directory.as_ref(), &openldap_fixture(10, 5)).await.unwrap();
     assert_eq!(skipped, ["fine-grained rules", "profile versions", "minimum age"]);
+    assert!(!directory.probe(false).await.lacks_locks);
 
     let directory = open_both(&pair.consumer, &pair.provider);
     let directory = directory.as_ref();

@@ -62,6 +62,7 @@ pub(crate) fn fixture(layout: &Layout<'_>) -> DirectoryFixture {
         inner_group: group("SSPR-Staff"),
         primary_group: Some(dn(layout.primary_group)),
         is_microsoft: true,
+        can_disable: true,
         other_group: dn(layout.admins),
         rules: rules(RulesSource::Domain, 8),
         strict_rules: Some(rules(RulesSource::Pso(pso), 16)),

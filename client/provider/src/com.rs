@@ -18,6 +18,7 @@ pub(crate) fn catch_panic<T>(work: impl FnOnce() -> Result<T>) -> Result<T> {
 }
 
 /// Calls a method and keeps its code. The bindings would turn `S_FALSE` into `S_OK`, so it travels as an `Err`.
+/// Getters do not use this: with an `Err` the bindings would report success and leave the value unwritten.
 macro_rules! forward {
     ($object:expr, $method:ident $(, $argument:expr)*) => {{
         let object = $object;

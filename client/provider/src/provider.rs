@@ -95,12 +95,13 @@ impl CredentialProvider {
                     .and(write_out(default, CREDENTIAL_PROVIDER_NO_DEFAULT))
                     .and(write_out(logs_on, false.into()));
             };
-            inner.GetCredentialCount(count, default, logs_on)?;
-            if count.as_ref() == Some(&0) {
+            let result = forward!(inner, GetCredentialCount, count, default, logs_on);
+            let has_failed = result.as_ref().is_err_and(|error| error.code().is_err());
+            if !has_failed && count.as_ref() == Some(&0) {
                 filter::record_success();
             }
+            result
         }
-        Ok(())
     }
 
     fn tile(&self, index: u32) -> Result<ICredentialProviderCredential> {

@@ -124,7 +124,12 @@ macro_rules! tile_methods {
             }
 
             fn SetSelected(&self) -> Result<BOOL> {
-                self.0.inner.as_ref().map_or(Ok(false.into()), |inner| unsafe { inner.SetSelected() })
+                let mut logs_on = BOOL::from(false);
+                if let Some(inner) = &self.0.inner {
+                    // Windows takes any code but `S_OK` to mean that the tile was not selected.
+                    unsafe { forward!(inner, SetSelected, &raw mut logs_on) }?;
+                }
+                Ok(logs_on)
             }
 
             fn SetDeselected(&self) -> Result<()> {

@@ -42,6 +42,7 @@ pub struct RealmDirectories {
     container: Mutex<Option<CachedContainer>>,
     /// By the DNS name of the domain.
     netbios_names: Mutex<BTreeMap<String, String>>,
+    lacks_locks: Mutex<BTreeMap<ConnectionId, bool>>,
     controller_domains: Mutex<BTreeMap<ConnectionId, Arc<ControllerDomain>>>,
 }
 
@@ -86,6 +87,7 @@ impl RealmDirectories {
             cache,
             container,
             netbios_names: Mutex::default(),
+            lacks_locks: Mutex::default(),
             controller_domains,
         }
     }
@@ -218,6 +220,10 @@ impl RealmDirectories {
             self.pauses.set_lockout_window(connection.id, window);
         }
         if probe.works() && self.is_saved(connection) {
+            self.lacks_locks
+                .lock()
+                .unwrap_or_else(PoisonError::into_inner)
+                .insert(connection.id, probe.lacks_locks);
             self.consensus
                 .board()
                 .set_expiries(&board_source(connection.id), probe.expiries(&connection.alias));
@@ -332,6 +338,10 @@ impl DirectoryProvider for RealmDirectories {
 
     async fn test_connection(&self, connection: &DomainConnection) -> Result<(), DirectoryError> {
         self.connect(connection)?.check_connection().await
+    }
+
+    fn lacks_locks(&self, connection: ConnectionId) -> bool {
+        self.lacks_locks.lock().unwrap_or_else(PoisonError::into_inner).get(&connection) == Some(&true)
     }
 
     fn netbios_name(&self, connection: &DomainConnection) -> Option<String> {

@@ -157,6 +157,10 @@ impl DirectoryProvider for InstrumentedDirectories {
         Ok(Arc::new(InstrumentedDirectory { inner, resets, metrics: Arc::clone(&self.metrics) }))
     }
 
+    fn lacks_locks(&self, connection: ConnectionId) -> bool {
+        self.inner.lacks_locks(connection)
+    }
+
     fn netbios_name(&self, connection: &DomainConnection) -> Option<String> {
         self.inner.netbios_name(connection)
     }

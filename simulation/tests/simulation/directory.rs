@@ -114,6 +114,7 @@ async fn the_simulated_directory_conforms() {
         inner_group: group("Staff"),
         primary_group: Some(group("Domain Users")),
         is_microsoft: true,
+        can_disable: true,
         other_group: group("Admins"),
         rules: rules(RulesSource::Domain, 8),
         strict_rules: Some(rules(RulesSource::Pso(dn("CN=Strict,DC=sim,DC=example")), 16)),

@@ -40,6 +40,17 @@ impl PhoneNumber {
         Self::parse(text, provider.country_code)?.check_allowed(provider)
     }
 
+    /// The first usable number in sorted order, since servers return values in any order. Otherwise the error of the first text.
+    #[must_use]
+    pub fn first_usable(
+        texts: &[String],
+        provider: &MessageProvider,
+    ) -> Option<Result<Self, PhoneNumberError>> {
+        let mut sorted = Vec::from_iter(texts);
+        sorted.sort();
+        sorted.into_iter().map(|text| Self::for_provider(text, provider)).min_by_key(Result::is_err)
+    }
+
     /// Reads [`Self::canonical`] back. A code has reached a registered number, so no numbering plan overrules it.
     pub fn from_canonical(canonical: &str, provider: &MessageProvider) -> Result<Self, PhoneNumberError> {
         let number = canonical.strip_prefix('+').ok_or(PhoneNumberError::Malformed)?;
@@ -204,6 +215,20 @@ mod tests {
         ] {
             assert_eq!(PhoneNumber::parse(text, Some(country)), Err(cause), "{text}");
         }
+    }
+
+    #[test]
+    fn the_first_usable_number_in_sorted_order_is_chosen() {
+        let mut provider = ProviderTemplate::TwilioSms.to_provider("sms".parse().unwrap());
+        provider.allowed_prefixes = vec!["+49".into()];
+        let mut texts = ["+491715550199", "+49", "+12025550143", "+491715550108"].map(str::to_owned);
+        for _ in 0..texts.len() {
+            texts.rotate_left(1);
+            let number = PhoneNumber::first_usable(&texts, &provider).unwrap().unwrap();
+            assert_eq!(number.canonical(), "+491715550108");
+        }
+        let unusable = PhoneNumber::first_usable(&["+49".to_owned()], &provider);
+        assert_eq!(unusable, Some(Err(PhoneNumberError::InvalidLength)));
     }
 
     #[test]

@@ -5,7 +5,7 @@ use crate::calendar::Calendar;
 use crate::query::ReportQuery;
 use crate::table::ReportCell;
 use passquorum_domain::config::{PersonalData, RealmConfig};
-use passquorum_domain::ports::history::{CensusUser, HistoryEntry, HistoryFilter};
+use passquorum_domain::ports::history::{CensusRegistration, CensusUser, HistoryEntry, HistoryFilter};
 use passquorum_domain::types::ids::{ConnectionId, KeyedHash};
 use passquorum_domain::types::time::Timestamp;
 use std::collections::{BTreeMap, HashMap};
@@ -73,10 +73,11 @@ impl<'a> UserList<'a> {
         missed.map(|connection| connection.alias.clone()).collect()
     }
 
-    /// The selected users who are still in the directory, by name.
+    /// The selected users who are still in the directory and not disabled, by name.
     pub(crate) fn current_users(&self) -> Vec<&CensusUser> {
         let is_included = |user: &&CensusUser| {
             self.census_times.get(&user.connection) == Some(&user.seen)
+                && user.registration != CensusRegistration::Disabled
                 && self.query.person.is_none_or(|person| user.subject == person)
         };
         let selected = self.users.values().filter_map(|(user, is_selected)| is_selected.then_some(user));

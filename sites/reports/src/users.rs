@@ -18,6 +18,7 @@ fn user_row(user_list: &UserList<'_>, user: &CensusUser) -> Vec<ReportCell> {
         (_, CensusRegistration::Missing) => "Must register",
         (_, CensusRegistration::Outdated) => "Must update",
         (_, CensusRegistration::Current) => "Registered",
+        (_, CensusRegistration::Disabled) => "Disabled",
     };
     vec![
         user_list.name_cell(user.subject),

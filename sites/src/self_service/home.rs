@@ -38,14 +38,14 @@ struct HomePage {
 }
 
 /// The title of a workflow's tile, unless an administrator has named the workflow.
-fn tile_title(workflow: &Workflow) -> Option<MessageKey> {
+fn tile_title(workflow: &Workflow, has_locks: bool) -> Option<MessageKey> {
     let defaults = Workflow::defaults(|| WorkflowId(uuid::Uuid::nil()));
     defaults.iter().find(|built_in| {
         (built_in.kind, &built_in.name, &built_in.names) == (workflow.kind, &workflow.name, &workflow.names)
     })?;
     let unlocks = |step: &Activity| matches!(step, Activity::ResetPassword(reset) if reset.unlock);
     match workflow.kind {
-        WorkflowKind::ForgotPassword if workflow.activities.iter().any(unlocks) => {
+        WorkflowKind::ForgotPassword if has_locks && workflow.activities.iter().any(unlocks) => {
             Some(MessageKey("home-reset"))
         }
         WorkflowKind::ManagePasswords => Some(MessageKey("home-change")),
@@ -68,8 +68,12 @@ pub(super) async fn show_home(
         name: request.localize(&workflow.name, &workflow.names),
         description: request.localize(&workflow.description, &workflow.descriptions),
     };
+    let scopes = || policies().flat_map(|policy| &policy.scope);
+    let has_locks = scopes().next().is_none()
+        || scopes().any(|scope| !context.app.ports.directories.lacks_locks(scope.connection));
     let offered = TASK_SLUGS.iter().filter(|(kind, _)| context.entry_point.offers(*kind));
     let offered = offered
+        .filter(|(kind, _)| has_locks || *kind != WorkflowKind::UnlockAccount)
         .filter_map(|(kind, slug)| Some((policies().find_map(|policy| policy.workflow(*kind))?, *slug)));
     let mut built_in: Vec<_> = offered.filter(|(workflow, _)| !workflow.hidden).collect();
 
@@ -81,7 +85,7 @@ pub(super) async fn show_home(
         let (workflow, slug) = built_in.remove(index);
         let mut task = link(workflow, slug);
         // A logon screen keeps the words of the link that the user has just followed.
-        if let Some(title) = tile_title(workflow).filter(|_| !page.is_logon_screen()) {
+        if let Some(title) = tile_title(workflow, has_locks).filter(|_| !page.is_logon_screen()) {
             task.name = page.t(title.0);
         }
         tiles.push((icon, task));
@@ -91,7 +95,7 @@ pub(super) async fn show_home(
     };
     let is_duplicate = |workflow: &Workflow| {
         workflow.kind == WorkflowKind::ManageProfile
-            && tile_title(workflow).is_some()
+            && tile_title(workflow, has_locks).is_some()
             && policies().all(|policy| steps(policy, workflow.kind) == steps(policy, WorkflowKind::Register))
     };
     let other_tasks = built_in.into_iter().filter(|(workflow, _)| !is_duplicate(workflow));

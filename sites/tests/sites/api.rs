@@ -5,6 +5,7 @@
 mod backups;
 mod bundles;
 mod connected_systems;
+mod connection_fields;
 mod directory;
 mod factors;
 mod first_password;

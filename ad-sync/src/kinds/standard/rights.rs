@@ -9,7 +9,7 @@ use crate::kinds::sampled_rights::{RightsSample, SampledUser};
 use crate::users::attributes::required_reads;
 use crate::users::dialect::{LdapDialect, ResponseOrigin, RightsCheckParams};
 use futures::future::join_all;
-use passquorum_domain::directory::{DirectoryKind, RulesSource};
+use passquorum_domain::directory::RulesSource;
 use passquorum_domain::ports::{AccessRight, RightStatus, RightsReport};
 
 pub(super) const NO_SUCH_ATTRIBUTE: u32 = 16;
@@ -72,9 +72,7 @@ pub(super) async fn check(
     params: &RightsCheckParams<'_>,
 ) -> Result<RightsReport, LdapRequestError> {
     let (mut sample, users) = RightsSample::collect(dialect, connection, origin, params).await?;
-    let has_policies = connection.schema().kind != DirectoryKind::Openldap || connection.offers_password_policy()
-        // A root entry that hides its controls says nothing about the overlay.
-        || connection.read("", "(supportedControl=*)", &["1.1"]).await?.is_none();
+    let has_policies = !connection.lacks_ppolicy().await?;
     let mut reads = required_reads(connection, params);
     let mut writes: Vec<(&str, &str)> = server.written_attributes().to_vec();
     if !has_policies {

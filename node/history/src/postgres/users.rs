@@ -11,14 +11,19 @@ use passquorum_domain::types::time::Timestamp;
 use std::time::SystemTime;
 use tokio_postgres::Client;
 
-const REGISTRATION_STATES: [CensusRegistration; 3] =
-    [CensusRegistration::Missing, CensusRegistration::Outdated, CensusRegistration::Current];
+const REGISTRATION_STATES: [CensusRegistration; 4] = [
+    CensusRegistration::Missing,
+    CensusRegistration::Outdated,
+    CensusRegistration::Current,
+    CensusRegistration::Disabled,
+];
 
 fn registration_name(registration: CensusRegistration) -> &'static str {
     match registration {
         CensusRegistration::Missing => "missing",
         CensusRegistration::Outdated => "outdated",
         CensusRegistration::Current => "current",
+        CensusRegistration::Disabled => "disabled",
     }
 }
 

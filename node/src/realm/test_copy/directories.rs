@@ -62,6 +62,10 @@ impl DirectoryProvider for ReadOnlyDirectories {
         Ok(directory)
     }
 
+    fn lacks_locks(&self, connection: ConnectionId) -> bool {
+        self.inner.lacks_locks(connection)
+    }
+
     fn netbios_name(&self, connection: &DomainConnection) -> Option<String> {
         self.inner.netbios_name(connection)
     }

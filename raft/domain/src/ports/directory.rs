@@ -434,6 +434,11 @@ pub trait DirectoryProvider: Send + Sync {
         DirectoryProbe::from_check(self.test_connection(connection).await).findings(&connection.alias)
     }
 
+    /// Whether a probe of this node has found that the directory cannot lock accounts.
+    fn lacks_locks(&self, _: ConnectionId) -> bool {
+        false
+    }
+
     /// The NetBIOS name of the connection's domain, once a probe of this node has read it.
     fn netbios_name(&self, _: &DomainConnection) -> Option<String> {
         None

@@ -69,6 +69,8 @@ pub struct DirectoryProbe {
     pub password_expires: Option<Timestamp>,
     pub lockout_window: Option<Span>,
     pub netbios_name: Option<String>,
+    /// Whether none of the serving controllers can lock an account.
+    pub lacks_locks: bool,
 }
 
 impl DirectoryProbe {

@@ -68,6 +68,8 @@ pub enum CensusRegistration {
     /// The user's profile was created under other requirements than the present ones.
     Outdated,
     Current,
+    /// The account is disabled. Stored only from feature level 9, since older programs cannot read it.
+    Disabled,
 }
 
 /// Why the history cannot be used now. The text is for administrators and names no secret.

@@ -105,6 +105,7 @@ async fn expire_if_too_old(
         return Ok(PasswordAgeOutcome::CannotChange);
     }
     let change = TicketedChange {
+        account: None,
         actor: Actor::Realm,
         subject: users::subject(ports, user)?,
         standing: users::standing::assess(config, &matches).await?.standing,

@@ -6,6 +6,7 @@ use crate::ports::Ports;
 use crate::profiles::user_count::{self, PolicyCount, UserCount};
 use passquorum_domain::authentication::credential::CredentialKind;
 use passquorum_domain::config::DomainConnection;
+use passquorum_domain::ports::history::CensusRegistration;
 use passquorum_domain::state::daily_task::{PolicyStatistics, UserStatistics};
 use passquorum_domain::types::feature_level::FeatureLevel;
 
@@ -14,7 +15,11 @@ pub(super) async fn count_users(ports: &Ports) -> Result<UserStatistics, AppErro
     let (UserCount { users, unserved, policies, left_out, .. }, census) =
         user_count::take_census(ports, &config).await?;
     let local = ports.consensus.local_state();
-    let served_users = || census.iter().filter(|user| user.policy.is_some());
+    let served_users = || {
+        census
+            .iter()
+            .filter(|user| user.policy.is_some() && user.registration != CensusRegistration::Disabled)
+    };
     let count_with = |kind| {
         (
             kind,

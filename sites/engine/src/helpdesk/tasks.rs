@@ -263,6 +263,7 @@ impl TaskSubmission<'_> {
         Ok(TicketedChange {
             actor,
             subject,
+            account: Some(self.user.record.user.clone()),
             standing: self.user.standing,
             ticket: self.ticket_id()?,
             kind,

@@ -17,8 +17,8 @@ use passquorum_domain::directory::{DistinguishedName, UserId};
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::workflow::WorkflowKind;
 use passquorum_domain::ports::history::{CensusRegistration, CensusUser};
+use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::{ConnectionId, PolicyId};
-use passquorum_domain::types::time::Timestamp;
 use serde::Serialize;
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::time::Duration;
@@ -180,15 +180,16 @@ pub async fn take_census(
     let mut last = None;
     let mut users = BTreeMap::new();
     let started_at = ports.now();
+    let can_store_disabled = ports.has_level(FeatureLevel::NINTH);
     let on_progress = |mut counts: UserCount| {
         // A user whom several connections show comes again if an earlier policy serves them there.
         users.extend(
             counts.census_users.drain(..).map(|user| (user.subject, CensusUser { seen: started_at, ..user })),
         );
-        // An earlier time makes reports treat them like users who have left: only the history names them.
-        let seen = Timestamp(started_at.0.saturating_sub(1));
         for user in counts.disabled_users.drain(..) {
-            users.entry(user.subject).or_insert(CensusUser { seen, ..user });
+            let registration =
+                if can_store_disabled { CensusRegistration::Disabled } else { user.registration };
+            users.entry(user.subject).or_insert(CensusUser { registration, seen: started_at, ..user });
         }
         last = Some(counts);
     };

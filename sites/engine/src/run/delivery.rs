@@ -108,6 +108,7 @@ impl PasswordDelivery {
         let ports = self.ports.clone();
         let tries = SystemTries::load(&ports, &*ports.current_state().await?, self.main, &account.system)?;
         let change = TicketedChange {
+            account: None,
             actor: self.actor.clone(),
             subject: self.subject,
             standing: self.standing,

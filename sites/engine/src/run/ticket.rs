@@ -8,9 +8,11 @@ use crate::methods::revocation;
 use crate::notify::TaskNotification;
 use crate::ports::{Ports, request_state};
 use crate::request_log;
+use crate::users::read_back;
 use crate::users::standing::UserStanding;
 use futures::future::{BoxFuture, OptionFuture, join};
 use passquorum_domain::authentication::session::SessionId;
+use passquorum_domain::directory::UserRef;
 use passquorum_domain::email::EmailAddress;
 use passquorum_domain::ports::{DirectoryError, ExtensionError, RetrySafety, random_uuid};
 use passquorum_domain::state::audit::Actor;
@@ -104,6 +106,8 @@ pub struct TicketedChange {
     pub actor: Actor,
     /// The user whom it concerns.
     pub subject: KeyedHash,
+    /// The account to read back before the outcome is recorded.
+    pub account: Option<UserRef>,
     /// Their standing, as this request has read it.
     pub standing: UserStanding,
     pub ticket: TicketId,
@@ -191,9 +195,11 @@ async fn change_for_run(
     purpose: TicketPurpose,
 ) -> Result<TicketedChange, AppError> {
     let subject = context.subject();
+    let account = context.require_user().ok().cloned();
     Ok(TicketedChange {
         actor: Actor::User(subject),
         subject,
+        account,
         standing: context.standing().await?,
         ticket: context.progress.ticket_id(&context.app.ports, purpose)?,
         kind,
@@ -225,7 +231,7 @@ async fn open_and_execute<T, E: HasErrorCode>(
     change: TicketedChange,
     work: impl Future<Output = Result<T, E>>,
 ) -> Result<TicketedOutcome<T, E>, AppError> {
-    let TicketedChange { actor, subject, standing, ticket, kind, note, notification, run } = change;
+    let TicketedChange { actor, subject, account, standing, ticket, kind, note, notification, run } = change;
     // A helpdesk workflow changes nothing under its own ticket, and may lift the lock of staff.
     let is_by_operator = matches!(actor, Actor::Helpdesk(_)) && kind != TicketKind::HelpdeskWorkflow;
     if standing.is_access_account() || (is_by_operator && standing.may_be_privileged()) {
@@ -248,7 +254,15 @@ async fn open_and_execute<T, E: HasErrorCode>(
     if let Err(error) = &result {
         tracing::warn!(%ticket, %error, "a directory change failed");
     }
-    let outcome = result.as_ref().map(drop).map_err(HasErrorCode::code);
+    let mut outcome = result.as_ref().map(drop).map_err(HasErrorCode::code);
+    if outcome.is_ok()
+        && let Some(account) = &account
+        && read_back::contradicts(&ports, account, kind).await
+    {
+        // A failed ticket would mean that nothing was written, but the change may still replicate.
+        tracing::warn!(%ticket, "the directory accepted a change, but does not show it");
+        outcome = Err(ErrorCode::UnknownOutcome);
+    }
     if let Some(email) = email {
         // The answer to the user does not wait for the email. A node that stops waits only for open tickets, so the email is started before
         // this one is closed.

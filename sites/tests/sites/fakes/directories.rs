@@ -22,6 +22,10 @@ impl DirectoryProvider for OneDomain {
         }
     }
 
+    fn lacks_locks(&self, _: ConnectionId) -> bool {
+        *lock(&self.0.lacks_locks)
+    }
+
     fn netbios_name(&self, connection: &DomainConnection) -> Option<String> {
         (connection.dns_domain()? == "example.com").then(|| "HEADOFFICE".to_owned())
     }

@@ -51,6 +51,7 @@ pub(crate) struct FakeDirectory {
     pub(crate) scans: Mutex<usize>,
     pub(crate) minimum_age: Mutex<Option<Span>>,
     pub(crate) minimum_length: Mutex<u32>,
+    pub(crate) lacks_locks: Mutex<bool>,
     /// Whether users may write the attributes that identify them.
     pub(crate) is_self_written: Mutex<bool>,
     pub(crate) unproven_groups: Mutex<Vec<DistinguishedName>>,
@@ -73,6 +74,7 @@ impl FakeDirectory {
             scans: Mutex::default(),
             minimum_age: Mutex::default(),
             minimum_length: Mutex::new(10),
+            lacks_locks: Mutex::default(),
             is_self_written: Mutex::default(),
             unproven_groups: Mutex::default(),
             slow_by: Mutex::default(),

@@ -3,7 +3,11 @@
 use super::{act, all, configure, find, hilda, named};
 use crate::browser::{ANSWERS, Browser, STEP, register, start};
 use crate::fakes::World;
+use crate::notify::{configure_email, queued_emails};
+use passquorum_domain::email::NoticeRecipients;
 use passquorum_domain::ports::logon_state::LogonState;
+use passquorum_domain::state::audit::AuditEvent;
+use passquorum_domain::state::ticket::TicketResult;
 
 /// How the directory differs from what was written, and what the page then says.
 type Case = (fn(&mut LogonState), &'static str);
@@ -30,6 +34,40 @@ async fn an_unlock_promises_no_logon_that_the_directory_refuses() {
         let html = browser.get(STEP).await.html;
         assert!(html.contains(expected), "{expected}: {html}");
         assert!(!html.contains("has been unlocked") && !html.contains("You can sign in"), "{html}");
+    }
+}
+
+#[tokio::test]
+async fn a_remaining_lock_is_no_success_in_email_or_audit() {
+    let world = World::raised();
+    register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
+    configure_email(&world, NoticeRecipients { user: true, administrators: false });
+    world.directory.edit("alice", |user| user.edit_logon_state = |state| state.status.locked = true);
+    let mut browser = Browser::new(world.node("n1"));
+    start(&mut browser, "unlock-account", "alice").await;
+    browser.post(STEP, &ANSWERS).await;
+    assert!(browser.post(STEP, &[]).await.html.contains("still locked"));
+    let emails = queued_emails(&world);
+    assert!(emails.len() == 1 && emails[0].2.starts_with("Not done: "), "{emails:?}");
+    let state = world.consensus.state();
+    assert!(
+        state
+            .audit()
+            .any(|record| matches!(record.event, AuditEvent::TicketClosed(_, TicketResult::Unknown)))
+    );
+}
+
+#[tokio::test]
+async fn the_start_page_offers_no_unlock_without_locks() {
+    let world = World::raised();
+    let mut browser = Browser::new(world.node("n1"));
+    for lacks_locks in [false, true] {
+        *world.directory.lacks_locks.lock().unwrap() = lacks_locks;
+        let html = browser.get("/self-service/").await.html;
+        assert!(html.contains("start/forgot-password"), "{html}");
+        for offer in ["start/unlock-account", "or unlock my account"] {
+            assert_eq!(html.contains(offer), !lacks_locks, "{offer}: {html}");
+        }
     }
 }
 

@@ -99,12 +99,10 @@ impl RecipientLookup {
         }
         let mut cause = "the user has no phone number".to_owned();
         for attribute in &self.provider.phone_attributes {
-            // Sorted, since servers return values in any order.
-            for text in BTreeSet::from_iter(values.get(attribute).into_iter().flatten()) {
-                match PhoneNumber::for_provider(text, &self.provider) {
-                    Ok(number) => return Ok(number),
-                    Err(error) => cause = format!("the user's {attribute} cannot be used: {error}"),
-                }
+            match values.get(attribute).and_then(|texts| PhoneNumber::first_usable(texts, &self.provider)) {
+                Some(Ok(number)) => return Ok(number),
+                Some(Err(error)) => cause = format!("the user's {attribute} cannot be used: {error}"),
+                None => {}
             }
         }
         Err(cause)

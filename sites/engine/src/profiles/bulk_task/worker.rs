@@ -9,9 +9,10 @@ use crate::error::AppError;
 use crate::methods::guard::ChangePermit;
 use crate::ports::Ports;
 use crate::profiles::profile_store::{self, StoredProfile};
-use crate::users::{self, DirectoryMatch, DirectoryMatches};
+use crate::users::{self, DirectoryMatch, DirectoryMatches, read_back};
 use futures::{StreamExt as _, TryStreamExt as _, stream};
 use passquorum_domain::directory::{ObjectGuid, UserRef};
+use passquorum_domain::ports::logon_state::ExpectedState;
 use passquorum_domain::ports::{DirectoryError, DirectoryErrorKind, RetrySafety};
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::bulk_task::{BulkStatus, BulkStep, BulkTask, UserResult};
@@ -54,11 +55,12 @@ struct BulkWorker<'a> {
     task: &'a BulkTask,
 }
 
-/// Why a change in the directory was not made.
+/// Why a change in the directory does not count as made.
 enum BulkChangeError {
     Directory(DirectoryError),
     /// The change would do harm.
     Skipped(ErrorCode, &'static str),
+    Unconfirmed,
 }
 
 impl From<DirectoryError> for BulkChangeError {
@@ -127,7 +129,11 @@ impl BulkWorker<'_> {
             return Err(BulkChangeError::Skipped(ErrorCode::Forbidden, reason));
         }
         directory.set_must_change(&record.user).await?;
-        Ok(true)
+        let expected = ExpectedState { must_change: true, ..ExpectedState::default() };
+        match read_back::read_state(self.ports, &record.user, expected).await {
+            Some(state) if state.confirms(expected) => Ok(true),
+            _ => Err(BulkChangeError::Unconfirmed),
+        }
     }
 
     /// Returns whether the user had a profile.
@@ -162,6 +168,10 @@ fn to_ticket_result(
     let (code, reason) = match outcome {
         Ok(is_changed) => return Ok(is_changed.then_some(TicketResult::Done)),
         Err(BulkChangeError::Skipped(code, reason)) => (code, reason.to_owned()),
+        Err(BulkChangeError::Unconfirmed) => {
+            let reason = "the directory accepted it, but it could not be confirmed; check the account";
+            (ErrorCode::UnknownOutcome, reason.to_owned())
+        }
         Err(BulkChangeError::Directory(error)) if is_transient(&error) => return Err(error.into()),
         Err(BulkChangeError::Directory(error)) => {
             let reason = if error.retry == RetrySafety::Unknown {
