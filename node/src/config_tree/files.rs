@@ -92,6 +92,7 @@ pub(super) struct ConnectionFile {
 /// How a domain is reached.
 #[derive(Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
+#[expect(clippy::large_enum_variant, reason = "only the demo has the small variant")]
 pub(super) enum EndpointFile {
     Ldaps(LdapsSettings),
     Embedded,
