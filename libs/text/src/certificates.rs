@@ -81,7 +81,7 @@ impl CertificateFile {
 
     /// Adds the certificates in a text. Returns whether the text also contains certificate requests.
     fn add_pem(&mut self, text: &str) -> Result<bool, ParseCertificateError> {
-        let mut blocks = PemBlocks { text, offset: 0 };
+        let mut blocks = PemBlocks { remaining: text, line: 1 };
         let mut is_request = false;
         while let Some(PemBlock { label, body, line }) = blocks.next_block()? {
             let count_before = self.der.len();
@@ -101,7 +101,7 @@ impl CertificateFile {
             }
         }
         // The text may be the base64 content of a PEM file without the marks.
-        if blocks.offset == 0
+        if blocks.remaining == text
             && let Some(der) = from_base64(text).filter(|der| der.starts_with(&[0x30]))
         {
             self.add_der(&der)?;
@@ -187,13 +187,13 @@ pub fn normalize_ca_pem(text: &str) -> Result<String, ParseCertificateError> {
 
 /// Whether the text is plain PEM, so that every library can read all its certificates.
 fn is_plain_pem(text: &str) -> bool {
-    let mut blocks = PemBlocks { text, offset: 0 };
+    let mut blocks = PemBlocks { remaining: text, line: 1 };
     let mut only_certificates = true;
     while let Ok(Some(PemBlock { label, body, .. })) = blocks.next_block() {
         only_certificates &= label == "CERTIFICATE" && body.lines().all(|line| line.trim() == line);
     }
     let has_odd_ends = text.replace("\r\n", "\n").contains(['\r', BYTE_ORDER_MARK]);
-    only_certificates && blocks.offset > 0 && !has_odd_ends && separate_markers(text) == text
+    only_certificates && blocks.remaining != text && !has_odd_ends && separate_markers(text) == text
 }
 
 /// Whether a text contains a private key.
@@ -245,21 +245,20 @@ struct PemBlock<'a> {
 }
 
 struct PemBlocks<'a> {
-    text: &'a str,
-    offset: usize,
+    remaining: &'a str,
+    /// The line on which `remaining` begins.
+    line: usize,
 }
 
 impl<'a> PemBlocks<'a> {
     fn next_block(&mut self) -> Result<Option<PemBlock<'a>>, ParseCertificateError> {
-        let remaining = self.text.get(self.offset..).unwrap_or_default();
-        let Some(begin) = remaining.find(PEM_BEGIN) else { return Ok(None) };
-        let before = self.text.get(..self.offset.saturating_add(begin)).unwrap_or_default();
-        let line = before.matches('\n').count().saturating_add(1);
+        let Some((before, block)) = self.remaining.split_once(PEM_BEGIN) else { return Ok(None) };
+        let line = self.line + before.matches('\n').count();
         let damaged = || ParseCertificateError::Damaged { line };
-        let block = remaining.get(begin.saturating_add(PEM_BEGIN.len())..).unwrap_or_default();
         let (label, rest) = block.split_once(PEM_DASHES).ok_or_else(damaged)?;
         let (body, after) = rest.split_once(&format!("{PEM_END}{label}{PEM_DASHES}")).ok_or_else(damaged)?;
-        self.offset = self.text.len().saturating_sub(after.len());
+        self.remaining = after;
+        self.line = line + body.matches('\n').count();
         Ok(Some(PemBlock { label, body, line }))
     }
 }

@@ -82,6 +82,10 @@ const ARCHIVE_SIGNATURES: [(&[u8], &str); 7] = [
     (b"Rar!\x1a\x07", "RAR"),
 ];
 
+/// The bytes from 0x80 in code page 850, which cmd.exe and Excel's *CSV (MS-DOS)* write. `encoding_rs` lacks it.
+const CP850_UPPER_HALF: &str = "ÇüéâäàåçêëèïîìÄÅÉæÆôöòûùÿÖÜø£Ø×ƒáíóúñÑªº¿®¬½¼¡«»░▒▓│┤ÁÂÀ©╣║╗╝¢¥┐\
+    └┴┬├─┼ãÃ╚╔╩╦╠═╬¤ðÐÊËÈıÍÎÏ┘┌█▄¦Ì▀ÓßÔÒõÕµþÞÚÛÙýÝ¯´\u{ad}±‗¾¶§÷¸°¨·¹³²■\u{a0}";
+
 /// Reads a file as UTF-8 or UTF-16, otherwise as Windows-1252.
 pub fn decode(bytes: &[u8]) -> Result<DecodedText, DecodeTextError> {
     reject_archive(bytes)?;
@@ -102,6 +106,10 @@ pub fn decode(bytes: &[u8]) -> Result<DecodedText, DecodeTextError> {
 pub fn decode_as(bytes: &[u8], label: &str) -> Result<String, DecodeTextError> {
     reject_archive(bytes)?;
     let label = match label.to_ascii_lowercase().as_str() {
+        "cp850" | "ibm850" => match encoding_rs::Encoding::for_bom(bytes) {
+            Some((encoding, _)) => encoding.name(),
+            None => return decode_cp850(bytes).ok_or(DecodeTextError::EncodingMismatch),
+        },
         "cp874" => "windows-874",
         "cp932" => "shift_jis",
         "cp936" => "gbk",
@@ -115,6 +123,14 @@ pub fn decode_as(bytes: &[u8], label: &str) -> Result<String, DecodeTextError> {
         (text, _, false) if !text.contains('\0') => Ok(normalize_newlines(&text)),
         _ => Err(DecodeTextError::EncodingMismatch),
     }
+}
+
+fn decode_cp850(bytes: &[u8]) -> Option<String> {
+    let characters = bytes.iter().map(|byte| match byte.checked_sub(0x80) {
+        Some(index) => CP850_UPPER_HALF.chars().nth(usize::from(index)),
+        None => (*byte != 0).then_some(char::from(*byte)),
+    });
+    Some(normalize_newlines(&characters.collect::<Option<String>>()?))
 }
 
 /// Whether a text is UTF-8 that some program has read in a code page, such as `MÃ¼nchen`.
@@ -267,6 +283,13 @@ mod tests {
         assert_eq!(decode(b"one\ntwo\0three four").unwrap_err(), DecodeTextError::Nul { line: 2 });
         assert_eq!(decode(b"one\ntwo\n\x81").unwrap_err(), DecodeTextError::Unknown { line: 3 });
         assert_eq!(decode(b"\xff\xfea\0\n\0b").unwrap_err(), DecodeTextError::Unknown { line: 2 });
+    }
+
+    #[test]
+    fn code_page_850_is_read_unless_a_byte_order_mark_names_another() {
+        assert_eq!(decode_as(b"Gr\x81\xe1e\xff\r\n", "CP850").unwrap(), "Grüße\u{a0}\n");
+        assert_eq!(decode_as("\u{feff}Grüße".as_bytes(), "cp850").unwrap(), "Grüße");
+        assert_eq!(decode_as(b"a\0", "cp850"), Err(DecodeTextError::EncodingMismatch));
     }
 
     #[test]

@@ -12,6 +12,12 @@ const ZERO_CODE_POINTS: [u32; 58] = [
     0x11C50, 0x11D50, 0x11DA0, 0x16A60, 0x16AC0, 0x16B50, 0x1E140, 0x1E2F0, 0x1E950,
 ];
 
+/// A text with composed accents (NFC) and with decomposed ones (NFD). Both look the same.
+#[must_use]
+pub fn normal_forms(text: &str) -> [String; 2] {
+    [text.nfc().collect(), text.nfd().collect()]
+}
+
 /// Converts a text to the form in which texts are compared. Differences of width, letter case, spaces, script of
 /// digits, and typographic quotation marks and dashes do not count.
 #[must_use]

@@ -180,7 +180,8 @@ async fn a_dry_run_changes_nothing_and_the_task_then_changes_exactly_its_users()
         .apply(Action::AssignPasscode { subject: subject(&world, "bob"), secret, life: lifetime })
         .unwrap();
     let mut browser = administrator(&world).await;
-    let users = ("users", "EXAMPLE\\hilda\r\n\r\n Alice@example.com \r\nnobody\r\nOTHER\\olga");
+    let users =
+        ("users", "EXAMPLE\\hilda\r\n\r\n Alice@example.com \r\nnobody\r\nOTHER\\olga\r\nCN=a\\, b,DC=x");
     let shown =
         dry_run(&mut browser, &[&[users, STAFF, FORCE, ("unregister", "on")], &LOCK[..]].concat()).await;
     for words in [
@@ -189,6 +190,7 @@ async fn a_dry_run_changes_nothing_and_the_task_then_changes_exactly_its_users()
         "Look for administrators and operators",
         "nobody</th><td>No user has this name.",
         "olga</th><td>This name belongs to another domain.",
+        "x</th><td>This is a distinguished name.",
         "root</th><td>This is your own account.",
     ] {
         assert!(shown.html.contains(words), "{words}: {}", shown.html);

@@ -3,12 +3,12 @@
 
 use super::{CliError, eprint_line};
 use crate::host::secret_file;
-use passquorum_text::read_raw_line;
+use passquorum_text::{decode, decode_as, normal_forms, read_raw_line};
 use rustix::termios::{LocalModes, OptionalActions, Termios, tcgetattr, tcsetattr};
 use secrecy::{ExposeSecret as _, SecretString};
 use std::io::{IsTerminal as _, Read as _, Stdin};
 use std::path::Path;
-use zeroize::Zeroizing;
+use zeroize::{Zeroize as _, Zeroizing};
 
 const MAX_LINE_BYTES: u64 = 1 << 20;
 
@@ -19,20 +19,30 @@ pub(super) fn read_line(prompt: &str) -> Result<SecretString, CliError> {
 
 /// Reads the first line of a file. `-` is standard input.
 pub(super) fn read_from(file: &Path, prompt: &str) -> Result<SecretString, CliError> {
-    if file == Path::new("-") {
-        return read_line(prompt);
+    let (bytes, name) = read_bytes(file, prompt)?;
+    if let Ok(mut decoded) = decode(&bytes) {
+        decoded.text.zeroize();
+        if let Some(warning) = decoded.encoding_warning() {
+            eprint_line(&format!("warning: {name}: {warning}"));
+        }
     }
-    parse_secret(&secret_file::read(file)?, &file.display().to_string())
+    parse_secret(&bytes, &name)
 }
 
 /// The possible readings of a passphrase. The first one is how it is read today. The others are how earlier releases
-/// read it, which kept byte order marks and the line ends of other systems, and those with other outer spaces.
+/// read it, which kept byte order marks and the line ends of other systems, and those with other outer spaces,
+/// another form of accents or the code page of cmd.exe.
 pub(super) fn read_variants(file: &Path, prompt: &str) -> Result<Vec<SecretString>, CliError> {
-    let (bytes, name) = match file == Path::new("-") {
+    let (bytes, name) = read_bytes(file, prompt)?;
+    passphrase_variants(&bytes, &name)
+}
+
+/// The input, and its name for messages.
+fn read_bytes(file: &Path, prompt: &str) -> Result<(Zeroizing<Vec<u8>>, String), CliError> {
+    Ok(match file == Path::new("-") {
         true => (read_stdin_line(prompt)?, "standard input".to_owned()),
         false => (secret_file::read(file)?, file.display().to_string()),
-    };
-    passphrase_variants(&bytes, &name)
+    })
 }
 
 fn passphrase_variants(bytes: &[u8], name: &str) -> Result<Vec<SecretString>, CliError> {
@@ -47,8 +57,11 @@ fn passphrase_variants(bytes: &[u8], name: &str) -> Result<Vec<SecretString>, Cl
     let trimmed = SecretString::from(current.expose_secret().trim());
     // `echo words > file` in cmd.exe writes the space too.
     let with_space = SecretString::from(format!("{} ", trimmed.expose_secret()));
+    let accents = normal_forms(trimmed.expose_secret()).map(SecretString::from);
+    let cp850 = decode_as(bytes, "cp850").ok().map(Zeroizing::new).filter(|_| legacy.is_none());
+    let cp850 = cp850.map(|text| SecretString::from(text.lines().next().unwrap_or_default().trim()));
     let mut variants = vec![current];
-    for other in legacy.into_iter().chain([with_bom, trimmed, with_space]) {
+    for other in legacy.into_iter().chain([with_bom, trimmed, with_space]).chain(accents).chain(cp850) {
         if variants.iter().all(|variant| variant.expose_secret() != other.expose_secret()) {
             variants.push(other);
         }
@@ -153,6 +166,14 @@ mod tests {
     fn a_passphrase_is_tried_with_and_without_a_stray_space() {
         assert!(readings(b"  a b ").contains(&"a b".to_owned()));
         assert!(readings(b"a b").contains(&"a b ".to_owned()));
+    }
+
+    #[test]
+    fn a_passphrase_is_tried_with_other_encodings_of_its_accents() {
+        let decomposed = PHRASE.replace('ö', "o\u{308}");
+        assert!(readings(PHRASE.as_bytes()).contains(&decomposed));
+        assert!(readings(decomposed.as_bytes()).contains(&PHRASE.to_owned()));
+        assert!(readings(b"gr\x94\xe1e und pferd \r\n").contains(&PHRASE.to_owned()));
     }
 
     #[test]

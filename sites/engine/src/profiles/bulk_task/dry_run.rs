@@ -131,6 +131,10 @@ async fn find_by_name(
     connection: &DomainConnection,
     input: &str,
 ) -> Result<Result<ListedUser, &'static str>, DirectoryError> {
+    // The backslash in `CN=Doe\, Jane` would be read as the end of a domain's name.
+    if input.contains('=') && input.contains(',') {
+        return Ok(Err("This is a distinguished name. Enter the logon name or email address."));
+    }
     let Ok(name) = LoginName::parse(input) else {
         return Ok(Err("This is not a logon name, user principal name or email address."));
     };
@@ -140,9 +144,9 @@ async fn find_by_name(
         return Ok(Err("This name belongs to another domain."));
     }
     Ok(match directory.find_user(&name).await? {
-        UserLookup::NotFound if input.contains(',') => Err(
-            "No user has this name. Enter one logon name or email address per line, not a display name or a DN.",
-        ),
+        UserLookup::NotFound if input.contains(',') => {
+            Err("No user has this name. Enter one logon name or email address per line, not a display name.")
+        }
         UserLookup::NotFound => Err("No user has this name."),
         UserLookup::Ambiguous => Err("Several users have this name."),
         UserLookup::One(record) => Ok(ListedUser::from(*record)),
