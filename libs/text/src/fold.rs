@@ -12,10 +12,22 @@ const ZERO_CODE_POINTS: [u32; 58] = [
     0x11C50, 0x11D50, 0x11DA0, 0x16A60, 0x16AC0, 0x16B50, 0x1E140, 0x1E2F0, 0x1E950,
 ];
 
-/// A text with composed accents (NFC) and with decomposed ones (NFD). Both look the same.
+/// A text as it was typed, before a word processor changed its spaces, quotation marks, dashes or accents.
 #[must_use]
-pub fn normal_forms(text: &str) -> [String; 2] {
-    [text.nfc().collect(), text.nfd().collect()]
+pub fn to_typed_form(text: &str) -> String {
+    let characters = text.chars().filter(|character| !is_invisible(*character));
+    let typed = characters.map(|character| match character {
+        '\u{a0}' | '\u{202f}' => ' ',
+        '\u{2010}'..='\u{201f}' => normalize_char(character),
+        other => other,
+    });
+    typed.nfc().collect()
+}
+
+/// Texts that look like this one: its [typed form](to_typed_form), and with composed and decomposed accents.
+#[must_use]
+pub fn lookalike_forms(text: &str) -> [String; 3] {
+    [to_typed_form(text), text.nfc().collect(), text.nfd().collect()]
 }
 
 /// Converts a text to the form in which texts are compared. Differences of width, letter case, spaces, script of

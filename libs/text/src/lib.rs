@@ -22,8 +22,8 @@ pub use certificates::{
 };
 pub use decode::{DecodeTextError, DecodedText, TextEncoding, decode, decode_as, is_misread_utf8};
 pub use fold::{
-    eq_folded, find_by_name, fold_accents, fold_case, fold_lowercase, is_word_char, normal_forms,
-    strip_invisible, transliterate, unaccented_chars,
+    eq_folded, find_by_name, fold_accents, fold_case, fold_lowercase, is_word_char, lookalike_forms,
+    strip_invisible, to_typed_form, transliterate, unaccented_chars,
 };
 pub use lines::{LineError, LineReader, RawLine, read_raw_line};
 pub use lookalike::add_lookalike_hint;

@@ -16,6 +16,7 @@ pub fn add_lookalike_hint(error: &str, text: &str, offset: usize) -> String {
         None if line.contains('\\') && (error.contains("escape") || error.contains("unicode")) => {
             format!("{error}; write each backslash twice, or put the value in single quotation marks")
         }
+        None if line.starts_with("```") => format!("{error}; delete the lines that begin with ```"),
         None => error.to_owned(),
     }
 }
@@ -28,5 +29,16 @@ fn lookalike_hint(character: char) -> Option<&'static str> {
             Some("a special space, such as a non-breaking one: type an ordinary space")
         }
         _ => None,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_code_fence_is_named_only_on_its_own_line() {
+        assert!(add_lookalike_hint("error", "```toml\na =", 7).contains("delete the lines"));
+        assert_eq!(add_lookalike_hint("error", "```toml\na =", 9), "error");
     }
 }

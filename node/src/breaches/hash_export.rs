@@ -50,7 +50,7 @@ pub fn check_export(file: &BreachFile, export: impl BufRead) -> Result<BreachFin
         let Some(line) = line else {
             return if findings.checked > 0 { Ok(findings) } else { Err(ExportError::Empty) };
         };
-        let text = line.text().ok_or(ExportError::Line(line_number))?;
+        let text = line.text().ok_or(ExportError::NotText(DecodeTextError::Unknown { line: line_number }))?;
         if text.trim().is_empty() {
             continue;
         }
@@ -133,6 +133,11 @@ mod tests {
         for export in ["", "\n", "Guest:\n"] {
             assert!(matches!(checked(KNOWN, export.as_bytes()), Err(ExportError::Empty)), "{export:?}");
         }
+    }
+
+    #[test]
+    fn an_unknown_code_page_is_named_as_the_cause() {
+        assert!(checked(KNOWN, b"m\x81ller:\n").unwrap_err().to_string().contains("UTF-8"));
     }
 
     proptest! {

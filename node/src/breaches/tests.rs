@@ -225,6 +225,23 @@ fn a_doubtful_list_gets_a_warning_and_a_line_of_spaces_among_hashes_is_empty() {
 }
 
 #[test]
+fn a_row_without_its_count_gets_a_warning() {
+    let notes = |list: &str| made_of(list.as_bytes(), ListFormat::Words).unwrap().0.notes.concat();
+    assert!(notes("a,3\nb,#N/A\nc,1\n").contains("differ in 1 of the lines"));
+    assert!(!notes("password,count\na,3\nc,1\n").contains("differ"));
+}
+
+#[test]
+fn a_password_from_a_word_processor_is_found_as_it_is_typed() {
+    let folder = tempfile::tempdir().unwrap();
+    let saved = "it’s\u{a0}Ko\u{308}ln";
+    let file = made(&folder, saved, ListFormat::Words).unwrap();
+    for text in [saved, "it's Köln"] {
+        assert!(file.contains(&password(text)).unwrap(), "{text}");
+    }
+}
+
+#[test]
 fn a_few_lines_that_are_no_passwords_are_counted_and_cost_the_others_nothing() {
     let words: String = (0..2_000).map(|number| format!("word-{number}\n")).collect();
     let list = [words.as_bytes(), b"\x81\n", "x".repeat(300).as_bytes(), b"\nlast"].concat();

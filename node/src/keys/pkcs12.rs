@@ -3,18 +3,24 @@
 use p12_keystore::Pkcs12Archive;
 use p12_keystore::error::Error;
 use passquorum_containment::contain;
-use passquorum_text::{CertificateFile, ParseCertificateError};
+use passquorum_text::{CertificateFile, ParseCertificateError, lookalike_forms};
 use zeroize::Zeroizing;
 
 #[derive(Debug, PartialEq, Eq, thiserror::Error)]
 pub(super) enum Pkcs12Error {
     #[error(
-        "this PKCS#12 file needs a password; write it into a file of mode 600, and name that file in \
+        "this PKCS#12 file needs a password; write it on the first line of a file of mode 600, and name that file in \
          site.key_password_file"
     )]
     NeedsPassword,
-    #[error("the password in site.key_password_file does not open this PKCS#12 file")]
+    #[error(
+        "the password in site.key_password_file does not open this PKCS#12 file; check it, and save it as UTF-8"
+    )]
     WrongPassword,
+    #[error(
+        "the password in site.key_password_file has an emoji or a similar character, which is not supported; export the PKCS#12 file with another password"
+    )]
+    UnsupportedPassword,
     #[error("this PKCS#12 file has {0} private keys; export one certificate together with its key")]
     Keys(usize),
     #[error("this PKCS#12 file cannot be read ({0}); export it again, encrypted with AES256-SHA256")]
@@ -35,11 +41,16 @@ impl Pkcs12 {
             return Ok(None);
         }
         let open = |password: &str| Pkcs12Archive::from_pkcs12(bytes, password);
-        let archive = contain(|| open(password).or_else(|error| open(password.trim()).map_err(|_| error)))
+        let others = lookalike_forms(password.trim()).map(Zeroizing::new);
+        let open_other = || others.iter().find_map(|other| open(other.as_str()).ok());
+        let archive = contain(|| open(password).or_else(|error| open_other().ok_or(error)))
             .map_err(|panicked| Pkcs12Error::Unreadable(panicked.to_string()))?
             .map_err(|error| match error {
                 Error::MacError(_) if password.is_empty() => Pkcs12Error::NeedsPassword,
                 Error::MacError(_) => Pkcs12Error::WrongPassword,
+                _ if password.chars().any(|character| character.len_utf16() > 1) => {
+                    Pkcs12Error::UnsupportedPassword
+                }
                 error => Pkcs12Error::Unreadable(error.to_string()),
             })?;
         let [key_bag] = archive.keys.as_slice() else { return Err(Pkcs12Error::Keys(archive.keys.len())) };

@@ -336,6 +336,7 @@ pub(crate) mod tests {
         let utf16: Vec<u8> = "\u{feff}Größe\r\n".encode_utf16().flat_map(u16::to_le_bytes).collect();
         for (file, password) in [
             ("aes.pfx", Some("Größe\n".as_bytes())),
+            ("aes.pfx", Some("Gro\u{308}ße \r\n".as_bytes())),
             ("3des.pfx", Some(&utf16)),
             ("rc2.pfx", Some(b"Gr\xf6\xdfe")),
             ("no-password.pfx", None),
@@ -349,6 +350,7 @@ pub(crate) mod tests {
         for (file, password, cause) in [
             ("aes.pfx", None, "needs a password"),
             ("aes.pfx", Some("wrong"), "does not open"),
+            ("aes.pfx", Some("\u{1f511}"), "emoji"),
             ("no-key.pfx", Some("Größe"), "has 0 private keys"),
         ] {
             let error = open_pkcs12(file, password.map(str::as_bytes)).unwrap_err();

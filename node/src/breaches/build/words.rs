@@ -5,6 +5,7 @@ use super::{
     BreachFileWriter, BuildError, HashAlgorithm, HashSample, ListSource, ParsedList, parse_hash_line,
 };
 use passquorum_domain::authentication::secret::Password;
+use passquorum_text::to_typed_form;
 use std::path::Path;
 
 /// How many lines are used to detect the form.
@@ -39,16 +40,25 @@ struct WordListReader {
     skipped_lines: usize,
     /// The first line that is not a password, and why.
     first_skipped: Option<(usize, &'static str)>,
+    /// Lines that have columns, but not those of the other lines.
+    irregular_lines: usize,
     notes: Vec<String>,
 }
 
 impl WordListReader {
     fn add_line(&mut self, line: &str, format: LineFormat) {
-        let password = format.extract_password(line).unwrap_or(line);
+        let password = format.extract_password(line);
+        // The first line may name the columns.
+        if password.is_none() && !self.keys.is_empty() && has_extra_text(line) {
+            self.irregular_lines += 1;
+        }
+        let password = password.unwrap_or(line);
+        let typed = (!password.is_ascii()).then(|| to_typed_form(password));
+        let typed = typed.as_deref().filter(|typed| *typed != password);
         // Spaces at the ends may belong to the password or come from an editor, so both versions go on the list.
         let trimmed = Some(password.trim()).filter(|trimmed| !trimmed.is_empty() && *trimmed != password);
         let whole_line = Some(line).filter(|_| format == LineFormat::CountAfterSpace);
-        for password in trimmed.into_iter().chain(whole_line).chain([password]) {
+        for password in trimmed.into_iter().chain(whole_line).chain(typed).chain([password]) {
             let key = HashAlgorithm::Sha1.hash_prefix(password);
             self.keys.push(key);
             self.sample.observe(key);
@@ -97,7 +107,10 @@ pub(super) fn read(source: &mut ListSource<'_>, output: &Path) -> Result<Option<
     {
         return Err(source.line_error_at(line, reason));
     }
-    let WordListReader { mut keys, sample, skipped_lines, mut notes, .. } = reader;
+    let WordListReader { mut keys, sample, skipped_lines, irregular_lines, mut notes, .. } = reader;
+    if irregular_lines > 0 {
+        notes.push(format!("warning: the columns differ in {irregular_lines} of the lines, so each of these was read as one password; save the passwords alone, one on each line"));
+    }
     notes.extend(first_windows_line.map(|line| {
         format!("warning: line {line} is not UTF-8 and was read as Windows-1252; if the list has another code page, save it as UTF-8")
     }));

@@ -3,35 +3,29 @@
 
 use super::{CliError, eprint_line};
 use crate::host::secret_file;
-use passquorum_text::{decode, decode_as, normal_forms, read_raw_line};
+use passquorum_text::{decode, decode_as, lookalike_forms, read_raw_line};
 use rustix::termios::{LocalModes, OptionalActions, Termios, tcgetattr, tcsetattr};
 use secrecy::{ExposeSecret as _, SecretString};
 use std::io::{IsTerminal as _, Read as _, Stdin};
 use std::path::Path;
-use zeroize::{Zeroize as _, Zeroizing};
+use zeroize::Zeroizing;
 
 const MAX_LINE_BYTES: u64 = 1 << 20;
 
 /// Reads one line from standard input. At a terminal, it asks the question first.
 pub(super) fn read_line(prompt: &str) -> Result<SecretString, CliError> {
-    parse_secret(&read_stdin_line(prompt)?, "standard input")
+    read_from(Path::new("-"), prompt)
 }
 
 /// Reads the first line of a file. `-` is standard input.
 pub(super) fn read_from(file: &Path, prompt: &str) -> Result<SecretString, CliError> {
     let (bytes, name) = read_bytes(file, prompt)?;
-    if let Ok(mut decoded) = decode(&bytes) {
-        decoded.text.zeroize();
-        if let Some(warning) = decoded.encoding_warning() {
-            eprint_line(&format!("warning: {name}: {warning}"));
-        }
-    }
     parse_secret(&bytes, &name)
 }
 
 /// The possible readings of a passphrase. The first one is how it is read today. The others are how earlier releases
 /// read it, which kept byte order marks and the line ends of other systems, and those with other outer spaces,
-/// another form of accents or the code page of cmd.exe.
+/// characters that look the same, or the code page of cmd.exe.
 pub(super) fn read_variants(file: &Path, prompt: &str) -> Result<Vec<SecretString>, CliError> {
     let (bytes, name) = read_bytes(file, prompt)?;
     passphrase_variants(&bytes, &name)
@@ -39,10 +33,28 @@ pub(super) fn read_variants(file: &Path, prompt: &str) -> Result<Vec<SecretStrin
 
 /// The input, and its name for messages.
 fn read_bytes(file: &Path, prompt: &str) -> Result<(Zeroizing<Vec<u8>>, String), CliError> {
-    Ok(match file == Path::new("-") {
+    let (bytes, name) = match file == Path::new("-") {
         true => (read_stdin_line(prompt)?, "standard input".to_owned()),
         false => (secret_file::read(file)?, file.display().to_string()),
-    })
+    };
+    if let Some(warning) = find_warning(&bytes) {
+        eprint_line(&format!("warning: {name}: {warning}"));
+    }
+    Ok((bytes, name))
+}
+
+/// A secret is never shown, so nobody would see these mistakes.
+fn find_warning(bytes: &[u8]) -> Option<&'static str> {
+    let decoded = decode(bytes).ok()?;
+    let encoding_warning = decoded.encoding_warning();
+    let text = Zeroizing::new(decoded.text);
+    match text.lines().next().unwrap_or_default() {
+        "" => Some("its first line is empty, and only that line is read"),
+        line if line.trim() != line => {
+            Some("its first line begins or ends with a space; remove it unless it is part of the secret")
+        }
+        _ => encoding_warning,
+    }
 }
 
 fn passphrase_variants(bytes: &[u8], name: &str) -> Result<Vec<SecretString>, CliError> {
@@ -57,11 +69,11 @@ fn passphrase_variants(bytes: &[u8], name: &str) -> Result<Vec<SecretString>, Cl
     let trimmed = SecretString::from(current.expose_secret().trim());
     // `echo words > file` in cmd.exe writes the space too.
     let with_space = SecretString::from(format!("{} ", trimmed.expose_secret()));
-    let accents = normal_forms(trimmed.expose_secret()).map(SecretString::from);
+    let lookalikes = lookalike_forms(trimmed.expose_secret()).map(SecretString::from);
     let cp850 = decode_as(bytes, "cp850").ok().map(Zeroizing::new).filter(|_| legacy.is_none());
     let cp850 = cp850.map(|text| SecretString::from(text.lines().next().unwrap_or_default().trim()));
     let mut variants = vec![current];
-    for other in legacy.into_iter().chain([with_bom, trimmed, with_space]).chain(accents).chain(cp850) {
+    for other in legacy.into_iter().chain([with_bom, trimmed, with_space]).chain(lookalikes).chain(cp850) {
         if variants.iter().all(|variant| variant.expose_secret() != other.expose_secret()) {
             variants.push(other);
         }
@@ -98,11 +110,6 @@ pub(super) fn read_new_passphrase(file: &Path) -> Result<SecretString, CliError>
         if first.expose_secret() != confirmation.expose_secret() {
             return Err(CliError::usage("the two passphrases differ"));
         }
-    }
-    if first.expose_secret().trim() != first.expose_secret() {
-        eprint_line(
-            "warning: the passphrase begins or ends with a space, which is part of it; if you did not mean that, remove it and run the command again",
-        );
     }
     Ok(first)
 }
@@ -174,6 +181,14 @@ mod tests {
         assert!(readings(PHRASE.as_bytes()).contains(&decomposed));
         assert!(readings(decomposed.as_bytes()).contains(&PHRASE.to_owned()));
         assert!(readings(b"gr\x94\xe1e und pferd \r\n").contains(&PHRASE.to_owned()));
+    }
+
+    #[test]
+    fn an_unseen_mistake_in_a_secret_gets_a_warning() {
+        assert!(find_warning(b"\r\na b").unwrap().contains("empty"));
+        assert!(find_warning(b"a b \r\n").unwrap().contains("space"));
+        assert!(find_warning(b"gr\x94\xe1e").unwrap().contains("Windows-1252"));
+        assert_eq!(find_warning(b"a b\r\n\r\n"), None);
     }
 
     #[test]

@@ -48,6 +48,8 @@ pub(super) fn parse_keys(source: &str) -> Result<ParametersByKey, CatalogueError
         let mut reason = first.map(ToString::to_string).unwrap_or_default();
         if reason.starts_with("Expected a message field") {
             reason.push_str(": the text is empty, or its lines are not indented with ordinary spaces");
+        } else if source.get(before.len()..).is_some_and(|rest| rest.starts_with('\u{a0}')) {
+            reason.push_str(": replace the non-breaking space with an ordinary one");
         }
         CatalogueError { line: before.matches('\n').count().saturating_add(1), reason }
     })?;

@@ -50,3 +50,10 @@ fn the_date_form_is_explained_and_previewed() {
         "31.1.2030 14:05"
     );
 }
+
+#[test]
+fn a_non_breaking_space_after_a_key_is_named() {
+    let result =
+        realm_texts::parse_overrides("span-minutes\u{a0}= a\n", &Locales::built_in(), &Language::english());
+    assert!(result.unwrap_err().to_string().contains("non-breaking"));
+}

@@ -32,7 +32,9 @@ pub enum PasswordConfigError {
     UnknownList(String),
     #[error("use 1 to 50 small letters, digits and hyphens as the name of a list")]
     ListName,
-    #[error("each word needs 3 to 50 characters, and \"{0}\" does not have that; remove it")]
+    #[error(
+        "each word needs 3 to 50 characters, and \"{0}\" does not have that or contains a control character; remove it"
+    )]
     Word(String),
     #[error(
         "all word lists together may have {max} bytes, about 50,000 words, and these have {0}; put whole passwords into the \

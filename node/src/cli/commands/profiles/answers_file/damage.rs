@@ -5,7 +5,7 @@ use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
 /// Compared with their case, because Nan and Null are names.
-const NO_VALUE_WORDS: [&str; 19] = [
+const NO_VALUE_WORDS: [&str; 20] = [
     "NULL",
     "null",
     "(null)",
@@ -16,6 +16,7 @@ const NO_VALUE_WORDS: [&str; 19] = [
     "nan",
     "NaN",
     "NaT",
+    "inf",
     "<NA>",
     "N/A",
     "n/a",
@@ -64,18 +65,35 @@ fn has_export_marks(answer: &str) -> bool {
     answer.starts_with("=\"") || is_quoted_number || has_entity
 }
 
+/// Whether a spreadsheet may have formatted a whole number: `1987.0` or `19,870`.
+fn is_formatted_number(answer: &str) -> bool {
+    let groups: Vec<_> = answer.split(['.', ',', ' ', '\'', '’', '\u{a0}', '\u{202f}']).collect();
+    groups.iter().all(|group| group.parse::<u64>().is_ok())
+        && match groups.as_slice() {
+            [] | [_] => false,
+            [.., "0" | "00"] => true,
+            [first, rest @ ..] => first.len() <= 3 && rest.iter().all(|group| group.len() == 3),
+        }
+}
+
 /// Collects the signs of damage that do not prove it.
 #[derive(Default)]
 pub(super) struct AnswerStatistics {
     lines_by_answer: BTreeMap<String, Vec<usize>>,
-    question_mark_lines: Vec<usize>,
+    line_warnings: Vec<String>,
 }
 
 impl AnswerStatistics {
     pub(super) fn add(&mut self, line: usize, answer: &str) {
         self.lines_by_answer.entry(fold_case(answer)).or_default().push(line);
         if answer.contains('?') {
-            self.question_mark_lines.push(line);
+            self.line_warnings.push(format!(
+                "line {line}: the answer has a question mark; check that it does not stand for a lost letter"
+            ));
+        } else if is_formatted_number(answer) {
+            self.line_warnings.push(format!(
+                "line {line}: the answer is a number with separators or decimals, which the user must type too; remove them if the export added them"
+            ));
         }
     }
 
@@ -91,11 +109,6 @@ impl AnswerStatistics {
                 lines.len(), lines.first()?
             ))
         });
-        let question_marks = self.question_mark_lines.iter().map(|line| {
-            format!(
-                "line {line}: the answer has a question mark; check that it does not stand for a lost letter"
-            )
-        });
-        shared.chain(question_marks).collect()
+        shared.chain(self.line_warnings).collect()
     }
 }

@@ -222,6 +222,7 @@ fn a_damaged_answer_skips_its_user() {
         "РњРѕСЃРєРІР°",
         "K\u{fffd}ln",
         "NULL",
+        "inf",
         "\\N",
         "System.Object[]",
         "#NEDOSTUPNÝ",
@@ -246,6 +247,10 @@ fn doubtful_answers_get_a_warning() {
     let four = "a,q,leer\nb,q,Leer\nc,q,LEER\nd,q,leer\n";
     assert_eq!(warnings(four, None), "");
     assert!(warnings(&format!("{four}e,q,leer\n"), None).contains("5 lines have the answer of line 2"));
+    for number in ["1987.0", "\"19,870\"", "1 234 567"] {
+        assert!(warnings(&format!("a,q,{number}\n"), None).contains("is a number with"), "{number}");
+    }
+    assert_eq!(warnings("a,q,1987\nb,q,1.2.1987\nc,q,Route 100\n", None), "");
     assert!(warnings("a,q,Jos?\n", None).contains("line 2: the answer has a question mark"));
     assert!(warnings("a,q,Köln\n", Some("cp936")).contains("leave --encoding out"));
     assert_eq!(warnings("a,q,Köln\n", Some("utf-8")), "");
