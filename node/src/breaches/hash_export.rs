@@ -13,6 +13,9 @@ pub struct BreachFindings {
     pub checked: u64,
     /// The accounts whose password is on the list.
     pub breached: Vec<String>,
+    /// Whether one of these names was read as Windows-1252.
+    #[serde(skip)]
+    pub is_encoding_assumed: bool,
 }
 
 #[derive(Debug, thiserror::Error)]
@@ -62,6 +65,7 @@ pub fn check_export(file: &BreachFile, export: impl BufRead) -> Result<BreachFin
         findings.checked += 1;
         if list.contains_prefix(key).map_err(|error| file.error_with_path(&error))? {
             findings.breached.push(account.to_owned());
+            findings.is_encoding_assumed |= str::from_utf8(line.as_bytes()).is_err();
         }
     }
 }
@@ -116,7 +120,11 @@ mod tests {
         for saved in [export.as_bytes(), &as_powershell_saves] {
             assert_eq!(
                 checked(KNOWN, saved).unwrap(),
-                BreachFindings { checked: 3, breached: vec!["ann".into(), "bob".into()] }
+                BreachFindings {
+                    checked: 3,
+                    breached: vec!["ann".into(), "bob".into()],
+                    is_encoding_assumed: false
+                }
             );
         }
     }
@@ -136,7 +144,9 @@ mod tests {
     }
 
     #[test]
-    fn an_unknown_code_page_is_named_as_the_cause() {
+    fn an_assumed_or_unknown_code_page_is_reported() {
+        let export = [b"j\x94rg:".as_slice(), KNOWN.as_bytes()].concat();
+        assert!(checked(KNOWN, &export).unwrap().is_encoding_assumed);
         assert!(checked(KNOWN, b"m\x81ller:\n").unwrap_err().to_string().contains("UTF-8"));
     }
 

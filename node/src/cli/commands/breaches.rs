@@ -78,6 +78,11 @@ fn check_hashes(
             .map_err(|error| CliError::usage(format!("--hashes {}: {error}", hashes.display())))?;
         check_export(&list, BufReader::new(export))?
     };
+    if findings.is_encoding_assumed {
+        eprint_line(
+            "warning: the export is not UTF-8 and was read as Windows-1252; if names look wrong, save it as UTF-8",
+        );
+    }
     if *json {
         print_line(&serde_json::to_string(&findings)?)?;
     } else {
