@@ -95,6 +95,19 @@ pub(crate) async fn lock_by_task(world: &World, account: &str) {
 }
 
 #[tokio::test]
+async fn an_unconfirmed_forced_change_is_a_problem() {
+    let world = World::raised();
+    world
+        .directory
+        .edit("alice", |user| user.edit_logon_state = |state| state.status.must_change_password = false);
+    request(&mut administrator(&world).await, &[("users", "alice\nbob"), FORCE]).await;
+    work_off(&world, 1).await;
+    let (_, task) = only_task(&world);
+    assert_eq!((task.done, task.failed), (2, 1));
+    assert!(task.problems.values().any(|problem| problem.contains("could not be confirmed")));
+}
+
+#[tokio::test]
 async fn responder_and_approver_must_reauthenticate_first() {
     let world = World::raised();
     give(&world, "olga", AdminRole::Responder);
