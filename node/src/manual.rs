@@ -40,6 +40,7 @@ pub(crate) const MANUAL_PAGES: &[ManualPage] = &[
     page!("keys"),
     page!("languages", "/admin/languages", "/admin/looks"),
     page!("legacy-clients"),
+    page!("locations"),
     page!("lockout"),
     page!("mail", "/admin/mail"),
     page!("methods"),

@@ -21,6 +21,7 @@ use passquorum_domain::policy::helpdesk::{CallerCheck, CallerQuestions, CallerVe
 use passquorum_domain::policy::methods::MethodList;
 use passquorum_domain::policy::preset::PolicyPreset;
 use passquorum_domain::policy::qa::{QaPolicy, QuestionKind, SecurityQuestion};
+use passquorum_domain::policy::safeguards::{ApproverKind, Safeguards};
 use passquorum_domain::policy::scope::{RoleScope, UserScope};
 use passquorum_domain::policy::workflow::*;
 use passquorum_domain::types::blob::Blob;
@@ -305,6 +306,19 @@ fn base_config() -> impl Strategy<Value = RealmConfig> {
                     PolicyPreset::Strict.apply(&mut policy, false);
                     policy.first_password.enabled = true;
                     policy.first_password.address = "https://pw.example.com".parse().ok();
+                    policy.safeguards = Safeguards {
+                        registration_inside_only: true,
+                        registration_until: Date::try_from("2027-02-28".to_owned()).ok(),
+                        inside_only_tasks: policy.workflows.iter().map(|workflow| workflow.kind).collect(),
+                        outside_methods: Some(2),
+                        verify_by_number: true,
+                        approvers: [ApproverKind::Staff, ApproverKind::Manager].into(),
+                        send_passcodes: true,
+                        passcode_delay: Some(Span::minutes(15)),
+                        objection_link: true,
+                        limit_links: true,
+                        ..policy.safeguards.clone()
+                    };
                     policy.safeguards.protected_groups.clone_from(&policy.helpdesk.groups);
                     if let Some(MethodList { privileged: Some(privileged), questions_until, .. }) =
                         &mut policy.methods
@@ -338,6 +352,7 @@ fn base_config() -> impl Strategy<Value = RealmConfig> {
                     source_limit,
                     session: Span(session),
                     mirror,
+                    inside_networks: monitors.clone(),
                     monitors,
                     logging,
                     certificate_life: Span(life),

@@ -302,6 +302,7 @@ impl RealmConfig {
         validator.check_offline(&self.general);
         validator.check_reports(&self.general.reports);
         validator.check_history(&self.general.history);
+        validator.check_list_len("general.inside_networks", self.general.inside_networks.len());
         validator.check_list_len("general.monitors", self.general.monitors.len());
         validator.check_list_len("general.logging", self.general.logging.len());
         let mut aliases = BTreeSet::new();

@@ -10,6 +10,7 @@ pub mod enforcement;
 pub mod first_password;
 pub mod generated_password;
 pub mod helpdesk;
+mod location;
 pub mod methods;
 pub mod password_policy;
 pub mod password_rules;
@@ -92,6 +93,9 @@ impl ManagementPolicy {
 
     /// The lowest feature level that allows this policy.
     pub(crate) fn required_level(&self) -> FeatureLevel {
+        if self.safeguards.needs_ninth_level() {
+            return FeatureLevel::NINTH;
+        }
         let mut activities = self.workflows.iter().flat_map(|workflow| &workflow.activities);
         if self.methods.is_some()
             || !self.safeguards.is_default()

@@ -6,6 +6,7 @@ pub mod script_runs;
 pub mod search_index;
 pub mod server_health;
 pub mod source_limits;
+mod visitor_addresses;
 
 use crate::hashing::HashingPool;
 use crate::locale::Locales;
@@ -24,6 +25,7 @@ use std::ops::Deref;
 use std::sync::{Arc, Mutex, PoisonError, Weak};
 use std::time::Duration;
 use tokio::time::Instant;
+use visitor_addresses::VisitorAddresses;
 
 /// The router clones this a dozen times for each request, so it has a single reference count.
 #[derive(Clone)]
@@ -41,6 +43,7 @@ pub struct AppInner {
     pub radius_health: ServerHealth,
     pub search_indexes: SearchIndexCache,
     pub domain_lockouts: DomainLockouts,
+    pub(crate) visitor_addresses: VisitorAddresses,
     /// The languages under the configuration that was last asked for.
     locales: Arc<Mutex<(Weak<RealmConfig>, Locales)>>,
     /// Held while this node takes a census for a page.
@@ -69,6 +72,7 @@ impl App {
             hasher,
             discoveries,
             provider_tokens: AccessTokenCache::default(),
+            visitor_addresses: VisitorAddresses::default(),
             script_runs,
             radius_health,
             search_indexes,

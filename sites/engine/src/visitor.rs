@@ -11,6 +11,8 @@ pub use form::FormData;
 use crate::error::AppError;
 use crate::ports::Ports;
 use origin::{Intermediary, VisitorOrigin};
+use passquorum_domain::config::RealmConfig;
+use passquorum_domain::policy::safeguards::Location;
 use passquorum_domain::ports::random_uuid;
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::types::ids::NodeId;
@@ -98,6 +100,18 @@ impl Visitor {
     /// The browser, unless it stands for all visitors of a program.
     pub fn unique_browser(&self) -> Option<BrowserId> {
         (!self.is_program).then_some(self.browser)
+    }
+
+    /// The address that a DMZ node reports does not count, since that node is not trusted.
+    pub fn location(&self, config: &RealmConfig) -> Location {
+        let networks = &config.general.inside_networks;
+        let has_inside_address =
+            networks.is_empty() || networks.iter().any(|network| network.contains(self.source));
+        match self.via {
+            Some(Intermediary::Node(_)) => Location::Outside,
+            _ if self.is_program || has_inside_address => Location::Inside,
+            _ => Location::Outside,
+        }
     }
 
     pub fn origin(&self) -> VisitorOrigin {

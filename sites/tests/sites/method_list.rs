@@ -4,6 +4,7 @@
 
 pub(crate) mod first_password;
 mod guesses;
+mod locations;
 mod lost_factors;
 mod migration;
 mod reviews;

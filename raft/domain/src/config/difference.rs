@@ -19,8 +19,17 @@ use std::collections::BTreeMap;
 const OBJECT_LISTS: [&str; 3] = ["connections", "policies", "workflows"];
 
 /// Fields whose number is a span.
-const SPAN_FIELDS: [&str; 8] =
-    ["session", "duration", "reset_after", "life", "valid_for", "pause", "timeout", "fresh_for"];
+const SPAN_FIELDS: [&str; 9] = [
+    "session",
+    "duration",
+    "reset_after",
+    "life",
+    "valid_for",
+    "pause",
+    "timeout",
+    "fresh_for",
+    "passcode_delay",
+];
 
 /// Fields whose text is a sealed value.
 const SEALED_FIELDS: [&str; 7] = [

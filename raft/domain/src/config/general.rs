@@ -97,6 +97,9 @@ pub struct GeneralSettings {
     pub attempts: AttemptSettings,
     #[serde(default, with = "document::only", skip_serializing_if = "LanguageSettings::is_default")]
     pub languages: Box<LanguageSettings>,
+    /// The organisation's own networks. If it is empty, only the visitors of DMZ nodes are outside.
+    #[serde(default, with = "document::only", skip_serializing_if = "Vec::is_empty")]
+    pub inside_networks: Vec<IpNetwork>,
 }
 
 fn default_certificate_life() -> Span {
@@ -143,6 +146,7 @@ impl GeneralSettings {
             history: Box::default(),
             attempts: AttemptSettings::default(),
             languages: Box::default(),
+            inside_networks: Vec::new(),
         }
     }
 
@@ -178,6 +182,7 @@ impl GeneralSettings {
             || self.reports.needs_eighth_level();
         let base_level = if needs_eighth { FeatureLevel::EIGHTH } else { base_level };
         let levels = [self.factors.required_level(), self.branding.required_level()].into_iter();
+        let levels = levels.chain((!self.inside_networks.is_empty()).then_some(FeatureLevel::NINTH));
         let levels = levels.chain(self.email.iter().map(|email| email.required_level()));
         let levels = levels.chain(self.daily_times().map(|(_, time)| time.required_level()));
         let levels = levels.chain(self.offline.address.iter().map(SiteUrl::required_level));

@@ -4,12 +4,13 @@ use super::factors::FactorSettings;
 use super::{ConfigValidator, RealmConfig, ValidationError};
 use crate::policy::ManagementPolicy;
 use crate::policy::methods::{ListedMethod, MethodList};
+use crate::policy::safeguards::Location;
 use crate::policy::scope::RoleScope;
 use crate::policy::workflow::{
     Activity, AuthenticationMethods, EditProfile, Factor, RegisterMethods, RegistrableMethod,
     RegistrationGoal, Workflow,
 };
-use crate::types::time::Timestamp;
+use crate::types::time::{Span, Timestamp};
 use std::collections::BTreeSet;
 
 impl RealmConfig {
@@ -85,11 +86,29 @@ fn registrable_methods(list: &MethodList, factors: &FactorSettings) -> BTreeSet<
 }
 
 impl ConfigValidator {
-    pub(super) fn check_method_list(&mut self, path: &str, policy: &ManagementPolicy) {
+    fn check_safeguards(&mut self, path: &str, policy: &ManagementPolicy) {
         self.check_groups(
             &format!("{path}.safeguards.protected_groups"),
             &policy.safeguards.protected_groups,
         );
+        if let Some(delay) = policy.safeguards.passcode_delay {
+            self.check_span(
+                &format!("{path}.safeguards.passcode_delay"),
+                delay,
+                Span::minutes(1),
+                Span::hours(72),
+            );
+        }
+        if let Some(count) = policy.safeguards.outside_methods {
+            let choice = policy.at_location(Location::Outside).method_choice();
+            if count < 2 || !choice.is_some_and(|choice| choice.is_attainable()) {
+                self.add_error(format!("{path}.safeguards.outside_methods"), ValidationError::OutsideMethods);
+            }
+        }
+    }
+
+    pub(super) fn check_method_list(&mut self, path: &str, policy: &ManagementPolicy) {
+        self.check_safeguards(path, policy);
         let (Some(list), Some(choice)) = (&policy.methods, policy.method_choice()) else {
             for (index, workflow) in policy.workflows.iter().enumerate() {
                 if workflow.activities.iter().any(Activity::follows_policy_methods) {

@@ -392,4 +392,6 @@ pub enum ValidationError {
         "this base joins two directories whose users the realm keeps apart; use a base within one of them"
     )]
     SpansDirectories,
+    #[error("use 2 or more, and give the policy a list that offers so many methods; or leave this empty")]
+    OutsideMethods,
 }

@@ -1,7 +1,11 @@
 //! What a policy refuses whatever a user proves, and what it does against guesses. Only administrators with the full role change it.
 
 use super::scope::RoleScope;
-use serde::{Deserialize, Serialize};
+use super::workflow::WorkflowKind;
+use crate::types::time::{Span, Timestamp};
+use crate::types::utc::Date;
+use serde::{Deserialize, Deserializer, Serialize};
+use std::collections::BTreeSet;
 
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, default)]
@@ -19,9 +23,84 @@ pub struct Safeguards {
     /// After this many failures in a row a method is off for unknown browsers, until the user has used a passcode.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub max_failures: Option<u32>,
+    /// The password registers a first method only inside.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub registration_inside_only: bool,
+    /// The last day on which the password registers a first method.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub registration_until: Option<Date>,
+    /// The tasks that are closed outside.
+    #[serde(skip_serializing_if = "BTreeSet::is_empty")]
+    pub inside_only_tasks: BTreeSet<WorkflowKind>,
+    /// How many methods of the policy's list a user needs outside.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub outside_methods: Option<u8>,
+    /// An operator can read out a number, with which the caller passes a method in their own browser.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub verify_by_number: bool,
+    /// One of these must approve a verification in *another way*. Empty if nobody has to.
+    #[serde(skip_serializing_if = "BTreeSet::is_empty")]
+    pub approvers: BTreeSet<ApproverKind>,
+    /// A helpdesk passcode is sent by email, and the operator does not see it.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub send_passcodes: bool,
+    /// How long it takes until a helpdesk passcode works.
+    #[serde(skip_serializing_if = "Option::is_none", deserialize_with = "deserialize_delay")]
+    pub passcode_delay: Option<Span>,
+    /// Notices have the link *This was not me*.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub objection_link: bool,
+    /// An account gets few links for a first password, and a notice of each.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub limit_links: bool,
+}
+
+/// Whether a visitor is in the organisation's network.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Location {
+    Inside,
+    Outside,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum ApproverKind {
+    /// Another operator of the user, or an administrator.
+    Staff,
+    /// The user's manager in the directory.
+    Manager,
+}
+
+/// A form sends zero for no delay.
+fn deserialize_delay<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<Span>, D::Error> {
+    Ok(Option::<Span>::deserialize(deserializer)?.filter(|delay| delay.0 > 0))
 }
 
 impl Safeguards {
+    /// Whether the password is enough for a user who never had a factor to register.
+    #[must_use]
+    pub fn allows_first_registration(&self, location: Location, now: Timestamp) -> bool {
+        (location == Location::Inside || !self.registration_inside_only)
+            && self.registration_until.is_none_or(|last| !last.is_past(now))
+    }
+
+    #[must_use]
+    pub fn allows_task(&self, kind: WorkflowKind, location: Location) -> bool {
+        location == Location::Inside || !self.inside_only_tasks.contains(&kind)
+    }
+
+    pub(super) fn needs_ninth_level(&self) -> bool {
+        let at_eighth_level = Self {
+            exclude_protected: self.exclude_protected,
+            protected_groups: self.protected_groups.clone(),
+            require_notification: self.require_notification,
+            separate_counters: self.separate_counters,
+            max_failures: self.max_failures,
+            ..Self::default()
+        };
+        *self != at_eighth_level
+    }
+
     #[must_use]
     pub fn is_default(&self) -> bool {
         *self == Self::default()

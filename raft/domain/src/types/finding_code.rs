@@ -92,6 +92,7 @@ finding_codes! {
     MissingGroup, "missing-group", Note, "Some users may not be served, and some staff may lack their role.";
     MissingScope, "missing-scope", Note, "The users of these groups and OUs may not be served.";
     SharedId, "shared-id", Note, "Users with equal ids cannot use their methods.";
+    OneVisitorAddress, "one-visitor-address", Note, "Visitors may get the rules of the wrong location.";
     StaffUnprotected, "staff-unprotected", Note, "Ordinary users notice nothing.";
     DirectoryDown, "directory-down", Bad, DIRECTORY_IMPACT;
     BindRefused, "bind-refused", Bad, DIRECTORY_IMPACT;

@@ -197,7 +197,13 @@ async fn complete_method(
 async fn too_few_error(context: &RunContext<'_>) -> Result<AppError, AppError> {
     let state = context.app.ports.request_state().await?;
     let is_lost = context.factor_status(&state).await? == FactorStatus::Lost;
-    let reason = if is_lost { MessageKey("confirm-no-way") } else { MessageKey("methods-too-few") };
+    let reason = if is_lost {
+        MessageKey("confirm-no-way")
+    } else if context.progress.has_outside_rules {
+        MessageKey("methods-too-few-outside")
+    } else {
+        MessageKey("methods-too-few")
+    };
     Ok(AppError::new(ErrorCode::Forbidden).with_message(reason))
 }
 

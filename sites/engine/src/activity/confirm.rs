@@ -29,7 +29,7 @@ pub(super) async fn show_if_needed(context: &RunContext<'_>) -> Result<Option<St
     let mut page =
         StepForm::new(methods::AUTH_FORM_KIND, texts.text("confirm-title"), &texts).with_buttons([]);
     page.groups.push(factor_buttons(&factors, &context.config().general.factors, &texts));
-    Ok(Some(page))
+    context.explain_refused_registration(page).await.map(Some)
 }
 
 /// The permit for the activity. Without one the form belongs to [`show_if_needed`], and this returns its result.

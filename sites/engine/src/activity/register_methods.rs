@@ -101,7 +101,8 @@ impl ActivityHandler for RegisterMethods {
             };
         let Some(mut page) = nested else {
             let overview = MethodOverview::load(context, self).await?;
-            return Ok(overview.into_form(confirm_factors.as_deref(), factors, &texts));
+            let page = overview.into_form(confirm_factors.as_deref(), factors, &texts);
+            return context.explain_refused_registration(page).await;
         };
         page.buttons.push(StepButton::new(BACK_BUTTON, texts.text("methods-back")));
         Ok(StepForm { kind: methods::REGISTRATION_FORM_KIND.to_owned(), ..page })

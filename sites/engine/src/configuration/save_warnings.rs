@@ -9,6 +9,7 @@ use passquorum_domain::config::factors::OidcIssuer;
 use passquorum_domain::config::{DirectoryEndpoint, RealmConfig};
 use passquorum_domain::directory::DistinguishedName;
 use passquorum_domain::policy::ManagementPolicy;
+use passquorum_domain::policy::safeguards::Location;
 use passquorum_domain::policy::scope::UserScope;
 use passquorum_domain::policy::workflow::WorkflowKind;
 use passquorum_domain::projections;
@@ -52,6 +53,8 @@ pub async fn warnings(ports: &Ports, current: &RealmConfig, next: &RealmConfig) 
     messages.extend(
         monitors.filter_map(|network| Some(format!("The monitor {}.", network.host_bits_warning()?))),
     );
+    let known = location_warnings(current);
+    messages.extend(location_warnings(next).into_iter().filter(|warning| !known.contains(warning)));
     messages.extend(public_suffix_warning(current, next));
     // A connection that this change adds cannot be opened yet.
     let existing_connections =
@@ -71,6 +74,27 @@ pub async fn warnings(ports: &Ports, current: &RealmConfig, next: &RealmConfig) 
 pub fn attack_path_warnings(ports: &Ports, current: &RealmConfig, next: &RealmConfig) -> Vec<String> {
     let level = ports.consensus.local_state().level();
     super::attack_paths::review::warnings(current, next, level, ports.now())
+}
+
+fn location_warnings(config: &RealmConfig) -> Vec<String> {
+    let networks = config.general.inside_networks.iter();
+    let mut messages: Vec<_> = networks
+        .filter_map(|network| Some(format!("The inside network {}.", network.host_bits_warning()?)))
+        .collect();
+    for policy in &config.policies {
+        let closed = policy.workflows.iter().filter(|workflow| {
+            workflow.enabled
+                && policy.safeguards.allows_task(workflow.kind, Location::Outside)
+                && !policy.is_open(workflow, Location::Outside)
+        });
+        messages.extend(closed.map(|workflow| {
+            format!(
+                "The workflow {} of the policy {} is closed outside, because it resets with methods of its own. To open it, let it authenticate with the policy's methods.",
+                workflow.name, policy.name
+            )
+        }));
+    }
+    messages
 }
 
 fn link_warnings(config: &RealmConfig) -> Vec<String> {

@@ -135,7 +135,13 @@ pub const ALL_SECTIONS: &[SettingsSection] = &[
         "Safeguards",
         "Safeguards of a policy",
         "policies/NAME/policy.toml, [safeguards]",
-        &[policy::SAFEGUARD_SETTINGS, policy::GUESS_LIMIT_SETTINGS, &[policy::PROTECTED_GROUPS]],
+        &[
+            policy::SAFEGUARD_SETTINGS,
+            policy::GUESS_LIMIT_SETTINGS,
+            policy::LOCATION_SETTINGS,
+            policy::IMPOSTOR_SETTINGS,
+            &[policy::PROTECTED_GROUPS],
+        ],
     ),
     section(
         "FirstPasswordSettings",
@@ -326,6 +332,7 @@ pub const ALL_SECTIONS: &[SettingsSection] = &[
             general::PERSONAL_DATA,
             general::NODE_SETTINGS,
             &[general::DAILY_TASKS],
+            general::NETWORK_SETTINGS,
             general::MONITORING_SETTINGS,
         ],
     ),

@@ -11,7 +11,7 @@ use passquorum_domain::state::RealmState;
 use passquorum_domain::types::ids::KeyedHash;
 
 /// Only a visitor who has passed a proof may learn it.
-#[derive(PartialEq, Eq)]
+#[derive(Clone, PartialEq, Eq)]
 pub(crate) enum FactorStatus {
     /// Only such a user registers without a factor or a passcode, and may answer the questions that users are moving away from.
     NeverHad,

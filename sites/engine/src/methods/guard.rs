@@ -60,6 +60,8 @@ pub(crate) struct RunProofs {
     /// The strongest method so far.
     pub(crate) strength: MethodStrength,
     pub(crate) has_passcode: bool,
+    /// Whether these proofs are enough, here and today, for a user who never had a factor.
+    pub(crate) may_register_first: bool,
 }
 
 pub(crate) enum GuardDecision {
@@ -105,7 +107,7 @@ pub(crate) async fn check(
     let settings = &config.general.factors;
     let status = FactorStatus::read(claim.owner(), &state, settings, policy, staff_factors).await?;
     let needs_passcode = settings.staff.first_factor_needs_passcode && !staff_factors.is_empty();
-    Ok(if status == FactorStatus::NeverHad && !needs_passcode {
+    Ok(if status == FactorStatus::NeverHad && !needs_passcode && proofs.may_register_first {
         granted
     } else {
         GuardDecision::NeedsConfirmation(status.factors().to_vec())

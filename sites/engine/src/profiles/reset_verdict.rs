@@ -13,6 +13,7 @@ use crate::{notify, users};
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::methods::ListedMethod;
+use passquorum_domain::policy::safeguards::Location;
 use passquorum_domain::policy::workflow::{Activity, CodeAddress, Factor, WorkflowKind};
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::outcome::Rejection;
@@ -109,25 +110,37 @@ impl ResetVerdict {
         let needs_passcode = factors == FactorStatus::Lost;
         let obstacle =
             if is_registered { ResetObstacle::TooFewMethods } else { ResetObstacle::NotRegistered };
+        let registration = UserRegistration { subject, is_registered, has_answers };
+        let is_too_late = factors == FactorStatus::NeverHad
+            && !policy.safeguards.allows_first_registration(Location::Inside, now);
+        let mut works_outside = policy.is_open(reset_workflow, Location::Outside);
+        if policy.requires_more(Location::Outside) {
+            let outside = policy.at_location(Location::Outside);
+            let proofs = ResetProofs::at_time(config, &outside, now)
+                .for_user(ports, &record.user, factors.clone())
+                .await?;
+            works_outside &= proofs.usable_methods(state, registration, receives_email).is_some();
+        }
         let proofs = ResetProofs::at_time(config, policy, now).for_user(ports, &record.user, factors).await?;
-        Ok(
-            match proofs.usable_methods(
-                state,
-                UserRegistration { subject, is_registered, has_answers },
-                receives_email,
-            ) {
-                Some(methods) => {
-                    Self { can_reset: true, obstacle: None, text: describe_methods(config, &methods) }
+        Ok(match proofs.usable_methods(state, registration, receives_email) {
+            Some(methods) => {
+                let mut text = describe_methods(config, &methods);
+                if !works_outside {
+                    text = MessageKey("verdict-inside-only").with("verdict", text);
                 }
-                None if needs_passcode => {
-                    Self { text: MessageKey("verdict-needs-passcode").into(), ..Self::from(obstacle) }
-                }
-                None if matches!(stored, StoredProfile::Foreign) && policy.uses_questions() => {
-                    Self { text: MessageKey("verdict-unreadable").into(), ..Self::from(obstacle) }
-                }
-                None => obstacle.into(),
-            },
-        )
+                Self { can_reset: true, obstacle: None, text }
+            }
+            None if needs_passcode => {
+                Self { text: MessageKey("verdict-needs-passcode").into(), ..Self::from(obstacle) }
+            }
+            None if matches!(stored, StoredProfile::Foreign) && policy.uses_questions() => {
+                Self { text: MessageKey("verdict-unreadable").into(), ..Self::from(obstacle) }
+            }
+            None if is_too_late => {
+                Self { text: MessageKey("verdict-registration-ended").into(), ..Self::from(obstacle) }
+            }
+            None => obstacle.into(),
+        })
     }
 }
 

@@ -1,12 +1,24 @@
-//! Limits how many tasks and searches one origin may start.
+//! Limits how many tasks and searches one origin may start, and from where a task may continue.
 
 use crate::app::App;
 use crate::attempt::limits;
 use crate::error::AppError;
+use crate::run::RunContext;
 use crate::visitor::origin::VisitorOrigin;
 use passquorum_domain::authentication::lockout::AttemptTarget;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::state::RealmState;
+use passquorum_domain::types::error_code::ErrorCode;
+
+/// Fails if the run may not continue from where this request comes.
+pub(super) async fn check_location(context: &RunContext<'_>) -> Result<(), AppError> {
+    let Some(reason) = context.location_refusal()? else { return Ok(()) };
+    let app = context.app;
+    // A refusal counts as a start, so that one cookie cannot fill the audit log.
+    check_start_limit(app, &app.ports.consensus.local_state(), context.config(), context.origin)?;
+    context.audit_location_refusal("step refused outside").await?;
+    Err(AppError::new(ErrorCode::Forbidden).with_message(reason))
+}
 
 /// Counts a started task or search against its origin. Fails if the origin has reached its limit.
 pub(super) fn check_start_limit(

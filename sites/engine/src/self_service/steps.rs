@@ -1,5 +1,6 @@
 //! The workflow engine: computes the next step from the activities, the progress and the input.
 
+use super::admission::check_location;
 use super::systems;
 use crate::activity::{self, StepView};
 use crate::app::App;
@@ -24,6 +25,7 @@ pub(crate) async fn show(
     texts: &Texts,
 ) -> Result<StepView, AppError> {
     let context = RunContext::new(app, run_config, progress, visitor);
+    check_location(&context).await?;
     proof_basis::verify(&context).await?;
     StepView::for_step(&context, require_activity(run_config, progress)?, form, texts).await
 }
@@ -46,6 +48,7 @@ pub(crate) async fn submit(
             (next, NextStep::Retry(problems))
         });
     }
+    check_location(&context).await?;
     proof_basis::verify(&context).await.map_err(|error| run_config.reword_error(progress, error))?;
     if !context.is_anonymous() && context.activity().is_some_and(Activity::needs_proof) {
         context.standing().await.map_err(|error| run_config.reword_error(progress, error))?;
@@ -138,6 +141,9 @@ async fn advance(
     while let Some(current) = run_config.current_activity(&next) {
         let context = RunContext::new(previous.app, run_config, &next, visitor);
         if !activity::should_skip(&context, current, used_recovery_code).await {
+            if let Err(error) = context.audit_refused_registration().await {
+                tracing::warn!(failure = %error, "cannot audit whether a first registration is refused");
+            }
             break;
         }
         next.skipped.push(next.position);

@@ -4,6 +4,7 @@ use crate::error::AppError;
 use crate::locale::text;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::policy::ManagementPolicy;
+use passquorum_domain::policy::safeguards::Location;
 use passquorum_domain::policy::workflow::{Workflow, WorkflowKind};
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::WorkflowId;
@@ -33,6 +34,13 @@ impl RequestedTask {
     pub fn from_slug(name: &str) -> Option<Self> {
         let built_in = TASK_SLUGS.iter().find(|(_, slug)| *slug == name).map(|(kind, _)| Self::Kind(*kind));
         built_in.or_else(|| name.parse().ok().map(Self::Custom))
+    }
+
+    /// Whether the task is offered, but to no user at this location.
+    pub(crate) fn is_closed_to_all(self, config: &RealmConfig, location: Location) -> bool {
+        let serving = config.policies.iter().filter(|policy| !policy.scope.is_empty());
+        let mut offers = serving.filter_map(|policy| Some((policy, self.find_workflow(policy)?))).peekable();
+        offers.peek().is_some() && !offers.any(|(policy, workflow)| policy.is_open(workflow, location))
     }
 
     /// The workflow of a policy for this task.

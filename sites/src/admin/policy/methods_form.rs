@@ -18,8 +18,8 @@ use passquorum_sites_engine::configuration::attack_paths::AttackPathAnalysis;
 use passquorum_sites_engine::configuration::default_policy;
 use passquorum_sites_engine::configuration::settings::factors::REQUIREMENT_SETTINGS;
 use passquorum_sites_engine::configuration::settings::policy::{
-    FIRST_PASSWORD, GUESS_LIMIT_SETTINGS, OFFERED_METHODS, PROTECTED_GROUPS, QUESTIONS_UNTIL,
-    SAFEGUARD_SETTINGS,
+    FIRST_PASSWORD, GUESS_LIMIT_SETTINGS, IMPOSTOR_SETTINGS, LOCATION_SETTINGS, OFFERED_METHODS,
+    PROTECTED_GROUPS, QUESTIONS_UNTIL, SAFEGUARD_SETTINGS,
 };
 use passquorum_sites_engine::ports::Ports;
 
@@ -111,6 +111,18 @@ pub(super) fn sections(
         )
         .full_role_only(),
         FormSection::new(
+            "Inside and outside",
+            "The inside networks are on the Limits tab of the General page.",
+            setting_inputs::inputs("safeguards", LOCATION_SETTINGS, &policy.safeguards),
+        )
+        .full_role_only(),
+        FormSection::new(
+            "Callers, passcodes and notices",
+            "",
+            setting_inputs::inputs("safeguards", IMPOSTOR_SETTINGS, &policy.safeguards),
+        )
+        .full_role_only(),
+        FormSection::new(
             "First password of new employees",
             "",
             setting_inputs::inputs("first_password", FIRST_PASSWORD, &policy.first_password),
@@ -154,6 +166,11 @@ pub(super) fn read_into(
             &current.safeguards,
         )
     };
+    // A form of feature level 8 lacks these settings.
+    if !fields.fields_with_prefix("safeguards.passcode_delay").is_empty() {
+        let settings = [LOCATION_SETTINGS, IMPOSTOR_SETTINGS].concat();
+        next.safeguards = setting_inputs::read(fields, "safeguards", &settings, &next.safeguards);
+    }
     next.first_password =
         setting_inputs::read(fields, "first_password", FIRST_PASSWORD, &current.first_password);
     let current_list = current.closest_methods();

@@ -58,6 +58,7 @@ fn every_input_of_cookies_passes() {
         policy: PolicyId(Uuid::from_u128(2)),
         kind: WorkflowKind::ForgotPassword,
         name: "Forgot".into(),
+        has_outside_rules: false,
         plan: Some(WorkflowRevision { revision: Revision(1), workflow: WorkflowId(Uuid::from_u128(4)) }),
         subject: RunSubject::Decoy { hash },
         login_name: "alice".into(),

@@ -90,6 +90,7 @@ fn max_size_progress() -> RunProgress {
         must_update_questions: true,
         has_factor: true,
         has_passkey: true,
+        has_outside_rules: true,
         // No activity has more at a time.
         activity_state: ActivityState {
             method: None,

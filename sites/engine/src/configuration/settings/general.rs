@@ -19,6 +19,13 @@ pub const NODE_SETTINGS: &[Setting] = &[setting(
     SettingInput::Seconds,
 )];
 
+pub const NETWORK_SETTINGS: &[Setting] = &[setting(
+    "inside_networks",
+    "Inside networks",
+    "Such as 10.0.0.0/8. Other addresses and all visitors of a DMZ node are outside. Without a list, only the latter are. Nodes must see the addresses of visitors, not that of a load balancer.",
+    SettingInput::Lines,
+)];
+
 pub const MONITORING_SETTINGS: &[Setting] = &[
     setting(
         "monitors",

@@ -1,6 +1,6 @@
 //! A management policy, apart from its workflows, password rules and helpdesk.
 
-use super::{Setting, SettingInput, setting};
+use super::{Setting, SettingInput, option, setting};
 
 pub const POLICY_SETTINGS: &[Setting] =
     &[setting("name", "Name", "1 to 100 characters.", SettingInput::Line)];
@@ -53,6 +53,84 @@ pub const GUESS_LIMIT_SETTINGS: &[Setting] = &[
         "Turn a method off after this many failures in a row",
         "10 to 1000. It stays off until the user has used a passcode, except in their known browsers.",
         SettingInput::OptionalNumber,
+    ),
+];
+
+pub const LOCATION_SETTINGS: &[Setting] = &[
+    setting(
+        "registration_inside_only",
+        "The password registers a first method only inside",
+        "Outside, a user who never had a factor needs a passcode.",
+        SettingInput::Checkbox,
+    ),
+    setting(
+        "registration_until",
+        "The password registers a first method until",
+        "A date such as 2027-03-31, in UTC. After it a user who never had a factor needs a passcode or a link for a first password.",
+        SettingInput::OptionalLine,
+    ),
+    setting(
+        "outside_methods",
+        "Methods that a reset or unlock needs outside",
+        "2 or more. A passkey alone is enough if it is enough inside.",
+        SettingInput::OptionalNumber,
+    ),
+    setting(
+        "inside_only_tasks",
+        "Tasks that are closed outside",
+        "",
+        SettingInput::MultiChoice(&[
+            option("forgot-password", "Only inside: reset a password"),
+            option("unlock-account", "Only inside: unlock an account"),
+            option("manage-passwords", "Only inside: change a password"),
+            option("register", "Only inside: register"),
+            option("manage-profile", "Only inside: manage methods"),
+            option("use-passcode", "Only inside: use a passcode"),
+            option("notifications", "Only inside: choose notifications"),
+            option("custom", "Only inside: custom workflows"),
+        ]),
+    ),
+];
+
+pub const IMPOSTOR_SETTINGS: &[Setting] = &[
+    setting(
+        "verify_by_number",
+        "Operators can verify a caller by a number",
+        "The caller enters it on the Self-Service site and passes one of their methods. This requires caller verification.",
+        SettingInput::Checkbox,
+    ),
+    setting(
+        "approvers",
+        "Who approves a verification in another way",
+        "One approval is enough. If nobody is named, none is needed.",
+        SettingInput::MultiChoice(&[
+            option("staff", "Another way needs approval: a second operator or an administrator can give it"),
+            option("manager", "Another way needs approval: the user's manager can give it"),
+        ]),
+    ),
+    setting(
+        "send_passcodes",
+        "Email helpdesk passcodes instead of showing them",
+        "The passcode goes to an address that the password alone cannot change. A user without one gets no passcode.",
+        SettingInput::Checkbox,
+    ),
+    setting(
+        "passcode_delay",
+        "Delay of a helpdesk passcode",
+        "It works only after this time, so that the user can object. 1 minute to 72 hours, or 0 for no delay.",
+        SettingInput::Seconds,
+    ),
+    setting(
+        "objection_link",
+        "Notices have the link “This was not me”",
+        "With it the user locks their self-service for a day and alerts the administrators.",
+        SettingInput::Checkbox,
+    ),
+    setting(
+        "limit_links",
+        "Limit links for a first password",
+        "An account gets at most three links a day, and its own mailbox is told of each.",
+        SettingInput::Checkbox,
     ),
 ];
 

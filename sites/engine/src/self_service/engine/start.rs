@@ -3,13 +3,14 @@
 use crate::app::App;
 use crate::error::AppError;
 use crate::first_password::{self, NewAccount};
-use crate::locale::{Texts, text};
+use crate::locale::{MessageKey, Texts, text};
 use crate::run::{self, ProofBasis, RunProgress, RunSubject, WorkflowRevision, after_link, plan_steps};
 use crate::self_service::admission::check_start_limit;
 use crate::self_service::tasks::{RequestedTask, find_offering_policy};
 use crate::users;
 use crate::users::UserMatch;
 use crate::users::standing::{self, ServingPolicy};
+use crate::visitor::Visitor;
 use crate::visitor::origin::VisitorOrigin;
 use passquorum_domain::authentication::lockout::AttemptTarget;
 use passquorum_domain::config::RealmConfig;
@@ -25,6 +26,7 @@ use uuid::Uuid;
 
 /// The user for whom a visitor starts a run.
 pub(super) struct RequestedUser<'a> {
+    pub(super) visitor: &'a Visitor,
     pub(super) login_name: &'a str,
     /// The user whom the visitor chose from a search.
     pub(super) search_result: Option<UserRef>,
@@ -52,6 +54,13 @@ pub(super) async fn begin_run(
         .map_err(|_| AppError::bad_input(text::NAME_INVALID))?;
     let now = ports.now();
     check_start_limit(app, &state, config, origin)?;
+    app.visitor_addresses.record(ports, config, requested.visitor);
+    let location = requested.visitor.location(config);
+    // Before the name is looked up, so that every name gets this refusal.
+    if task.is_closed_to_all(config, location) {
+        audit_not_served(app, origin, name, NotServedReason::TaskClosedOutside).await?;
+        return Err(AppError::new(ErrorCode::Forbidden).with_message(MessageKey("task-inside-only")));
+    }
     let (policy, workflow, subject) = match resolve_user(app, &state, config, task, name, requested).await? {
         Ok(resolved) => {
             // As many round trips as the audit of an unknown name. Far from the quorum the time grid would not hide the difference.
@@ -61,8 +70,13 @@ pub(super) async fn begin_run(
         Err(reason) => {
             audit_not_served(app, origin, name, reason).await?;
             let decoy = users::DecoyUser::new(ports, config, name)?;
-            let decoy_workflow =
-                decoy.policies().find_map(|policy| Some((policy, task.find_workflow(policy)?)));
+            let serving = config.policies.iter().filter(|policy| !policy.scope.is_empty());
+            let decoy_workflow = decoy.policies().chain(serving).find_map(|policy| {
+                Some((
+                    policy,
+                    task.find_workflow(policy).filter(|workflow| policy.is_open(workflow, location))?,
+                ))
+            });
             let (policy, workflow) = decoy_workflow.map_or_else(|| find_offering_policy(config, task), Ok)?;
             (policy, workflow, RunSubject::Decoy { hash: decoy.subject })
         }
@@ -75,6 +89,7 @@ pub(super) async fn begin_run(
     let plan = WorkflowRevision { revision: config.revision, workflow: workflow.id };
     Ok(RunProgress {
         kind: workflow.kind,
+        has_outside_rules: policy.requires_more(location),
         name: workflow.name.clone(),
         position: run::first_step_from(&activities, 0),
         plan: Some(plan),
@@ -124,6 +139,7 @@ enum NotServedReason {
     AdministratorGroupMissing,
     OutsideEveryScope,
     TaskNotOffered,
+    TaskClosedOutside,
 }
 
 type ResolvedUser<'c> = (&'c ManagementPolicy, &'c Workflow, RunSubject);
@@ -157,6 +173,9 @@ async fn resolve_user<'c>(
         }));
     };
     let Some(workflow) = task.find_workflow(policy) else { return Ok(Err(NotServedReason::TaskNotOffered)) };
+    if !policy.is_open(workflow, requested.visitor.location(config)) {
+        return Ok(Err(NotServedReason::TaskClosedOutside));
+    }
     let hash = users::subject(&app.ports, matches.user())?;
     let is_ordinary = !assessment.standing.is_privileged();
     let basis =

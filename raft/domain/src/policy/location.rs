@@ -1,0 +1,59 @@
+//! What a policy offers and requires inside and outside the organisation's network.
+
+use super::ManagementPolicy;
+use super::safeguards::Location;
+use super::workflow::{Activity, AuthenticationMethod, ProofRequirement, Workflow};
+use std::borrow::Cow;
+
+impl ManagementPolicy {
+    /// Whether its list needs more methods at this location.
+    #[must_use]
+    pub fn requires_more(&self, location: Location) -> bool {
+        location == Location::Outside && self.safeguards.outside_methods.is_some()
+    }
+
+    /// The policy with the list that holds at this location. It holds for an unlock too, in which a user could add a second method.
+    #[must_use]
+    pub fn at_location(&self, location: Location) -> Cow<'_, Self> {
+        let (Location::Outside, Some(methods)) = (location, self.safeguards.outside_methods) else {
+            return Cow::Borrowed(self);
+        };
+        let mut policy = self.clone();
+        if let Some(list) = &mut policy.methods {
+            list.needs = list.needs.combine(ProofRequirement { methods, ..ProofRequirement::PASSKEY_OR_TWO });
+            list.questions_until = None;
+        }
+        Cow::Owned(policy)
+    }
+
+    /// Whether users can take a workflow at this location. One that resets without the list would avoid what the list needs there.
+    #[must_use]
+    pub fn is_open(&self, workflow: &Workflow, location: Location) -> bool {
+        self.safeguards.allows_task(workflow.kind, location)
+            && !(self.requires_more(location) && resets_without_list(workflow))
+    }
+}
+
+fn resets_without_list(workflow: &Workflow) -> bool {
+    let mut unguarded = workflow.activities.iter().take_while(|step| {
+        !matches!(step, Activity::AuthenticateWithPolicyMethods(_) | Activity::AuthenticateWithPasscode(_))
+    });
+    unguarded.any(|step| matches!(step, Activity::ResetPassword(_)))
+}
+
+impl Activity {
+    /// Whether it asks for one of the user's methods, and does not accept the password instead.
+    #[must_use]
+    pub fn proves_without_password(&self) -> bool {
+        match self {
+            Self::AuthenticateWithQuestions(_)
+            | Self::AuthenticateWithMailCode(_)
+            | Self::AuthenticateWithFactor(_)
+            | Self::AuthenticateWithPolicyMethods(_) => true,
+            Self::AuthenticationMethods(choice) => {
+                !choice.offered.iter().any(|method| matches!(method, AuthenticationMethod::Password(_)))
+            }
+            _ => false,
+        }
+    }
+}

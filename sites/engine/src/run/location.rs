@@ -1,0 +1,78 @@
+//! The rules by location, as they apply to the present request. A run is in a cookie, so each step may come from elsewhere.
+
+use super::RunContext;
+use crate::error::AppError;
+use crate::locale::MessageKey;
+use crate::methods::factor_status::FactorStatus;
+use crate::visitor::step_form::StepForm;
+use passquorum_domain::policy::safeguards::Location;
+use passquorum_domain::policy::workflow::Activity;
+use passquorum_domain::state::audit::{Actor, AuditEvent, Site};
+
+impl RunContext<'_> {
+    /// Why the run cannot continue at this location. It depends on the run's policy, which unknown names have too.
+    pub(crate) fn location_refusal(&self) -> Result<Option<MessageKey>, AppError> {
+        let progress = self.progress;
+        // New employees open their link at home.
+        if self.location == Location::Inside || progress.link.is_some() {
+            return Ok(None);
+        }
+        let policy = self.policy()?;
+        let id = progress.plan.map(|plan| plan.workflow);
+        let workflow = policy.workflows.iter().find(|workflow| Some(workflow.id) == id);
+        if !policy.safeguards.allows_task(progress.kind, self.location)
+            || workflow.is_some_and(|workflow| !policy.is_open(workflow, self.location))
+        {
+            return Ok(Some(MessageKey("task-inside-only")));
+        }
+        let asks_too_little = policy.requires_more(self.location)
+            && !progress.has_outside_rules
+            && self.run_config.activities().iter().any(Activity::proves_without_password);
+        Ok(asks_too_little.then_some(MessageKey("task-moved-outside")))
+    }
+
+    pub(super) fn may_register_first(&self) -> Result<bool, AppError> {
+        Ok(self.policy()?.safeguards.allows_first_registration(self.location, self.app.ports.now())
+            || self.run_config.has_completed(self.progress, Activity::proves_without_password))
+    }
+
+    async fn is_first_registration_refused(&self) -> Result<bool, AppError> {
+        if self.is_anonymous() || self.has_passcode() || self.may_register_first()? {
+            return Ok(false);
+        }
+        let state = self.app.ports.request_state().await?;
+        Ok(self.factor_status(&state).await? == FactorStatus::NeverHad)
+    }
+
+    /// Tells a user whose password is not enough to register why that is so.
+    pub(crate) async fn explain_refused_registration(&self, mut page: StepForm) -> Result<StepForm, AppError> {
+        if self.is_first_registration_refused().await? {
+            let safeguards = &self.policy()?.safeguards;
+            let reason = if safeguards.allows_first_registration(Location::Inside, self.app.ports.now()) {
+                self.texts().text("registration-inside-only")
+            } else {
+                self.texts().text("registration-ended")
+            };
+            page.text = vec![reason.into()];
+        }
+        Ok(page)
+    }
+
+    /// Records that the run has reached a registration with the right password and may not register. The password may be stolen.
+    pub(crate) async fn audit_refused_registration(&self) -> Result<(), AppError> {
+        let registers = matches!(
+            self.activity(),
+            Some(Activity::RegisterMethods(_) | Activity::EditProfile(_) | Activity::RegisterPrivateAddress(_))
+        );
+        if registers && self.is_first_registration_refused().await? {
+            self.audit_location_refusal("first registration by password refused").await?;
+        }
+        Ok(())
+    }
+
+    pub(crate) async fn audit_location_refusal(&self, reason: &str) -> Result<(), AppError> {
+        let note = format!("{}: {reason}", self.audit_note());
+        let event = AuditEvent::NotServed(Site::SelfService);
+        self.app.ports.record_audit(Actor::Anonymous, event, Some(self.subject()), &note).await
+    }
+}

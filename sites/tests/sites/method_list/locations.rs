@@ -1,0 +1,194 @@
+//! Rules by location: who is outside, and what they can do there.
+
+use super::*;
+use crate::browser::{ANSWERS, register};
+use crate::perimeter::Wire;
+use passquorum_domain::policy::safeguards::{ApproverKind, Location};
+use passquorum_domain::policy::workflow::WorkflowKind;
+use passquorum_domain::ports::Clock as _;
+use passquorum_domain::projections::findings::FindingCode;
+use passquorum_domain::state::audit::AuditEvent;
+use passquorum_domain::types::utc::Date;
+use passquorum_sites::PeerAddress;
+use passquorum_sites_engine::visitor::Visitor;
+use std::net::IpAddr;
+
+const PASSWORD: [(&str, &str); 1] = [("password", "Alice-0ld-Secret")];
+const CLOSED: &str = "This task is available only in";
+
+fn outside(world: &World) -> Browser {
+    Browser::new(world.dmz_router(Wire::to(world)))
+}
+
+fn set_networks(world: &World) {
+    let mut general = config(world).general;
+    general.inside_networks = vec!["10.0.0.0/8".parse().unwrap()];
+    world.consensus.configure(ConfigChange::SetGeneral(general));
+}
+
+fn refusal_count(world: &World) -> usize {
+    world.consensus.state().audit().filter(|record| matches!(record.event, AuditEvent::NotServed(_))).count()
+}
+
+#[tokio::test]
+async fn the_address_decides_except_for_dmz_nodes_and_programs() {
+    use Location::{Inside, Outside};
+    let world = World::raised();
+    let internet = IpAddr::from([203, 0, 113, 9]);
+    let program = Visitor::for_program(&world.ports(), &Actor::Realm, internet).unwrap();
+    let home = Visitor::new(Uuid::nil(), program.browser(), internet.into());
+    let office = Visitor::new(Uuid::nil(), program.browser(), IpAddr::from([10, 1, 2, 3]).into());
+    let dmz = office.clone().via_node(NodeId(4));
+    let locations = || [&program, &home, &office, &dmz].map(|visitor| visitor.location(&config(&world)));
+    assert_eq!(locations(), [Inside, Inside, Inside, Outside]);
+    set_networks(&world);
+    assert_eq!(locations(), [Inside, Outside, Inside, Outside]);
+}
+
+#[tokio::test]
+async fn the_password_registers_only_inside() {
+    let world = with_defaults();
+    edit_policy(&world, |policy| policy.safeguards.registration_inside_only = true);
+    let mut browser = outside(&world);
+    let reason = "You can register with your password only in";
+    assert!(!start(&mut browser, "register", "alice").await.html.contains(reason));
+    let page = browser.post(STEP, &PASSWORD).await;
+    assert!(page.html.contains(reason) && page.html.contains("start/use-passcode"), "{}", page.html);
+    assert_eq!(refusal_count(&world), 1);
+    let saved = "Your security questions have been saved";
+    assert_ne!(browser.post(STEP, &ANSWERS).await.heading(), saved);
+    assert_eq!(register(&world.node("n1"), "alice", "Alice-0ld-Secret").await.heading(), saved);
+}
+
+#[tokio::test]
+async fn an_open_registration_ends_with_the_last_day() {
+    let world = world(PolicyPreset::Standard);
+    let set_last_day = |at| {
+        edit_policy(&world, |policy| policy.safeguards.registration_until = Some(Date::from_timestamp(at)))
+    };
+    set_last_day(world.clock.now());
+    let mut browser = alice(&world).await;
+    assert!(!browser.get(STEP).await.html.contains("for a passcode"));
+    set_last_day(world.clock.now().minus(Span::days(1)));
+    let page = browser.get(STEP).await.html;
+    assert!(page.contains("your password has ended") && page.contains("for a passcode"), "{page}");
+    assert!(find(&mut hilda(&world).await, "alice").await.html.contains("the registration period has ended"));
+}
+
+#[tokio::test]
+async fn answers_still_lead_to_a_first_factor_outside() {
+    let world = with_defaults();
+    register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
+    edit_policy(&world, |policy| {
+        PolicyPreset::Standard.apply(policy, true);
+        policy.methods.as_mut().unwrap().questions_until = Some(Date::from_timestamp(world.clock.now()));
+        policy.safeguards.registration_inside_only = true;
+    });
+    let questions = policy(&world).methods.unwrap().offered.len().to_string();
+    let mut browser = outside(&world);
+    start(&mut browser, "forgot-password", "alice").await;
+    by(&mut browser, &questions, &ANSWERS).await;
+    add_app(&world, &mut browser, 0).await;
+    assert_eq!(browser.post(STEP, &[]).await.heading(), NEW_PASSWORD);
+}
+
+#[tokio::test]
+async fn a_closed_task_refuses_every_name_and_every_step() {
+    let world = world(PolicyPreset::Standard);
+    edit_policy(&world, |policy| policy.safeguards.inside_only_tasks = [WorkflowKind::Register].into());
+    for name in ["alice", "nobody"] {
+        let page = start(&mut outside(&world), "register", name).await;
+        assert!(page.html.contains(CLOSED), "{}", page.html);
+    }
+    let mut browser = alice(&world).await;
+    browser.node = outside(&world).node;
+    assert!(browser.post(STEP, &[]).await.html.contains(CLOSED));
+    assert_eq!(refusal_count(&world), 3);
+}
+
+#[tokio::test]
+async fn a_task_that_one_policy_closes_treats_its_users_as_unknown() {
+    let world = world(PolicyPreset::Standard);
+    let open = ManagementPolicy { id: PolicyId(Uuid::from_u128(77)), name: "Rest".into(), ..policy(&world) };
+    edit_policy(&world, |policy| policy.safeguards.inside_only_tasks = [WorkflowKind::Register].into());
+    world.consensus.configure(ConfigChange::PutPolicy(Box::new(open)));
+    for name in ["alice", "nobody"] {
+        let mut browser = outside(&world);
+        start(&mut browser, "register", name).await;
+        let page = browser.post(STEP, &PASSWORD).await;
+        assert!(page.html.contains("attempts left"), "{}", page.html);
+    }
+}
+
+#[tokio::test]
+async fn a_reset_outside_needs_two_methods_wherever_it_began() {
+    let world = world(PolicyPreset::Standard);
+    edit_policy(&world, |policy| policy.safeguards.outside_methods = Some(2));
+    let mut browser = alice(&world).await;
+    let key = add_app(&world, &mut browser, 0).await;
+    let is_inside_only = async || find(&mut hilda(&world).await, "alice").await.html.contains("(only in the");
+    assert!(is_inside_only().await);
+    let codes = add_codes(&mut browser).await;
+    assert!(!is_inside_only().await);
+
+    let (mut moved, _) = forgot(&world, "alice").await;
+    by(&mut moved, RECOVERY, &[("code", &codes[0])]).await;
+    assert_eq!(moved.post(STEP, &[]).await.heading(), NEW_PASSWORD);
+    moved.node = outside(&world).node;
+    assert!(choose(&mut moved, "Tide lamp cork 7").await.html.contains("needs more methods"));
+
+    let mut browser = outside(&world);
+    start(&mut browser, "forgot-password", "alice").await;
+    assert_ne!(by(&mut browser, APP, &[("code", &code(&world, &key, 0))]).await.heading(), NEW_PASSWORD);
+    by(&mut browser, RECOVERY, &[("code", &codes[1])]).await;
+    assert_eq!(browser.post(STEP, &[]).await.heading(), NEW_PASSWORD);
+}
+
+#[tokio::test]
+async fn a_reset_with_its_own_methods_is_closed_outside() {
+    let world = world(PolicyPreset::Standard);
+    edit_policy(&world, |own| {
+        own.workflows = policy(&with_defaults()).workflows;
+        own.safeguards.outside_methods = Some(2);
+    });
+    assert!(start(&mut outside(&world), "forgot-password", "alice").await.html.contains(CLOSED));
+}
+
+#[tokio::test]
+async fn one_address_for_all_visitors_is_reported() {
+    let world = world(PolicyPreset::Standard);
+    set_networks(&world);
+    let node = world.node("n1");
+    let is_reported_after = async |host: u8| {
+        let peer = axum::Extension(PeerAddress([10, 0, 0, host].into()));
+        start(&mut Browser::new(node.clone().layer(peer)), "register", "alice").await;
+        let findings = world.ports().consensus.board().list();
+        findings.iter().any(|finding| finding.code == FindingCode::OneVisitorAddress)
+    };
+    for count in 1..=20 {
+        assert_eq!(is_reported_after(1).await, count == 20);
+    }
+    assert!(!is_reported_after(2).await);
+}
+
+#[tokio::test]
+async fn the_form_saves_valid_safeguards_of_level_nine() {
+    let world = world(PolicyPreset::Standard);
+    let level = || ConfigChange::PutPolicy(Box::new(policy(&world))).required_level();
+    let path = format!("/admin/policies/{}", policy(&world).id);
+    let mut root = administrator(&world).await;
+    let mut fields = fields_of(&root.get(&path).await);
+    set(&mut fields, "safeguards.approvers.staff", "on");
+    set(&mut fields, "safeguards.passcode_delay", "15 min");
+    set(&mut fields, "safeguards.outside_methods", "1");
+    assert!(send(&mut root, &path, &fields).await.html.contains("offers so many methods"));
+    assert_eq!(level(), FeatureLevel::EIGHTH);
+    set(&mut fields, "safeguards.outside_methods", "2");
+    send(&mut root, &path, &fields).await;
+    let saved = policy(&world).safeguards;
+    assert_eq!((saved.outside_methods, saved.passcode_delay), (Some(2), Some(Span::minutes(15))));
+    assert!(saved.approvers.contains(&ApproverKind::Staff));
+    assert_eq!(level(), FeatureLevel::NINTH);
+    set_networks(&world);
+    assert_eq!(ConfigChange::SetGeneral(config(&world).general).required_level(), FeatureLevel::NINTH);
+}
