@@ -12,6 +12,7 @@ mod account;
 pub(crate) mod after_link;
 pub(crate) mod after_passcode;
 mod attempt;
+mod consent;
 mod delivered_password;
 mod delivery;
 mod earlier_changes;
@@ -30,6 +31,7 @@ pub(crate) use delivery::PasswordDelivery;
 pub use ending::{end, ended_error, replaced_error};
 pub(crate) use ending::{find_finished_run, finish};
 pub use plan::plan_steps;
+pub use progress::ConsentPurpose;
 pub use progress::ProofBasis;
 pub use progress::RunOutcome;
 pub use progress::{ActivityState, NestedDialogue, RunProgress, RunSubject, WorkflowRevision};
@@ -272,6 +274,13 @@ fn workflow_snapshot(app: &App, state: &RealmState, progress: &RunProgress) -> O
     let current = state.config().filter(|config| config.revision == revision);
     let config = current.or_else(|| state.revision(revision).map(|stored| &stored.config))?;
     let policy = config.policy(progress.policy)?;
+    if let Some(purpose) = progress.consent {
+        return Some((
+            consent::plan_steps(config, policy, purpose, app.ports.now())?,
+            Translations::default(),
+            None,
+        ));
+    }
     if progress.link.is_some() {
         return Some((
             after_link::plan_steps(config, policy, app.ports.now()),

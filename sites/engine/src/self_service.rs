@@ -6,7 +6,9 @@
 
 mod admission;
 pub mod api;
+mod call;
 mod confirmation;
+mod consent;
 pub mod dry_run;
 pub mod engine;
 pub mod outcome;

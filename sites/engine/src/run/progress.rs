@@ -120,6 +120,15 @@ pub struct RunProgress {
     /// Set if the run's new password is for connected systems too.
     #[serde(default, rename = "cs", skip_serializing_if = "Option::is_none")]
     pub delivered: Option<DeliveredPassword>,
+    /// Set if the run asks for one method and a consent instead of its workflow's steps. Known from feature level 9 on.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub consent: Option<ConsentPurpose>,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub enum ConsentPurpose {
+    /// The user confirms that they have called the helpdesk.
+    Call,
 }
 
 /// The place of a run in an activity with more than one page.
@@ -212,6 +221,7 @@ impl RunProgress {
             values: RunValues::default(),
             offline: None,
             link: None,
+            consent: None,
             delivered: None,
         }
     }

@@ -4,7 +4,8 @@
 //! Invariants: the basis is read before the first proof, so a proof that is sent again gets no newer one; it is checked only after a
 //! proof, so a stranger learns nothing of it.
 
-use super::progress::ProofBasis;
+use super::consent;
+use super::progress::{ConsentPurpose, ProofBasis};
 use super::{RunContext, RunProgress, RunSubject};
 use crate::error::AppError;
 use crate::locale::MessageKey;
@@ -27,6 +28,9 @@ pub(crate) async fn verify_after_proof(context: &RunContext<'_>) -> Result<(), A
     let RunSubject::User { hash, basis, .. } = &progress.subject else { return Ok(()) };
     if let Some(until) = run_config.user.admin_locked_until {
         return Err(AppError { until: Some(until), ..AppError::new(ErrorCode::Locked) });
+    }
+    if progress.consent == Some(ConsentPurpose::Call) {
+        return consent::verify_call(context).await;
     }
     let initial_mark = basis.map(|basis| basis.revocation).unwrap_or_default();
     if run_config.user.revocation.revokes(initial_mark, Some(progress.session_id(ports)?)) {

@@ -2,6 +2,7 @@
 
 mod start;
 
+use super::call;
 use super::outcome::RetryForm;
 use super::run_page::{PageContent, ProofKind};
 use super::tasks::{CONTROLLER_FIELD, DOMAIN_FIELD, LANGUAGE_FIELD, PAGE_LANGUAGE_FIELD, RequestedTask};
@@ -14,6 +15,7 @@ use crate::error::AppError;
 use crate::error::field_errors::{FieldErrors, RejectedForm};
 use crate::first_password;
 use crate::locale::Texts;
+use crate::methods::calls::NUMBER_FIELD;
 use crate::offline::spelling::SpelledResponse;
 use crate::ports::request_state;
 use crate::run::{self, NextStep, RunConfig, RunContext, RunOutcome, RunProgress, RunSubject};
@@ -175,6 +177,16 @@ impl Engine {
             domain: form.text(DOMAIN_FIELD).filter(|domain| !domain.is_empty()),
             client_dc: form.text(CONTROLLER_FIELD).and_then(ClientController::parse),
         };
+        if let Some(number) = form.text(NUMBER_FIELD) {
+            let texts = self.page_texts(form);
+            let start = Box::pin(async {
+                let task = RequestedTask::Kind(WorkflowKind::ForgotPassword);
+                let progress = begin_run(&self.0, visitor.origin(), task, &requested).await?;
+                call::enter_number(&self.0.ports, visitor.origin(), progress, number, &texts).await
+            });
+            let progress = self.0.with_fixed_timing(start).await?;
+            return self.seal_run(visitor, None, &progress).await;
+        }
         let mut problems = FieldErrors::default();
         let offline = offline::OfflineChallenge::from_form(form, &mut problems);
         if let Some((_, message)) = problems.all().first() {

@@ -1,0 +1,48 @@
+//! The methods of which a user passes one before they consent to something.
+
+use super::RealmConfig;
+use crate::policy::ManagementPolicy;
+use crate::policy::workflow::{Activity, AuthenticationMethod, AuthenticationMethods, WorkflowKind};
+use crate::types::time::Timestamp;
+
+impl RealmConfig {
+    /// The methods of the policy's *Forgot My Password*, of which any one is enough. The password is never among them.
+    #[must_use]
+    pub fn any_one_method(&self, policy: &ManagementPolicy, now: Timestamp) -> Option<AuthenticationMethods> {
+        let workflow = policy.workflow(WorkflowKind::ForgotPassword)?;
+        let mut choice = AuthenticationMethods::any_of(Vec::new());
+        for step in self.expand_activities(policy, workflow, now) {
+            let methods = match step {
+                Activity::AuthenticateWithQuestions(settings) => {
+                    vec![AuthenticationMethod::Questions(settings)]
+                }
+                Activity::AuthenticateWithMailCode(settings) => {
+                    vec![AuthenticationMethod::MailCode(settings)]
+                }
+                Activity::AuthenticateWithFactor(settings) => {
+                    vec![AuthenticationMethod::Factor(settings.factor)]
+                }
+                Activity::AuthenticationMethods(settings) => {
+                    choice.questions_fade |= settings.questions_fade;
+                    settings.offered
+                }
+                _ => continue,
+            };
+            for method in methods {
+                if !matches!(method, AuthenticationMethod::Password(_)) && !choice.offered.contains(&method) {
+                    choice.offered.push(method);
+                }
+            }
+        }
+        choice.offered.truncate(AuthenticationMethods::MAX_METHODS);
+        (!choice.offered.is_empty()).then_some(choice)
+    }
+}
+
+impl ManagementPolicy {
+    /// Whether a caller can confirm a call in their own browser.
+    #[must_use]
+    pub fn verifies_by_number(&self) -> bool {
+        self.safeguards.verify_by_number && self.helpdesk.verification.is_some()
+    }
+}

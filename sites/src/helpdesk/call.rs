@@ -1,0 +1,44 @@
+//! The page with the number for a caller. It reloads without a script, and leads to the user's page when the number is used or void.
+
+use super::operator::OperatorRequest;
+use super::pages::{HOME_PATH, user_url};
+use crate::page_error::PageError;
+use crate::view::{self, PageLayout};
+use askama::Template;
+use axum::extract::Path;
+use axum::response::Response;
+use http::{HeaderValue, header};
+use passquorum_domain::state::audit::Site;
+use passquorum_domain::types::error_code::ErrorCode;
+use passquorum_sites_engine::error::AppError;
+use passquorum_sites_engine::helpdesk::lookup::USER_NOT_FOUND;
+use passquorum_sites_engine::helpdesk::person_status::PersonStatus;
+use passquorum_sites_engine::helpdesk::user_path;
+use passquorum_sites_engine::locale::MessageKey;
+
+const REFRESH_SECONDS: &str = "5";
+
+#[derive(Template)]
+#[template(path = "helpdesk/call.html")]
+struct CallNumberPage<'a> {
+    page: PageLayout,
+    user: &'a PersonStatus,
+    number: &'a str,
+    lead: String,
+    back_url: String,
+}
+
+pub(super) async fn show_number(
+    context: OperatorRequest,
+    Path(path): Path<String>,
+) -> Result<Response, PageError> {
+    let user = user_path::resolve(&context, &path).await?;
+    let user = user.ok_or_else(|| AppError::new(ErrorCode::NotFound).with_message(USER_NOT_FOUND))?;
+    let back_url = user_url(&context, &user.record.user).unwrap_or_else(|| HOME_PATH.to_owned());
+    let Some(number) = user.call_number() else { return Ok(view::see_other(&back_url, None)) };
+    let page = PageLayout::new(&context.app, &context.request, Site::Helpdesk, MessageKey("verify-title"))?;
+    let lead = page.t_with("call-read", "task", page.t("call-title"));
+    let mut response = view::render(&CallNumberPage { page, user: &user, number, lead, back_url })?;
+    response.headers_mut().insert(header::REFRESH, HeaderValue::from_static(REFRESH_SECONDS));
+    Ok(response)
+}

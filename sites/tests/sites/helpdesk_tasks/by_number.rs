@@ -1,0 +1,169 @@
+//! Caller verification by a number: what it is bound to, when it ends, and who gets the secrets.
+
+use super::by_method::{
+    add_app, by_factors, edit_policy, is_verified, next_code, reset_by_app, send, shown, subject,
+    take_methods,
+};
+use super::*;
+use passquorum_domain::authentication::call::Call;
+use passquorum_domain::state::command::Action;
+use passquorum_factors::totp::TotpKey;
+
+const CALL: &str = "/self-service/call";
+const CONFIRM: [(&str, &str); 1] = [("confirm-call", "on")];
+const PASSWORD: &str = "Tulip-Harbour-71-Kite";
+const NEW_PASSWORD: [(&str, &str); 2] = [("new", PASSWORD), ("confirm", PASSWORD)];
+
+/// A realm in which alice has an app.
+pub(crate) async fn realm() -> (World, TotpKey) {
+    let world = World::raised();
+    configure(&world, by_factors());
+    take_methods(&world, 1);
+    let key = add_app(&world, "alice").await;
+    reset_by_app(&world);
+    edit_policy(&world, |policy| policy.safeguards.verify_by_number = true);
+    (world, key)
+}
+
+/// Returns the number and the address of its page.
+async fn create_number(world: &World, operator: &mut Browser) -> (String, String) {
+    let response = send(world, operator, "alice", &[("number", "on")]).await;
+    let path = response.headers["location"].to_str().unwrap().to_owned();
+    let page = operator.get(&path).await;
+    assert!(page.headers.contains_key("refresh"));
+    (page.html.split_once("class=\"passcode\" dir=\"ltr\">").unwrap().1[..6].to_owned(), path)
+}
+
+async fn enter(world: &World, name: &str, number: &str) -> (Browser, Page) {
+    let mut caller = Browser::new(world.node("n2"));
+    caller.get(CALL).await;
+    let page = caller.post(CALL, &[("name", name), ("number", number)]).await;
+    (caller, page)
+}
+
+async fn is_refused(world: &World, name: &str, number: &str) -> bool {
+    let (_, page) = enter(world, name, number).await;
+    page.status == StatusCode::UNPROCESSABLE_ENTITY && page.html.contains("or the number is wrong")
+}
+
+async fn pass_method(world: &World, key: &TotpKey, number: &str) -> Browser {
+    let (mut caller, page) = enter(world, "alice", number).await;
+    assert!(!page.html.contains("Hilda Help"));
+    let page = caller.post(STEP, &[("code", &next_code(world, key))]).await;
+    assert!(
+        page.html.contains("Hilda Help") && page.html.contains("<li>Assign a passcode</li>"),
+        "{}",
+        page.html
+    );
+    caller
+}
+
+pub(crate) async fn confirm(world: &World, key: &TotpKey, number: &str) -> Browser {
+    let mut caller = pass_method(world, key, number).await;
+    caller.node = world.node("n3");
+    let page = caller.post(STEP, &CONFIRM).await;
+    assert!(page.html.contains("You have confirmed the call"), "{}", page.html);
+    caller
+}
+
+#[tokio::test]
+async fn only_the_confirming_browser_sets_the_password() {
+    let (world, key) = realm().await;
+    let mut operator = hilda(&world).await;
+    let (number, path) = create_number(&world, &mut operator).await;
+    let mut caller = confirm(&world, &key, &number).await;
+    assert!(operator.get(&path).await.html.contains("You have verified the caller"));
+    assert!(!is_verified(&mut hilda(&world).await, "alice").await, "another browser");
+    assert!(is_refused(&world, "alice", &number).await, "the number is used");
+    assert!(caller.post(STEP, &NEW_PASSWORD).await.html.contains("data-wait"), "nothing is granted yet");
+
+    let old_password = world.directory.user("alice").password;
+    let alice = named(&world, "alice", "2");
+    assert_eq!(
+        act(&mut operator, "/helpdesk/reset", &alice, &NEW_PASSWORD).await.status,
+        StatusCode::FORBIDDEN
+    );
+    assert_eq!(
+        act(&mut operator, "/helpdesk/reset", &alice, &[("how", "made")]).await.status,
+        StatusCode::OK
+    );
+    assert_eq!(world.directory.user("alice").password, old_password);
+    caller.post(STEP, &[]).await;
+    let page = caller.post(STEP, &NEW_PASSWORD).await;
+    assert_eq!(world.directory.user("alice").password, PASSWORD, "{}", page.html);
+    assert_eq!(act(&mut operator, "/helpdesk/reset", &alice, &[]).await.status, StatusCode::FORBIDDEN);
+}
+
+#[tokio::test]
+async fn only_the_caller_sees_the_passcode_after_a_removed_method() {
+    let (world, key) = realm().await;
+    let mut operator = hilda(&world).await;
+    let (number, _) = create_number(&world, &mut operator).await;
+    let mut caller = confirm(&world, &key, &number).await;
+    let id = world.consensus.state().credentials(subject(&world, "alice")).next().unwrap().id.to_string();
+    let page =
+        act(&mut operator, "/helpdesk/remove-method", &named(&world, "alice", "2"), &[("credential", &id)])
+            .await;
+    assert_eq!(page.status, StatusCode::OK);
+    let page =
+        act(&mut operator, "/helpdesk/passcode", &named(&world, "alice", "3"), &[("length", "10")]).await;
+    let passcode = shown(&caller.get(STEP).await, "passcode").to_owned();
+    assert!(!page.html.contains(&passcode));
+    start(&mut caller, "use-passcode", "alice").await;
+    caller.post(STEP, &[("passcode", &passcode)]).await;
+    assert!(world.consensus.state().audit().any(|record| record.event == AuditEvent::PasscodeSpent));
+}
+
+#[tokio::test]
+async fn a_number_is_bound_to_one_user_counts_guesses_and_expires() {
+    let (world, _) = realm().await;
+    let mut operator = hilda(&world).await;
+    let (number, _) = create_number(&world, &mut operator).await;
+    for name in ["bob", "nobody"] {
+        assert!(is_refused(&world, name, &number).await, "{name}");
+    }
+    for _ in 0..Call::MAX_WRONG_GUESSES {
+        assert!(!is_refused(&world, "alice", &number).await);
+        assert!(is_refused(&world, "alice", "1").await);
+    }
+    assert!(is_refused(&world, "alice", &number).await);
+    let (number, _) = create_number(&world, &mut operator).await;
+    world.clock.forward(Call::NUMBER_LIFETIME);
+    assert!(is_refused(&world, "alice", &number).await);
+}
+
+#[tokio::test]
+async fn a_verification_needs_the_method_and_the_consent() {
+    let (world, key) = realm().await;
+    let mut operator = hilda(&world).await;
+    let (number, _) = create_number(&world, &mut operator).await;
+    enter(&world, "alice", &number).await.0.post(STEP, &CONFIRM).await;
+    let mut caller = pass_method(&world, &key, &number).await;
+    assert!(!is_verified(&mut operator, "alice").await);
+    assert!(caller.post(STEP, &[("decline-call", "on")]).await.html.contains("You have allowed nothing"));
+    assert!(is_refused(&world, "alice", &number).await);
+    assert!(find(&mut operator, "alice").await.html.contains("denied having called"));
+}
+
+#[tokio::test]
+async fn a_verification_ends_with_the_run_a_revocation_or_the_setting() {
+    let (world, key) = realm().await;
+    let mut operator = hilda(&world).await;
+    let revocation = || Action::RevokeProofs { subject: subject(&world, "alice"), by: None };
+    for cause in ["run", "revocation", "setting"] {
+        let (number, _) = create_number(&world, &mut operator).await;
+        let mut caller = confirm(&world, &key, &number).await;
+        assert!(is_verified(&mut operator, "alice").await);
+        match cause {
+            "run" => drop(caller.get("/self-service/").await),
+            "revocation" => assert!(world.consensus.apply(revocation()).is_ok()),
+            _ => edit_policy(&world, |policy| policy.safeguards.verify_by_number = false),
+        }
+        assert!(!is_verified(&mut operator, "alice").await, "{cause}");
+    }
+    assert_eq!(
+        send(&world, &mut operator, "alice", &[("number", "on")]).await.status,
+        StatusCode::BAD_REQUEST
+    );
+    assert_eq!(operator.get(CALL).await.status, StatusCode::NOT_FOUND);
+}
