@@ -29,10 +29,10 @@ pub(crate) async fn verify_after_proof(context: &RunContext<'_>) -> Result<(), A
     if let Some(until) = run_config.user.admin_locked_until {
         return Err(AppError { until: Some(until), ..AppError::new(ErrorCode::Locked) });
     }
+    let initial_mark = basis.map(|basis| basis.revocation).unwrap_or_default();
     if progress.consent == Some(ConsentPurpose::Call) {
         return consent::verify_call(context).await;
     }
-    let initial_mark = basis.map(|basis| basis.revocation).unwrap_or_default();
     if run_config.user.revocation.revokes(initial_mark, Some(progress.session_id(ports)?)) {
         return Err(revoked_error());
     }

@@ -44,7 +44,7 @@ pub(super) async fn show(context: &RunContext<'_>) -> Result<StepForm, AppError>
     let ports = &context.app.ports;
     let call = context.require_call().await?;
     let texts = context.texts();
-    let page = StepForm::new("ConfirmCall", texts.text("call-title"), &texts);
+    let mut page = StepForm::new("ConfirmCall", texts.text("call-title"), &texts);
     if !call.is_confirmed {
         let terms: CallTerms = calls::open(ports, context.subject(), &call.request.terms)?;
         let items = terms.tasks.iter().map(|task| texts.text(text::task_label(*task).0)).collect();
@@ -62,6 +62,10 @@ pub(super) async fn show(context: &RunContext<'_>) -> Result<StepForm, AppError>
         return Ok(page.with_fields([wait]));
     };
     let passcode = Zeroizing::new(calls::open::<String>(ports, context.subject(), sealed)?);
+    let state = ports.request_state().await?;
+    if let Some(from) = state.passcode(context.subject(), ports.now()).and_then(|stored| stored.valid_from) {
+        page.text.push(texts.format(&MessageKey("passcode-not-yet").with("from", from)).into());
+    }
     Ok(page.with_fields([
         StepField::displayed_secret("passcode", texts.text("passcode"), InputKind::Shown, &passcode),
         StepField::new(StepForm::NEEDS_PASSCODE, texts.text("call-passcode"), InputKind::Note),
