@@ -1,0 +1,141 @@
+//! What a second person reads about a request for approval, and how they decide it. Staff and managers share this.
+
+use crate::error::AppError;
+use crate::locale::text::{TASK_NOT_OFFERED, task_label};
+use crate::locale::{MessageKey, Texts};
+use crate::ports::Ports;
+use crate::visitor::step_form::Paragraph;
+use passquorum_domain::config::RealmConfig;
+use passquorum_domain::directory::{UserRecord, UserRef};
+use passquorum_domain::policy::helpdesk::HelpdeskTask;
+use passquorum_domain::policy::safeguards::ApproverKind;
+use passquorum_domain::state::approval::{Approval, ApprovalChange};
+use passquorum_domain::state::audit::Actor;
+use passquorum_domain::state::command::Action;
+use passquorum_domain::types::error_code::ErrorCode;
+use passquorum_domain::types::ids::ApprovalId;
+use passquorum_domain::types::sealed::{KeyPurpose, Sealed};
+use passquorum_domain::types::time::Timestamp;
+use serde::{Deserialize, Serialize};
+
+/// Where a manager decides. The address holds no secret and names no request.
+pub const MANAGER_PATH: &str = "/self-service/start/approve";
+/// The name of that task in the API, and the field that starts its run.
+pub const MANAGER_TASK: &str = "approve";
+
+/// The part of a request that nodes without keys cannot read.
+#[derive(Serialize, Deserialize)]
+pub(crate) struct ApprovalDetails {
+    pub(crate) user: UserRef,
+    pub(crate) logon_name: String,
+    pub(crate) display_name: String,
+    pub(crate) operator: String,
+    pub(crate) manager: Option<String>,
+    pub(crate) reason: String,
+}
+
+impl ApprovalDetails {
+    pub(crate) fn seal(&self, ports: &Ports, id: ApprovalId) -> Result<Sealed, AppError> {
+        let plaintext = serde_json::to_vec(self).map_err(AppError::internal)?;
+        Ok(ports.vault.seal(KeyPurpose::AuditDetail, id.0.as_bytes(), &plaintext)?)
+    }
+
+    pub(crate) fn open(ports: &Ports, approval: &Approval) -> Result<Self, AppError> {
+        let request = &approval.request;
+        let plaintext =
+            ports.vault.open(KeyPurpose::AuditDetail, request.id.0.as_bytes(), &request.details)?;
+        serde_json::from_slice(&plaintext).map_err(AppError::internal)
+    }
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum ApprovalDecision {
+    Approve,
+    Deny,
+}
+
+/// A request as the second person sees it.
+#[derive(Serialize)]
+pub struct PendingApproval {
+    pub id: ApprovalId,
+    pub display_name: String,
+    name: String,
+    operator: String,
+    reason: String,
+    tasks: Vec<HelpdeskTask>,
+    until: Timestamp,
+}
+
+impl PendingApproval {
+    pub(crate) fn new(approval: &Approval, details: ApprovalDetails) -> Self {
+        Self {
+            id: approval.request.id,
+            display_name: details.display_name,
+            name: details.logon_name,
+            operator: details.operator,
+            reason: details.reason,
+            tasks: approval.unused_tasks().collect(),
+            until: approval.until,
+        }
+    }
+
+    pub fn paragraphs(&self, texts: &Texts) -> Vec<Paragraph> {
+        let user = format!("{} ({})", self.display_name, self.name);
+        let summary = MessageKey("approval-summary").with("operator", &self.operator).with("user", user);
+        let items = self.tasks.iter().map(|task| texts.text(task_label(*task).0)).collect();
+        vec![
+            Paragraph { items, ..texts.format(&summary).into() },
+            Paragraph::with_emphasis(texts.text("approval-reason"), self.reason.clone()),
+            texts.text("approval-warning").into(),
+        ]
+    }
+
+    pub(crate) async fn decide(
+        &self,
+        ports: &Ports,
+        actor: Actor,
+        actor_name: &str,
+        decision: ApprovalDecision,
+    ) -> Result<(), AppError> {
+        let change = match decision {
+            ApprovalDecision::Approve => ApprovalChange::Grant(self.id),
+            ApprovalDecision::Deny => ApprovalChange::Deny(self.id),
+        };
+        let note = format!("{}, by {actor_name}: requested by {}", self.name, self.operator);
+        commit(ports, actor, change, &note).await
+    }
+}
+
+pub(crate) async fn commit(
+    ports: &Ports,
+    actor: Actor,
+    change: ApprovalChange,
+    note: &str,
+) -> Result<(), AppError> {
+    let detail = Some(ports.seal_detail(note)?);
+    let result = ports.commit_with_detail(actor, Action::Approval(change), detail).await;
+    result.map(drop).map_err(|error| match error.code {
+        ErrorCode::Forbidden => error.with_message(MessageKey("approval-barred")),
+        ErrorCode::NotFound => not_open(),
+        _ => error,
+    })
+}
+
+pub(crate) fn not_open() -> AppError {
+    AppError::new(ErrorCode::NotFound).with_message(MessageKey("approval-not-open"))
+}
+
+/// The user's manager, unless that account is disabled or has expired.
+pub(crate) async fn find_manager(ports: &Ports, user: &UserRef) -> Result<Option<UserRecord>, AppError> {
+    let manager = ports.directories.open(user.connection).await?.read_manager(user).await?;
+    Ok(manager.filter(|manager| !manager.status.disabled && !manager.status.expired))
+}
+
+/// Fails unless some policy lets managers approve. So no such run starts below feature level 9.
+pub fn ensure_managers_approve(config: &RealmConfig) -> Result<(), AppError> {
+    if config.policies.iter().any(|policy| policy.safeguards.approvers.contains(&ApproverKind::Manager)) {
+        return Ok(());
+    }
+    Err(AppError::new(ErrorCode::NotFound).with_message(TASK_NOT_OFFERED))
+}

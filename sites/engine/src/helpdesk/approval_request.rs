@@ -1,0 +1,180 @@
+//! An operator asks a second person to approve tasks for a caller, and uses the approval.
+
+use super::operator::OperatorContext;
+use super::outcome::{HelpdeskOutcome, TaskReport};
+use super::person_status::PersonStatus;
+use crate::approvals::{self, ApprovalDetails, MANAGER_PATH};
+use crate::error::AppError;
+use crate::error::field_errors::FieldErrors;
+use crate::locale::text::task_label;
+use crate::locale::{Message, MessageKey};
+use crate::notify::{self, EmailDraft};
+use crate::ports::Ports;
+use crate::users::{self, DirectoryMatch};
+use crate::visitor::FormData;
+use passquorum_domain::authentication::email_code::SealedEmail;
+use passquorum_domain::email::{EmailParameter, EmailTemplate};
+use passquorum_domain::policy::helpdesk::HelpdeskTask;
+use passquorum_domain::policy::safeguards::ApproverKind;
+use passquorum_domain::ports::random_uuid;
+use passquorum_domain::state::approval::{Approval, ApprovalChange, ApprovalRequest};
+use passquorum_domain::types::error_code::ErrorCode;
+use passquorum_domain::types::ids::{ApprovalId, EmailId, KeyedHash};
+use std::collections::BTreeSet;
+
+/// The field with the id of a request that its operator withdraws.
+pub(super) const WITHDRAW_FIELD: &str = "withdraw";
+
+pub(super) fn task_field(task: HelpdeskTask) -> String {
+    format!("task-{task:?}")
+}
+
+impl PersonStatus {
+    /// The tasks that a request may name. A workflow needs all of its tasks, also those that would change nothing.
+    pub(super) fn approvable_tasks(&self) -> Vec<HelpdeskTask> {
+        let is_approvable = |task: &HelpdeskTask| {
+            let mut workflows = self.policy.helpdesk.workflows.iter();
+            (self.is_effective(*task) && self.check_allowed(*task, None).is_ok())
+                || workflows.any(|workflow| self.check_allowed(*task, Some(workflow.id)).is_ok())
+        };
+        HelpdeskTask::ALL.into_iter().filter(is_approvable).collect()
+    }
+
+    /// The field and the label of each.
+    pub fn approval_choices(&self) -> Vec<(String, MessageKey)> {
+        self.approvable_tasks().into_iter().map(|task| (task_field(task), task_label(task))).collect()
+    }
+}
+
+pub(super) async fn request(
+    context: &OperatorContext,
+    form: &FormData,
+    user: PersonStatus,
+    reason: String,
+) -> HelpdeskOutcome {
+    // A repeated form sends no second email.
+    if user.is_approval_pending() {
+        return Ok((user, TaskReport::default()));
+    }
+    let is_chosen = |task: &HelpdeskTask| form.text(&task_field(*task)).is_some();
+    let tasks: BTreeSet<_> = user.approvable_tasks().into_iter().filter(is_chosen).collect();
+    if tasks.is_empty() {
+        let mut problems = FieldErrors::default();
+        problems.add("", MessageKey("approval-choose"));
+        let entered = vec![("reason", reason)];
+        return Ok((user, TaskReport { entered, ..TaskReport::rejected(ErrorCode::BadInput, problems) }));
+    }
+    let (manager_subject, manager) = find_eligible_manager(context, &user).await?.unzip();
+    if manager.is_none() && !user.policy.safeguards.approvers.contains(&ApproverKind::Staff) {
+        return Err(AppError::new(ErrorCode::Forbidden).with_message(MessageKey("approval-no-manager")));
+    }
+    let ports = &context.app.ports;
+    let email = match &manager {
+        Some(manager) => compose_email(ports, &user, manager).await?,
+        None => None,
+    };
+    let task_names: Vec<_> = tasks.iter().map(ToString::to_string).collect();
+    let note = format!("{}: {}; {reason}", context.audit_note(&user), task_names.join(", "));
+    let details = ApprovalDetails {
+        user: user.record.user.clone(),
+        logon_name: user.name.clone(),
+        display_name: user.record.display_name.clone(),
+        operator: format!("{} ({})", context.staff.display_name, user.operator),
+        manager: manager.map(|manager| manager.record.display_name),
+        reason,
+    };
+    let id = ApprovalId(random_uuid(&*ports.entropy));
+    let request = ApprovalRequest {
+        id,
+        subject: user.subject,
+        operator: context.staff.subject,
+        manager: manager_subject,
+        policy: user.policy.id,
+        tasks,
+        details: details.seal(ports, id)?,
+    };
+    approvals::commit(ports, context.staff.actor(), ApprovalChange::Request(Box::new(request), email), &note)
+        .await?;
+    Ok((context.refresh_user(form, user).await, TaskReport::default()))
+}
+
+async fn find_eligible_manager(
+    context: &OperatorContext,
+    user: &PersonStatus,
+) -> Result<Option<(KeyedHash, DirectoryMatch)>, AppError> {
+    if !user.policy.safeguards.approvers.contains(&ApproverKind::Manager) {
+        return Ok(None);
+    }
+    let ports = &context.app.ports;
+    let Some(record) = approvals::find_manager(ports, &user.record.user).await? else { return Ok(None) };
+    let Some(matches) = users::find_by_ref(ports, &user.config, &record.user).await? else { return Ok(None) };
+    let subject = users::subject(ports, matches.user())?;
+    let is_served = users::find_serving_policy(&user.config, &matches).await?.is_some();
+    let is_eligible = is_served
+        && subject != user.subject
+        && subject != context.staff.subject
+        && !ports.consensus.local_state().is_barred_from_approving(subject, ports.now());
+    Ok(is_eligible.then_some((subject, matches.first)))
+}
+
+/// The email has nothing that the operator typed.
+async fn compose_email(
+    ports: &Ports,
+    user: &PersonStatus,
+    manager: &DirectoryMatch,
+) -> Result<Option<SealedEmail>, AppError> {
+    let Some(settings) = &user.config.general.email else { return Ok(None) };
+    let Some(to) = notify::email_address(&manager.record) else { return Ok(None) };
+    let language = notify::preferred_language(ports, manager).await?;
+    let state = ports.consensus.local_state();
+    let site =
+        state.instance(ports.consensus.node_id()).map_or("", |node| node.site_url.trim_end_matches('/'));
+    let values = notify::user_parameters(ports, &user.record, "")
+        .with(EmailParameter::Link, &format!("{site}{MANAGER_PATH}"))
+        .with_time(EmailParameter::Expires, ports.now().plus(Approval::PENDING_LIFETIME));
+    let draft =
+        EmailDraft { template: EmailTemplate::ApprovalRequest, language: language.as_ref(), values: &values };
+    let id = EmailId(random_uuid(&*ports.entropy));
+    Ok(Some(SealedEmail { id, content: notify::seal_email_with_id(id, ports, settings, to, draft)? }))
+}
+
+pub(super) async fn withdraw(
+    context: &OperatorContext,
+    form: &FormData,
+    user: PersonStatus,
+    id: &str,
+) -> HelpdeskOutcome {
+    if let Some(approval) = user.approval.as_ref().filter(|approval| id.parse() == Ok(approval.id)) {
+        commit(context, &user, ApprovalChange::Withdraw(approval.id)).await?;
+    }
+    Ok((context.refresh_user(form, user).await, TaskReport::default()))
+}
+
+/// Runs a task. If an approval allows it, the use is committed first, so that two requests cannot both do the task.
+pub(super) async fn use_for(
+    context: &OperatorContext,
+    user: &PersonStatus,
+    task: HelpdeskTask,
+    work: impl Future<Output = Result<Message, AppError>>,
+) -> Result<Message, AppError> {
+    let Some(approval) = user.approval.as_ref().filter(|_| user.is_approved()) else { return work.await };
+    commit(context, user, ApprovalChange::Use(approval.id, task)).await?;
+    let result = work.await;
+    let had_no_effect = result.as_ref().is_err_and(|error| {
+        matches!(error.code, ErrorCode::PasswordPolicy | ErrorCode::DirectoryUnreachable)
+    });
+    if had_no_effect
+        && let Err(error) = commit(context, user, ApprovalChange::Restore(approval.id, task)).await
+    {
+        tracing::warn!(failure = %error, "a failed task has used its approval; the operator must ask again");
+    }
+    result
+}
+
+async fn commit(
+    context: &OperatorContext,
+    user: &PersonStatus,
+    change: ApprovalChange,
+) -> Result<(), AppError> {
+    approvals::commit(&context.app.ports, context.staff.actor(), change, &context.audit_note(user)).await
+}

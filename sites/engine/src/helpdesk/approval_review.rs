@@ -1,0 +1,55 @@
+//! Another operator or an administrator lists the requests for approval, and decides one.
+
+use super::lookup::may_help;
+use crate::approvals::{self, ApprovalDecision, ApprovalDetails, PendingApproval};
+use crate::error::AppError;
+use crate::locale::MessageKey;
+use crate::ports::Ports;
+use crate::staff::sign_in;
+use crate::visitor::FormData;
+use crate::visitor::session::StaffSession;
+use passquorum_domain::state::audit::Site;
+use passquorum_domain::state::outcome::Rejection;
+use passquorum_domain::types::ids::ApprovalId;
+
+/// The requests that this member of staff may decide. The route has checked an administrator's role.
+pub async fn list(ports: &Ports, staff: &StaffSession) -> Result<Vec<PendingApproval>, AppError> {
+    let state = ports.current_state().await?;
+    let config = state.config().ok_or(Rejection::NoRealm)?;
+    let mut pending = Vec::new();
+    let Some(member) = sign_in::find_session_member(ports, config, staff).await? else { return Ok(pending) };
+    let is_realm_operator = staff.site == Site::Helpdesk && member.is_in(&config.helpdesk).await?;
+    let mut approvals: Vec<_> = state.approvals(ports.now()).collect();
+    approvals.sort_by_key(|approval| approval.until);
+    for approval in approvals {
+        let Some(kind) = state.approver_kind(approval, &staff.actor()) else { continue };
+        let Some(policy) = state.approval_policy(approval, kind) else { continue };
+        if staff.site == Site::Admin || may_help(&member, is_realm_operator, policy).await? {
+            pending.push(PendingApproval::new(approval, ApprovalDetails::open(ports, approval)?));
+        }
+    }
+    Ok(pending)
+}
+
+pub(super) async fn decide(
+    ports: &Ports,
+    staff: &StaffSession,
+    id: ApprovalId,
+    decision: ApprovalDecision,
+) -> Result<(), AppError> {
+    let pending = list(ports, staff).await?;
+    let approval = pending.iter().find(|approval| approval.id == id).ok_or_else(approvals::not_open)?;
+    approval.decide(ports, staff.actor(), &staff.display_name, decision).await
+}
+
+/// Decides by the form of a page, and returns the notice for it.
+pub async fn submit(ports: &Ports, staff: &StaffSession, form: &FormData) -> Result<MessageKey, AppError> {
+    let (decision, notice) = match form.text("decision") {
+        Some("approve") => (ApprovalDecision::Approve, MessageKey("approval-granted")),
+        Some("deny") => (ApprovalDecision::Deny, MessageKey("approval-denied")),
+        _ => return Err(AppError::bad_input(MessageKey("form-not-whole"))),
+    };
+    let id = form.text("id").and_then(|id| id.parse().ok()).ok_or_else(approvals::not_open)?;
+    decide(ports, staff, id, decision).await?;
+    Ok(notice)
+}

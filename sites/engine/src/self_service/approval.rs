@@ -1,0 +1,69 @@
+//! A manager who has passed a method decides the oldest request for approval that waits for them.
+
+use crate::approvals::{self, ApprovalDecision, ApprovalDetails, PendingApproval};
+use crate::error::AppError;
+use crate::locale::MessageKey;
+use crate::run::{RunContext, StepResult};
+use crate::users;
+use crate::visitor::FormData;
+use crate::visitor::step_form::{InputKind, StepButton, StepField, StepForm};
+use passquorum_domain::state::audit::Actor;
+
+/// Binds a decision to the request that the page showed.
+const REQUEST_FIELD: &str = "request";
+const APPROVE_BUTTON: &str = "approve";
+const DENY_BUTTON: &str = "deny";
+
+pub(super) async fn show(context: &RunContext<'_>) -> Result<StepForm, AppError> {
+    let pending = list(context).await?;
+    let texts = context.texts();
+    let page = StepForm::new("DecideApproval", texts.text("approvals"), &texts);
+    let Some(approval) = pending.first() else {
+        let check = StepButton::new("", texts.text("approval-check"));
+        return Ok(page.with_text(texts.text("approval-none").into()).with_buttons([check]));
+    };
+    let request = StepField {
+        value: approval.id.to_string(),
+        ..StepField::new(REQUEST_FIELD, String::new(), InputKind::Fixed)
+    };
+    Ok(StepForm { text: approval.paragraphs(&texts), ..page }.with_fields([request]).with_buttons([
+        StepButton::new(APPROVE_BUTTON, texts.text("approval-approve")),
+        StepButton::new(DENY_BUTTON, texts.text("approval-deny")),
+    ]))
+}
+
+pub(super) async fn submit(context: &RunContext<'_>, form: &FormData) -> Result<StepResult, AppError> {
+    let decision = match (form.text(APPROVE_BUTTON), form.text(DENY_BUTTON)) {
+        (Some("on"), None) => ApprovalDecision::Approve,
+        (None, Some("on")) => ApprovalDecision::Deny,
+        (None, None) => return Ok(StepResult::stay(context.progress.activity_state.clone())),
+        _ => return Err(AppError::bad_input(MessageKey("form-not-whole"))),
+    };
+    let id = form.text(REQUEST_FIELD).and_then(|id| id.parse().ok());
+    let pending = list(context).await?;
+    let approval = pending.iter().find(|approval| Some(approval.id) == id).ok_or_else(approvals::not_open)?;
+    let name = format!("{:?} from {}", context.progress.login_name, context.origin);
+    approval.decide(&context.app.ports, Actor::User(context.subject()), &name, decision).await?;
+    Ok(StepResult::passed())
+}
+
+/// The requests about users whose manager this user still is.
+async fn list(context: &RunContext<'_>) -> Result<Vec<PendingApproval>, AppError> {
+    let ports = &context.app.ports;
+    let state = ports.request_state().await?;
+    let actor = Actor::User(context.subject());
+    let mut waiting: Vec<_> = state
+        .approvals(ports.now())
+        .filter(|approval| state.approver_kind(approval, &actor).is_some())
+        .collect();
+    waiting.sort_by_key(|approval| approval.until);
+    let mut pending = Vec::new();
+    for approval in waiting {
+        let details = ApprovalDetails::open(ports, approval)?;
+        let Some(manager) = approvals::find_manager(ports, &details.user).await? else { continue };
+        if users::subject(ports, &manager.user)? == context.subject() {
+            pending.push(PendingApproval::new(approval, details));
+        }
+    }
+    Ok(pending)
+}

@@ -1,0 +1,45 @@
+//! The page on which an administrator decides operators' requests for approval.
+
+use super::context::AdminContext;
+use crate::extract::CsrfCheckedForm;
+use crate::page_error::PageError;
+use crate::view::{PageLayout, render};
+use askama::Template;
+use axum::response::Response;
+use passquorum_sites_engine::approvals::PendingApproval;
+use passquorum_sites_engine::helpdesk::approval_review;
+use passquorum_sites_engine::locale::MessageKey;
+
+pub(super) const PAGE_PATH: &str = "/admin/approvals";
+
+#[derive(Template)]
+#[template(path = "admin/approvals.html")]
+struct AdminApprovalsPage {
+    page: PageLayout,
+    menu_path: &'static str,
+    notice: Option<MessageKey>,
+    approvals: Vec<PendingApproval>,
+}
+
+pub(super) async fn show_list(context: AdminContext) -> Result<Response, PageError> {
+    render_list(&context, None).await
+}
+
+pub(super) async fn submit_decision(
+    context: AdminContext,
+    CsrfCheckedForm(form): CsrfCheckedForm,
+) -> Result<Response, PageError> {
+    let notice = approval_review::submit(&context.app.ports, &context.staff, &form).await?;
+    render_list(&context, Some(notice)).await
+}
+
+async fn render_list(context: &AdminContext, notice: Option<MessageKey>) -> Result<Response, PageError> {
+    let approvals = approval_review::list(&context.app.ports, &context.staff).await?;
+    let page = context.page_layout("Approvals")?;
+    render(&AdminApprovalsPage {
+        page: page.with_reload_url(PAGE_PATH.to_owned()),
+        menu_path: PAGE_PATH,
+        notice,
+        approvals,
+    })
+}

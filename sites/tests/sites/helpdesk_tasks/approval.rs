@@ -1,0 +1,195 @@
+//! A second person's approval: who may give it, what it allows, and how often.
+
+use super::by_method::{
+    add_app, by_factors, edit_policy, is_verified, next_code, reset_by_app, send, subject, take_methods,
+};
+use super::*;
+use crate::staff::administrator;
+use passquorum_domain::policy::safeguards::ApproverKind;
+use passquorum_domain::ports::Clock as _;
+use passquorum_domain::state::RealmState;
+use passquorum_domain::state::approval::{Approval, ApprovalChange};
+use passquorum_domain::state::command::{Action, Command};
+use passquorum_domain::state::outcome::Rejection;
+use passquorum_domain::types::ids::{ApprovalId, RequestId};
+
+const REQUEST: [(&str, &str); 2] = [("reason", "Said it is <urgent>"), ("task-ResetPassword", "on")];
+
+/// Olga is a second operator.
+pub(crate) fn realm(kind: ApproverKind) -> World {
+    let world = World::raised();
+    configure(&world, HelpdeskPolicy { another_way: true, ..by_factors() });
+    edit_policy(&world, |policy| policy.safeguards.approvers = [kind].into());
+    world.directory.edit("olga", |user| user.groups.push(dn("CN=PQ Helpdesk,DC=example,DC=com")));
+    world
+}
+
+fn set_bobs_manager(world: &World, manager: &str) {
+    world.directory.details.lock().unwrap().insert(("bob".into(), "manager".into()), manager.into());
+}
+
+async fn request(world: &World, operator: &mut Browser, account: &str) -> ApprovalId {
+    let page = send(world, operator, account, &REQUEST).await;
+    assert!(page.html.contains("waits for a second person"), "{}", page.html);
+    let state = world.consensus.state();
+    let found = state.approvals(world.clock.now()).find(|one| one.request.subject == subject(world, account));
+    found.unwrap().request.id
+}
+
+async fn decide(browser: &mut Browser, site: &str, id: ApprovalId, decision: &str) -> StatusCode {
+    let path = format!("/{site}/approvals");
+    browser.get(&path).await;
+    browser.submit(&path, &[("id", &id.to_string()), ("decision", decision)]).await.status
+}
+
+async fn reset(world: &World, browser: &mut Browser, account: &str, once: &str) -> StatusCode {
+    find(browser, account).await;
+    act(browser, "/helpdesk/reset", &named(world, account, once), &[("how", "made")]).await.status
+}
+
+/// The state as a restarted node has it.
+fn restored(world: &World) -> RealmState {
+    let state = world.consensus.state();
+    let mut copy = RealmState::default();
+    for key in state.cell_keys() {
+        copy.restore_cell(key.clone(), state.cell(&key).unwrap()).unwrap();
+    }
+    copy
+}
+
+fn apply(
+    world: &World,
+    state: &mut RealmState,
+    account: &str,
+    change: ApprovalChange,
+) -> Result<(), Rejection> {
+    let at = world.clock.now();
+    let request = RequestId::Client(Uuid::from_u128(state.totals().audit_seq.into()));
+    let actor = Actor::Helpdesk(subject(world, account));
+    state
+        .apply(Command { request, at, actor, detail: None, action: Action::Approval(change) })
+        .outcome
+        .map(drop)
+}
+
+#[tokio::test]
+async fn an_approval_allows_its_operator_the_named_task_once() {
+    let world = realm(ApproverKind::Staff);
+    let mut operator = hilda(&world).await;
+    let id = request(&world, &mut operator, "bob").await;
+    assert_eq!(reset(&world, &mut operator, "bob", "1").await, StatusCode::FORBIDDEN);
+    assert_eq!(decide(&mut operator, "helpdesk", id, "approve").await, StatusCode::NOT_FOUND);
+    let mut second = signed_in(&world, "n2", "olga", "Olga-0ld-Secret").await;
+    let page = second.get("/helpdesk/approvals").await;
+    assert!(page.html.contains("Said it is") && !page.html.contains("<urgent>"), "{}", page.html);
+    assert_eq!(decide(&mut second, "helpdesk", id, "approve").await, StatusCode::OK);
+    assert_eq!(reset(&world, &mut second, "bob", "2").await, StatusCode::FORBIDDEN);
+    let page = act(&mut operator, "/helpdesk/force-change", &named(&world, "bob", "3"), &[]).await;
+    assert!(page.html.contains("does not allow this task"), "{}", page.html);
+    assert_eq!(reset(&world, &mut operator, "bob", "4").await, StatusCode::OK);
+    assert_eq!(reset(&world, &mut operator, "bob", "5").await, StatusCode::FORBIDDEN);
+}
+
+#[tokio::test]
+async fn a_denied_or_withdrawn_request_cannot_be_approved() {
+    let world = realm(ApproverKind::Staff);
+    let mut operator = hilda(&world).await;
+    let mut admin = administrator(&world).await;
+    let id = request(&world, &mut operator, "bob").await;
+    assert_eq!(decide(&mut admin, "admin", id, "deny").await, StatusCode::OK);
+    assert_eq!(decide(&mut admin, "admin", id, "approve").await, StatusCode::NOT_FOUND);
+    let id = request(&world, &mut operator, "bob").await;
+    send(&world, &mut operator, "bob", &[("withdraw", &id.to_string())]).await;
+    assert_eq!(decide(&mut admin, "admin", id, "approve").await, StatusCode::NOT_FOUND);
+}
+
+#[tokio::test]
+async fn the_state_enforces_second_person_single_use_and_expiry() {
+    let world = realm(ApproverKind::Staff);
+    let id = request(&world, &mut hilda(&world).await, "bob").await;
+    let grant = || ApprovalChange::Grant(id);
+    let spend = || ApprovalChange::Use(id, HelpdeskTask::ResetPassword);
+    let mut state = restored(&world);
+    for (account, change, expected) in [
+        ("hilda", spend(), Err(Rejection::NotFound)),
+        ("hilda", grant(), Err(Rejection::NotFound)),
+        ("bob", grant(), Err(Rejection::NotFound)),
+        ("olga", grant(), Ok(())),
+        ("olga", spend(), Err(Rejection::NotFound)),
+        ("hilda", ApprovalChange::Use(id, HelpdeskTask::AssignPasscode), Err(Rejection::TicketUsed)),
+        ("hilda", spend(), Ok(())),
+        ("hilda", spend(), Err(Rejection::TicketUsed)),
+        ("hilda", ApprovalChange::Restore(id, HelpdeskTask::ResetPassword), Ok(())),
+    ] {
+        assert_eq!(apply(&world, &mut state, account, change.clone()), expected, "{account}: {change:?}");
+    }
+    world.clock.forward(VERIFIED.valid_for);
+    assert_eq!(apply(&world, &mut state, "hilda", spend()), Err(Rejection::NotFound));
+    world.clock.forward(Approval::PENDING_LIFETIME);
+    assert_eq!(apply(&world, &mut restored(&world), "olga", grant()), Err(Rejection::NotFound));
+}
+
+#[tokio::test]
+async fn a_reset_by_the_helpdesk_bars_an_approver_for_seven_days() {
+    let world = realm(ApproverKind::Staff);
+    let mut operator = hilda(&world).await;
+    let id = request(&world, &mut operator, "alice").await;
+    decide(&mut administrator(&world).await, "admin", id, "approve").await;
+    assert_eq!(reset(&world, &mut operator, "alice", "1").await, StatusCode::OK);
+    let id = request(&world, &mut operator, "bob").await;
+    let mut state = restored(&world);
+    assert_eq!(apply(&world, &mut state, "alice", ApprovalChange::Grant(id)), Err(Rejection::ApproverBarred));
+    let is_barred = |days| {
+        state.is_barred_from_approving(subject(&world, "alice"), world.clock.now().plus(Span::days(days)))
+    };
+    assert_eq!([6, 7].map(is_barred), [true, false]);
+}
+
+#[tokio::test]
+async fn a_manager_approves_only_after_a_method() {
+    let world = realm(ApproverKind::Manager);
+    take_methods(&world, 1);
+    let key = add_app(&world, "alice").await;
+    reset_by_app(&world);
+    set_bobs_manager(&world, "alice");
+    let mut operator = hilda(&world).await;
+    let id = request(&world, &mut operator, "bob").await;
+    assert_eq!(decide(&mut administrator(&world).await, "admin", id, "approve").await, StatusCode::NOT_FOUND);
+    let id = id.to_string();
+    let approve = [("request", id.as_str()), ("approve", "on")];
+    let mut manager = Browser::new(world.node("n2"));
+    start(&mut manager, "approve", "alice").await;
+    assert!(!manager.post(STEP, &approve).await.html.contains("Bob Burns"));
+    assert!(!is_verified(&mut operator, "bob").await);
+    let page = manager.post(STEP, &[("code", &next_code(&world, &key))]).await;
+    assert!(page.html.contains("Bob Burns") && page.html.contains("Hilda Help"), "{}", page.html);
+    set_bobs_manager(&world, "root");
+    manager.clone().post(STEP, &approve).await;
+    assert!(!is_verified(&mut operator, "bob").await, "she is no longer his manager");
+    set_bobs_manager(&world, "alice");
+    manager.post(STEP, &approve).await;
+    assert_eq!(reset(&world, &mut operator, "bob", "1").await, StatusCode::OK);
+}
+
+#[tokio::test]
+async fn the_user_the_operator_and_a_disabled_account_are_no_manager() {
+    let world = realm(ApproverKind::Manager);
+    world.directory.edit("alice", |user| user.record.status.disabled = true);
+    world.directory.edit("hilda", |user| user.groups.push(dn("CN=Staff,DC=example,DC=com")));
+    for manager in ["bob", "hilda", "alice"] {
+        set_bobs_manager(&world, manager);
+        let page = send(&world, &mut hilda(&world).await, "bob", &REQUEST).await;
+        assert!(page.html.contains("names no manager"), "{manager}: {}", page.html);
+    }
+}
+
+#[tokio::test]
+async fn requiring_approvals_ends_an_earlier_verification() {
+    let world = realm(ApproverKind::Staff);
+    edit_policy(&world, |policy| policy.safeguards.approvers.clear());
+    let mut operator = hilda(&world).await;
+    send(&world, &mut operator, "bob", &REQUEST).await;
+    assert!(is_verified(&mut operator, "bob").await);
+    edit_policy(&world, |policy| policy.safeguards.approvers = [ApproverKind::Staff].into());
+    assert!(!is_verified(&mut operator, "bob").await);
+}
