@@ -1,0 +1,68 @@
+//! Objections: a user says "This was not me" about a notice, which locks their self-service.
+//!
+//! The lock is no attempt counter, since visitors see those and the staff sites obey them.
+
+use super::email_code::SealedEmail;
+use crate::types::ids::KeyedHash;
+use crate::types::time::{Span, Timestamp};
+use serde::{Deserialize, Serialize};
+
+/// An objection whose link a node has found authentic.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct NewObjection {
+    pub subject: KeyedHash,
+    /// When the notice was written.
+    pub notified_at: Timestamp,
+    /// Staff keep their passcode, which they may need to sign in.
+    pub is_staff: bool,
+    /// The emails to administrators.
+    pub alerts: Vec<SealedEmail>,
+}
+
+/// The latest objection of a user.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Objection {
+    /// It uses up the links of all notices up to this time.
+    pub at: Timestamp,
+    /// When the earliest notice was written that the user has objected to.
+    pub notified_at: Timestamp,
+    pub is_lock_lifted: bool,
+}
+
+impl Objection {
+    /// How long a link works, and so how long the realm must remember its use.
+    pub const LINK_LIFETIME: Span = Span::days(7);
+    pub const LOCK_DURATION: Span = Span::hours(24);
+    /// The time allowed for all steps of one task.
+    pub const TASK_DURATION: Span = Span::hours(1);
+
+    /// When the lock ends, if it holds.
+    #[must_use]
+    pub fn lock_end(&self, now: Timestamp) -> Option<Timestamp> {
+        Some(self.at.plus(Self::LOCK_DURATION)).filter(|until| !self.is_lock_lifted && now < *until)
+    }
+
+    /// Whether a method that was added at this time may be an impostor's. A task can add one before the step that the notice reports.
+    #[must_use]
+    pub fn disputes(&self, added: Timestamp) -> bool {
+        (self.notified_at.minus(Self::TASK_DURATION)..=self.at).contains(&added)
+    }
+}
+
+/// What decides about a user's next objection.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
+pub struct ObjectionRecord {
+    pub(crate) latest: Option<Objection>,
+    /// Until when a task may run that an approved passcode has opened.
+    pub(crate) approved_task_until: Timestamp,
+}
+
+impl ObjectionRecord {
+    pub(crate) fn objection(&self, now: Timestamp) -> Option<Objection> {
+        self.latest.filter(|objection| now < objection.at.plus(Objection::LINK_LIFETIME))
+    }
+
+    pub(crate) fn is_expired(&self, now: Timestamp) -> bool {
+        now >= self.approved_task_until && self.objection(now).is_none()
+    }
+}

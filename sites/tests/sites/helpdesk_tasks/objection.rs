@@ -1,0 +1,169 @@
+//! "This was not me": the link in a notice, its lock, and the helpdesk's clean-up.
+
+use super::by_method::{
+    add_app, at_methods, begin, by_factors, edit_policy, is_verified, next_code, send, subject, take_methods,
+};
+use super::*;
+use crate::notify::letters;
+use crate::perimeter::Wire;
+
+const PATH: &str = "/self-service/not-me";
+const LOCKED: &str = "Self-service is locked because";
+
+fn realm(helpdesk: HelpdeskPolicy) -> World {
+    let world = World::raised();
+    configure(&world, helpdesk);
+    take_methods(&world, 1);
+    enable_email(&world, NoticeRecipients { user: true, administrators: true });
+    edit_policy(&world, |policy| policy.safeguards.objection_link = true);
+    world
+}
+
+fn links(world: &World) -> Vec<String> {
+    let emails = letters(world);
+    emails
+        .iter()
+        .flat_map(|email| email.text.lines())
+        .filter(|line| line.contains(PATH))
+        .map(str::to_owned)
+        .collect()
+}
+
+async fn open_page(world: &World) -> Browser {
+    let mut browser = Browser::new(world.dmz_router(Wire::to(world)));
+    assert_eq!(browser.get(PATH).await.heading(), "This was not me");
+    browser
+}
+
+async fn confirm(world: &World, link: &str) -> StatusCode {
+    open_page(world).await.submit(PATH, &[("link", link)]).await.status
+}
+
+async fn object(world: &World) {
+    assert_eq!(confirm(world, &links(world)[0]).await, StatusCode::OK);
+}
+
+async fn is_locked(world: &World) -> bool {
+    at_methods(world, "alice").await.get(STEP).await.html.contains(LOCKED)
+}
+
+async fn assign_passcode(world: &World, once: &str) -> String {
+    let fields = named(world, "alice", once);
+    let page =
+        act(&mut hilda(world).await, "/helpdesk/passcode", &fields, &[("length", "10"), ("hours", "1")])
+            .await;
+    page.html.split_once("class=\"passcode\">").unwrap().1.split_once('<').unwrap().0.to_owned()
+}
+
+#[tokio::test]
+async fn only_the_user_gets_a_link_and_only_by_policy() {
+    for is_on in [false, true] {
+        let world = realm(all());
+        edit_policy(&world, |policy| policy.safeguards.objection_link = is_on);
+        add_app(&world, "alice").await;
+        assert_eq!((letters(&world).len(), links(&world).len()), (2, usize::from(is_on)));
+    }
+}
+
+#[tokio::test]
+async fn a_repeated_objection_alerts_once() {
+    let world = realm(all());
+    add_app(&world, "alice").await;
+    let link = links(&world).remove(0);
+    let mut browser = open_page(&world).await;
+    for _ in 0..2 {
+        browser.get(PATH).await;
+        assert_eq!(browser.submit(PATH, &[("link", &link)]).await.status, StatusCode::OK);
+    }
+    assert_eq!(confirm(&world, &link).await, StatusCode::FORBIDDEN);
+    assert_eq!(letters(&world).iter().filter(|email| email.subject.contains("not me")).count(), 1);
+}
+
+#[tokio::test]
+async fn altered_and_expired_links_lock_nobody() {
+    let world = realm(all());
+    add_app(&world, "alice").await;
+    let link = links(&world).remove(0);
+    let without_tag = link.split_at(link.len() - 10).0;
+    for altered in ["", without_tag, &format!("{without_tag}AAAAAAAAAA")] {
+        assert_eq!(confirm(&world, altered).await, StatusCode::BAD_REQUEST);
+    }
+    world.clock.forward(Span::days(7));
+    assert_eq!(confirm(&world, &link).await, StatusCode::FORBIDDEN);
+    assert!(!is_locked(&world).await);
+}
+
+#[tokio::test]
+async fn the_lock_shows_only_after_a_proof_and_expires() {
+    let world = realm(all());
+    add_app(&world, "alice").await;
+    object(&world).await;
+    for name in ["alice", "nobody"] {
+        let mut browser = Browser::new(world.node("n1"));
+        assert_eq!(start(&mut browser, "register", name).await.status, StatusCode::OK);
+        assert!(!browser.post(STEP, &[("password", "Not-Her-Secret")]).await.html.contains(LOCKED));
+    }
+    assert!(is_locked(&world).await);
+    world.clock.forward(Span::hours(24));
+    assert!(!is_locked(&world).await);
+}
+
+#[tokio::test]
+async fn only_a_passcode_from_after_the_objection_works() {
+    let world = realm(all());
+    let earlier = assign_passcode(&world, "1").await;
+    object(&world).await;
+    let mut browser = Browser::new(world.node("n1"));
+    let form = start(&mut browser, "use-passcode", "alice").await;
+    assert_eq!(browser.post(STEP, &[("passcode", &earlier)]).await.heading(), form.heading());
+    let later = assign_passcode(&world, "2").await;
+    let page = browser.post(STEP, &[("passcode", &later)]).await;
+    assert!(page.status == StatusCode::OK && page.heading() != form.heading(), "{}", page.html);
+}
+
+#[tokio::test]
+async fn staff_lose_their_session_but_can_sign_in() {
+    let world = realm(all());
+    world.directory.edit("hilda", |user| user.record.email = Some("hilda@corp.example".into()));
+    add_app(&world, "hilda").await;
+    let mut session = hilda(&world).await;
+    object(&world).await;
+    assert!(!find(&mut session, "alice").await.html.contains("id=\"verdict\""));
+    assert!(find(&mut hilda(&world).await, "alice").await.html.contains("id=\"verdict\""));
+}
+
+#[tokio::test]
+async fn a_disputed_method_verifies_no_caller() {
+    let world = realm(by_factors());
+    let key = add_app(&world, "alice").await;
+    object(&world).await;
+    let mut browser = hilda(&world).await;
+    let run = begin(&world, &mut browser, "alice", "app").await;
+    send(&world, &mut browser, "alice", &[("run", &run), ("code", &next_code(&world, &key))]).await;
+    assert!(!is_verified(&mut browser, "alice").await);
+}
+
+#[tokio::test]
+async fn the_helpdesk_removes_only_disputed_methods_and_unlocks() {
+    for (age, remaining) in [(Span::minutes(5), 0), (Span::hours(2), 1)] {
+        let world = realm(all());
+        add_app(&world, "alice").await;
+        let first = links(&world).remove(0);
+        world.clock.forward(age);
+        assign_passcode(&world, "1").await;
+        let link = links(&world).into_iter().find(|link| *link != first).unwrap();
+        assert_eq!(confirm(&world, &link).await, StatusCode::OK);
+        let mut browser = hilda(&world).await;
+        assert!(find(&mut browser, "alice").await.html.contains("id=\"objection\""));
+        act(
+            &mut browser,
+            "/helpdesk/remove-method",
+            &named(&world, "alice", "2"),
+            &[("credential", "disputed")],
+        )
+        .await;
+        assert_eq!(world.consensus.state().credentials(subject(&world, "alice")).count(), remaining);
+        act(&mut browser, "/helpdesk/unlock", &named(&world, "alice", "3"), &[]).await;
+        assert!(!is_locked(&world).await);
+    }
+}
