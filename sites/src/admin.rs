@@ -25,6 +25,7 @@ pub mod passwords;
 pub mod policy;
 mod reports;
 pub mod roles;
+mod safeguards;
 mod scripts;
 mod search;
 mod setup;
@@ -66,6 +67,7 @@ const MENU_SECTIONS: &[MenuSection] = &[
         icon: Icon::KEY,
         pages: &[
             ("/admin/policies", "Policies"),
+            (safeguards::PAGE_PATH, "Safeguards"),
             (passwords::PAGE_PATH, "Passwords"),
             (factors::PAGE_PATH, "Factors"),
             ("/admin/scripts", "Scripts"),
@@ -272,6 +274,12 @@ pub const ROUTES: &[StaffRoute] = &[
     .require_fresh_proof(),
     StaffRoute::post("/admin/passwords/check-system", || routing::post(passwords::check_system))
         .require_permission(Permission::Administer),
+    StaffRoute::get(safeguards::PAGE_PATH, || routing::get(safeguards::show_list))
+        .require_permission(Permission::ViewSettings)
+        .require_fresh_proof(),
+    StaffRoute::post(safeguards::PAGE_PATH, || routing::post(safeguards::submit_form))
+        .require_permission(Permission::Administer)
+        .require_fresh_proof(),
     StaffRoute::get("/admin/scripts", || routing::get(scripts::list_runs))
         .require_permission(Permission::ViewPolicies),
     StaffRoute::get("/admin/connections", || routing::get(connections::list_connections))

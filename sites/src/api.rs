@@ -41,6 +41,7 @@ pub mod request;
 mod rights;
 mod routes;
 mod runs;
+mod safeguards;
 mod scripts;
 pub mod selftest;
 mod setup;

@@ -24,6 +24,7 @@ mod rejoin;
 mod reports;
 mod restore_ca;
 mod rollback;
+mod safeguards;
 mod spe;
 mod tasks;
 mod upgrade;
@@ -62,6 +63,7 @@ pub use rejoin::RejoinArgs;
 pub use reports::{ReportArgs, ReportsCommand};
 pub use restore_ca::RestoreCaArgs;
 pub use rollback::{AcceptRollbackArgs, RollbackCommand};
+pub use safeguards::SafeguardsArgs;
 pub use spe::{DiagnoseArgs, SpeCommand};
 pub use tasks::{RunTaskArgs, TaskName, TasksCommand};
 pub use upgrade::UpgradeCommand;
@@ -170,6 +172,8 @@ pub enum CliCommand {
     /// Add a policy, count the users of each policy, and explain which policy serves a user.
     #[command(subcommand)]
     Policy(PolicyCommand),
+    /// Show which recommended safeguards are on, and turn the others on.
+    Safeguards(SafeguardsArgs),
     /// Copy workflows of a policy from one realm to another, in a signed file.
     #[command(subcommand)]
     Workflows(WorkflowsCommand),
@@ -341,7 +345,7 @@ pub struct TokenArgs {
     /// and profiles can set the answers that reset a password. workflows is for API clients that guide users through self-service, helpdesk for those that helpdesk operators use.
     #[arg(long, value_parser = parse_scope, value_delimiter = ',', requires = "api")]
     pub scope: Vec<ApiScope>,
-    /// How long it is valid, such as 30m, 24h or 90d [default: 24h for a node, unlimited for the API]
+    /// How long it is valid, such as 30m, 24h or 90d [default: 24h for a node, max_token_days or unlimited for the API]
     #[arg(long, value_parser = parse_span)]
     pub life: Option<Span>,
 }

@@ -37,6 +37,7 @@ mod restore;
 mod restore_ca;
 mod rollback;
 mod run;
+mod safeguards;
 mod script;
 mod secret_input;
 mod spe;
@@ -185,6 +186,7 @@ async fn dispatch(cli: Cli, manual: &'static [ManualPage]) -> CliExitCode {
         CliCommand::Policy(PolicyCommand::Audit(args)) => policy_audit::run(&args).await,
         CliCommand::Policy(PolicyCommand::Explain(args)) => explain::run(&args).await,
         CliCommand::Policy(PolicyCommand::Users(args)) => profiles::count_users(&args).await,
+        CliCommand::Safeguards(args) => safeguards::run(&args).await,
         CliCommand::Workflows(command) => return report_exit(workflows::run(command).await),
         CliCommand::Access(command) => first_steps::run_access(command).await,
         CliCommand::Backup(args) => backup::run(args).await,

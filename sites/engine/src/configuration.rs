@@ -13,6 +13,7 @@ pub mod legacy;
 pub mod logo_warnings;
 pub mod notices;
 mod password_warnings;
+pub mod safeguards;
 pub mod save_warnings;
 pub mod scripts;
 pub mod sealed_passwords;

@@ -16,6 +16,7 @@ use askama::Template;
 use axum::extract::{Path, Query};
 use axum::response::{IntoResponse, Redirect, Response};
 use http::StatusCode;
+use passquorum_domain::config::factors::StaffSignIn;
 use passquorum_domain::state::command::Action;
 use passquorum_domain::state::token::{ApiScope, ApiToken};
 use passquorum_domain::types::error_code::ErrorCode;
@@ -108,7 +109,11 @@ impl TokenForm {
 
     /// Returns the token's lifetime, or all problems of the form. The name must be unique, so that a form that is sent
     /// twice creates only one token.
-    fn validate(&self, existing: &[ApiTokenView]) -> Result<Option<Span>, FieldErrors> {
+    fn validate(
+        &self,
+        existing: &[ApiTokenView],
+        settings: &StaffSignIn,
+    ) -> Result<Option<Span>, FieldErrors> {
         let mut problems = FieldErrors::default();
         if !ApiToken::is_valid_name(&self.name) {
             problems.add("token-name", "Name: use 1 to 100 characters.");
@@ -128,7 +133,11 @@ impl TokenForm {
                 format!("Days: use 1 to {MAX_TTL_DAYS}. Leave empty for a token that never expires."),
             );
         }
-        if problems.is_empty() { Ok(days.map(|days| Span::hours(24 * days))) } else { Err(problems) }
+        let ttl = settings.token_lifetime(days.map(|days| Span::hours(24 * days)));
+        if let Err(error) = ttl {
+            problems.add("days", format!("Days: {error}."));
+        }
+        ttl.ok().filter(|_| problems.is_empty()).ok_or(problems)
     }
 }
 
@@ -191,7 +200,8 @@ pub(super) async fn create_token(
     let ports = &context.app.ports;
     let form = TokenForm::from_form(form_data);
     let existing = token_list::api_tokens(ports, &*ports.current_state().await?);
-    let ttl = match form.validate(&existing) {
+    let config = context.config().await?;
+    let ttl = match form.validate(&existing, &config.general.factors.staff) {
         Ok(ttl) => ttl,
         Err(problems) => return render_page(&context, PageNotice::None, None, form, problems).await,
     };

@@ -108,6 +108,8 @@ pub(super) async fn create_api_token(
         return Err(ApiError::bad_input("name", "use 1 to 100 characters, none of them control characters"));
     }
     let ttl = request.life_seconds.map(|seconds| validate_ttl(seconds, &API_TOKEN_TTL_RANGE)).transpose()?;
+    let ttl = ports.current_config().await?.general.factors.staff.token_lifetime(ttl);
+    let ttl = ttl.map_err(|error| ApiError::bad_input("life_seconds", error.to_string()))?;
     let token = ports.admission.create_api_token(caller.actor, name, request.scopes, ttl).await?;
     Ok(created_response(token))
 }

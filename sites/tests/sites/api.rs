@@ -20,6 +20,7 @@ mod profiles;
 mod reports;
 mod revisions;
 mod runs;
+mod safeguards;
 mod saving;
 mod stale_node;
 mod steps;

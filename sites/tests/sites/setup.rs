@@ -220,6 +220,9 @@ async fn the_set_up_preselects_the_standard_preset_with_passkeys_at_the_address_
     assert_eq!(offered, serde_json::json!(["passkey", "app", "recovery-code"]));
     assert_eq!(config.general.factors.relying_party_id().unwrap(), "node-1.example.com");
     assert!(!config.administrators.is_empty() && config.policies[0].scope[0].denied_groups.is_empty());
+    let safeguards = &config.policies[0].safeguards;
+    assert!(safeguards.registration_inside_only && !safeguards.approvers.is_empty());
+    assert!(!safeguards.require_notification, "there is no mail server yet");
 }
 
 #[tokio::test]

@@ -47,6 +47,8 @@ pub(super) async fn run(args: &StatusArgs) -> Result<CliExitCode, CliError> {
         let config = client.get(first_steps::LOCAL_CONFIG_PATH).await.ok();
         if let Some(step) = config.as_ref().and_then(first_steps::next_step) {
             print_line(&step.to_string())?;
+        } else if let Some(hint) = config.as_ref().filter(|_| !args.check).and_then(super::safeguards::hint) {
+            print_line(&hint)?;
         }
     }
     Ok(if args.check { check_exit_code(&status.findings) } else { CliExitCode::Success })

@@ -1,9 +1,11 @@
 //! `token`: creates, lists and revokes tokens. `replace` also creates one.
 
+use super::first_steps::LOCAL_CONFIG_PATH;
 use super::{CliError, data_dir, eprint_line, escape_controls, print_line};
 use crate::cli::args::{OutputArgs, ReplaceArgs, RevokeTokenArgs, TokenArgs, TokenCommand};
 use crate::cli::client::{ClientError, LocalClient};
 use http::Method;
+use passquorum_domain::config::RealmConfig;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::time::{Span, Timestamp};
 use passquorum_domain::types::utc;
@@ -24,9 +26,14 @@ async fn create(args: &TokenArgs) -> Result<(), CliError> {
     let (path, body) = creation_request(args);
     create_and_print(&args.output, path, &body).await?;
     if args.api && args.life.is_none() {
-        eprint_line(
-            "This token never expires. Use --life 90d for one that does; revoke a token with passquorum token revoke.",
-        );
+        let client = LocalClient::new(data_dir(&args.output.local.dir)?);
+        let config: Option<RealmConfig> = client.get(LOCAL_CONFIG_PATH).await.ok();
+        match config.and_then(|config| config.general.factors.staff.max_token_days) {
+            Some(days) => eprint_line(&format!("This token expires in {days} days, the realm's limit.")),
+            None => eprint_line(
+                "This token never expires. Use --life 90d for one that does; revoke a token with passquorum token revoke.",
+            ),
+        }
     }
     Ok(())
 }

@@ -149,6 +149,8 @@ pub(super) fn with_factors(config: BoxedStrategy<RealmConfig>) -> impl Strategy<
             fresh_for: Span(fresh_for),
             bulk_approval: is_strict,
             first_factor_needs_passcode: is_strict,
+            passcode_needs_password: is_strict,
+            max_token_days: is_strict.then_some(90),
         };
         let sites = vec!["https://reset.corp.example".parse().unwrap()];
         let passkey_domain = is_strict.then(|| "corp.example".to_owned());

@@ -74,6 +74,9 @@ impl FactorSettings {
 
     /// The lowest feature level that allows these settings.
     pub(super) fn required_level(&self) -> FeatureLevel {
+        if self.staff.passcode_needs_password || self.staff.max_token_days.is_some() {
+            return FeatureLevel::NINTH;
+        }
         let base_level = match self.staff.first_factor_needs_passcode {
             true => FeatureLevel::EIGHTH,
             false if self.is_default() => FeatureLevel::START,

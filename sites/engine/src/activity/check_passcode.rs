@@ -76,6 +76,13 @@ impl ActivityHandler for PasscodeAuthentication {
         )
         .await?;
         if result.is_passed() {
+            if source == PasscodeSource::Administrator
+                && context.standing().await?.passcode_needs_password(context.config())
+            {
+                return Err(
+                    AppError::new(ErrorCode::Forbidden).with_message(MessageKey("passcode-only-at-sign-in"))
+                );
+            }
             // The user may have become privileged after the assignment.
             if source == PasscodeSource::Helpdesk {
                 let status = context.standing().await?;

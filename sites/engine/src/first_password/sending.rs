@@ -16,6 +16,7 @@ use passquorum_domain::config::RealmConfig;
 use passquorum_domain::config::factors::{self, MessageProvider};
 use passquorum_domain::directory::{LoginName, UserRef};
 use passquorum_domain::email::{EmailAddress, EmailParameter, EmailTemplate};
+use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::first_password::FirstPasswordSettings;
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::Action;
@@ -166,7 +167,10 @@ pub async fn send_link(
     let terms = LinkTerms { connection: record.user.connection, from };
     let new_link = NewLink { subject, secret, terms, until, password: account.password_date(), mail: email };
     let note = format!("to {} for {}", options.address(), sender.note);
-    let (valid_from, valid_until) = store_link(ports, &sender, new_link, &note).await?;
+    let (valid_from, valid_until) = store_link(ports, &sender, policy, new_link, &note).await?;
+    if policy.safeguards.limit_links && state.stored_outcome(sender.request).is_none() {
+        notify_account(app, &sender, &account).await;
+    }
 
     if let LinkDestination::Phone(provider, number) = &options.destination {
         let message = MessageKey("link-message")
@@ -179,6 +183,15 @@ pub async fn send_link(
         withdraw_if_unsent(ports, &sender, subject, send_result).await?;
     }
     Ok(SentLink { account: record.account.clone(), to: options.address(), valid_from, valid_until })
+}
+
+/// Tells the account's own mailbox, since the link goes to an address that the sender chose.
+async fn notify_account(app: &App, sender: &LinkSender, account: &NewAccount<'_>) {
+    let task = app.texts_in(None).text("link-notice-task");
+    let NewAccount { policy, record, subject, .. } = account;
+    let actor = sender.actor.clone();
+    notify::report_helpdesk_task(&app.ports, actor, policy, record, *subject, &task, EmailTemplate::TaskDone)
+        .await;
 }
 
 fn validity_period(
@@ -198,15 +211,25 @@ fn validity_period(
 async fn store_link(
     ports: &Ports,
     sender: &LinkSender,
+    policy: &ManagementPolicy,
     new_link: NewLink,
     note: &str,
 ) -> Result<(Timestamp, Timestamp), AppError> {
     let subject = new_link.subject;
     let secret = new_link.secret;
-    let action = Action::IssueFirstPasswordLink(Box::new(new_link));
+    let action = if policy.safeguards.limit_links {
+        Action::IssueLimitedLink(Box::new(new_link))
+    } else {
+        Action::IssueFirstPasswordLink(Box::new(new_link))
+    };
     ports
         .commit_with_id(sender.request, sender.actor.clone(), action, Some(ports.seal_detail(note)?))
-        .await?;
+        .await
+        .map_err(|error| match (error.code, error.until) {
+            (ErrorCode::Locked, Some(until)) => AppError::new(ErrorCode::Forbidden)
+                .with_message(MessageKey("link-too-many").with("until", until)),
+            _ => error,
+        })?;
     let state = ports
         .current_state()
         .await

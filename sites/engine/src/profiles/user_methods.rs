@@ -15,6 +15,7 @@ use crate::{notify, users};
 use passquorum_domain::authentication::credential::{Credential, CredentialKind};
 use passquorum_domain::authentication::passcode::PasscodeText;
 use passquorum_domain::config::RealmConfig;
+use passquorum_domain::config::factors::StaffSignIn;
 use passquorum_domain::directory::LoginName;
 use passquorum_domain::email::EmailTemplate;
 use passquorum_domain::policy::ManagementPolicy;
@@ -244,6 +245,8 @@ pub async fn assign_passcode(
     }
     let passcode =
         NewPasscode::generate(ports, PasscodeSource::Administrator, subject, PasscodeText::DEFAULT_LENGTH)?;
+    let is_limited = assessment.standing.passcode_needs_password(&config);
+    let lifetime = if is_limited { lifetime.min(StaffSignIn::PASSCODE_LIFETIME) } else { lifetime };
     let until = ports.now().plus(lifetime);
     let action = passcode.to_action(ports, record, lifetime);
     ports.commit_with_detail(actor.clone(), action, Some(ports.seal_detail(&name)?)).await?;

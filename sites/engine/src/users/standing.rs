@@ -62,6 +62,11 @@ impl UserStanding {
         self.is_privileged() || self.is_admin_group_missing
     }
 
+    /// Whether an administrator's passcode works only at this user's sign-in as staff.
+    pub(crate) fn passcode_needs_password(self, config: &RealmConfig) -> bool {
+        self.needs_second_factor && config.general.factors.staff.passcode_needs_password
+    }
+
     /// The factors of which this user's sign-in needs one.
     pub(crate) fn second_factors(self, config: &RealmConfig) -> &[Factor] {
         if self.needs_second_factor { &config.general.factors.staff.second_factors } else { &[] }

@@ -10,7 +10,7 @@ use passquorum_domain::config::factors::{FactorSettings, KerberosDomain, StaffSi
 use passquorum_domain::types::ids::ConnectionId;
 use passquorum_sites_engine::configuration::settings::factors::{
     BULK_APPROVAL, EMERGENCY_GROUPS, FIRST_FACTOR, KERBEROS_SIGN_IN, REAUTH_INTERVAL, SECOND_FACTOR_ROLES,
-    SECOND_FACTORS, SIGN_IN_METHODS, STAFF_ISSUERS,
+    SECOND_FACTORS, SIGN_IN_METHODS, STAFF_ISSUERS, STAFF_LIMITS,
 };
 
 const FIELD_PREFIX: &str = "staff";
@@ -64,6 +64,11 @@ impl FactorSettingsForm for StaffSignInForm {
                 setting_inputs::inputs(FIELD_PREFIX, &[REAUTH_INTERVAL], staff),
             ),
             FormSection::new("Approval", "", setting_inputs::inputs(FIELD_PREFIX, &[BULK_APPROVAL], staff)),
+            FormSection::new(
+                "Passcodes and tokens",
+                "",
+                setting_inputs::inputs(FIELD_PREFIX, STAFF_LIMITS, staff),
+            ),
         ];
         edit_form("Staff sign-in", format!("{PAGE_PATH}/staff"), sections)
     }
@@ -81,8 +86,12 @@ impl FactorSettingsForm for StaffSignInForm {
             ..setting_inputs::read(
                 fields,
                 FIELD_PREFIX,
-                &[SIGN_IN_METHODS, &[SECOND_FACTOR_ROLES, FIRST_FACTOR, REAUTH_INTERVAL, BULK_APPROVAL]]
-                    .concat(),
+                &[
+                    SIGN_IN_METHODS,
+                    STAFF_LIMITS,
+                    &[SECOND_FACTOR_ROLES, FIRST_FACTOR, REAUTH_INTERVAL, BULK_APPROVAL],
+                ]
+                .concat(),
                 current,
             )
         };

@@ -9,21 +9,19 @@ use super::forms::{
 use crate::admin::directory::connection_form;
 use crate::admin::form::fields::FormReader;
 use crate::admin::form::preset;
-use passquorum_domain::config::attempts::AttemptSettings;
-use passquorum_domain::config::factors::StaffRole;
 use passquorum_domain::config::{
     ConfigChange, DirectoryEndpoint, DomainConnection, GeneralSettings, RealmConfig,
 };
 use passquorum_domain::directory::{DirectoryKind, DistinguishedName, LoginName};
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::scope::{RoleScope, UserScope};
-use passquorum_domain::policy::workflow::Factor;
 use passquorum_domain::ports::{Directory, UserLookup, random_uuid};
 use passquorum_domain::projections::findings::Severity;
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::{ConnectionId, KeyedHash};
 use passquorum_sites_engine::configuration::default_policy;
 use passquorum_sites_engine::configuration::delegation::{DomainDelegation, ServerDelegation};
+use passquorum_sites_engine::configuration::safeguards::{NO_QUESTIONS, PlanContext, SafeguardPlan};
 use passquorum_sites_engine::configuration::service_checks;
 use passquorum_sites_engine::error::AppError;
 use passquorum_sites_engine::locale::Locales;
@@ -181,13 +179,13 @@ async fn read_administrators(
         }
     }
     if ports.has_level(FeatureLevel::EIGHTH) {
-        let factors = &mut next.general.factors;
-        let passkey = default_policy::has_passkeys(factors).then_some(Factor::Passkey);
-        factors.staff.second_factors =
-            passkey.into_iter().chain([Factor::App, Factor::RecoveryCode]).collect();
-        factors.staff.second_factor_roles = StaffRole::ALL.into();
-        factors.staff.first_factor_needs_passcode = true;
-        next.general.attempts = AttemptSettings::RECOMMENDED;
+        // This browser registers the first administrator's factor, and security questions were the administrator's choice.
+        let level = ports.consensus.local_state().level();
+        let context = PlanContext { level, now: ports.now(), keeps_administrator: true };
+        next = SafeguardPlan::new(&next, context, |safeguard| {
+            safeguard.is_default() && safeguard.name != NO_QUESTIONS
+        })
+        .next;
         next.general.languages.offered = Locales::built_in().known_languages();
     }
     Ok(Some(ConfigChange::Replace(Box::new(next))))

@@ -55,7 +55,7 @@ pub(crate) async fn is_in(browser: &mut Browser) -> bool {
 }
 
 /// A browser in which Rita has given her password.
-pub(super) async fn open_factor_prompt(world: &World) -> (Browser, Page) {
+pub(crate) async fn open_factor_prompt(world: &World) -> (Browser, Page) {
     let mut browser = Browser::new(world.node("n1"));
     assert_eq!(location(&sign_in(&mut browser, "admin", "root", PASSWORD).await), FACTOR);
     let page = browser.get(FACTOR).await;

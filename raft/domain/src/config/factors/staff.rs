@@ -2,6 +2,7 @@
 
 use super::FactorConfigError;
 use crate::config::admin_role::AdminRole;
+use crate::config::validation_error::{LimitUnit, range_error};
 use crate::config::{ConfigValidator, ValidationError};
 use crate::policy::scope::RoleScope;
 use crate::policy::workflow::{Factor, Identifier};
@@ -39,6 +40,12 @@ pub struct StaffSignIn {
     pub fresh_for: Span,
     /// A second administrator has to approve each bulk task.
     pub bulk_approval: bool,
+    /// The passcode of staff who need a second factor lasts at most an hour, and works only at their sign-in.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub passcode_needs_password: bool,
+    /// The maximum and default lifetime of new API tokens.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub max_token_days: Option<u16>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -106,11 +113,27 @@ impl Default for StaffSignIn {
             passkeys: false,
             fresh_for: Span::minutes(10),
             bulk_approval: false,
+            passcode_needs_password: false,
+            max_token_days: None,
         }
     }
 }
 
+#[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
+#[error("use at most {0} days, the realm's limit for new tokens (max_token_days)")]
+pub struct TokenLifetimeError(u16);
+
 impl StaffSignIn {
+    /// The maximum under `passcode_needs_password`.
+    pub const PASSCODE_LIFETIME: Span = Span::hours(1);
+
+    /// The lifetime of a new API token. `None` stands for no limit.
+    pub fn token_lifetime(&self, requested: Option<Span>) -> Result<Option<Span>, TokenLifetimeError> {
+        let Some(days) = self.max_token_days else { return Ok(requested) };
+        let max = Span::days(days.into());
+        if requested > Some(max) { Err(TokenLifetimeError(days)) } else { Ok(requested.or(Some(max))) }
+    }
+
     #[must_use]
     pub fn is_default(&self) -> bool {
         *self == Self::default()
@@ -141,6 +164,9 @@ impl ConfigValidator {
             self.check_connection_id(format!("{path}.emergency[{index}].connection"), group.connection);
         }
         self.check_span(&format!("{path}.fresh_for"), staff.fresh_for, Span::minutes(1), Span::hours(1));
+        if staff.max_token_days.is_some_and(|days| !(1..=3650).contains(&days)) {
+            self.add_error(format!("{path}.max_token_days"), range_error(1, 3650, LimitUnit::Days));
+        }
         let mut refuse = |field, error| {
             self.add_error(
                 format!("{path}.{field}"),

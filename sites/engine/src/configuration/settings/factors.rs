@@ -372,6 +372,21 @@ pub const BULK_APPROVAL: Setting = setting(
     SettingInput::Checkbox,
 );
 
+pub const STAFF_LIMITS: &[Setting] = &[
+    setting(
+        "passcode_needs_password",
+        "A passcode for staff works only after their password",
+        "For roles that need a second factor. It then lasts at most an hour, and the Self-Service site refuses it.",
+        SettingInput::Checkbox,
+    ),
+    setting(
+        "max_token_days",
+        "Maximum lifetime of new API tokens, in days",
+        "1 to 3650. A token that is created without a lifetime gets this one. Existing tokens keep theirs.",
+        SettingInput::OptionalNumber,
+    ),
+];
+
 pub const REQUIREMENT_SETTINGS: &[Setting] = &[
     setting(
         "methods",

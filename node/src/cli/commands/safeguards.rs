@@ -1,0 +1,112 @@
+//! `safeguards`: lists the recommended safeguards, and turns them on after a review.
+
+use super::{CliError, confirm, data_dir, eprint_line, escape_controls, print_response};
+use crate::cli::args::SafeguardsArgs;
+use crate::cli::client::LocalClient;
+use passquorum_domain::config::RealmConfig;
+use passquorum_domain::types::ids::Revision;
+use passquorum_domain::types::time::Timestamp;
+use passquorum_domain::types::utc;
+use passquorum_sites_engine::configuration::safeguards::lost_resets::LostResets;
+use passquorum_sites_engine::configuration::safeguards::{Safeguard, SafeguardStatus};
+use serde::Deserialize;
+use serde_json::{Value, json};
+
+const API_PATH: &str = "/api/v1/safeguards";
+
+#[derive(Deserialize)]
+struct SafeguardsResponse {
+    revision: Revision,
+    safeguards: Vec<SafeguardStatus>,
+    warnings: Vec<String>,
+    lost_resets: Option<LostResets>,
+    passcode: Option<AdministratorPasscode>,
+}
+
+#[derive(Deserialize)]
+struct AdministratorPasscode {
+    user: String,
+    passcode: String,
+    until: Timestamp,
+}
+
+pub(super) async fn run(args: &SafeguardsArgs) -> Result<(), CliError> {
+    let client = LocalClient::new(data_dir(&args.output.local.dir)?);
+    let print = |response: Value, render: fn(&SafeguardsResponse) -> Vec<String>| {
+        print_response(&args.output, response, |response: SafeguardsResponse| Ok(render(&response)))
+    };
+    let list: Value = client.get(API_PATH).await?;
+    if !args.apply {
+        return print(list, render_list);
+    }
+    let request = |dry_run: bool| json!({ "base": list.get("revision"), "only": args.only, "administrator": args.administrator, "dry_run": dry_run });
+    let response: Value = client.post(API_PATH, &request(true)).await?;
+    let review: SafeguardsResponse = serde_json::from_value(response.clone())?;
+    if args.dry_run || !review.has_plan() {
+        return print(response, render_review);
+    }
+    for line in render_review(&review) {
+        eprint_line(&escape_controls(&line));
+    }
+    if !args.yes {
+        confirm::require_name("your answer", "yes", "--yes")?;
+    }
+    let result: Value = client.post(API_PATH, &request(false)).await?;
+    print(result, render_result)
+}
+
+/// The line with which `status` names this command.
+pub(super) fn hint(config: &RealmConfig) -> Option<String> {
+    let count =
+        Safeguard::ALL.iter().filter(|safeguard| safeguard.is_default() && !safeguard.is_on(config)).count();
+    (count > 0).then(|| format!("recommended safeguards that are off: {count}; run: passquorum safeguards"))
+}
+
+impl SafeguardsResponse {
+    fn has_plan(&self) -> bool {
+        self.safeguards.iter().any(|status| status.planned)
+    }
+
+    fn warning_lines(&self) -> impl Iterator<Item = String> {
+        let lost = self.lost_resets.iter().flat_map(LostResets::describe);
+        self.warnings.iter().cloned().chain(lost).map(|warning| format!("warning: {warning}"))
+    }
+}
+
+fn render_entry(state: &str, status: &SafeguardStatus) -> Vec<String> {
+    let mut lines = vec![format!("{state:<10}{}: {}", status.name, status.title)];
+    lines.extend((!status.on).then(|| format!("          {}", status.effect)));
+    lines.extend(status.needs.iter().map(|need| format!("          To do: {need}")));
+    lines
+}
+
+fn render_list(list: &SafeguardsResponse) -> Vec<String> {
+    let entries = list.safeguards.iter().flat_map(|status| match (status.on, status.optional) {
+        (true, _) => render_entry("on", status),
+        (false, true) => render_entry("optional", status),
+        (false, false) => render_entry("off", status),
+    });
+    let advice = "to review them and turn them on, run: passquorum safeguards --apply";
+    entries.chain(list.has_plan().then(|| advice.to_owned())).collect()
+}
+
+fn render_review(review: &SafeguardsResponse) -> Vec<String> {
+    let off = review.safeguards.iter().filter(|status| !status.on);
+    let entries =
+        off.flat_map(|status| render_entry(if status.planned { "turn on" } else { "stays off" }, status));
+    let ending = (!review.has_plan()).then(|| "there is nothing to turn on".to_owned());
+    entries.chain(review.warning_lines()).chain(ending).collect()
+}
+
+fn render_result(result: &SafeguardsResponse) -> Vec<String> {
+    let mut lines = vec![format!("saved as revision {}", result.revision)];
+    if let Some(AdministratorPasscode { user, passcode, until }) = &result.passcode {
+        lines.push(format!("passcode of {user}: {passcode}"));
+        lines.push(format!(
+            "sign in to the Admin site before {}, enter it, and register a factor",
+            utc::format(*until)
+        ));
+    }
+    lines.extend(result.warning_lines());
+    lines
+}

@@ -1,0 +1,213 @@
+//! The recommended safeguards: which are on, what the others still need, and the change that turns them on.
+//!
+//! Invariants: a safeguard is on if turning it on would change nothing; one that lacks something is never part of a plan.
+
+pub mod administrator;
+mod list;
+pub mod lost_resets;
+
+use passquorum_domain::config::factors::StaffRole;
+use passquorum_domain::config::{ConfigChange, GeneralSettings, RealmConfig};
+use passquorum_domain::policy::ManagementPolicy;
+use passquorum_domain::state::command::Action;
+use passquorum_domain::types::feature_level::FeatureLevel;
+use passquorum_domain::types::time::{Span, Timestamp};
+use passquorum_domain::types::utc::Date;
+use serde::{Deserialize, Serialize};
+
+/// What the history and the audit call the change.
+pub const CHANGE_NOTE: &str = "Turn on recommended safeguards";
+/// The safeguard that replaces security questions.
+pub const NO_QUESTIONS: &str = "no-questions";
+/// How long users have to register.
+const GRACE_PERIOD: Span = Span::days(30);
+
+#[derive(Clone, Copy)]
+pub struct Safeguard {
+    pub name: &'static str,
+    title: &'static str,
+    effect: &'static str,
+    prerequisites: &'static [Prerequisite],
+    edit: SafeguardEdit,
+}
+
+#[derive(Clone, Copy)]
+enum SafeguardEdit {
+    Realm(fn(&mut GeneralSettings)),
+    EachPolicy(fn(&mut ManagementPolicy, PolicyDefaults)),
+}
+
+#[derive(Clone, Copy)]
+struct PolicyDefaults {
+    has_passkeys: bool,
+    deadline: Date,
+}
+
+#[derive(Clone, Copy)]
+enum Prerequisite {
+    MailServer,
+    AlertAddress,
+    Passcodes,
+    Factors,
+    TwoMethods,
+    AdministratorAccess,
+}
+
+/// What a plan depends on besides the configuration.
+#[derive(Clone, Copy)]
+pub struct PlanContext {
+    pub level: FeatureLevel,
+    pub now: Timestamp,
+    /// Whether an administrator with the full role is known to have a second factor, or is about to register one.
+    pub keeps_administrator: bool,
+}
+
+#[derive(Debug, Clone, Serialize, Deserialize)]
+pub struct SafeguardStatus {
+    pub name: String,
+    pub title: String,
+    /// What it changes for users.
+    pub effect: String,
+    pub on: bool,
+    /// Whether it is turned on only if it is chosen by name.
+    pub optional: bool,
+    /// Whether the plan turns it on.
+    pub planned: bool,
+    /// What has to be done first, in whole sentences.
+    pub needs: Vec<String>,
+}
+
+pub struct SafeguardPlan {
+    pub safeguards: Vec<SafeguardStatus>,
+    pub next: RealmConfig,
+}
+
+impl Safeguard {
+    /// A later one may need an earlier one.
+    pub const ALL: [Self; 18] = list::SAFEGUARDS;
+
+    /// Whether it suits every realm. Emailed passcodes do not reach users without a suitable address.
+    #[must_use]
+    pub fn is_default(self) -> bool {
+        self.name != list::SEND_PASSCODES
+    }
+
+    /// Checks no prerequisite. Dates and limits that are set stay.
+    pub fn turn_on(self, config: &mut RealmConfig, now: Timestamp) {
+        match self.edit {
+            SafeguardEdit::Realm(edit) => edit(&mut config.general),
+            SafeguardEdit::EachPolicy(edit) => {
+                let defaults = PolicyDefaults {
+                    has_passkeys: super::default_policy::has_passkeys(&config.general.factors),
+                    deadline: Date::from_timestamp(now.plus(GRACE_PERIOD)),
+                };
+                config.policies.iter_mut().for_each(|policy| edit(policy, defaults));
+            }
+        }
+    }
+
+    #[must_use]
+    pub fn is_on(self, config: &RealmConfig) -> bool {
+        let mut next = config.clone();
+        self.turn_on(&mut next, Timestamp(0));
+        next == *config && !self.lacks_policy(config)
+    }
+
+    fn lacks_policy(self, config: &RealmConfig) -> bool {
+        config.policies.is_empty() && matches!(self.edit, SafeguardEdit::EachPolicy(_))
+    }
+
+    /// The configuration with this safeguard, or what has to be done first.
+    fn try_turn_on(self, config: &RealmConfig, context: PlanContext) -> Result<RealmConfig, Vec<String>> {
+        let mut needs: Vec<_> = self
+            .prerequisites
+            .iter()
+            .filter_map(|prerequisite| prerequisite.remedy(config, context))
+            .collect();
+        needs.extend(self.lacks_policy(config).then(|| "Add a policy.".to_owned()));
+        let mut next = config.clone();
+        self.turn_on(&mut next, context.now);
+        let change = ConfigChange::Replace(Box::new(next.clone()));
+        if Action::change_config(config.revision, change.clone()).required_level() > context.level {
+            needs.push("Finish the upgrade: passquorum upgrade finalise.".to_owned());
+        }
+        if needs.is_empty() {
+            let mut problems = config.new_unusable_problems(&change);
+            problems.extend(config.with_change(change).err().unwrap_or_default());
+            needs.extend(problems.iter().map(|problem| format!("Resolve the conflict with {problem}.")));
+        }
+        if needs.is_empty() { Ok(next) } else { Err(needs) }
+    }
+}
+
+impl Prerequisite {
+    /// None if it is met.
+    fn remedy(self, config: &RealmConfig, context: PlanContext) -> Option<String> {
+        let unless = |is_met: bool, remedy: &str| (!is_met).then(|| remedy.to_owned());
+        let in_each_policy = |is_met: fn(&ManagementPolicy) -> bool, remedy: &str| {
+            let lacking = config.policies.iter().filter(|policy| !is_met(policy));
+            let names: Vec<_> = lacking.map(|policy| policy.name.as_str()).collect();
+            (!names.is_empty()).then(|| format!("{remedy} in these policies: {}.", names.join(", ")))
+        };
+        let email = config.general.email.as_ref();
+        match self {
+            Self::MailServer => unless(email.is_some(), "Add a mail server."),
+            Self::AlertAddress => unless(
+                email.is_some_and(|email| !email.administrators.is_empty()),
+                "Add an administrator's address to the email settings.",
+            ),
+            Self::Passcodes => {
+                in_each_policy(ManagementPolicy::accepts_passcodes, "Turn on the workflow I Have a Passcode")
+            }
+            Self::Factors => in_each_policy(|policy| policy.factors().next().is_some(), "Offer a factor"),
+            Self::TwoMethods => in_each_policy(
+                |policy| policy.methods.as_ref().is_some_and(|list| list.offered.len() > 1),
+                "List at least two methods",
+            ),
+            Self::AdministratorAccess => unless(
+                context.keeps_administrator
+                    || config.general.factors.staff.second_factor_roles.contains(&StaffRole::Full),
+                "Make sure that an administrator can still sign in: register a factor and use the Admin site, or run passquorum safeguards --apply --administrator USER.",
+            ),
+        }
+    }
+}
+
+impl SafeguardPlan {
+    /// Plans those of the chosen safeguards that are off and lack nothing.
+    pub fn new(current: &RealmConfig, context: PlanContext, is_chosen: impl Fn(Safeguard) -> bool) -> Self {
+        let mut next = current.clone();
+        let mut safeguards = Vec::new();
+        for safeguard in Safeguard::ALL {
+            let mut status = SafeguardStatus {
+                name: safeguard.name.to_owned(),
+                title: safeguard.title.to_owned(),
+                effect: safeguard.effect.to_owned(),
+                on: safeguard.is_on(current),
+                optional: !safeguard.is_default(),
+                planned: false,
+                needs: Vec::new(),
+            };
+            match safeguard.try_turn_on(&next, context) {
+                Ok(changed) if !status.on && is_chosen(safeguard) => {
+                    next = changed;
+                    status.planned = true;
+                }
+                Ok(_) => {}
+                Err(needs) => status.needs = needs,
+            }
+            safeguards.push(status);
+        }
+        Self { safeguards, next }
+    }
+
+    #[must_use]
+    pub fn is_empty(&self) -> bool {
+        !self.safeguards.iter().any(|status| status.planned)
+    }
+
+    #[must_use]
+    pub fn to_change(&self) -> ConfigChange {
+        ConfigChange::Replace(Box::new(self.next.clone()))
+    }
+}

@@ -1,0 +1,127 @@
+//! The page that lists the recommended safeguards, and turns them on after a review.
+
+use super::context::AdminContext;
+use super::form::confirm;
+use super::form::edit::{EditOutcome, PageNotice, SubmittedEdit, redirect_saved};
+use super::form::fields::FormReader;
+use crate::extract::CsrfCheckedForm;
+use crate::page_error::PageError;
+use crate::view::{PageLayout, render_with_status};
+use askama::Template;
+use axum::response::Response;
+use http::StatusCode;
+use passquorum_domain::config::RealmConfig;
+use passquorum_domain::types::ids::Revision;
+use passquorum_sites_engine::configuration::safeguards::lost_resets::LostResets;
+use passquorum_sites_engine::configuration::safeguards::{
+    CHANGE_NOTE, PlanContext, Safeguard, SafeguardPlan, SafeguardStatus, administrator,
+};
+
+pub(super) const PAGE_PATH: &str = "/admin/safeguards";
+const STALE_MESSAGE: &str =
+    "Nothing was saved, because the configuration has changed. Review the list again.";
+const EMPTY_MESSAGE: &str =
+    "Nothing was saved. Choose a safeguard that is off, together with any that it needs.";
+
+#[derive(Template)]
+#[template(path = "admin/safeguards.html")]
+struct SafeguardsPage {
+    page: PageLayout,
+    menu_path: &'static str,
+    notice: PageNotice,
+    revision: Revision,
+    safeguards: Vec<SafeguardStatus>,
+    may_save: bool,
+}
+
+fn build_plan(
+    context: &AdminContext,
+    config: &RealmConfig,
+    is_chosen: impl Fn(Safeguard) -> bool,
+) -> SafeguardPlan {
+    let ports = &context.app.ports;
+    let state = ports.consensus.local_state();
+    let keeps_administrator = administrator::has_second_factor(&state, config, context.staff.subject);
+    SafeguardPlan::new(
+        config,
+        PlanContext { level: state.level(), now: ports.now(), keeps_administrator },
+        is_chosen,
+    )
+}
+
+fn render_page(
+    context: &AdminContext,
+    revision: Revision,
+    plan: SafeguardPlan,
+    status: StatusCode,
+    notice: PageNotice,
+) -> Result<Response, PageError> {
+    let page = context.page_layout("Recommended safeguards")?;
+    let safeguards = plan.safeguards;
+    let may_save = page.can_post(PAGE_PATH)
+        && safeguards.iter().any(|safeguard| !safeguard.on && safeguard.needs.is_empty());
+    render_with_status(
+        status,
+        &SafeguardsPage { page, menu_path: PAGE_PATH, notice, revision, safeguards, may_save },
+    )
+}
+
+pub(super) async fn show_list(context: AdminContext) -> Result<Response, PageError> {
+    let config = context.config().await?;
+    let plan = build_plan(&context, &config, Safeguard::is_default);
+    render_page(
+        &context,
+        config.revision,
+        plan,
+        StatusCode::OK,
+        PageNotice::after_save(context.saved_revision),
+    )
+}
+
+pub(super) async fn submit_form(
+    context: AdminContext,
+    CsrfCheckedForm(form): CsrfCheckedForm,
+) -> Result<Response, PageError> {
+    let config = context.config().await?;
+    let mut fields = FormReader::new(form);
+    let plan = build_plan(&context, &config, |safeguard| fields.is_checked(safeguard.name));
+    if plan.is_empty() {
+        let notice = PageNotice::Error(EMPTY_MESSAGE.to_owned());
+        return render_page(&context, config.revision, plan, StatusCode::UNPROCESSABLE_ENTITY, notice);
+    }
+    let edit = SubmittedEdit::new(&mut fields, plan.to_change())?;
+    let (status, notice) = match context.propose_edit(&edit, CHANGE_NOTE).await? {
+        EditOutcome::Saved(revision) => return Ok(redirect_saved(PAGE_PATH, revision)),
+        EditOutcome::Unconfirmed(mut preview) => {
+            preview
+                .warnings
+                .extend(LostResets::find(&context.app.ports, &config, &plan.next).await.describe());
+            for safeguard in &plan.safeguards {
+                if !safeguard.on && !safeguard.planned && fields.is_checked(&safeguard.name) {
+                    preview.warnings.push(format!(
+                        "“{}” stays off. {}",
+                        safeguard.title,
+                        safeguard.needs.join(" ")
+                    ));
+                }
+            }
+            return confirm::render_page(
+                &context,
+                PAGE_PATH,
+                PAGE_PATH,
+                CHANGE_NOTE,
+                edit.base,
+                preview,
+                fields.to_pairs(),
+            );
+        }
+        EditOutcome::Back => (StatusCode::OK, PageNotice::Unsaved),
+        EditOutcome::Stale(_) => (StatusCode::CONFLICT, PageNotice::Error(STALE_MESSAGE.to_owned())),
+        EditOutcome::Invalid(problems) => {
+            let problems: Vec<_> = problems.iter().map(ToString::to_string).collect();
+            let message = format!("Nothing was saved: {}.", problems.join("; "));
+            (StatusCode::UNPROCESSABLE_ENTITY, PageNotice::Error(message))
+        }
+    };
+    render_page(&context, config.revision, plan, status, notice)
+}

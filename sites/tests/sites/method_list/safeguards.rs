@@ -1,0 +1,148 @@
+//! The recommended safeguards: their plan, their page, and the limits on passcodes for staff and on links.
+
+use super::first_password::{hiring, send_link};
+use super::*;
+use crate::sign_in::enrolment::enrol_app;
+use crate::sign_in::second_factor::{FACTOR, PASSWORD, is_in, open_factor_prompt};
+use passquorum_domain::policy::workflow::Factor;
+use passquorum_domain::ports::Clock as _;
+use passquorum_sites_engine::configuration::attack_paths::AttackPathAnalysis;
+use passquorum_sites_engine::configuration::safeguards::lost_resets::LostResets;
+use passquorum_sites_engine::configuration::safeguards::{PlanContext, Safeguard, SafeguardPlan};
+
+const PAGE: &str = "/admin/safeguards";
+
+fn plan(world: &World) -> SafeguardPlan {
+    let level = world.consensus.state().level();
+    let context = PlanContext { level, now: world.clock.now(), keeps_administrator: true };
+    SafeguardPlan::new(&config(world), context, Safeguard::is_default)
+}
+
+fn names_off(world: &World) -> Vec<&'static str> {
+    let config = config(world);
+    Safeguard::ALL
+        .iter()
+        .filter(|safeguard| !safeguard.is_on(&config))
+        .map(|safeguard| safeguard.name)
+        .collect()
+}
+
+#[tokio::test]
+async fn every_preset_gets_all_safeguards_once_there_is_a_mail_server() {
+    for preset in PolicyPreset::ALL {
+        let world = world(preset);
+        world.consensus.configure(plan(&world).to_change());
+        assert!(names_off(&world).contains(&"objection-link"), "{preset}");
+        enable_email(&world, NoticeRecipients::default());
+        world.consensus.configure(plan(&world).to_change());
+        assert_eq!(names_off(&world), ["send-passcodes"], "{preset}");
+        world.clock.forward(Span::days(40));
+        assert_eq!(plan(&world).next, config(&world), "{preset}");
+    }
+}
+
+#[tokio::test]
+async fn the_safeguards_close_the_weak_way_of_the_standard_preset() {
+    let world = world(PolicyPreset::Standard);
+    let is_weak = |config: &RealmConfig| {
+        AttackPathAnalysis::new(config, FeatureLevel::CURRENT, world.clock.now())
+            .audit(&config.policies[0])
+            .has_weak_path()
+    };
+    assert!(is_weak(&config(&world)));
+    assert!(!is_weak(&plan(&world).next));
+}
+
+#[tokio::test]
+async fn a_plan_waits_for_the_feature_level() {
+    let plan = plan(&World::new());
+    let tokens = plan.safeguards.iter().find(|status| status.name == "token-lifetime").unwrap();
+    assert!(!tokens.planned && tokens.needs.concat().contains("upgrade finalise"), "{tokens:?}");
+}
+
+#[tokio::test]
+async fn answers_get_no_grace_period_where_they_were_not_enough() {
+    let world = world(PolicyPreset::Classic);
+    let has_grace_period = || plan(&world).next.policies[0].closest_methods().questions_until.is_some();
+    assert!(has_grace_period());
+    edit_policy(&world, |policy| {
+        let list = policy.methods.as_mut().unwrap();
+        list.offered.push(ListedMethod::Factor(Factor::App));
+        list.needs = ProofRequirement::any(2);
+    });
+    assert!(!has_grace_period());
+}
+
+#[tokio::test]
+async fn the_review_names_users_who_lose_their_reset() {
+    let world = world(PolicyPreset::Standard);
+    enable_email(&world, NoticeRecipients::default());
+    edit_policy(&world, |policy| policy.safeguards.exclude_protected = false);
+    add_app(&world, &mut alice(&world).await, 0).await;
+    add_app(&world, &mut overview(&world, "bob", "Bob-0ld-Secret").await.0, 0).await;
+    world.directory.edit("alice", |user| user.is_protected = true);
+    let lost = LostResets::find(&world.ports(), &config(&world), &plan(&world).next).await;
+    assert!(!lost.incomplete && lost.too_few_methods.is_empty(), "{lost:?}");
+    assert_eq!(Vec::from_iter(lost.no_address), ["EXAMPLE\\bob"]);
+    assert_eq!(Vec::from_iter(lost.protected), ["EXAMPLE\\alice"]);
+    assert!(lost.inside_only.contains("EXAMPLE\\bob"));
+}
+
+#[tokio::test]
+async fn the_page_requires_a_second_factor_only_if_its_administrator_has_one() {
+    let world = world(PolicyPreset::Standard);
+    let mut root = administrator(&world).await;
+    let mut fields = fields_of(&root.get(PAGE).await);
+    set(&mut fields, "staff-second-factor", "on");
+    send(&mut root, PAGE, &fields).await;
+    assert!(!names_off(&world).contains(&"second-person"));
+    assert!(names_off(&world).contains(&"staff-second-factor"));
+
+    add_app(&world, &mut overview(&world, "root", PASSWORD).await.0, 0).await;
+    let mut root = administrator(&world).await;
+    let current_fields = fields_of(&root.get(PAGE).await);
+    assert_eq!(send(&mut root, PAGE, &fields).await.status, StatusCode::CONFLICT);
+    send(&mut root, PAGE, &current_fields).await;
+    assert!(!names_off(&world).contains(&"staff-second-factor"));
+}
+
+#[tokio::test]
+async fn a_passcode_for_staff_works_for_an_hour_and_only_after_the_password() {
+    let world = world(PolicyPreset::Standard);
+    world.consensus.configure(plan(&world).to_change());
+    let assign = async |name: &str| {
+        assign_passcode(&world.ports(), &Actor::Realm, &LoginName::parse(name).unwrap(), Span::days(1))
+            .await
+            .unwrap()
+    };
+    assert_eq!(assign("alice").await.until, world.clock.now().plus(Span::days(1)));
+    let assigned = assign("root").await;
+    assert_eq!(assigned.until, world.clock.now().plus(Span::hours(1)));
+    let mut thief = Browser::new(world.node("n1"));
+    start(&mut thief, "use-passcode", "root").await;
+    let refused = thief.post(STEP, &[("passcode", &assigned.passcode)]).await;
+    assert!(refused.html.contains("only at the staff sign-in"), "{}", refused.html);
+
+    let assigned = assign("root").await;
+    let (mut root, _) = open_factor_prompt(&world).await;
+    root.post(FACTOR, &[("passcode", &assigned.passcode)]).await;
+    enrol_app(&world, &mut root, FACTOR).await;
+    assert!(is_in(&mut root).await);
+}
+
+#[tokio::test]
+async fn an_account_gets_three_links_a_day_and_a_notice_of_each() {
+    let world = hiring();
+    edit_policy(&world, |policy| policy.safeguards.limit_links = true);
+    let fields = [("to", "alice@home.example")];
+    for once in ["1", "1", "2", "3"] {
+        send_link(&world, once, &fields).await;
+    }
+    let refused = send_link(&world, "4", &fields).await;
+    assert!(refused.html.contains("too many links"), "{}", refused.html);
+    for address in ["alice@home.example", "alice@corp.example"] {
+        assert_eq!(letters(&world).iter().filter(|email| email.to.to_string() == address).count(), 3);
+    }
+    world.clock.forward(Span::days(1));
+    assert!(send_link(&world, "5", &fields).await.html.contains("on its way"));
+}
