@@ -208,12 +208,17 @@ fn require_two_methods_outside(policy: &mut ManagementPolicy) {
 }
 
 fn require_verification(policy: &mut ManagementPolicy) {
+    let is_leaving_questions = policy.uses_questions() && !policy.registers_questions();
     let helpdesk = &mut policy.helpdesk;
     // Operators who could help everybody must still be able to help a user without a method.
     helpdesk.another_way |= helpdesk.verification.is_none();
     let verification = helpdesk
         .verification
         .get_or_insert(CallerVerification { questions: 0, ..CallerVerification::FORM_DEFAULT });
+    // They would verify callers even after the last day for questions.
+    if is_leaving_questions {
+        verification.questions = 0;
+    }
     // An operator who sees the answers needs no caller.
     if verification.check == CallerCheck::OperatorSees {
         verification.check = CallerCheck::OperatorTypes;
