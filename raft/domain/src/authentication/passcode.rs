@@ -1,7 +1,7 @@
 //! Passcodes: the helpdesk gives one to a user who has no other way to prove their identity. Each is valid once. A link for
 //! a first password is a long passcode, so whatever ends a passcode ends a link too.
 //!
-//! The text never enters the log: only its keyed hash does. Attempts are counted as for answers.
+//! The text never enters the log in clear: only its keyed hash does, and a sealed email. Attempts are counted as for answers.
 
 use super::email_code::SealedEmail;
 use super::method_attempt::GuessableMethod;
@@ -26,6 +26,26 @@ pub struct Passcode {
     /// Set if it is a link for a first password. Known from feature level 8 on.
     #[serde(default, with = "document::only", skip_serializing_if = "Option::is_none")]
     pub link: Option<LinkTerms>,
+    /// When a delayed passcode begins to work. Known from feature level 9 on.
+    #[serde(default, with = "document::only", skip_serializing_if = "Option::is_none")]
+    pub valid_from: Option<Timestamp>,
+    /// Whether a second person approved it. Known from feature level 9 on.
+    #[serde(default, with = "document::only", skip_serializing_if = "std::ops::Not::not")]
+    pub is_approved: bool,
+}
+
+/// An operator's passcode that is to be stored.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct HelpdeskPasscode {
+    pub subject: KeyedHash,
+    pub secret: KeyedHash,
+    pub delay: Option<Span>,
+    /// Counted from the end of the delay.
+    pub lifetime: Span,
+    pub password: PasswordDate,
+    pub is_approved: bool,
+    /// `None` if the passcode is shown.
+    pub email: Option<SealedEmail>,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
@@ -52,6 +72,10 @@ impl Passcode {
     /// The maximum lifetime of a passcode.
     pub const MAX_LIFETIME: Span = Span::hours(7 * 24);
 
+    pub(crate) fn new(secret: KeyedHash, until: Timestamp, password: Option<PasswordDate>) -> Self {
+        Self { secret, until, password, link: None, valid_from: None, is_approved: false }
+    }
+
     /// Whether the user still has the password that they had at the assignment.
     #[must_use]
     pub fn is_valid_for(&self, current: PasswordDate) -> bool {
@@ -62,7 +86,8 @@ impl Passcode {
     #[must_use]
     pub fn matches(&self, secret: &KeyedHash, at: Timestamp) -> bool {
         let same: bool = subtle::ConstantTimeEq::ct_eq(&self.secret.0[..], &secret.0[..]).into();
-        same && at < self.until && self.link.is_none_or(|link| link.from <= at)
+        let from = self.link.map(|link| link.from).or(self.valid_from);
+        same && at < self.until && from.is_none_or(|from| from <= at)
     }
 }
 
@@ -181,8 +206,7 @@ mod tests {
 
     #[test]
     fn only_the_matching_unexpired_passcode_is_accepted() {
-        let passcode =
-            Passcode { secret: KeyedHash([1; 32]), until: Timestamp(10), password: None, link: None };
+        let passcode = Passcode::new(KeyedHash([1; 32]), Timestamp(10), None);
         assert!(passcode.matches(&KeyedHash([1; 32]), Timestamp(9)));
         assert!(!passcode.matches(&KeyedHash([1; 32]), Timestamp(10)));
         assert!(!passcode.matches(&KeyedHash([2; 32]), Timestamp(9)));

@@ -1,5 +1,7 @@
-//! Assigns a passcode to a user. The operator sees it once, and it is stored nowhere in clear. A new passcode replaces the one before. A
+//! Assigns a passcode to a user. It is shown once or emailed, and stored nowhere in clear. A new passcode replaces the one before. A
 //! repeated form creates none. An operator can withdraw one that went to the wrong caller.
+
+mod delivery;
 
 use super::operator::OperatorContext;
 use super::outcome::{AssignedPasscode, HelpdeskOutcome, OneTimeSecrets, TaskReport};
@@ -11,15 +13,23 @@ use crate::methods::passcodes;
 use crate::methods::passcodes::{NewPasscode, PasscodeSource};
 use crate::notify;
 use crate::visitor::FormData;
-use passquorum_domain::authentication::passcode::{Passcode, PasscodeText};
-use passquorum_domain::email::EmailTemplate;
+use passquorum_domain::authentication::passcode::{HelpdeskPasscode, Passcode, PasscodeText};
+use passquorum_domain::authentication::revocation::PasswordDate;
+use passquorum_domain::email::{EmailAddress, EmailTemplate};
+use passquorum_domain::state::command::Action;
 use passquorum_domain::types::error_code::ErrorCode;
-use passquorum_domain::types::time::Span;
+use passquorum_domain::types::feature_level::FeatureLevel;
+use passquorum_domain::types::time::{Span, Timestamp};
 
 /// How long a passcode is valid, unless the operator chooses another time.
 const DEFAULT_VALIDITY_HOURS: u64 = 24;
 
 impl PersonStatus {
+    /// When the user's passcode works, if they have one.
+    pub fn passcode_validity(&self) -> Option<Message> {
+        self.passcode_until.map(|until| describe_validity(self.passcode_from, until))
+    }
+
     pub fn default_passcode_hours(&self) -> u64 {
         self.policy.helpdesk.passcode_hours.map_or(DEFAULT_VALIDITY_HOURS, u64::from)
     }
@@ -33,11 +43,17 @@ impl PersonStatus {
 pub struct PasscodeOptions {
     length: usize,
     lifetime: Span,
+    /// None if the passcode is shown.
+    recipient: Option<EmailAddress>,
 }
 
 impl PasscodeOptions {
-    /// Reads the form. Fails if the user's policy has no task that takes a passcode.
-    pub fn from_form(form: &FormData, user: &PersonStatus) -> Result<Self, AppError> {
+    /// Reads the form. Fails if the user's policy has no task that takes a passcode, or if it has to be emailed and cannot be.
+    pub async fn from_form(
+        context: &OperatorContext,
+        form: &FormData,
+        user: &PersonStatus,
+    ) -> Result<Self, AppError> {
         let lengths = PasscodeText::MIN_LENGTH as u64..=PasscodeText::MAX_LENGTH as u64;
         let length = parse_number(form, "length", MessageKey("passcode-characters"), lengths)?;
         let lifetime = Span::hours(match form.text("hours") {
@@ -49,7 +65,12 @@ impl PasscodeOptions {
         if !user.policy.accepts_passcodes() {
             return Err(AppError::bad_input(MessageKey("no-passcode-task")));
         }
-        Ok(Self { length: usize::try_from(length).map_err(AppError::internal)?, lifetime })
+        let recipient = if user.policy.safeguards.send_passcodes && !user.is_verified_by_number() {
+            Some(delivery::find_address(&context.app.ports, user).await?)
+        } else {
+            None
+        };
+        Ok(Self { length: usize::try_from(length).map_err(AppError::internal)?, lifetime, recipient })
     }
 }
 
@@ -70,7 +91,7 @@ fn parse_number(
 
 pub(crate) async fn assign(
     submission: &TaskSubmission<'_>,
-    PasscodeOptions { length, lifetime }: PasscodeOptions,
+    PasscodeOptions { length, lifetime, recipient }: PasscodeOptions,
     secrets: &mut OneTimeSecrets,
 ) -> Result<Message, AppError> {
     let TaskSubmission { context, user, .. } = submission;
@@ -78,16 +99,28 @@ pub(crate) async fn assign(
     let actor = context.staff.actor();
     let subject = user.subject;
     let passcode = NewPasscode::generate(ports, PasscodeSource::Helpdesk, subject, length)?;
-    let until = ports.now().plus(lifetime);
-    submission.commit_once(passcode.to_action(ports, &user.record, lifetime)).await?;
+    let action = if ports.has_level(FeatureLevel::NINTH) {
+        let email = recipient.clone().map(|to| delivery::compose(ports, user, to, &passcode.text, lifetime));
+        Action::IssueHelpdeskPasscode(Box::new(HelpdeskPasscode {
+            subject,
+            secret: passcode.secret,
+            delay: user.policy.safeguards.passcode_delay,
+            lifetime,
+            password: PasswordDate { set: user.record.password_set },
+            is_approved: user.is_approved(),
+            email: email.transpose()?,
+        }))
+    } else {
+        passcode.to_action(ports, &user.record, lifetime)
+    };
+    submission.commit_once(action).await?;
     let unknown_outcome = |error| AppError::new(ErrorCode::UnknownOutcome).with_cause(error);
     let state = ports.current_state().await.map_err(unknown_outcome)?;
-    let now = ports.now();
-    let is_stored = state.passcode(subject, now).is_some_and(|stored| stored.matches(&passcode.secret, now));
+    let stored = state.passcode(subject, ports.now()).filter(|stored| stored.secret == passcode.secret);
     // A repeated form has changed nothing, and the passcode of the first one is no longer known.
-    if !is_stored {
+    let Some(&Passcode { valid_from, until, .. }) = stored else {
         return Err(AppError::new(ErrorCode::TicketUsed));
-    }
+    };
     let task = "Helpdesk: assign passcode";
     notify::report_helpdesk_task(
         ports,
@@ -99,8 +132,22 @@ pub(crate) async fn assign(
         EmailTemplate::PasscodeAssigned,
     )
     .await;
+    if let Some(to) = recipient {
+        let from = valid_from.unwrap_or_else(|| ports.now());
+        return Ok(MessageKey("passcode-sent")
+            .with("to", to.masked())
+            .with("from", from)
+            .with("until", until));
+    }
     secrets.passcode = Some(AssignedPasscode { text: passcode.text.format_grouped(), until });
-    Ok(MessageKey("passcode-assigned").with("until", until))
+    Ok(describe_validity(valid_from, until))
+}
+
+fn describe_validity(from: Option<Timestamp>, until: Timestamp) -> Message {
+    match from {
+        Some(from) => MessageKey("passcode-delayed").with("from", from).with("until", until),
+        None => MessageKey("passcode-assigned").with("until", until),
+    }
 }
 
 /// Needs no verified caller: the operator may have just found out that the caller was not the user.

@@ -2,7 +2,7 @@
 
 use super::ApplyContext;
 use crate::authentication::email_code::SealedEmail;
-use crate::authentication::passcode::{NewLink, Passcode};
+use crate::authentication::passcode::{HelpdeskPasscode, NewLink, Passcode};
 use crate::authentication::revocation::PasswordDate;
 use crate::planted::{self, PlantedBug};
 use crate::state::audit::AuditEvent;
@@ -12,10 +12,15 @@ use crate::types::ids::KeyedHash;
 use crate::types::time::{Span, Timestamp};
 
 impl RealmState {
-    /// The passcode that a user can still use.
+    /// The passcode that a user can still use, now or after its delay.
     #[must_use]
     pub fn passcode(&self, subject: KeyedHash, at: Timestamp) -> Option<&Passcode> {
         self.passcodes.get(&subject).filter(|passcode| at < passcode.until)
+    }
+
+    #[must_use]
+    pub fn is_passcode_approved(&self, subject: KeyedHash) -> bool {
+        self.passcodes.get(&subject).is_some_and(|passcode| passcode.is_approved)
     }
 }
 
@@ -29,7 +34,22 @@ impl ApplyContext<'_> {
         password: Option<PasswordDate>,
     ) -> CommandOutcome {
         let until = self.at.plus(lifetime.min(Passcode::MAX_LIFETIME));
-        self.state.passcodes.insert(subject, Passcode { secret, until, password, link: None });
+        self.state.passcodes.insert(subject, Passcode::new(secret, until, password));
+        self.touch(CellKey::Passcode(subject));
+        self.audit(AuditEvent::PasscodeAssigned { until }, Some(subject));
+        Ok(CommandEffect::Done)
+    }
+
+    /// Assigns nothing if the outbox refuses the email.
+    pub(super) fn issue_helpdesk_passcode(&mut self, new: HelpdeskPasscode) -> CommandOutcome {
+        let HelpdeskPasscode { subject, secret, delay, lifetime, password, is_approved, email } = new;
+        let valid_from = delay.map(|delay| self.at.plus(delay.min(Passcode::MAX_LIFETIME)));
+        let until = valid_from.unwrap_or(self.at).plus(lifetime.min(Passcode::MAX_LIFETIME));
+        if let Some(SealedEmail { id, content }) = email {
+            self.queue_email(id, Some(subject), content, until)?;
+        }
+        let passcode = Passcode { valid_from, is_approved, ..Passcode::new(secret, until, Some(password)) };
+        self.state.passcodes.insert(subject, passcode);
         self.touch(CellKey::Passcode(subject));
         self.audit(AuditEvent::PasscodeAssigned { until }, Some(subject));
         Ok(CommandEffect::Done)
@@ -45,7 +65,7 @@ impl ApplyContext<'_> {
         }
         self.state
             .passcodes
-            .insert(subject, Passcode { secret, until, password: Some(password), link: Some(terms) });
+            .insert(subject, Passcode { link: Some(terms), ..Passcode::new(secret, until, Some(password)) });
         self.touch(CellKey::Passcode(subject));
         self.audit(AuditEvent::FirstPasswordLinkSent { from: terms.from, until }, Some(subject));
         Ok(CommandEffect::Done)

@@ -1,0 +1,61 @@
+//! Emails a passcode to an address that the user's password alone cannot change.
+
+use crate::error::AppError;
+use crate::helpdesk::person_status::PersonStatus;
+use crate::locale::MessageKey;
+use crate::notify::{self, EmailDraft};
+use crate::ports::Ports;
+use crate::profiles::profile_store;
+use crate::users::read_back;
+use passquorum_domain::authentication::email_code::SealedEmail;
+use passquorum_domain::authentication::passcode::PasscodeText;
+use passquorum_domain::config::connected_systems::IdentifyingAttribute;
+use passquorum_domain::email::{EmailAddress, EmailParameter, EmailSettings, EmailTemplate};
+use passquorum_domain::ports::random_uuid;
+use passquorum_domain::types::error_code::ErrorCode;
+use passquorum_domain::types::ids::EmailId;
+use passquorum_domain::types::time::Span;
+
+/// Prefers the private address: a user who has forgotten their password can seldom read email at work.
+pub(super) async fn find_address(ports: &Ports, user: &PersonStatus) -> Result<EmailAddress, AppError> {
+    email_settings(user)?;
+    let user_ref = &user.record.user;
+    let directory = ports.directories.open(user_ref.connection).await?;
+    // Until a user has had a factor, the guard lets the password change their private address.
+    let is_guarded = ports.current_state().await?.ever_had_factor(user.subject);
+    if is_guarded
+        && let Some(address) = profile_store::read(ports, &*directory, user_ref).await?.into_private_address()
+    {
+        return Ok(address);
+    }
+    // Other directories show a user's rights only to that user.
+    let is_read_only = read_back::is_in_microsoft_directory(&user.config, user_ref)
+        && !directory.may_write_own_attribute(user_ref, None, IdentifyingAttribute::Mail).await?;
+    notify::email_address(&user.record)
+        .filter(|_| is_read_only)
+        .ok_or_else(|| AppError::new(ErrorCode::Forbidden).with_message(MessageKey("passcode-no-address")))
+}
+
+pub(super) fn compose(
+    ports: &Ports,
+    user: &PersonStatus,
+    to: EmailAddress,
+    passcode: &PasscodeText,
+    lifetime: Span,
+) -> Result<SealedEmail, AppError> {
+    let now = ports.now();
+    let from = user.policy.safeguards.passcode_delay.map_or(now, |delay| now.plus(delay));
+    let values = notify::user_parameters(ports, &user.record, "")
+        .with(EmailParameter::Code, &passcode.format_grouped())
+        .with_time(EmailParameter::ValidFrom, from)
+        .with_time(EmailParameter::Expires, from.plus(lifetime));
+    let draft = EmailDraft { template: EmailTemplate::PasscodeDelivery, language: None, values: &values };
+    let id = EmailId(random_uuid(&*ports.entropy));
+    Ok(SealedEmail { id, content: notify::seal_email_with_id(id, ports, email_settings(user)?, to, draft)? })
+}
+
+fn email_settings(user: &PersonStatus) -> Result<&EmailSettings, AppError> {
+    let settings = user.config.general.email.as_deref();
+    settings
+        .ok_or_else(|| AppError::new(ErrorCode::Forbidden).with_message(MessageKey("link-no-mail-server")))
+}
