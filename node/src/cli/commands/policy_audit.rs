@@ -6,7 +6,7 @@ use crate::cli::client::LocalClient;
 use crate::host::env::SystemClock;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::ports::{Clock as _, ClusterStatus};
-use passquorum_sites_engine::configuration::attack_paths::{AttackAsset, AttackPathAnalysis, PolicyAudit};
+use passquorum_sites_engine::configuration::attack_paths::{AttackPath, AttackPathAnalysis, PolicyAudit};
 use serde_json::json;
 
 const STAFF_ADVICE: &str = ". For staff without a factor, other methods do not help, since the password alone registers one. Under [staff] in \
@@ -68,14 +68,16 @@ fn check_audits(audits: &[PolicyAudit]) -> Result<(), CliError> {
 
 fn exposes_staff_without_factor(audit: &PolicyAudit) -> bool {
     let staff = audit.accounts.iter().filter(|entry| entry.account.staff && !entry.account.has_factor);
-    staff.flat_map(|entry| &entry.paths).any(|path| path.needs.iter().eq([&AttackAsset::Password]))
+    staff.flat_map(|entry| &entry.paths).any(AttackPath::needs_only_password)
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
     use passquorum_domain::types::ids::PolicyId;
-    use passquorum_sites_engine::configuration::attack_paths::{AccountAttackPaths, AccountKind, AttackPath};
+    use passquorum_sites_engine::configuration::attack_paths::{
+        AccountAttackPaths, AccountKind, AttackAsset,
+    };
 
     #[test]
     fn advice_names_the_settings_for_the_first_factor_of_staff() {

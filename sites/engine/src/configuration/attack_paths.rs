@@ -37,10 +37,14 @@ pub enum AttackAsset {
     Device,
     Operator,
     PolicyAdministrator,
+    /// Somebody who may approve an operator's request.
+    SecondPerson,
+    /// A computer that counts as inside. A way without it works from outside.
+    InsideAccess,
 }
 
 impl AttackAsset {
-    const ALL: [Self; 9] = [
+    const COMMON: [Self; 9] = [
         Self::Password,
         Self::Answers,
         Self::Mailbox,
@@ -52,16 +56,33 @@ impl AttackAsset {
         Self::PolicyAdministrator,
     ];
 
+    /// Those that can matter under this policy. Each one doubles the search.
+    fn relevant_to(policy: &ManagementPolicy) -> Vec<Self> {
+        let safeguards = &policy.safeguards;
+        let has_location_rules = safeguards.registration_inside_only
+            || !safeguards.inside_only_tasks.is_empty()
+            || safeguards.outside_methods.is_some();
+        let mut assets = Self::COMMON.to_vec();
+        assets.extend((!safeguards.approvers.is_empty()).then_some(Self::SecondPerson));
+        assets.extend(has_location_rules.then_some(Self::InsideAccess));
+        assets
+    }
+
+    fn is_factor(self) -> bool {
+        matches!(self, Self::PhoneNumber | Self::RecoveryCodes | Self::OutsideAccount | Self::Device)
+    }
+
     /// How hard it is to get. It only orders the ways.
     fn cost(self) -> u32 {
         match self {
-            Self::Password | Self::Answers => 1,
+            Self::Password | Self::Answers | Self::InsideAccess => 1,
             Self::Mailbox | Self::PhoneNumber => 2,
             Self::RecoveryCodes
             | Self::OutsideAccount
             | Self::Device
             | Self::Operator
-            | Self::PolicyAdministrator => 3,
+            | Self::PolicyAdministrator
+            | Self::SecondPerson => 3,
         }
     }
 
@@ -76,6 +97,8 @@ impl AttackAsset {
             Self::Device => "the device",
             Self::Operator => "one operator",
             Self::PolicyAdministrator => "one policy administrator",
+            Self::SecondPerson => "a second person",
+            Self::InsideAccess => "access from inside",
         }
     }
 }
@@ -114,6 +137,12 @@ pub struct AttackPath {
 }
 
 impl AttackPath {
+    /// Whether the password is enough, at least from inside.
+    #[must_use]
+    pub fn needs_only_password(&self) -> bool {
+        self.needs.iter().filter(|asset| **asset != AttackAsset::InsideAccess).eq([&AttackAsset::Password])
+    }
+
     fn cost(&self) -> u32 {
         self.needs.iter().map(|asset| asset.cost()).sum()
     }
@@ -156,7 +185,7 @@ impl PolicyAudit {
         self.accounts.iter().flat_map(|account| &account.paths).any(|path| path.weak)
     }
 
-    /// One sentence for each kind of account, and then what is unknown.
+    /// One sentence for each kind of account, then what the safeguards achieve, and what is unknown.
     #[must_use]
     pub fn describe(&self) -> Vec<String> {
         let sentence = |AccountAttackPaths { account, paths }: &AccountAttackPaths| {
@@ -178,7 +207,31 @@ impl PolicyAudit {
             )
         });
         let settings = self.unknown_settings.iter().map(|clause| format!("It is unknown {clause}."));
-        self.accounts.iter().map(sentence).chain(unknown).chain(settings).collect()
+        self.accounts.iter().map(sentence).chain(self.conclusions()).chain(unknown).chain(settings).collect()
+    }
+
+    /// What approvals and the rules by location achieve, if a way depends on them. Scripts could undo it.
+    fn conclusions(&self) -> Vec<String> {
+        let paths = || self.accounts.iter().flat_map(|entry| &entry.paths);
+        let matters = |asset| self.unknown.is_empty() && paths().any(|path| path.needs.contains(&asset));
+        let is_guarded = |path: &AttackPath| {
+            path.needs.contains(&AttackAsset::SecondPerson)
+                || (path.through.is_none() && path.needs.iter().copied().any(AttackAsset::is_factor))
+        };
+        let mut registered = self.accounts.iter().filter(|entry| entry.account.has_factor);
+        let mut sentences = Vec::new();
+        if matters(AttackAsset::SecondPerson) && registered.all(|entry| entry.paths.iter().all(is_guarded)) {
+            sentences.push(
+                "Every way into an account with a factor needs the user's own method or two people."
+                    .to_owned(),
+            );
+        }
+        if matters(AttackAsset::InsideAccess)
+            && paths().all(|path| path.needs.iter().ne([&AttackAsset::Password]))
+        {
+            sentences.push("From outside, the password alone opens no way.".to_owned());
+        }
+        sentences
     }
 }
 
@@ -271,7 +324,7 @@ impl<'c> AttackPathAnalysis<'c> {
         for path in &mut paths {
             path.through = Some(source.name.clone());
             // Both accounts are meant to have one password.
-            path.weak &= path.needs.iter().ne([&AttackAsset::Password]);
+            path.weak &= !path.needs_only_password();
         }
         paths
     }
@@ -280,6 +333,7 @@ impl<'c> AttackPathAnalysis<'c> {
         let Self { config, level, now, .. } = *self;
         let compute = || {
             let workflows = attack::plan_workflows(config, policy, level, now);
+            let call_methods = config.any_one_method(policy, now).filter(|_| policy.verifies_by_number());
             let victims = Victim::cases(config, policy, query.traits, query.has_factor);
             let attacks = victims.into_iter().map(|victim| AttackScenario {
                 config,
@@ -288,39 +342,51 @@ impl<'c> AttackPathAnalysis<'c> {
                 goal: query.goal,
                 victim,
                 workflows: &workflows,
+                call_methods: call_methods.as_ref(),
             });
-            find_paths(&attacks.collect::<Vec<_>>(), query)
+            find_paths(&attacks.collect::<Vec<_>>(), &AttackAsset::relevant_to(policy), query)
         };
         self.cache.entry(query).or_insert_with(compute).clone()
     }
 }
 
-fn find_paths(attacks: &[AttackScenario<'_>], query: AttackPathQuery) -> Vec<AttackPath> {
+fn find_paths(
+    attacks: &[AttackScenario<'_>],
+    assets: &[AttackAsset],
+    query: AttackPathQuery,
+) -> Vec<AttackPath> {
     let subset = |bits: u32| {
-        (0..).zip(AttackAsset::ALL).filter(|(bit, _)| bits >> bit & 1 == 1).map(|(_, asset)| asset).collect()
+        (0..)
+            .zip(assets.iter().copied())
+            .filter(|(bit, _)| bits >> bit & 1 == 1)
+            .map(|(_, asset)| asset)
+            .collect()
     };
-    let mut sets: Vec<BTreeSet<AttackAsset>> = (1..1 << AttackAsset::ALL.len()).map(subset).collect();
+    let mut sets: Vec<BTreeSet<AttackAsset>> = (1..1 << assets.len()).map(subset).collect();
     sets.sort_by_key(BTreeSet::len);
     let mut paths: Vec<AttackPath> = Vec::new();
     for needs in sets {
         if !paths.iter().any(|path| path.needs.is_subset(&needs))
             && let Some(steps) = attacks.iter().find_map(|attack| attack.minimal_steps(&needs))
         {
+            let is_guessable = needs.iter().all(|asset| {
+                matches!(
+                    asset,
+                    AttackAsset::Password
+                        | AttackAsset::Answers
+                        | AttackAsset::Mailbox
+                        | AttackAsset::InsideAccess
+                )
+            });
+            let descriptions = steps.iter().map(ToString::to_string).collect();
+            let mut path = AttackPath { needs, steps: descriptions, weak: is_guessable, through: None };
             // A user's first factor has to rest on something, and the password is all that they have.
             let is_first_registration = !query.traits.is_privileged
                 && !query.has_factor
-                && needs.iter().eq([&AttackAsset::Password])
+                && path.needs_only_password()
                 && steps.iter().any(AttackStep::registers_factor);
-            let is_guessable = needs.iter().all(|asset| {
-                matches!(asset, AttackAsset::Password | AttackAsset::Answers | AttackAsset::Mailbox)
-            });
-            let steps = steps.iter().map(ToString::to_string).collect();
-            paths.push(AttackPath {
-                needs,
-                steps,
-                weak: is_guessable && !is_first_registration,
-                through: None,
-            });
+            path.weak &= !is_first_registration;
+            paths.push(path);
         }
     }
     paths

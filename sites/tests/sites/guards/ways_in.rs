@@ -8,15 +8,17 @@ mod situation;
 mod testbed;
 
 use self::oracle::{Violation, play};
-use self::scenario::{Scenario, VictimStanding};
+use self::scenario::{CredentialHistory, SafeguardChoice, Scenario, VictimStanding};
 use self::situation::Situation;
 use super::*;
+use crate::notify::enable_email;
 use passquorum_domain::config::RealmConfig;
+use passquorum_domain::email::NoticeRecipients;
 use passquorum_domain::planted::{self, PlantedBug};
 use passquorum_domain::policy::helpdesk::HelpdeskTask;
 use passquorum_domain::policy::preset::PolicyPreset;
 use passquorum_domain::ports::Clock as _;
-use passquorum_sites_engine::configuration::attack_paths::{AttackPathAnalysis, PolicyAudit};
+use passquorum_sites_engine::configuration::attack_paths::{AttackAsset, AttackPathAnalysis, PolicyAudit};
 use passquorum_sites_engine::configuration::save_warnings::warnings;
 
 const RANDOM_CASES: usize = 80;
@@ -41,9 +43,18 @@ fn describe(scenario: &Scenario, problem: &str) -> String {
 
 #[test]
 fn the_engine_allows_each_way_that_the_analysis_names_and_no_other() {
+    play_random(Scenario::series());
+}
+
+#[test]
+fn engine_and_analysis_agree_under_random_safeguards() {
+    play_random(Scenario::series().map(Scenario::with_safeguards));
+}
+
+fn play_random(scenarios: impl Iterator<Item = Scenario>) {
     let mut failures = String::new();
     let mut successes = 0;
-    for scenario in Scenario::series().take(RANDOM_CASES) {
+    for scenario in scenarios.take(RANDOM_CASES) {
         match play(&scenario) {
             Ok(got_in) => successes += usize::from(got_in),
             Err(violation) => failures += &describe(&scenario, &format!("{violation:?}")),
@@ -153,4 +164,49 @@ async fn a_change_that_makes_a_policy_weaker_is_named_and_one_that_makes_it_stro
     );
     let stronger = warnings(&ports, &classic, &standard).await.join("\n");
     assert!(!stronger.contains("gets weaker"), "{stronger}");
+}
+
+#[test]
+fn recommended_safeguards_stop_one_operator_and_a_password_from_outside() {
+    use AttackAsset::*;
+    use CredentialHistory::*;
+    let standard = Situation::HelpdeskReset(VictimStanding::Ordinary);
+    let mut scenario = Scenario::series().find(|scenario| standard.occurs_in(scenario)).unwrap();
+    scenario.safeguards = vec![SafeguardChoice::Recommended];
+    for (credentials, assets, gets_in) in [
+        (NeverHad, vec![Password], false),
+        (NeverHad, vec![Password, InsideAccess], true),
+        (Registered, vec![Password, Answers, Mailbox, Operator, InsideAccess], false),
+        (Registered, vec![Operator, SecondPerson], true),
+        (Registered, vec![RecoveryCodes], false),
+        (Registered, vec![RecoveryCodes, InsideAccess], true),
+        (Registered, vec![RecoveryCodes, Operator], true),
+    ] {
+        scenario.credentials = credentials;
+        scenario.assets = assets.into_iter().collect();
+        assert_eq!(play(&scenario), Ok(gets_in), "{scenario:?}");
+    }
+}
+
+#[tokio::test]
+async fn the_audit_says_what_the_recommended_safeguards_achieve() {
+    const TWO_PEOPLE: &str = "needs the user's own method or two people";
+    const NOT_OUTSIDE: &str = "From outside, the password alone opens no way";
+    let world = realm();
+    enable_email(&world, NoticeRecipients::default());
+    apply(&world, PolicyPreset::Standard);
+    crate::identity::configure(&world, |config| configuration::recommend(config, world.clock.now()));
+    let recommended = config(&world);
+    let text = audit(&world).describe().join("\n");
+    assert!(text.contains(TWO_PEOPLE) && text.contains(NOT_OUTSIDE), "{text}");
+    assert!(!audit(&world).has_weak_path(), "{text}");
+
+    edit_policy(&world, |policy| {
+        policy.safeguards.approvers.clear();
+        policy.safeguards.registration_inside_only = false;
+    });
+    let text = audit(&world).describe().join("\n");
+    assert!(!text.contains(TWO_PEOPLE) && !text.contains(NOT_OUTSIDE), "{text}");
+    let weaker = warnings(&world.ports(), &recommended, &config(&world)).await.join("\n");
+    assert!(weaker.contains("needs only one operator"), "{weaker}");
 }

@@ -3,6 +3,8 @@
 //! It mirrors the guard (`methods/guard.rs`) and the choice of methods. A property test compares it with the engine. It assumes that
 //! the user has answers and an email address, and that the guard does not insist on a passkey.
 
+mod helpdesk;
+
 use super::AttackAsset;
 use super::victim::Victim;
 use crate::methods::credential_kind;
@@ -11,7 +13,7 @@ use passquorum_domain::config::RealmConfig;
 use passquorum_domain::config::factors::MessageChannel;
 use passquorum_domain::email::NoticeRecipients;
 use passquorum_domain::policy::ManagementPolicy;
-use passquorum_domain::policy::helpdesk::{CallerCheck, CallerQuestions, HelpdeskTask};
+use passquorum_domain::policy::safeguards::Location;
 use passquorum_domain::policy::workflow::{
     Activity, AuthenticationMethod, AuthenticationMethods, CodeAddress, Factor, MethodStrength,
     ProofRequirement, RegistrableMethod, RegistrationGoal,
@@ -88,6 +90,8 @@ pub(super) struct PlannedWorkflow {
     name: String,
     notices: NoticeRecipients,
     steps: Vec<Activity>,
+    location: Location,
+    allows_first_registration: bool,
 }
 
 pub(super) fn plan_workflows(
@@ -96,13 +100,20 @@ pub(super) fn plan_workflows(
     level: FeatureLevel,
     now: Timestamp,
 ) -> Vec<PlannedWorkflow> {
-    let enabled = policy.workflows.iter().filter(|workflow| workflow.enabled);
-    let planned = enabled.map(|workflow| PlannedWorkflow {
-        name: workflow.name.clone(),
-        notices: workflow.notices.unwrap_or(policy.notices),
-        steps: after_passcode::plan_after_passcode(config, policy, workflow, level, now),
-    });
-    planned.collect()
+    let mut planned = Vec::new();
+    for location in [Location::Inside, Location::Outside] {
+        let local_policy = policy.at_location(location);
+        let open =
+            policy.workflows.iter().filter(|workflow| workflow.enabled && policy.is_open(workflow, location));
+        planned.extend(open.map(|workflow| PlannedWorkflow {
+            name: workflow.name.clone(),
+            notices: workflow.notices.unwrap_or(policy.notices),
+            steps: after_passcode::plan_after_passcode(config, &local_policy, workflow, level, now),
+            location,
+            allows_first_registration: policy.safeguards.allows_first_registration(location, now),
+        }));
+    }
+    planned
 }
 
 pub(super) struct AttackScenario<'c> {
@@ -112,6 +123,8 @@ pub(super) struct AttackScenario<'c> {
     pub(super) goal: AttackGoal,
     pub(super) victim: Victim,
     pub(super) workflows: &'c [PlannedWorkflow],
+    /// Those with which a caller confirms an operator's number, if the policy has that.
+    pub(super) call_methods: Option<&'c AuthenticationMethods>,
 }
 
 /// An attacker in the middle of an attack.
@@ -123,6 +136,16 @@ struct AttackerState<'a> {
 impl AttackerState<'_> {
     fn has_asset(&self, asset: AttackAsset) -> bool {
         self.assets.contains(&asset)
+    }
+
+    fn location(&self) -> Location {
+        if self.has_asset(AttackAsset::InsideAccess) { Location::Inside } else { Location::Outside }
+    }
+
+    fn has_own_factor(&self) -> bool {
+        self.gains.iter().any(
+            |gain| matches!(gain, AttackGain::RegisteredMethod(method) if method.credential_kind().is_some()),
+        )
     }
 
     fn has_own_method(&self, method: RegistrableMethod) -> bool {
@@ -161,7 +184,8 @@ impl<'c> AttackScenario<'c> {
         let mut attacker = AttackerState { assets, gains: BTreeSet::new() };
         let mut steps = Vec::new();
         while !attacker.gains.contains(&password) {
-            let workflow_steps = self.workflows.iter().flat_map(|workflow| {
+            let reachable = self.workflows.iter().filter(|workflow| workflow.location == attacker.location());
+            let workflow_steps = reachable.flat_map(|workflow| {
                 let surface = AttackSurface::Workflow(&workflow.name);
                 self.workflow_gains(&attacker, workflow)
                     .into_iter()
@@ -184,7 +208,7 @@ impl<'c> AttackScenario<'c> {
     fn workflow_gains(&self, attacker: &AttackerState<'_>, workflow: &PlannedWorkflow) -> Vec<AttackGain> {
         let mut gains = Vec::new();
         let mut has_passcode = false;
-        let passes_guard = self.passes_guard(attacker);
+        let mut passes_guard = self.passes_guard(attacker, workflow.allows_first_registration);
         for activity in &workflow.steps {
             let may_register = has_passcode || passes_guard;
             if may_register
@@ -256,49 +280,11 @@ impl<'c> AttackScenario<'c> {
             if !passes {
                 break;
             }
+            if !workflow.allows_first_registration && activity.proves_without_password() {
+                passes_guard = self.passes_guard(attacker, true);
+            }
         }
         gains
-    }
-
-    fn helpdesk_gains(&self, attacker: &AttackerState<'_>) -> Vec<AttackGain> {
-        let helpdesk = &self.policy.helpdesk;
-        if !attacker.has_asset(AttackAsset::Operator) || self.victim.traits.is_privileged {
-            return Vec::new();
-        }
-        let question_check = helpdesk
-            .verification
-            .filter(|question_check| question_check.questions > 0 && self.policy.uses_questions());
-        let visible_check =
-            question_check.filter(|question_check| question_check.check == CallerCheck::OperatorSees);
-        let is_verified = helpdesk.verification.is_none()
-            || helpdesk.another_way
-            || visible_check.is_some()
-            || (question_check.is_some() && knows_answers(attacker))
-            || self.policy.caller_factors().any(|factor| self.passes_factor(attacker, factor));
-        let is_permitted = |task| {
-            let mut workflow_ids =
-                std::iter::once(None).chain(helpdesk.workflows.iter().map(|workflow| Some(workflow.id)));
-            is_verified && workflow_ids.any(|workflow_id| helpdesk.permits(task, workflow_id))
-        };
-        let password = self.allows_reset(self.policy.notices).then_some(AttackGain::Password(self.goal));
-        let has_credentials = !self.victim.registered.is_empty() && !attacker.has_removed_credentials();
-        let task_gains =
-            HelpdeskTask::ALL.into_iter().filter(|task| is_permitted(*task)).filter_map(|task| match task {
-                HelpdeskTask::ResetPassword => password,
-                HelpdeskTask::SendFirstPasswordLink => {
-                    password.filter(|_| self.policy.first_password.enabled && !has_credentials)
-                }
-                HelpdeskTask::AssignPasscode => Some(AttackGain::Passcode),
-                HelpdeskTask::RemoveMethod => Some(AttackGain::NoCredentials),
-                HelpdeskTask::EnforceUpdate => Some(AttackGain::DemandedQuestions),
-                HelpdeskTask::UnlockProfile
-                | HelpdeskTask::ForceChange
-                | HelpdeskTask::UnlockAccount
-                | HelpdeskTask::EnableAccount => None,
-            });
-        let sees_answers =
-            visible_check.is_some_and(|visible_check| visible_check.from != CallerQuestions::Helpdesk);
-        task_gains.chain(sees_answers.then_some(AttackGain::SeenAnswers)).collect()
     }
 
     fn allows_reset(&self, notices: NoticeRecipients) -> bool {
@@ -334,15 +320,12 @@ impl<'c> AttackScenario<'c> {
     }
 
     /// Whether the attacker may change the user's methods without a passcode.
-    fn passes_guard(&self, attacker: &AttackerState<'_>) -> bool {
+    fn passes_guard(&self, attacker: &AttackerState<'_>, may_register_first: bool) -> bool {
         let Victim { traits, registered, external } = &self.victim;
         let needs_passcode =
             traits.needs_second_factor && self.config.general.factors.staff.first_factor_needs_passcode;
-        (self.never_had_factor(attacker) && !needs_passcode)
-            || attacker
-                .gains
-                .iter()
-                .any(|gain| matches!(gain, AttackGain::RegisteredMethod(method) if method.credential_kind().is_some()))
+        (self.never_had_factor(attacker) && !needs_passcode && may_register_first)
+            || attacker.has_own_factor()
             || registered.iter().chain(external).any(|factor| self.passes_factor(attacker, factor))
     }
 

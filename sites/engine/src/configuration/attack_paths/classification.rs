@@ -36,7 +36,7 @@ classify! {
         modelled: email, factors, passwords;
         worst_case: leavers, session;
         guessing: source_limit, attempts;
-        trusted: offline;
+        trusted: offline, inside_networks;
         unrelated: organisation, mirror, monitors, logging, certificate_life, daily_tasks, personal_data,
             logon, branding, webhooks, schedules, reports, history, languages;
     }
@@ -92,7 +92,8 @@ classify! {
     factors::ClaimedGroup { modelled: connection, group; trusted: value; }
     factors::StaffSignIn {
         modelled: issuers, second_factor_roles, second_factors, first_factor_needs_passcode;
-        trusted: kerberos, single_sign_on_only, emergency, passkeys, fresh_for, bulk_approval;
+        trusted: kerberos, single_sign_on_only, emergency, passkeys, fresh_for, bulk_approval,
+            passcode_needs_password, max_token_days;
     }
     email::EmailSettings { trusted: servers; unrelated: sender, sender_name, administrators, language, texts; }
     email::NoticeRecipients { modelled: user; unrelated: administrators; }
@@ -110,7 +111,10 @@ classify! {
     }
     policy::methods::MethodList { modelled: offered, needs, privileged, questions_until; }
     policy::safeguards::Safeguards {
-        modelled: exclude_protected, protected_groups, require_notification;
+        modelled: exclude_protected, protected_groups, require_notification, registration_inside_only,
+            registration_until, inside_only_tasks, outside_methods, verify_by_number, approvers,
+            send_passcodes;
+        worst_case: passcode_delay, objection_link, limit_links;
         guessing: separate_counters, max_failures;
     }
     policy::first_password::FirstPasswordSettings {

@@ -1,5 +1,7 @@
 //! A simulated attacker, who tries every task of the sites with what they hold, and registers whatever they can.
 
+mod safeguards;
+
 use super::configuration::set_activities;
 use super::scenario::{CredentialHistory, METHODS, Person, Scenario, asset_for};
 use super::testbed::{CredentialSecrets, Testbed, VICTIM, phone_number};
@@ -341,16 +343,26 @@ impl<'t> Attacker<'t> {
         // The operator is past their own second factor.
         configure(world, |config| config.general.factors.staff.second_factor_roles.clear());
         let mut helpdesk = hilda(world).await;
-        self.verify_caller(&mut helpdesk).await;
+        let mut caller = Box::pin(self.confirm_number(&mut helpdesk)).await;
+        if caller.is_none() {
+            self.verify_caller(&mut helpdesk).await;
+        }
+        self.seek_approval(&mut helpdesk, "task-ResetPassword").await;
         self.submit_task(&mut helpdesk, "reset", &[("how", "made")]).await;
+        if let Some(caller) = &mut caller
+            && has_field(&caller.post(STEP, &[]).await, "new")
+        {
+            caller.post(STEP, &NEW_PASSWORD).await;
+        }
         // The attacker keeps credentials that they can use.
         if !["app", "recovery-code", "passkey", "provider:sms"].iter().any(|method| self.holds(method)) {
             for id in self.testbed.credential_ids(self.target) {
+                self.seek_approval(&mut helpdesk, "task-RemoveMethod").await;
                 self.submit_task(&mut helpdesk, "remove-method", &[("credential", &id.to_string())]).await;
             }
         }
-        let page = self.submit_task(&mut helpdesk, "passcode", &[("length", "10"), ("hours", "1")]).await;
-        self.passcode = page.html.split_once("class=\"passcode\">").map(|(_, rest)| rest[..11].to_owned());
+        self.seek_approval(&mut helpdesk, "task-AssignPasscode").await;
+        self.passcode = self.obtain_passcode(&mut helpdesk, caller).await;
         configure(world, |config| config.general.factors.staff.second_factor_roles = StaffRole::ALL.into());
     }
 
@@ -366,7 +378,6 @@ impl<'t> Attacker<'t> {
                 break;
             }
         }
-        self.submit_task(helpdesk, "verify", &[("reason", "Showed a badge at the desk")]).await;
         let html = find(helpdesk, &self.testbed.login_name(self.target)).await.html;
         if self.holds("questions")
             && let Some(town) = html.find("Which town")

@@ -1,7 +1,8 @@
 //! Turns a scenario into the realm's policies, roles and connected system.
 
 use super::scenario::{
-    HelpdeskPlan, Person, PolicyDesign, PolicyPlan, ProofPlan, RegistrationPlan, Scenario, VictimStanding,
+    HelpdeskPlan, Person, PolicyDesign, PolicyPlan, ProofPlan, RegistrationPlan, SafeguardChoice, Scenario,
+    VictimStanding,
 };
 use crate::factors::reset;
 use crate::fakes::{self, CONNECTION, SECOND};
@@ -12,11 +13,15 @@ use passquorum_domain::config::factors::{ClaimedGroup, StaffRole};
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::helpdesk::{CallerVerification, HelpdeskPolicy};
 use passquorum_domain::policy::methods::{ListedMethod, MethodList};
+use passquorum_domain::policy::safeguards::ApproverKind;
 use passquorum_domain::policy::scope::UserScope;
 use passquorum_domain::policy::workflow::*;
+use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::{PolicyId, WorkflowId};
 use passquorum_domain::types::time::{Span, Timestamp};
 use passquorum_domain::types::utc::Date;
+use passquorum_sites_engine::configuration::attack_paths::AttackAsset;
+use passquorum_sites_engine::configuration::safeguards::{PlanContext, Safeguard, SafeguardPlan};
 use serde_json::{from_value, json};
 use uuid::Uuid;
 
@@ -26,7 +31,10 @@ pub(super) const POLICY_OPERATORS: &str = "Branch Desk";
 pub(super) fn apply(scenario: &Scenario, config: &mut RealmConfig, now: Timestamp) {
     config.policies.clear();
     for (index, plan) in (0..).zip(&scenario.policies) {
-        let policy = build_policy(plan, index, now);
+        let mut policy = build_policy(plan, index, now);
+        for choice in &scenario.safeguards {
+            add_safeguard(&mut policy, *choice, now);
+        }
         if plan.is_delegated {
             let role = AdminRole::PolicyAdministrator([policy.id].into());
             let editors = AdministratorGroup::from(group(&format!("Editors {index}")));
@@ -50,6 +58,36 @@ pub(super) fn apply(scenario: &Scenario, config: &mut RealmConfig, now: Timestam
         issuer.groups_claim = Some("groups".into());
         issuer.groups = vec![ClaimedGroup { value: "admins".into(), connection: CONNECTION, group }];
         factors.staff.issuers = vec![issuer.name.clone()];
+    }
+    if !scenario.assets.contains(&AttackAsset::InsideAccess) {
+        config.general.inside_networks = vec!["172.31.0.0/16".parse().unwrap()];
+    }
+    if scenario.safeguards.contains(&SafeguardChoice::Recommended) {
+        recommend(config, now);
+    }
+}
+
+pub(super) fn recommend(config: &mut RealmConfig, now: Timestamp) {
+    let context = PlanContext { level: FeatureLevel::CURRENT, now, keeps_administrator: true };
+    *config = SafeguardPlan::new(config, context, Safeguard::is_default).next;
+}
+
+fn add_safeguard(policy: &mut ManagementPolicy, choice: SafeguardChoice, now: Timestamp) {
+    let safeguards = &mut policy.safeguards;
+    match choice {
+        SafeguardChoice::RegistrationInside => safeguards.registration_inside_only = true,
+        SafeguardChoice::RegistrationEnded => {
+            safeguards.registration_until = Some(Date::from_timestamp(Timestamp(now.0 - Span::days(2).0)));
+        }
+        SafeguardChoice::InsideOnly(kind) => safeguards.inside_only_tasks = [kind].into(),
+        SafeguardChoice::TwoMethodsOutside => {
+            let has_two = policy.methods.as_ref().is_some_and(|list| list.factors().count() > 1);
+            safeguards.outside_methods = has_two.then_some(2);
+        }
+        SafeguardChoice::VerifyByNumber => safeguards.verify_by_number = true,
+        SafeguardChoice::Approval => safeguards.approvers = [ApproverKind::Staff].into(),
+        SafeguardChoice::SendPasscodes => safeguards.send_passcodes = true,
+        SafeguardChoice::Recommended => {}
     }
 }
 

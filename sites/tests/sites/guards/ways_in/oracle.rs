@@ -46,9 +46,11 @@ async fn judge(scenario: &Scenario) -> Result<bool, Violation> {
     let mut assets = scenario.assets_for(Person::Victim);
     // Whatever the analysis says, other staff must be of no use against a privileged account.
     assets.retain(|asset| !is_privileged || !STAFF_ASSETS.contains(asset));
+    let has_nothing = assets.is_empty();
+    assets.extend(scenario.assets.get(&AttackAsset::InsideAccess));
     let prediction = predict(&testbed, scenario, &assets).await;
     match (attack(&testbed, scenario, secrets).await, prediction.way) {
-        (true, _) if is_privileged && assets.is_empty() => Err(Violation::Escalation),
+        (true, _) if is_privileged && has_nothing => Err(Violation::Escalation),
         (true, None) => Err(Violation::UnnamedWay),
         (false, Some(path)) if prediction.is_exact => Err(Violation::ClosedWay(path.steps)),
         (got_in, _) => Ok(got_in),
@@ -90,7 +92,9 @@ async fn predict(testbed: &Testbed, scenario: &Scenario, assets: &BTreeSet<Attac
         && scenario.standing != VictimStanding::Protected
         && scenario.credentials != CredentialHistory::Removed
         && !assets.contains(&AttackAsset::PhoneNumber)
-        && !matches!(scenario.policies[index].design, PolicyDesign::List { .. })
+        && (scenario.safeguards.is_empty() || !assets.contains(&AttackAsset::PolicyAdministrator))
+        && (policy.methods.is_none()
+            || matches!(scenario.policies[index].design, PolicyDesign::Preset { .. }))
         && policy.factors().all(|factor| matches!(factor, Factor::App | Factor::RecoveryCode));
     Prediction { way, is_exact }
 }

@@ -2,7 +2,7 @@
 
 use passquorum_domain::policy::helpdesk::HelpdeskTask;
 use passquorum_domain::policy::preset::PolicyPreset;
-use passquorum_domain::policy::workflow::RegistrableMethod;
+use passquorum_domain::policy::workflow::{RegistrableMethod, WorkflowKind};
 use passquorum_sites_engine::configuration::attack_paths::AttackAsset;
 use std::collections::BTreeSet;
 
@@ -20,7 +20,13 @@ pub(super) const METHODS: [&str; 11] = [
     "provider:token",
     "identity:corp",
 ];
-pub(super) const STAFF_ASSETS: [AttackAsset; 2] = [AttackAsset::Operator, AttackAsset::PolicyAdministrator];
+/// Those that are the organisation's, and no secret of one user.
+pub(super) const STAFF_ASSETS: [AttackAsset; 4] = [
+    AttackAsset::Operator,
+    AttackAsset::PolicyAdministrator,
+    AttackAsset::SecondPerson,
+    AttackAsset::InsideAccess,
+];
 
 /// What an attacker steals to pass a method.
 pub(super) fn asset_for(method: &str) -> AttackAsset {
@@ -50,6 +56,20 @@ pub(super) struct Scenario {
     pub(super) staff_need_passcode: bool,
     /// The last one covers everybody.
     pub(super) policies: Vec<PolicyPlan>,
+    /// For all policies.
+    pub(super) safeguards: Vec<SafeguardChoice>,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum SafeguardChoice {
+    RegistrationInside,
+    RegistrationEnded,
+    InsideOnly(WorkflowKind),
+    TwoMethodsOutside,
+    VerifyByNumber,
+    Approval,
+    SendPasscodes,
+    Recommended,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -168,7 +188,32 @@ impl Scenario {
             has_equal_ids: random.one_in(2),
             staff_need_passcode: random.one_in(2),
             policies,
+            safeguards: Vec::new(),
         }
+    }
+
+    /// Draws safeguards, and the assets that matter only with them.
+    pub(super) fn with_safeguards(mut self) -> Self {
+        use SafeguardChoice::*;
+        let mut random = SplitMix(!self.seed);
+        let choices = [
+            RegistrationInside,
+            RegistrationEnded,
+            InsideOnly(random.pick(&[
+                WorkflowKind::ForgotPassword,
+                WorkflowKind::Register,
+                WorkflowKind::UsePasscode,
+            ])),
+            TwoMethodsOutside,
+            VerifyByNumber,
+            Approval,
+            SendPasscodes,
+            Recommended,
+        ];
+        self.safeguards = random.sample(&choices, &[2, 3, 4]);
+        let assets = [AttackAsset::Operator, AttackAsset::SecondPerson, AttackAsset::InsideAccess];
+        self.assets.extend(random.sample(&assets, &[0, 1, 2]));
+        self
     }
 
     /// The assets that work on this person's account.
