@@ -145,6 +145,15 @@ impl Directory for LdapsDirectory {
             .await
     }
 
+    async fn read_manager(&self, user: &UserRef) -> Result<Option<UserRecord>, DirectoryError> {
+        self.pool
+            .run("read user", ControllerPreference::Named(&user.dc), |lease| async move {
+                let origin = ResponseOrigin { connection: self.connection, dc: lease.dc() };
+                find::read_manager(self.dialect, &lease.connection, origin, user.guid).await
+            })
+            .await
+    }
+
     async fn read_user(&self, user: &UserRef) -> Result<UserRecord, DirectoryError> {
         self.pool
             .run("read user", ControllerPreference::Named(&user.dc), |lease| async move {

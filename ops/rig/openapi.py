@@ -504,6 +504,12 @@ class Recipes:
         self.ask("changeConfig", [200], make)
         self.get("changeConfig", [412], body={"base": 0, "change": {"SetHelpdesk": []}})
 
+    def listSafeguards(self): self.get("listSafeguards")
+
+    def turnOnSafeguards(self):
+        self.ask("turnOnSafeguards", [200], lambda: {"body": {"base": self.config()[0]["revision"], "dry_run": True}})
+        self.get("turnOnSafeguards", [400], body={"base": 0, "only": ["unknown"]})
+
     def exportConfig(self):
         self.get("exportConfig", body=self.RECIPIENT)
         self.get("exportConfig", [400], body={"recipient": "pqr1.nobody"})

@@ -5,6 +5,7 @@
 //! at once, each beside its field. The passwords of access accounts can be entered but never read. The site must not
 //! know Raft or LDAP, and knows of sessions only who is signed in.
 
+mod approvals;
 mod audit;
 mod breach;
 pub(crate) mod bundles;
@@ -60,7 +61,11 @@ const MENU_SECTIONS: &[MenuSection] = &[
     MenuSection {
         label: "Users",
         icon: Icon::PERSON,
-        pages: &[(users::PAGE_PATH, "Find a user"), (breach::PAGE_PATH, "After a breach")],
+        pages: &[
+            (users::PAGE_PATH, "Find a user"),
+            (approvals::PAGE_PATH, "Approvals"),
+            (breach::PAGE_PATH, "After a breach"),
+        ],
     },
     MenuSection {
         label: "Self-service",
@@ -400,6 +405,11 @@ pub const ROUTES: &[StaffRoute] = &[
     StaffRoute::get("/admin/tasks", || routing::get(tasks::list_tasks))
         .require_permission(Permission::ViewSettings),
     StaffRoute::post("/admin/tasks/run", || routing::post(tasks::submit_run))
+        .require_permission(Permission::Administer)
+        .require_fresh_proof(),
+    StaffRoute::get(approvals::PAGE_PATH, || routing::get(approvals::show_list))
+        .require_permission(Permission::Administer),
+    StaffRoute::post(approvals::PAGE_PATH, || routing::post(approvals::submit_decision))
         .require_permission(Permission::Administer)
         .require_fresh_proof(),
     StaffRoute::get(breach::PAGE_PATH, || routing::get(breach::show_form))

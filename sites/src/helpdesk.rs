@@ -1,5 +1,7 @@
 //! The Helpdesk site: its routes and pages.
 
+mod approvals;
+mod call;
 mod operator;
 mod pages;
 mod search;
@@ -50,6 +52,9 @@ pub const ROUTES: &[StaffRoute] = &[
     StaffRoute::post("/helpdesk/find", || routing::post(search::submit_search)),
     StaffRoute::get("/helpdesk/user/{user}", || routing::get(search::show_user)),
     StaffRoute::post("/helpdesk/verify", || routing::post(pages::verify_caller)),
+    StaffRoute::get("/helpdesk/call/{user}", || routing::get(call::show_number)),
+    StaffRoute::get(approvals::PAGE_PATH, || routing::get(approvals::show_list)),
+    StaffRoute::post(approvals::PAGE_PATH, || routing::post(approvals::submit_decision)),
     StaffRoute::post("/helpdesk/answers", || routing::post(pages::show_answers)),
     StaffRoute::post("/helpdesk/workflow", || routing::post(pages::show_workflow)),
     StaffRoute::post("/helpdesk/workflow/run", || routing::post(pages::run_workflow)),

@@ -7,10 +7,13 @@
 //! The pages are the same on every node. The port [`SelfService`] carries out their requests: by the engine on a node with the realm
 //! key, or else by a voter.
 
+mod approval;
+mod call;
 mod first_password;
 mod home;
 mod identify;
 mod leave;
+mod objection;
 mod openid_callback;
 pub(crate) mod preview;
 mod search_page;
@@ -32,10 +35,12 @@ use http::header;
 use passquorum_domain::policy::workflow::WorkflowKind;
 use passquorum_offline::record;
 use passquorum_sites_engine::app::App;
+use passquorum_sites_engine::approvals::MANAGER_PATH;
 use passquorum_sites_engine::error::AppError;
 use passquorum_sites_engine::first_password::LINK_PATH;
 use passquorum_sites_engine::locale::Locale;
 use passquorum_sites_engine::methods::openid::RETURN_PATH;
+use passquorum_sites_engine::notify::objection_link::OBJECTION_PATH;
 use passquorum_sites_engine::self_service::tasks::{
     LANGUAGE_FIELD, PAGE_LANGUAGE_FIELD, RequestedTask, TASK_SLUGS,
 };
@@ -62,6 +67,8 @@ pub(crate) fn routes(app: &App, port: Arc<dyn SelfService>) -> Router<App> {
     let context_for = |entry_point| SiteContext { app: app.clone(), port: Arc::clone(&port), entry_point };
     let links = Router::new()
         .route(LINK_PATH, get(first_password::show_page).post(first_password::submit_code))
+        .route(MANAGER_PATH, get(approval::show_form).post(approval::submit_form))
+        .route(OBJECTION_PATH, get(objection::show_page).post(objection::submit_form))
         .route(record::PAGE_PATH, get(identify::redirect_to_offline_reset))
         .with_state(context_for(EntryPoint::Browser));
     EntryPoint::ALL.into_iter().fold(links, |router, entry_point| {
@@ -71,6 +78,7 @@ pub(crate) fn routes(app: &App, port: Arc<dyn SelfService>) -> Router<App> {
         let pages = Router::new()
             .route(entry_point.home_path(), get(home::show_home))
             .route(&start, get(identify::show_form).post(identify::submit_form))
+            .route(&format!("{}call", entry_point.home_path()), get(call::show_form).post(call::submit_form))
             .route(&search, get(search_page::show_search).post(search_page::submit_search))
             .route_layer(from_fn_with_state(context.clone(), leave::end_run_middleware))
             .route(entry_point.step_path(), get(step::show_step).post(step::submit_step));

@@ -2,7 +2,7 @@
 
 use super::dialect::{AccountState, LdapDialect, ResponseOrigin, StatePart};
 use super::identity;
-use crate::connection::{LdapConnection, LdapEntry, filter};
+use crate::connection::{LdapConnection, LdapEntry, REFERRAL, filter};
 use crate::error::LdapRequestError;
 use ldap3::Scope;
 use passquorum_domain::directory::{
@@ -126,6 +126,24 @@ pub(crate) async fn read_user(
         &identity::read_entry(connection, guid, &record_attributes(dialect)).await?,
     )
     .await
+}
+
+pub(crate) async fn read_manager(
+    dialect: &dyn LdapDialect,
+    connection: &LdapConnection,
+    origin: ResponseOrigin<'_>,
+    guid: ObjectGuid,
+) -> Result<Option<UserRecord>, LdapRequestError> {
+    let user = identity::read_entry(connection, guid, &["manager"]).await?;
+    let [dn] = user.texts("manager") else { return Ok(None) };
+    let found = match connection.read(dn, connection.schema().user_filter, &record_attributes(dialect)).await
+    {
+        // The manager belongs to another domain.
+        Err(LdapRequestError::Refused(result)) if result.rc == REFERRAL => None,
+        other => other?,
+    };
+    let Some(manager) = found else { return Ok(None) };
+    load_record(dialect, connection, origin, &manager).await.map(Some)
 }
 
 pub(crate) async fn password_expiry(

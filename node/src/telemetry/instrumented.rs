@@ -250,6 +250,10 @@ impl Directory for InstrumentedDirectory {
         self.measure("search", self.inner.search_users(query, attributes, limit)).await
     }
 
+    async fn read_manager(&self, user: &UserRef) -> Result<Option<UserRecord>, DirectoryError> {
+        self.measure("read", self.inner.read_manager(user)).await
+    }
+
     async fn read_user(&self, user: &UserRef) -> Result<UserRecord, DirectoryError> {
         self.measure("read", self.inner.read_user(user)).await
     }

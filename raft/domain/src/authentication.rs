@@ -2,11 +2,13 @@
 //!
 //! Invariant: no secret is printed. The log and the state hold keyed hashes of secrets only.
 
+pub mod call;
 pub mod credential;
 pub mod email_code;
 pub mod exchange;
 pub mod lockout;
 pub mod method_attempt;
+pub mod objection;
 pub mod passcode;
 pub mod password_record;
 pub mod revocation;

@@ -4,6 +4,7 @@
 //! sealed before they get here.
 
 pub mod admin_role;
+mod any_method;
 pub mod attempts;
 mod branding;
 mod ca_certificates;

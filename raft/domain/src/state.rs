@@ -4,6 +4,7 @@
 //! Invariant: the cells contain the whole state. Storage keeps cells and returns them, and never looks inside.
 
 pub mod apply;
+pub mod approval;
 pub mod audit;
 pub mod backups;
 pub mod bulk_task;
@@ -29,11 +30,13 @@ pub mod webhook;
 
 pub use cell::{CellKey, CellMismatchError, StateCell};
 
+use crate::authentication::call::Call;
 use crate::authentication::credential::Credential;
 use crate::authentication::email_code::EmailCode;
 use crate::authentication::exchange::Exchange;
 use crate::authentication::lockout::{AttemptCounter, AttemptTarget};
 use crate::authentication::method_attempt::{FailureStreak, KnownBrowser, StreakKey, SuccessfulAttempts};
+use crate::authentication::objection::ObjectionRecord;
 use crate::authentication::passcode::Passcode;
 use crate::authentication::password_record::PasswordRecord;
 use crate::authentication::revocation::Revocation;
@@ -161,6 +164,7 @@ pub struct RealmState {
     pub(crate) bulk_users: OrdMap<BulkTaskId, Sealed>,
     /// The recent revocations, by subject.
     pub(crate) revocations: OrdMap<KeyedHash, Revocation>,
+    pub(crate) objections: OrdMap<KeyedHash, ObjectionRecord>,
     pub(crate) cookies: OrdMap<CookieId, StoredCookie>,
     /// The RADIUS servers that accept decoys, and since when.
     pub(crate) failing_open: OrdMap<HostPort, Timestamp>,
@@ -179,8 +183,13 @@ pub struct RealmState {
     pub(crate) shared_ids: OrdMap<KeyedHash, ObjectGuid>,
     /// By subject.
     pub(crate) claimed_staff: OrdMap<KeyedHash, ClaimedStaff>,
+    pub(crate) calls: OrdMap<KeyedHash, Call>,
     /// The users who once had a factor.
     pub(crate) had_factor: imbl::OrdSet<KeyedHash>,
+    /// By the user whom the tasks are for.
+    pub(crate) approvals: OrdMap<KeyedHash, approval::Approval>,
+    /// Until when each user whose account the helpdesk has changed approves nothing.
+    pub(crate) approver_cooldowns: OrdMap<KeyedHash, Timestamp>,
     pub(crate) backups: Option<Arc<backups::BackupState>>,
     /// An index, rebuilt from `streaks`.
     pub(crate) streaks_by_length: imbl::OrdSet<(FailureStreak, StreakKey)>,

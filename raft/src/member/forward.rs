@@ -63,10 +63,12 @@ fn may_propose(role: NodeRole, action: &Action) -> bool {
                 | Action::RememberPasswords { .. }
                 | Action::RevokeProofs { .. }
                 | Action::IssuePasscode { .. }
+                | Action::IssueHelpdeskPasscode(_)
                 | Action::WithdrawPasscode(_)
                 | Action::FinishRun { .. }
                 | Action::StoreCookie { .. }
                 | Action::IssueFirstPasswordLink(_)
+                | Action::IssueLimitedLink(_)
                 | Action::CountMethodAttempt(_)
                 | Action::DecideMethodAttempt { .. }
                 | Action::RememberBrowser { .. }
@@ -75,8 +77,11 @@ fn may_propose(role: NodeRole, action: &Action) -> bool {
                 | Action::SpendMailCodeAfterProof { .. }
                 | Action::NoteRadiusServer { .. }
                 | Action::RecordIdOwners(OwnerRecord::Owned { .. })
+                | Action::Object(_)
                 | Action::RememberClaimedStaff { .. }
                 | Action::Backup(BackupChange::Manual { .. } | BackupChange::Scheduled { .. })
+                | Action::Call(..)
+                | Action::Approval(_)
                 | Action::MarkHadFactor(_)
         ),
         NodeRole::DmzLearner => false,

@@ -10,6 +10,10 @@
 //! `objectGUID` that the operator saw, never to a name alone; no task skips the check; the audit names the operator of each task.
 
 pub mod api;
+mod approval_request;
+pub mod approval_review;
+pub mod approval_status;
+mod call_status;
 pub mod caller;
 pub mod caller_dialogue;
 pub mod factor_verification;
@@ -18,6 +22,8 @@ pub mod intake_form;
 mod link;
 pub mod lookup;
 pub mod manual_verification;
+mod number_verification;
+pub mod objection;
 pub mod operator;
 pub mod outcome;
 pub mod passcode;

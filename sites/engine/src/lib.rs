@@ -10,6 +10,7 @@
 
 pub mod activity;
 pub mod app;
+pub mod approvals;
 pub mod attempt;
 pub mod audit;
 pub mod configuration;

@@ -9,6 +9,7 @@
 //! answers are the same for every name.
 
 mod app;
+pub mod calls;
 mod claim;
 pub mod credential_changes;
 pub mod credential_emails;

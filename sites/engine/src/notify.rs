@@ -3,6 +3,8 @@
 //! Invariants: an email is only about a user who proved who they are, their namesake, or one whom the helpdesk or a daily task selected,
 //! so that neither an email nor the time to queue it reveals who has an account; a task never fails because an email could not be written.
 
+pub mod objection_link;
+
 use crate::error::AppError;
 use crate::locale::email::render_email;
 use crate::locale::{Locales, MessageKey};
@@ -24,7 +26,7 @@ use passquorum_domain::state::command::Action;
 use passquorum_domain::state::outcome::Rejection;
 use passquorum_domain::state::ticket::TicketKind;
 use passquorum_domain::types::error_code::ErrorCode;
-use passquorum_domain::types::ids::{EmailId, KeyedHash};
+use passquorum_domain::types::ids::{EmailId, KeyedHash, PolicyId};
 use passquorum_domain::types::language::Language;
 use passquorum_domain::types::sealed::{KeyPurpose, Sealed};
 use passquorum_domain::types::time::{Span, Timestamp};
@@ -43,6 +45,7 @@ const LOOKUP_TIMEOUT: Duration = Duration::from_secs(3);
 #[derive(Clone)]
 pub struct TaskNotification {
     config: Arc<RealmConfig>,
+    policy: PolicyId,
     notices: NoticeRecipients,
     user: UserRef,
     subject: KeyedHash,
@@ -111,6 +114,7 @@ impl TaskNotification {
                 | TicketKind::RunCommand
                 | TicketKind::HelpdeskWorkflow => NotificationEvent::Other,
             },
+            policy: task.policy.id,
             optional: task.policy.optional_notifications(),
             user: user.clone(),
             subject,
@@ -153,6 +157,7 @@ impl TaskNotification {
             config: Arc::clone(config),
             notices,
             event: NotificationEvent::Helpdesk,
+            policy: policy.id,
             optional: policy.optional_notifications(),
             user: user.clone(),
             subject,
@@ -228,6 +233,8 @@ impl PreparedNotification {
         };
         let values = user_parameters(ports, record, &notification.task)
             .with(EmailParameter::Reason, reason.map_or("", ErrorCode::as_str));
+        let policy = notification.config.policy(notification.policy);
+        let values = objection_link::add(ports, policy, &notification.user, values);
         let Some(settings) = &notification.config.general.email else { return };
         let actor = || notification.actor.clone();
         let event = if result.is_ok() { notification.event } else { NotificationEvent::Failure };
@@ -285,7 +292,7 @@ pub(crate) async fn report_connected_reset(ports: &Ports, actor: Actor, owner: &
     let Some(settings) = &config.general.email else { return };
     let Some(to) = email_address(owner) else { return };
     let subject = users::subject(ports, &owner.user).ok();
-    let values = user_parameters(ports, owner, task);
+    let values = objection_link::add(ports, None, &owner.user, user_parameters(ports, owner, task));
     let draft = EmailDraft { template: EmailTemplate::PasswordReset, language: None, values: &values };
     queue_or_log(ports, settings, actor, to, subject, draft).await;
 }

@@ -17,6 +17,7 @@ mod delivered_password;
 mod delivery;
 mod earlier_changes;
 mod ending;
+mod location;
 mod plan;
 mod progress;
 pub(crate) mod proof_basis;
@@ -61,6 +62,7 @@ use passquorum_domain::config::RealmConfig;
 use passquorum_domain::directory::UserRef;
 use passquorum_domain::email::NoticeRecipients;
 use passquorum_domain::policy::ManagementPolicy;
+use passquorum_domain::policy::safeguards::Location;
 use passquorum_domain::policy::workflow::Activity;
 use passquorum_domain::ports::PasswordOwner;
 use passquorum_domain::state::RealmState;
@@ -79,6 +81,7 @@ pub struct RunContext<'a> {
     pub app: &'a App,
     pub progress: &'a RunProgress,
     pub origin: VisitorOrigin,
+    pub location: Location,
     /// The id of the request on error pages and in the log.
     pub request_id: uuid::Uuid,
     browser: Option<BrowserId>,
@@ -111,6 +114,7 @@ pub(crate) struct UserState {
     locked_until: Option<Timestamp>,
     /// The same, if an administrator has set the lock.
     admin_locked_until: Option<Timestamp>,
+    objection_locked_until: Option<Timestamp>,
     revocation: Revocation,
 }
 
@@ -150,6 +154,7 @@ impl RunConfig {
         let user = UserState {
             locked_until: counter.and_then(|counter| counter.lock_end(now)),
             admin_locked_until: counter.and_then(|counter| counter.admin_lock_end(now)),
+            objection_locked_until: state.objection_lock_end(subject, now),
             revocation: state.revocation(subject),
         };
         let has_set_password = (progress.outcome.is_some() && progress.delivered.is_some())
@@ -274,6 +279,8 @@ fn workflow_snapshot(app: &App, state: &RealmState, progress: &RunProgress) -> O
     let current = state.config().filter(|config| config.revision == revision);
     let config = current.or_else(|| state.revision(revision).map(|stored| &stored.config))?;
     let policy = config.policy(progress.policy)?;
+    let location = if progress.has_outside_rules { Location::Outside } else { Location::Inside };
+    let policy = &*policy.at_location(location);
     if let Some(purpose) = progress.consent {
         return Some((
             consent::plan_steps(config, policy, purpose, app.ports.now())?,
@@ -305,6 +312,7 @@ impl<'a> RunContext<'a> {
             app,
             progress,
             origin: visitor.origin(),
+            location: visitor.location(&run_config.config),
             request_id: visitor.request_id(),
             browser: visitor.unique_browser(),
             run_config,
@@ -398,7 +406,7 @@ impl<'a> RunContext<'a> {
             &claim,
             self.policy()?,
             self.standing().await?,
-            RunProofs { run, strength, has_passcode },
+            RunProofs { run, strength, has_passcode, may_register_first: self.may_register_first()? },
         )
         .await
     }

@@ -6,11 +6,13 @@
 
 mod admission;
 pub mod api;
+mod approval;
 mod call;
 mod confirmation;
 mod consent;
 pub mod dry_run;
 pub mod engine;
+mod objection;
 pub mod outcome;
 pub mod refusal;
 pub mod run_page;
@@ -49,6 +51,9 @@ pub trait SelfService: Send + Sync {
 
     /// Searches for the visitor's own account by name.
     async fn search(&self, visitor: &Visitor, form: FormData) -> Result<SearchOutcome, AppError>;
+
+    /// Confirms "This was not me". The form has the link from the notice.
+    async fn submit_objection(&self, visitor: &Visitor, form: FormData) -> Result<(), AppError>;
 
     /// The present step of a run.
     async fn show_step(
@@ -121,13 +126,15 @@ pub enum SelfServiceRequest {
     },
     /// End a run for every copy of its cookie. Known from feature level 7 on.
     End { run: SealedRun },
+    /// Confirm "This was not me". Known from feature level 9 on.
+    Object { form: FormData },
 }
 
 impl SelfServiceRequest {
     /// Whether a repetition changes nothing more.
     #[must_use]
     pub fn is_idempotent(&self) -> bool {
-        matches!(self, Self::Enter | Self::ShowIn { .. } | Self::End { .. })
+        matches!(self, Self::Enter | Self::ShowIn { .. } | Self::Object { .. } | Self::End { .. })
     }
 }
 

@@ -141,11 +141,26 @@ must-update-profile =
     { $organisation }
     { $site }
 
+passcode-delivery-subject = رمز الدخول الخاص بك
+passcode-delivery =
+    السلام عليكم { $user_name }،
+
+    خصّص مكتب المساعدة رمز دخول لحسابك { $account } في { $time }. يمكنك استخدامه مرة واحدة لاستعادة الوصول إلى حسابك.
+
+    { $code }
+
+    يسري من { $valid_from } حتى { $expires }. لا تعطه لأي شخص، ولا حتى لمكتب المساعدة.
+
+    إذا لم تطلب ذلك، فأبلغ مكتب المساعدة فورًا: ربما اتصل شخص آخر باسمك.
+
+    { $organisation }
+    { $site }
+
 passcode-assigned-subject = خصّص لك مكتب المساعدة رمز دخول
 passcode-assigned =
     السلام عليكم { $user_name }،
 
-    خصّص مكتب المساعدة رمز دخول لحسابك { $account } في { $time }. يمكنك استخدامه مرة واحدة لاستعادة الوصول إلى حسابك. لا يُرسل الرمز نفسه في أي بريد: يقرؤه عليك مكتب المساعدة.
+    خصّص مكتب المساعدة رمز دخول لحسابك { $account } في { $time }. يمكنك استخدامه مرة واحدة لاستعادة الوصول إلى حسابك.
 
     إذا لم تطلب ذلك، فأبلغ مكتب المساعدة فورًا: ربما اتصل شخص آخر باسمك.
 
@@ -168,6 +183,18 @@ one-time-code =
 administrator-done-subject = الخدمة الذاتية: { $task }، تمت للحساب { $account }
 administrator-done =
     نُفّذت «{ $task }» للمستخدم { $user_name } ({ $account }) في { $time }.
+
+    { $organisation }
+    { $site }
+
+objection-link = لم تكن أنت؟ اقفل الخدمة الذاتية بهذا الرابط. يعمل مرة واحدة خلال سبعة أيام:
+
+administrator-objection-subject = بلاغ «لم أكن أنا» ({ $account })
+administrator-objection =
+    بلاغ «لم أكن أنا»
+    { $user_name } ({ $account }), { $time }
+
+    الخدمة الذاتية مقفلة لمدة 24 ساعة. لا تزال كلمة المرور صالحة. افحص الحساب الآن في موقع مكتب المساعدة.
 
     { $organisation }
     { $site }
@@ -299,6 +326,16 @@ first-password =
     يعمل الرابط مرة واحدة، من { $valid_from } حتى { $expires }. لا تُعد توجيهه: فمن يملكه يستطيع الاستيلاء على حسابك.
 
     إذا لم تكن تتوقع هذه الرسالة، فاحذفها.
+
+    { $organisation }
+
+approval-request-subject = مكتب المساعدة يطلب موافقتك
+approval-request =
+    يحتاج مكتب المساعدة إلى موافقتك لمساعدة { $user_name } ({ $account }). أثبت هويتك هنا واتخذ قرارك قبل { $expires }:
+
+    { $link }
+
+    لا توافق إلا إذا تأكدت بنفسك من أن هذا الشخص طلب المساعدة.
 
     { $organisation }
 

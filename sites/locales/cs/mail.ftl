@@ -141,11 +141,26 @@ must-update-profile =
     { $organisation }
     { $site }
 
+passcode-delivery-subject = Vaše propustka
+passcode-delivery =
+    Dobrý den, { $user_name },
+
+    helpdesk dne { $time } přidělil k vašemu účtu { $account } propustku. Můžete ji jednou použít k obnovení přístupu k účtu.
+
+    { $code }
+
+    Platí od { $valid_from } do { $expires }. Nikomu ji nesdělujte, ani helpdesku.
+
+    Pokud jste o to nežádali, ihned kontaktujte helpdesk: vaším jménem mohl volat někdo jiný.
+
+    { $organisation }
+    { $site }
+
 passcode-assigned-subject = Helpdesk vám přidělil propustku
 passcode-assigned =
     Dobrý den, { $user_name },
 
-    helpdesk dne { $time } přidělil k vašemu účtu { $account } propustku. Můžete ji jednou použít k obnovení přístupu k účtu. Propustka se nikdy neposílá e-mailem: helpdesk vám ji přečte.
+    helpdesk dne { $time } přidělil k vašemu účtu { $account } propustku. Můžete ji jednou použít k obnovení přístupu k účtu.
 
     Pokud jste o to nežádali, ihned kontaktujte helpdesk: vaším jménem mohl volat někdo jiný.
 
@@ -168,6 +183,18 @@ one-time-code =
 administrator-done-subject = Samoobsluha: { $task }, provedeno pro účet { $account }
 administrator-done =
     Úloha „{ $task }“ byla dne { $time } provedena pro uživatele { $user_name } ({ $account }).
+
+    { $organisation }
+    { $site }
+
+objection-link = Nebyli jste to vy? Uzamkněte svou samoobsluhu tímto odkazem. Funguje jednou a platí sedm dní:
+
+administrator-objection-subject = Hlášení „To jsem nebyl(a) já“ ({ $account })
+administrator-objection =
+    Hlášení „To jsem nebyl(a) já“
+    { $user_name } ({ $account }), { $time }
+
+    Samoobsluha je uzamčena na 24 hodin. Heslo stále platí. Ihned zkontrolujte účet na webu helpdesku.
 
     { $organisation }
     { $site }
@@ -299,6 +326,16 @@ first-password =
     Lze ho použít jednou, od { $valid_from } do { $expires }. Nepřeposílejte ho: kdo ho má, může převzít váš účet.
 
     Pokud jste tento e-mail nečekali, odstraňte ho.
+
+    { $organisation }
+
+approval-request-subject = Helpdesk vás žádá o schválení
+approval-request =
+    Helpdesk potřebuje vaše schválení, aby mohl pomoci uživateli { $user_name } ({ $account }). Zde ověřte svou totožnost a rozhodněte do { $expires }:
+
+    { $link }
+
+    Schvalte pouze tehdy, pokud jste si sami ověřili, že tato osoba požádala o pomoc.
 
     { $organisation }
 

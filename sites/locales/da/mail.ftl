@@ -141,11 +141,26 @@ must-update-profile =
     { $organisation }
     { $site }
 
+passcode-delivery-subject = Din supportkode
+passcode-delivery =
+    Hej { $user_name }
+
+    Helpdesk tildelte en supportkode til din konto { $account } den { $time }. Du kan bruge den én gang til at få adgang til din konto igen.
+
+    { $code }
+
+    Den gælder fra { $valid_from } til { $expires }. Giv den ikke til nogen, heller ikke til helpdesk.
+
+    Hvis du ikke har bedt om dette, skal du straks kontakte din helpdesk: En anden kan have ringet i dit navn.
+
+    { $organisation }
+    { $site }
+
 passcode-assigned-subject = Helpdesk har tildelt dig en supportkode
 passcode-assigned =
     Hej { $user_name }
 
-    Helpdesk tildelte en supportkode til din konto { $account } den { $time }. Du kan bruge den én gang til at få adgang til din konto igen. Supportkoden sendes aldrig på mail. Helpdesk læser den op for dig.
+    Helpdesk tildelte en supportkode til din konto { $account } den { $time }. Du kan bruge den én gang til at få adgang til din konto igen.
 
     Hvis du ikke har bedt om dette, skal du straks kontakte din helpdesk: En anden kan have ringet i dit navn.
 
@@ -168,6 +183,18 @@ one-time-code =
 administrator-done-subject = Selvbetjening: { $task }, udført for { $account }
 administrator-done =
     ”{ $task }” blev udført for { $user_name } ({ $account }) den { $time }.
+
+    { $organisation }
+    { $site }
+
+objection-link = Var det ikke dig? Lås din selvbetjening med dette link. Det virker én gang og gælder i syv dage:
+
+administrator-objection-subject = "Det var ikke mig" blev anmeldt ({ $account })
+administrator-objection =
+    "Det var ikke mig" blev anmeldt
+    { $user_name } ({ $account }), { $time }
+
+    Selvbetjening er låst i 24 timer. Adgangskoden virker stadig. Kontrollér kontoen på helpdesk-webstedet nu.
 
     { $organisation }
     { $site }
@@ -299,6 +326,16 @@ first-password =
     Det virker én gang, fra { $valid_from } til { $expires }. Videresend det ikke: Den, der har linket, kan overtage din konto.
 
     Slet denne mail, hvis du ikke ventede den.
+
+    { $organisation }
+
+approval-request-subject = Helpdesk beder om din godkendelse
+approval-request =
+    Helpdesk skal have din godkendelse for at hjælpe { $user_name } ({ $account }). Bekræft din identitet her, og tag stilling senest { $expires }:
+
+    { $link }
+
+    Godkend kun, hvis du selv har kontrolleret, at denne person har bedt om hjælp.
 
     { $organisation }
 

@@ -141,11 +141,26 @@ must-update-profile =
     { $organisation }
     { $site }
 
+passcode-delivery-subject = Ihr Passcode
+passcode-delivery =
+    Guten Tag { $user_name },
+
+    der Helpdesk hat am { $time } einen Passcode für Ihr Konto { $account } vergeben. Damit kommen Sie einmal wieder in Ihr Konto.
+
+    { $code }
+
+    Er gilt von { $valid_from } bis { $expires }. Geben Sie ihn niemandem, auch nicht dem Helpdesk.
+
+    Wenn Sie nicht darum gebeten haben, melden Sie es bitte sofort Ihrem Helpdesk: Dann hat vielleicht jemand anderes in Ihrem Namen angerufen.
+
+    { $organisation }
+    { $site }
+
 passcode-assigned-subject = Der Helpdesk hat Ihnen einen Passcode gegeben
 passcode-assigned =
     Guten Tag { $user_name },
 
-    der Helpdesk hat am { $time } einen Passcode für Ihr Konto { $account } vergeben. Damit kommen Sie einmal wieder in Ihr Konto. Der Passcode selbst steht in keiner Mail: Der Helpdesk nennt ihn Ihnen.
+    der Helpdesk hat am { $time } einen Passcode für Ihr Konto { $account } vergeben. Damit kommen Sie einmal wieder in Ihr Konto.
 
     Wenn Sie nicht darum gebeten haben, melden Sie es bitte sofort Ihrem Helpdesk: Dann hat vielleicht jemand anderes in Ihrem Namen angerufen.
 
@@ -168,6 +183,18 @@ one-time-code =
 administrator-done-subject = Self-Service: { $task }, erledigt für { $account }
 administrator-done =
     „{ $task }“ wurde für { $user_name } ({ $account }) am { $time } ausgeführt.
+
+    { $organisation }
+    { $site }
+
+objection-link = Das waren nicht Sie? Sperren Sie Ihren Self-Service mit diesem Link. Er gilt einmal, sieben Tage lang:
+
+administrator-objection-subject = „Das war ich nicht“ wurde gemeldet ({ $account })
+administrator-objection =
+    „Das war ich nicht“ wurde gemeldet
+    { $user_name } ({ $account }), { $time }
+
+    Der Self-Service ist für 24 Stunden gesperrt. Das Kennwort gilt weiterhin. Prüfen Sie das Konto jetzt auf der Helpdesk-Website.
 
     { $organisation }
     { $site }
@@ -299,6 +326,16 @@ first-password =
     Er gilt einmal, von { $valid_from } bis { $expires }. Leiten Sie ihn nicht weiter: Wer ihn hat, kann Ihr Konto übernehmen.
 
     Wenn Sie diese E-Mail nicht erwartet haben, löschen Sie sie bitte.
+
+    { $organisation }
+
+approval-request-subject = Der Helpdesk bittet um Ihre Genehmigung
+approval-request =
+    Der Helpdesk braucht Ihre Genehmigung, um { $user_name } ({ $account }) zu helfen. Bestätigen Sie hier Ihre Identität und entscheiden Sie bis { $expires }:
+
+    { $link }
+
+    Genehmigen Sie nur, wenn Sie selbst geprüft haben, dass diese Person um Hilfe gebeten hat.
 
     { $organisation }
 

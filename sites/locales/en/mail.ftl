@@ -143,11 +143,26 @@ must-update-profile =
     { $organisation }
     { $site }
 
+passcode-delivery-subject = Your passcode
+passcode-delivery =
+    Hello { $user_name },
+
+    The helpdesk assigned a passcode for your account { $account } on { $time }. You can use it once, to get back into your account.
+
+    { $code }
+
+    It works from { $valid_from } until { $expires }. Do not give it to anyone, not even to the helpdesk.
+
+    If you did not ask for this, contact your helpdesk immediately: someone else may have called in your name.
+
+    { $organisation }
+    { $site }
+
 passcode-assigned-subject = The helpdesk assigned you a passcode
 passcode-assigned =
     Hello { $user_name },
 
-    The helpdesk assigned a passcode for your account { $account } on { $time }. You can use it once, to get back into your account. The passcode is never sent by email: the helpdesk reads it to you.
+    The helpdesk assigned a passcode for your account { $account } on { $time }. You can use it once, to get back into your account.
 
     If you did not ask for this, contact your helpdesk immediately: someone else may have called in your name.
 
@@ -170,6 +185,18 @@ one-time-code =
 administrator-done-subject = Self-service: { $task }, done for { $account }
 administrator-done =
     "{ $task }" was done for { $user_name } ({ $account }) on { $time }.
+
+    { $organisation }
+    { $site }
+
+objection-link = Was this not you? Lock your self-service with this link. It works once, for seven days:
+
+administrator-objection-subject = "This was not me" was reported ({ $account })
+administrator-objection =
+    "This was not me" was reported
+    { $user_name } ({ $account }), { $time }
+
+    Self-service is locked for 24 hours. The password still works. Check the account on the Helpdesk site now.
 
     { $organisation }
     { $site }
@@ -301,6 +328,16 @@ first-password =
     It works once, from { $valid_from } until { $expires }. Do not forward it: whoever has it can take over your account.
 
     If you did not expect this email, delete it.
+
+    { $organisation }
+
+approval-request-subject = The helpdesk asks for your approval
+approval-request =
+    The helpdesk needs your approval to help { $user_name } ({ $account }). Verify your identity here and decide by { $expires }:
+
+    { $link }
+
+    Approve only if you have checked for yourself that this person asked for help.
 
     { $organisation }
 

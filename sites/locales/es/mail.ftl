@@ -141,11 +141,26 @@ must-update-profile =
     { $organisation }
     { $site }
 
+passcode-delivery-subject = Su pase temporal
+passcode-delivery =
+    Hola, { $user_name }:
+
+    El soporte técnico asignó un pase temporal a su cuenta { $account } el { $time }. Puede usarlo una sola vez para recuperar el acceso a su cuenta.
+
+    { $code }
+
+    Es válido desde el { $valid_from } hasta el { $expires }. No se lo dé a nadie, ni siquiera al soporte técnico.
+
+    Si no lo ha solicitado usted, póngase en contacto de inmediato con el soporte técnico: puede que otra persona haya llamado en su nombre.
+
+    { $organisation }
+    { $site }
+
 passcode-assigned-subject = El soporte técnico le ha asignado un pase temporal
 passcode-assigned =
     Hola, { $user_name }:
 
-    El soporte técnico asignó un pase temporal a su cuenta { $account } el { $time }. Puede usarlo una sola vez para recuperar el acceso a su cuenta. El pase temporal nunca se envía por correo: se lo lee el soporte técnico.
+    El soporte técnico asignó un pase temporal a su cuenta { $account } el { $time }. Puede usarlo una sola vez para recuperar el acceso a su cuenta.
 
     Si no lo ha solicitado usted, póngase en contacto de inmediato con el soporte técnico: puede que otra persona haya llamado en su nombre.
 
@@ -168,6 +183,18 @@ one-time-code =
 administrator-done-subject = Autoservicio: tarea «{ $task }» realizada para { $account }
 administrator-done =
     La tarea «{ $task }» se realizó para { $user_name } ({ $account }) el { $time }.
+
+    { $organisation }
+    { $site }
+
+objection-link = ¿No ha sido usted? Bloquee su autoservicio con este enlace. Sirve una vez, durante siete días:
+
+administrator-objection-subject = Aviso «No he sido yo» ({ $account })
+administrator-objection =
+    Aviso «No he sido yo»
+    { $user_name } ({ $account }), { $time }
+
+    El autoservicio está bloqueado durante 24 horas. La contraseña sigue siendo válida. Revise ahora la cuenta en el sitio del soporte técnico.
 
     { $organisation }
     { $site }
@@ -299,6 +326,16 @@ first-password =
     Sirve una sola vez, desde el { $valid_from } hasta el { $expires }. No lo reenvíe: quien lo tenga puede apoderarse de su cuenta.
 
     Si no esperaba este correo, elimínelo.
+
+    { $organisation }
+
+approval-request-subject = El soporte técnico solicita su aprobación
+approval-request =
+    El soporte técnico necesita su aprobación para ayudar a { $user_name } ({ $account }). Verifique aquí su identidad y decida antes del { $expires }:
+
+    { $link }
+
+    Apruebe solo si ha comprobado personalmente que esta persona pidió ayuda.
 
     { $organisation }
 

@@ -141,11 +141,26 @@ must-update-profile =
     { $organisation }
     { $site }
 
+passcode-delivery-subject = Votre laissez-passer
+passcode-delivery =
+    Bonjour { $user_name },
+
+    L’assistance a attribué un laissez-passer à votre compte { $account } le { $time }. Vous pouvez l’utiliser une seule fois, pour retrouver l’accès à votre compte.
+
+    { $code }
+
+    Il est valable du { $valid_from } au { $expires }. Ne le donnez à personne, pas même à l’assistance.
+
+    Si vous ne l’avez pas demandé, contactez immédiatement l’assistance : quelqu’un d’autre a peut-être appelé en votre nom.
+
+    { $organisation }
+    { $site }
+
 passcode-assigned-subject = L’assistance vous a attribué un laissez-passer
 passcode-assigned =
     Bonjour { $user_name },
 
-    L’assistance a attribué un laissez-passer à votre compte { $account } le { $time }. Vous pouvez l’utiliser une seule fois, pour retrouver l’accès à votre compte. Le laissez-passer n’est jamais envoyé par e-mail : l’assistance vous le lit.
+    L’assistance a attribué un laissez-passer à votre compte { $account } le { $time }. Vous pouvez l’utiliser une seule fois, pour retrouver l’accès à votre compte.
 
     Si vous ne l’avez pas demandé, contactez immédiatement l’assistance : quelqu’un d’autre a peut-être appelé en votre nom.
 
@@ -168,6 +183,18 @@ one-time-code =
 administrator-done-subject = Libre-service : tâche « { $task } » effectuée pour { $account }
 administrator-done =
     La tâche « { $task } » a été effectuée pour { $user_name } ({ $account }) le { $time }.
+
+    { $organisation }
+    { $site }
+
+objection-link = Ce n’était pas vous ? Verrouillez votre libre-service avec ce lien. Il est utilisable une fois, pendant sept jours :
+
+administrator-objection-subject = Signalement « Ce n’était pas moi » ({ $account })
+administrator-objection =
+    Signalement « Ce n’était pas moi »
+    { $user_name } ({ $account }), { $time }
+
+    Le libre-service est verrouillé pendant 24 heures. Le mot de passe reste valide. Vérifiez le compte maintenant sur le site de l’assistance.
 
     { $organisation }
     { $site }
@@ -299,6 +326,16 @@ first-password =
     Il ne sert qu’une fois, du { $valid_from } au { $expires }. Ne le transférez pas : quiconque le possède peut prendre le contrôle de votre compte.
 
     Si vous n’attendiez pas cet e-mail, supprimez-le.
+
+    { $organisation }
+
+approval-request-subject = L’assistance demande votre approbation
+approval-request =
+    L’assistance a besoin de votre approbation pour aider { $user_name } ({ $account }). Confirmez votre identité ici et décidez avant le { $expires } :
+
+    { $link }
+
+    N’approuvez que si vous avez vérifié vous-même que cette personne a demandé de l’aide.
 
     { $organisation }
 

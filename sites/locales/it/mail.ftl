@@ -141,11 +141,26 @@ must-update-profile =
     { $organisation }
     { $site }
 
+passcode-delivery-subject = Il suo lasciapassare
+passcode-delivery =
+    Gentile { $user_name },
+
+    l’help desk ha assegnato un lasciapassare al suo account { $account } in data { $time }. Può usarlo una sola volta, per rientrare nel suo account.
+
+    { $code }
+
+    È valido dal { $valid_from } al { $expires }. Non lo comunichi a nessuno, nemmeno all’help desk.
+
+    Se non lo ha richiesto lei, contatti subito l’help desk: qualcun altro potrebbe aver chiamato a suo nome.
+
+    { $organisation }
+    { $site }
+
 passcode-assigned-subject = L’help desk le ha assegnato un lasciapassare
 passcode-assigned =
     Gentile { $user_name },
 
-    l’help desk ha assegnato un lasciapassare al suo account { $account } in data { $time }. Può usarlo una sola volta, per rientrare nel suo account. Il lasciapassare non viene mai inviato via e-mail: glielo legge l’help desk.
+    l’help desk ha assegnato un lasciapassare al suo account { $account } in data { $time }. Può usarlo una sola volta, per rientrare nel suo account.
 
     Se non lo ha richiesto lei, contatti subito l’help desk: qualcun altro potrebbe aver chiamato a suo nome.
 
@@ -168,6 +183,18 @@ one-time-code =
 administrator-done-subject = Self-service: attività «{ $task }» eseguita per { $account }
 administrator-done =
     L’attività «{ $task }» è stata eseguita per { $user_name } ({ $account }) in data { $time }.
+
+    { $organisation }
+    { $site }
+
+objection-link = Non era lei? Blocchi il self-service con questo link. Vale una sola volta, per sette giorni:
+
+administrator-objection-subject = Segnalazione «Non ero io» ({ $account })
+administrator-objection =
+    Segnalazione «Non ero io»
+    { $user_name } ({ $account }), { $time }
+
+    Il self-service è bloccato per 24 ore. La password è ancora valida. Controlli subito l’account sul sito dell’help desk.
 
     { $organisation }
     { $site }
@@ -299,6 +326,16 @@ first-password =
     Vale una sola volta, dal { $valid_from } al { $expires }. Non lo inoltri: chi lo possiede può impadronirsi del suo account.
 
     Se non aspettava questa e-mail, la elimini.
+
+    { $organisation }
+
+approval-request-subject = L’help desk chiede la sua approvazione
+approval-request =
+    L’help desk ha bisogno della sua approvazione per aiutare { $user_name } ({ $account }). Verifichi qui la sua identità e decida entro il { $expires }:
+
+    { $link }
+
+    Approvi solo se ha verificato personalmente che questa persona ha chiesto aiuto.
 
     { $organisation }
 

@@ -141,11 +141,26 @@ must-update-profile =
     { $organisation }
     { $site }
 
+passcode-delivery-subject = パスコードのお知らせ
+passcode-delivery =
+    { $user_name } 様
+
+    { $time } に、ヘルプデスクがアカウント { $account } のパスコードを発行しました。アカウントを再び使えるようにするために、1 回だけ使用できます。
+
+    { $code }
+
+    { $valid_from } から { $expires } まで有効です。ヘルプデスクを含め、誰にも教えないでください。
+
+    ご自身で依頼していない場合は、直ちにヘルプデスクにご連絡ください。他人がご本人を装って電話した可能性があります。
+
+    { $organisation }
+    { $site }
+
 passcode-assigned-subject = ヘルプデスクがパスコードを発行しました
 passcode-assigned =
     { $user_name } 様
 
-    { $time } に、ヘルプデスクがアカウント { $account } のパスコードを発行しました。アカウントを再び使えるようにするために、1 回だけ使用できます。パスコードがメールで送られることは決してなく、ヘルプデスクが口頭でお伝えします。
+    { $time } に、ヘルプデスクがアカウント { $account } のパスコードを発行しました。アカウントを再び使えるようにするために、1 回だけ使用できます。
 
     ご自身で依頼していない場合は、直ちにヘルプデスクにご連絡ください。他人がご本人を装って電話した可能性があります。
 
@@ -168,6 +183,18 @@ one-time-code =
 administrator-done-subject = セルフサービス: { $account } の「{ $task }」が完了しました
 administrator-done =
     { $user_name } ({ $account }) の「{ $task }」が、{ $time } に完了しました。
+
+    { $organisation }
+    { $site }
+
+objection-link = 心当たりがない場合は、次のリンクでセルフサービスをロックしてください。7日間、1回だけ使用できます。
+
+administrator-objection-subject = 「心当たりがありません」の報告 ({ $account })
+administrator-objection =
+    「心当たりがありません」の報告
+    { $user_name } ({ $account }), { $time }
+
+    セルフサービスは24時間ロックされます。パスワードは引き続き有効です。今すぐヘルプデスクのサイトでアカウントを確認してください。
 
     { $organisation }
     { $site }
@@ -299,6 +326,16 @@ first-password =
     このリンクは、{ $valid_from } から { $expires } まで、1 回だけ使用できます。転送しないでください。リンクを持っている人なら誰でも、アカウントを乗っ取ることができます。
 
     このメールにお心当たりがない場合は、削除してください。
+
+    { $organisation }
+
+approval-request-subject = ヘルプデスクからの承認依頼
+approval-request =
+    ヘルプデスクが{ $user_name }（{ $account }）さんをサポートするには、あなたの承認が必要です。こちらで本人確認を行い、{ $expires }までに判断してください:
+
+    { $link }
+
+    本人がサポートを依頼したことをご自身で確認した場合にのみ承認してください。
 
     { $organisation }
 

@@ -141,11 +141,26 @@ must-update-profile =
     { $organisation }
     { $site }
 
+passcode-delivery-subject = 임시 패스 안내
+passcode-delivery =
+    { $user_name } 님, 안녕하세요.
+
+    { $time }에 헬프데스크에서 { $account } 계정의 임시 패스를 발급했습니다. 계정에 다시 접근하는 데 한 번 사용할 수 있습니다.
+
+    { $code }
+
+    { $valid_from }부터 { $expires }까지 유효합니다. 헬프데스크를 포함하여 누구에게도 알려 주지 마세요.
+
+    본인이 요청하지 않았다면 즉시 헬프데스크에 연락하세요. 다른 사람이 귀하를 사칭하여 전화했을 수 있습니다.
+
+    { $organisation }
+    { $site }
+
 passcode-assigned-subject = 헬프데스크에서 임시 패스를 발급했습니다
 passcode-assigned =
     { $user_name } 님, 안녕하세요.
 
-    { $time }에 헬프데스크에서 { $account } 계정의 임시 패스를 발급했습니다. 계정에 다시 접근하는 데 한 번 사용할 수 있습니다. 임시 패스는 절대 이메일로 전송되지 않으며 헬프데스크에서 직접 읽어 드립니다.
+    { $time }에 헬프데스크에서 { $account } 계정의 임시 패스를 발급했습니다. 계정에 다시 접근하는 데 한 번 사용할 수 있습니다.
 
     본인이 요청하지 않았다면 즉시 헬프데스크에 연락하세요. 다른 사람이 귀하를 사칭하여 전화했을 수 있습니다.
 
@@ -168,6 +183,18 @@ one-time-code =
 administrator-done-subject = 셀프 서비스: { $account } 계정의 “{ $task }” 작업 완료
 administrator-done =
     { $time }에 { $user_name }({ $account }) 사용자에 대해 “{ $task }” 작업이 완료되었습니다.
+
+    { $organisation }
+    { $site }
+
+objection-link = 본인이 아닌가요? 다음 링크로 셀프 서비스를 잠그세요. 7일 동안 한 번만 사용할 수 있습니다.
+
+administrator-objection-subject = "본인이 아닙니다" 신고 ({ $account })
+administrator-objection =
+    "본인이 아닙니다" 신고
+    { $user_name } ({ $account }), { $time }
+
+    셀프 서비스가 24시간 동안 잠깁니다. 암호는 여전히 유효합니다. 지금 헬프데스크 사이트에서 계정을 확인하세요.
 
     { $organisation }
     { $site }
@@ -299,6 +326,16 @@ first-password =
     이 링크는 { $valid_from }부터 { $expires }까지 한 번만 사용할 수 있습니다. 링크를 전달하지 마세요. 링크를 가진 사람은 누구나 귀하의 계정을 차지할 수 있습니다.
 
     예상하지 못한 이메일이라면 삭제하세요.
+
+    { $organisation }
+
+approval-request-subject = 헬프데스크의 승인 요청
+approval-request =
+    헬프데스크가 { $user_name }({ $account }) 님을 지원하려면 귀하의 승인이 필요합니다. 여기에서 신원을 확인하고 { $expires }까지 결정하세요:
+
+    { $link }
+
+    이 사람이 도움을 요청했음을 직접 확인한 경우에만 승인하세요.
 
     { $organisation }
 

@@ -141,11 +141,26 @@ must-update-profile =
     { $organisation }
     { $site }
 
+passcode-delivery-subject = Uw toegangscode
+passcode-delivery =
+    Beste { $user_name },
+
+    De helpdesk heeft op { $time } een toegangscode toegewezen voor uw account { $account }. U kunt deze één keer gebruiken om weer toegang tot uw account te krijgen.
+
+    { $code }
+
+    Deze is geldig van { $valid_from } tot { $expires }. Geef deze aan niemand, ook niet aan de helpdesk.
+
+    Hebt u hier niet om gevraagd, neem dan onmiddellijk contact op met de helpdesk: mogelijk heeft iemand anders onder uw naam gebeld.
+
+    { $organisation }
+    { $site }
+
 passcode-assigned-subject = De helpdesk heeft u een toegangscode toegewezen
 passcode-assigned =
     Beste { $user_name },
 
-    De helpdesk heeft op { $time } een toegangscode toegewezen voor uw account { $account }. U kunt deze één keer gebruiken om weer toegang tot uw account te krijgen. De toegangscode wordt nooit per e-mail verzonden: de helpdesk leest deze aan u voor.
+    De helpdesk heeft op { $time } een toegangscode toegewezen voor uw account { $account }. U kunt deze één keer gebruiken om weer toegang tot uw account te krijgen.
 
     Hebt u hier niet om gevraagd, neem dan onmiddellijk contact op met de helpdesk: mogelijk heeft iemand anders onder uw naam gebeld.
 
@@ -168,6 +183,18 @@ one-time-code =
 administrator-done-subject = Selfservice: { $task }, uitgevoerd voor { $account }
 administrator-done =
     De taak ‘{ $task }’ is op { $time } uitgevoerd voor { $user_name } ({ $account }).
+
+    { $organisation }
+    { $site }
+
+objection-link = Was u dit niet? Vergrendel uw selfservice met deze link. De link werkt één keer en is zeven dagen geldig:
+
+administrator-objection-subject = Melding ‘Dit was ik niet’ ({ $account })
+administrator-objection =
+    Melding ‘Dit was ik niet’
+    { $user_name } ({ $account }), { $time }
+
+    De selfservice is 24 uur vergrendeld. Het wachtwoord werkt nog. Controleer het account nu op de site van de helpdesk.
 
     { $organisation }
     { $site }
@@ -299,6 +326,16 @@ first-password =
     De link werkt één keer, van { $valid_from } tot { $expires }. Stuur de link niet door: wie deze heeft, kan uw account overnemen.
 
     Als u deze e-mail niet verwachtte, verwijder deze dan.
+
+    { $organisation }
+
+approval-request-subject = De helpdesk vraagt om uw goedkeuring
+approval-request =
+    De helpdesk heeft uw goedkeuring nodig om { $user_name } ({ $account }) te helpen. Bevestig hier uw identiteit en beslis vóór { $expires }:
+
+    { $link }
+
+    Keur alleen goed als u zelf hebt gecontroleerd dat deze persoon om hulp heeft gevraagd.
 
     { $organisation }
 

@@ -141,11 +141,26 @@ must-update-profile =
     { $organisation }
     { $site }
 
+passcode-delivery-subject = Twoja przepustka
+passcode-delivery =
+    Dzień dobry, { $user_name },
+
+    dnia { $time } pomoc techniczna przydzieliła przepustkę do Twojego konta { $account }. Możesz jej użyć jeden raz, aby odzyskać dostęp do konta.
+
+    { $code }
+
+    Jest ważna od { $valid_from } do { $expires }. Nie podawaj jej nikomu, nawet pomocy technicznej.
+
+    Jeśli nie stało się to na Twoją prośbę, natychmiast skontaktuj się z pomocą techniczną: ktoś inny mógł zadzwonić, podając się za Ciebie.
+
+    { $organisation }
+    { $site }
+
 passcode-assigned-subject = Pomoc techniczna przydzieliła Ci przepustkę
 passcode-assigned =
     Dzień dobry, { $user_name },
 
-    dnia { $time } pomoc techniczna przydzieliła przepustkę do Twojego konta { $account }. Możesz jej użyć jeden raz, aby odzyskać dostęp do konta. Przepustka nigdy nie jest wysyłana e-mailem: odczytuje Ci ją pomoc techniczna.
+    dnia { $time } pomoc techniczna przydzieliła przepustkę do Twojego konta { $account }. Możesz jej użyć jeden raz, aby odzyskać dostęp do konta.
 
     Jeśli nie stało się to na Twoją prośbę, natychmiast skontaktuj się z pomocą techniczną: ktoś inny mógł zadzwonić, podając się za Ciebie.
 
@@ -168,6 +183,18 @@ one-time-code =
 administrator-done-subject = Samoobsługa: { $task }, wykonano dla konta { $account }
 administrator-done =
     Dnia { $time } wykonano zadanie „{ $task }” dla użytkownika { $user_name } ({ $account }).
+
+    { $organisation }
+    { $site }
+
+objection-link = To nie Ty? Zablokuj samoobsługę za pomocą tego linku. Działa raz i jest ważny siedem dni:
+
+administrator-objection-subject = Zgłoszenie „To nie ja” ({ $account })
+administrator-objection =
+    Zgłoszenie „To nie ja”
+    { $user_name } ({ $account }), { $time }
+
+    Samoobsługa jest zablokowana na 24 godziny. Hasło nadal działa. Sprawdź teraz konto w witrynie pomocy technicznej.
 
     { $organisation }
     { $site }
@@ -299,6 +326,16 @@ first-password =
     Link działa jeden raz, od { $valid_from } do { $expires }. Nie przesyłaj go dalej: każdy, kto go ma, może przejąć Twoje konto.
 
     Jeśli nie spodziewasz się tej wiadomości, usuń ją.
+
+    { $organisation }
+
+approval-request-subject = Pomoc techniczna prosi o zatwierdzenie
+approval-request =
+    Pomoc techniczna potrzebuje Twojego zatwierdzenia, aby pomóc użytkownikowi { $user_name } ({ $account }). Potwierdź tutaj swoją tożsamość i zdecyduj do { $expires }:
+
+    { $link }
+
+    Zatwierdź tylko po samodzielnym sprawdzeniu, że ta osoba prosiła o pomoc.
 
     { $organisation }
 

@@ -141,11 +141,26 @@ must-update-profile =
     { $organisation }
     { $site }
 
+passcode-delivery-subject = Seu passe temporário
+passcode-delivery =
+    Olá, { $user_name },
+
+    O suporte técnico atribuiu um passe temporário à sua conta { $account } em { $time }. Você pode usá-lo uma única vez, para recuperar o acesso à conta.
+
+    { $code }
+
+    Ele vale de { $valid_from } até { $expires }. Não o informe a ninguém, nem mesmo ao suporte técnico.
+
+    Se você não solicitou isso, entre em contato com o suporte técnico imediatamente: outra pessoa pode ter ligado em seu nome.
+
+    { $organisation }
+    { $site }
+
 passcode-assigned-subject = O suporte técnico atribuiu um passe temporário a você
 passcode-assigned =
     Olá, { $user_name },
 
-    O suporte técnico atribuiu um passe temporário à sua conta { $account } em { $time }. Você pode usá-lo uma única vez, para recuperar o acesso à conta. O passe temporário nunca é enviado por e-mail: o suporte técnico o lê para você.
+    O suporte técnico atribuiu um passe temporário à sua conta { $account } em { $time }. Você pode usá-lo uma única vez, para recuperar o acesso à conta.
 
     Se você não solicitou isso, entre em contato com o suporte técnico imediatamente: outra pessoa pode ter ligado em seu nome.
 
@@ -168,6 +183,18 @@ one-time-code =
 administrator-done-subject = Autoatendimento: { $task }, concluído para { $account }
 administrator-done =
     A tarefa “{ $task }” foi realizada para { $user_name } ({ $account }) em { $time }.
+
+    { $organisation }
+    { $site }
+
+objection-link = Não foi você? Bloqueie seu autoatendimento com este link. Ele vale uma vez, por sete dias:
+
+administrator-objection-subject = Alerta “Não fui eu” ({ $account })
+administrator-objection =
+    Alerta “Não fui eu”
+    { $user_name } ({ $account }), { $time }
+
+    O autoatendimento está bloqueado por 24 horas. A senha continua válida. Verifique a conta agora no site do suporte técnico.
 
     { $organisation }
     { $site }
@@ -299,6 +326,16 @@ first-password =
     Ele funciona uma única vez, de { $valid_from } até { $expires }. Não o encaminhe: quem tiver o link pode assumir o controle da sua conta.
 
     Se você não esperava este e-mail, exclua-o.
+
+    { $organisation }
+
+approval-request-subject = O suporte técnico pede sua aprovação
+approval-request =
+    O suporte técnico precisa da sua aprovação para ajudar { $user_name } ({ $account }). Confirme sua identidade aqui e decida até { $expires }:
+
+    { $link }
+
+    Aprove somente se você confirmou por conta própria que esta pessoa pediu ajuda.
 
     { $organisation }
 

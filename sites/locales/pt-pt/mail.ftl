@@ -141,11 +141,26 @@ must-update-profile =
     { $organisation }
     { $site }
 
+passcode-delivery-subject = A sua credencial temporária
+passcode-delivery =
+    Olá, { $user_name },
+
+    O suporte técnico atribuiu uma credencial temporária à sua conta { $account } em { $time }. Pode utilizá-la uma vez, para recuperar o acesso à conta.
+
+    { $code }
+
+    É válida de { $valid_from } até { $expires }. Não a dê a ninguém, nem mesmo ao suporte técnico.
+
+    Se não fez este pedido, contacte imediatamente o suporte técnico: outra pessoa pode ter telefonado em seu nome.
+
+    { $organisation }
+    { $site }
+
 passcode-assigned-subject = O suporte técnico atribuiu-lhe uma credencial temporária
 passcode-assigned =
     Olá, { $user_name },
 
-    O suporte técnico atribuiu uma credencial temporária à sua conta { $account } em { $time }. Pode utilizá-la uma vez, para recuperar o acesso à conta. A credencial temporária nunca é enviada por e-mail: é-lhe ditada pelo suporte técnico.
+    O suporte técnico atribuiu uma credencial temporária à sua conta { $account } em { $time }. Pode utilizá-la uma vez, para recuperar o acesso à conta.
 
     Se não fez este pedido, contacte imediatamente o suporte técnico: outra pessoa pode ter telefonado em seu nome.
 
@@ -168,6 +183,18 @@ one-time-code =
 administrator-done-subject = Self-service: { $task }, concluído para { $account }
 administrator-done =
     A tarefa «{ $task }» foi efetuada para { $user_name } ({ $account }) em { $time }.
+
+    { $organisation }
+    { $site }
+
+objection-link = Não reconhece esta ação? Bloqueie o seu self-service com esta ligação. É válida uma vez, durante sete dias:
+
+administrator-objection-subject = Alerta «Não fui eu» ({ $account })
+administrator-objection =
+    Alerta «Não fui eu»
+    { $user_name } ({ $account }), { $time }
+
+    O self-service está bloqueado durante 24 horas. A palavra-passe continua válida. Verifique já a conta no site do suporte técnico.
 
     { $organisation }
     { $site }
@@ -299,6 +326,16 @@ first-password =
     Funciona uma única vez, de { $valid_from } até { $expires }. Não a reencaminhe: quem a tiver pode apoderar-se da sua conta.
 
     Se não estava à espera deste e-mail, elimine-o.
+
+    { $organisation }
+
+approval-request-subject = O suporte técnico pede a sua aprovação
+approval-request =
+    O suporte técnico precisa da sua aprovação para ajudar { $user_name } ({ $account }). Confirme aqui a sua identidade e decida até { $expires }:
+
+    { $link }
+
+    Aprove apenas se confirmou pessoalmente que esta pessoa pediu ajuda.
 
     { $organisation }
 

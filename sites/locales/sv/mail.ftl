@@ -141,11 +141,26 @@ must-update-profile =
     { $organisation }
     { $site }
 
+passcode-delivery-subject = Din supportkod
+passcode-delivery =
+    Hej { $user_name }!
+
+    Supporten tilldelade { $time } en supportkod för ditt konto { $account }. Du kan använda den en gång för att komma in på kontot igen.
+
+    { $code }
+
+    Den gäller från { $valid_from } till { $expires }. Lämna inte ut den till någon, inte ens till supporten.
+
+    Om du inte har bett om detta ska du kontakta supporten omedelbart: någon annan kan ha ringt i ditt namn.
+
+    { $organisation }
+    { $site }
+
 passcode-assigned-subject = Supporten har tilldelat dig en supportkod
 passcode-assigned =
     Hej { $user_name }!
 
-    Supporten tilldelade { $time } en supportkod för ditt konto { $account }. Du kan använda den en gång för att komma in på kontot igen. Supportkoden skickas aldrig via e-post. Supporten läser upp den för dig.
+    Supporten tilldelade { $time } en supportkod för ditt konto { $account }. Du kan använda den en gång för att komma in på kontot igen.
 
     Om du inte har bett om detta ska du kontakta supporten omedelbart: någon annan kan ha ringt i ditt namn.
 
@@ -168,6 +183,18 @@ one-time-code =
 administrator-done-subject = Självbetjäning: { $task }, utfört för { $account }
 administrator-done =
     ”{ $task }” utfördes för { $user_name } ({ $account }) { $time }.
+
+    { $organisation }
+    { $site }
+
+objection-link = Var det inte du? Lås din självbetjäning med den här länken. Den fungerar en gång och gäller i sju dagar:
+
+administrator-objection-subject = ”Det var inte jag” anmäldes ({ $account })
+administrator-objection =
+    ”Det var inte jag” anmäldes
+    { $user_name } ({ $account }), { $time }
+
+    Självbetjäningen är låst i 24 timmar. Lösenordet fungerar fortfarande. Kontrollera kontot på supportens webbplats nu.
 
     { $organisation }
     { $site }
@@ -299,6 +326,16 @@ first-password =
     Den fungerar en gång, från { $valid_from } till { $expires }. Vidarebefordra den inte: den som har länken kan ta över ditt konto.
 
     Ta bort det här meddelandet om du inte väntade dig det.
+
+    { $organisation }
+
+approval-request-subject = Supporten ber om ditt godkännande
+approval-request =
+    Supporten behöver ditt godkännande för att hjälpa { $user_name } ({ $account }). Verifiera din identitet här och besluta senast { $expires }:
+
+    { $link }
+
+    Godkänn bara om du själv har kontrollerat att personen har bett om hjälp.
 
     { $organisation }
 

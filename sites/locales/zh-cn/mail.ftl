@@ -141,11 +141,26 @@ must-update-profile =
     { $organisation }
     { $site }
 
+passcode-delivery-subject = 您的通行码
+passcode-delivery =
+    { $user_name }，您好：
+
+    服务台已于 { $time } 为您的账户 { $account } 分配通行码。您可以使用一次，以恢复对账户的访问。
+
+    { $code }
+
+    有效期为 { $valid_from } 至 { $expires }。请勿告诉任何人，包括服务台。
+
+    如果您没有提出此请求，请立即联系服务台：可能有人冒用您的名义致电。
+
+    { $organisation }
+    { $site }
+
 passcode-assigned-subject = 服务台已为您分配通行码
 passcode-assigned =
     { $user_name }，您好：
 
-    服务台已于 { $time } 为您的账户 { $account } 分配通行码。您可以使用一次，以恢复对账户的访问。通行码绝不会通过电子邮件发送，而是由服务台口头告知。
+    服务台已于 { $time } 为您的账户 { $account } 分配通行码。您可以使用一次，以恢复对账户的访问。
 
     如果您没有提出此请求，请立即联系服务台：可能有人冒用您的名义致电。
 
@@ -168,6 +183,18 @@ one-time-code =
 administrator-done-subject = 自助服务：{ $account } 的“{ $task }”已完成
 administrator-done =
     { $user_name }（{ $account }）的“{ $task }”已于 { $time } 完成。
+
+    { $organisation }
+    { $site }
+
+objection-link = 不是您本人操作？请通过此链接锁定自助服务。链接七天内有效，仅可使用一次：
+
+administrator-objection-subject = 收到“非本人操作”报告 ({ $account })
+administrator-objection =
+    收到“非本人操作”报告
+    { $user_name } ({ $account }), { $time }
+
+    自助服务已锁定 24 小时。密码仍然有效。请立即在服务台网站上检查该用户。
 
     { $organisation }
     { $site }
@@ -299,6 +326,16 @@ first-password =
     此链接可在 { $valid_from } 至 { $expires } 期间使用一次。请勿转发：任何持有此链接的人都能接管您的账户。
 
     如果您没有预期会收到此邮件，请将其删除。
+
+    { $organisation }
+
+approval-request-subject = 服务台请求您批准
+approval-request =
+    服务台需要您批准才能帮助{ $user_name }（{ $account }）。请在此验证身份，并在 { $expires } 前作出决定：
+
+    { $link }
+
+    请仅在亲自确认此人确实曾求助后才批准。
 
     { $organisation }
 

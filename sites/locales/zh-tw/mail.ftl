@@ -141,11 +141,26 @@ must-update-profile =
     { $organisation }
     { $site }
 
+passcode-delivery-subject = 您的通行碼
+passcode-delivery =
+    { $user_name } 您好：
+
+    服務台已於 { $time } 為您的帳戶 { $account } 核發通行碼。您可以使用一次，以重新存取帳戶。
+
+    { $code }
+
+    有效期間為 { $valid_from } 至 { $expires }。請勿告訴任何人，包括服務台。
+
+    如果您並未提出此要求，請立即連絡服務台：可能有人冒用您的名義來電。
+
+    { $organisation }
+    { $site }
+
 passcode-assigned-subject = 服務台已核發通行碼給您
 passcode-assigned =
     { $user_name } 您好：
 
-    服務台已於 { $time } 為您的帳戶 { $account } 核發通行碼。您可以使用一次，以重新存取帳戶。通行碼絕不會透過電子郵件寄送，而是由服務台口頭告知。
+    服務台已於 { $time } 為您的帳戶 { $account } 核發通行碼。您可以使用一次，以重新存取帳戶。
 
     如果您並未提出此要求，請立即連絡服務台：可能有人冒用您的名義來電。
 
@@ -168,6 +183,18 @@ one-time-code =
 administrator-done-subject = 自助服務：{ $account } 的「{ $task }」已完成
 administrator-done =
     { $user_name }（{ $account }）的「{ $task }」已於 { $time } 完成。
+
+    { $organisation }
+    { $site }
+
+objection-link = 不是您本人操作？請透過此連結鎖定自助服務。連結七天內有效，僅能使用一次：
+
+administrator-objection-subject = 收到「非本人操作」通報 ({ $account })
+administrator-objection =
+    收到「非本人操作」通報
+    { $user_name } ({ $account }), { $time }
+
+    自助服務已鎖定 24 小時。密碼仍然有效。請立即在服務台網站上檢查該帳戶。
 
     { $organisation }
     { $site }
@@ -299,6 +326,16 @@ first-password =
     此連結可在 { $valid_from } 至 { $expires } 期間使用一次。請勿轉寄：任何持有此連結的人都能接管您的帳戶。
 
     如果您並未預期收到這封郵件，請將它刪除。
+
+    { $organisation }
+
+approval-request-subject = 服務台請您核准
+approval-request =
+    服務台需要您核准才能協助{ $user_name }（{ $account }）。請在此驗證身分，並於 { $expires } 前做出決定：
+
+    { $link }
+
+    請僅在親自確認此人確實曾求助後才核准。
 
     { $organisation }
 

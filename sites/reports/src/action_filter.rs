@@ -25,7 +25,7 @@ impl ActionFilter {
         Self {
             name: "attempt",
             label: "Attempts and lockouts",
-            events: &["attempt.check", "attempt.last", "attempt.locked", "attempt.lock"],
+            events: &["attempt.check", "attempt.last", "attempt.locked", "attempt.lock", "user.object"],
         },
         Self::REGISTRATION,
         Self {
@@ -36,7 +36,16 @@ impl ActionFilter {
         Self {
             name: "verification",
             label: "Caller verifications",
-            events: &["caller.verify", "caller.vouch"],
+            events: &[
+                "caller.verify",
+                "caller.vouch",
+                "caller.request",
+                "caller.approve",
+                "caller.deny",
+                "caller.withdraw",
+                "caller.use-approval",
+                "caller.restore-approval",
+            ],
         },
         Self { name: "sign-in", label: "Sign-ins", events: &["session.sign-in", "session.end"] },
         Self { name: "email", label: "Emails", events: &["mail.send", "mail-code.send"] },

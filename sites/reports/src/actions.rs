@@ -113,6 +113,7 @@ async fn list_actions(
 
 fn actor_cell(users: &UserList<'_>, entry: &HistoryEntry) -> ReportCell {
     match &entry.actor {
+        Actor::User(manager) if entry.is_by_manager() => users.name_cell(*manager),
         Actor::User(_) => ReportCell::text("The user"),
         Actor::Anonymous => ReportCell::text("A visitor"),
         Actor::Helpdesk(staff) | Actor::Administrator(staff) => users.name_cell(*staff),

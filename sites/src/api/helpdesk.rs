@@ -76,6 +76,16 @@ pub(super) async fn verify_caller(
     Ok(Json(work.instrument(request_log::span(visitor.request_id())).await?))
 }
 
+pub(super) async fn review_approvals(
+    Extension(app): Extension<App>,
+    Extension(caller): Extension<ApiCaller>,
+    request: Request,
+) -> Result<Json<api::ApprovalsResponse>, ApiError> {
+    let (visitor, body) = extract_visitor_and_body(&app, &caller, request).await?;
+    let work = api::review_approvals(&app, &visitor, body.secret_json()?);
+    Ok(Json(work.instrument(request_log::span(visitor.request_id())).await?))
+}
+
 pub(super) async fn run_task(
     Extension(app): Extension<App>,
     Extension(caller): Extension<ApiCaller>,

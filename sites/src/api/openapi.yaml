@@ -304,6 +304,41 @@ paths:
         '429': {$ref: '#/components/responses/TooMany'}
         '503': {$ref: '#/components/responses/Unavailable'}
         '504': {$ref: '#/components/responses/UnknownOutcome'}
+  /api/v1/safeguards:
+    get:
+      operationId: listSafeguards
+      tags: [config]
+      summary: Which recommended safeguards are on, and what the others need.
+      security: [{token: [read]}]
+      x-body-limit: 65536
+      responses:
+        '200': {description: The safeguards., content: {application/json: {schema: {$ref: '#/components/schemas/SafeguardList'}}}}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+    post:
+      operationId: turnOnSafeguards
+      tags: [config]
+      summary: Turns on the recommended safeguards that lack nothing, in one revision.
+      security: [{token: [config]}]
+      x-body-limit: 65536
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/SafeguardsRequest'}}}}
+      responses:
+        '200': {description: The safeguards., content: {application/json: {schema: {$ref: '#/components/schemas/SafeguardList'}}}}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '412': {$ref: '#/components/responses/PreconditionFailed'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '422': {$ref: '#/components/responses/InvalidConfig'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '502': {$ref: '#/components/responses/Directory'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
   /api/v1/config/portable:
     post:
       operationId: exportConfig
@@ -603,6 +638,29 @@ paths:
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/CallerSaid'}}}}
       responses:
         '200': {description: 'The caller is verified, or a method has a further step.', content: {application/json: {schema: {$ref: '#/components/schemas/HelpdeskTold'}}}}
+        '400': {$ref: '#/components/responses/HelpRefused'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '410': {$ref: '#/components/responses/RunOver'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '429': {$ref: '#/components/responses/Locked'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '502': {$ref: '#/components/responses/Directory'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+  /api/v1/helpdesk/approvals:
+    post:
+      operationId: reviewApprovals
+      tags: [helpdesk]
+      summary: Lists other operators' requests for approval, and decides one.
+      description: |
+        Without `decide` it changes nothing. A request that the operator may not decide, such as their own, is not found.
+      security: [{token: [helpdesk]}]
+      x-body-limit: 65536
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/ApprovalsRequest'}}}}
+      responses:
+        '200': {description: The requests that still wait for this operator., content: {application/json: {schema: {$ref: '#/components/schemas/ApprovalList'}}}}
         '400': {$ref: '#/components/responses/HelpRefused'}
         '401': {$ref: '#/components/responses/Unauthenticated'}
         '403': {$ref: '#/components/responses/Forbidden'}
@@ -2526,7 +2584,7 @@ components:
         - type: object
           minProperties: 1
           maxProperties: 1
-          propertyNames: {enum: [JoinTokenCreated, NodeAdmitted, NodeRoleChanged, NodeRemoved, ApiTokenCreated, ApiTokenRevoked, Backup, ConfigChanged, LabelWritten, LabelRemoved, AttemptCounted, TicketOpened, TicketClosed, SignedIn, SignInRefused, NotServed, ConfigRefused, Refused, LeadershipTransferred, NodeLeaving, ReplacementTokenCreated, NodeMoved, NodePlaced, SiteUrlChanged, RealmRestored, RealmRecovered, NodeCertified, KeyRotationBegun, KeyInUse, KeyRetired, CaRotation, LevelRaised, DrillBegun, DrillEnded, ProfilesBegun, ProfilesEnded, ProfileTaken, PasscodeAssigned, ProfilesTaken, MailQueued, MailClosed, CallerVerified, AnswersShown, MailCodeSent, WorkflowRehearsed, WorkflowsExported, AccessRefused, DailyTaskAsked, PeopleReminded, DailyTaskEnded, SessionEnded, JoinTokenRevoked, MailReleased, CredentialAdded, CredentialRemoved, CredentialUsed, ExchangeBegun, ExchangeFailed, CallerVerifiedAnotherWay, PasswordWouldBeRefused, ControllerChanged, OfflineKeyMade, OfflineKeyRetired, WebhookTested, BulkTaskRequested, BulkTaskApproved, BulkTaskStopped, BulkTaskEnded, SelfServiceLocked, PasswordChangeForced, Unregistered, RadiusServerChanged, FirstPasswordLinkSent, SelfTestEnded]}
+          propertyNames: {enum: [JoinTokenCreated, NodeAdmitted, NodeRoleChanged, NodeRemoved, ApiTokenCreated, ApiTokenRevoked, Backup, Approval, ConfigChanged, LabelWritten, LabelRemoved, AttemptCounted, TicketOpened, TicketClosed, SignedIn, SignInRefused, NotServed, ConfigRefused, Refused, LeadershipTransferred, NodeLeaving, ReplacementTokenCreated, NodeMoved, NodePlaced, SiteUrlChanged, RealmRestored, RealmRecovered, NodeCertified, KeyRotationBegun, KeyInUse, KeyRetired, CaRotation, LevelRaised, DrillBegun, DrillEnded, ProfilesBegun, ProfilesEnded, ProfileTaken, PasscodeAssigned, ProfilesTaken, MailQueued, MailClosed, CallerVerified, Call, AnswersShown, MailCodeSent, WorkflowRehearsed, WorkflowsExported, AccessRefused, DailyTaskAsked, PeopleReminded, DailyTaskEnded, SessionEnded, JoinTokenRevoked, MailReleased, CredentialAdded, CredentialRemoved, CredentialUsed, ExchangeBegun, ExchangeFailed, CallerVerifiedAnotherWay, PasswordWouldBeRefused, ControllerChanged, OfflineKeyMade, OfflineKeyRetired, WebhookTested, BulkTaskRequested, BulkTaskApproved, BulkTaskStopped, BulkTaskEnded, SelfServiceLocked, Objected, PasswordChangeForced, Unregistered, RadiusServerChanged, FirstPasswordLinkSent, SelfTestEnded]}
     BackupSchedule:
       type: object
       additionalProperties: false
@@ -2622,6 +2680,48 @@ components:
         revision: {type: integer, minimum: 1}
         warnings: {type: array, minItems: 1, items: {type: string}, description: 'What is in force now and may not be meant, such as a group that the directory does not have.'}
     Comment: {type: [string, 'null'], maxLength: 500, description: 'Why, in one line, for the history and the audit.'}
+    SafeguardsRequest:
+      type: object
+      additionalProperties: false
+      required: [base]
+      properties:
+        base: {type: integer, minimum: 0}
+        only: {type: [array, 'null'], items: {type: string}, description: 'Their names. By default all that are not optional.'}
+        administrator: {type: [string, 'null'], description: 'An administrator with the full role, whom `staff-second-factor` needs. One without a factor gets a passcode.'}
+        dry_run: {type: boolean, description: 'Saves nothing, and returns the review in `warnings` and `lost_resets`.'}
+    SafeguardList:
+      type: object
+      additionalProperties: false
+      required: [revision, safeguards, warnings]
+      properties:
+        revision: {type: integer, minimum: 0}
+        safeguards:
+          type: array
+          items:
+            type: object
+            additionalProperties: false
+            required: [name, title, effect, 'on', optional, planned, needs]
+            properties:
+              name: {type: string}
+              title: {type: string}
+              effect: {type: string, description: What it changes for users.}
+              'on': {type: boolean}
+              optional: {type: boolean, description: It is turned on only by name.}
+              planned: {type: boolean, description: 'Whether the request turns it on. For a GET, whether a POST without options would.'}
+              needs: {type: array, items: {type: string}, description: What has to be done first.}
+        warnings: {type: array, items: {type: string}}
+        lost_resets:
+          type: object
+          description: The users who could no longer reset, by reason.
+          additionalProperties: false
+          required: [too_few_methods, inside_only, no_address, protected, incomplete]
+          properties:
+            too_few_methods: {type: array, items: {type: string}}
+            inside_only: {type: array, items: {type: string}}
+            no_address: {type: array, items: {type: string}}
+            protected: {type: array, items: {type: string}}
+            incomplete: {type: boolean, description: A directory failed or was too slow.}
+        passcode: {$ref: '#/components/schemas/UserPasscode'}
     ChangeRequest:
       type: object
       additionalProperties: false
@@ -2854,6 +2954,16 @@ components:
         require_notification: {type: boolean, title: 'No reset unless the user can be notified', description: 'This requires a mail server, Notify the user, and an email address in the directory.'}
         separate_counters: {type: boolean, title: 'Strangers cannot lock users out', description: 'Their guesses stop neither passkeys, recovery codes and passcodes, nor a browser in which the user has succeeded before.'}
         max_failures: {type: [integer, 'null'], title: 'Turn a method off after this many failures in a row', description: '10 to 1000. It stays off until the user has used a passcode, except in their known browsers.'}
+        registration_inside_only: {type: boolean, title: 'The password registers a first method only inside', description: 'Outside, a user who never had a factor needs a passcode.'}
+        registration_until: {type: [string, 'null'], title: 'The password registers a first method until', description: 'A date such as 2027-03-31, in UTC. After it a user who never had a factor needs a passcode or a link for a first password.'}
+        outside_methods: {type: [integer, 'null'], title: 'Methods that a reset or unlock needs outside', description: '2 or more. A passkey alone is enough if it is enough inside.'}
+        inside_only_tasks: {type: array, items: {enum: [forgot-password, unlock-account, manage-passwords, register, manage-profile, use-passcode, notifications, custom]}, title: 'Tasks that are closed outside'}
+        verify_by_number: {type: boolean, title: 'Operators can verify a caller by a number', description: 'The caller enters it on the Self-Service site and passes one of their methods. This requires caller verification.'}
+        approvers: {type: array, items: {enum: [staff, manager]}, title: 'Who approves a verification in another way', description: 'One approval is enough. If nobody is named, none is needed.'}
+        send_passcodes: {type: boolean, title: 'Email helpdesk passcodes instead of showing them', description: 'The passcode goes to an address that the password alone cannot change. A user without one gets no passcode.'}
+        passcode_delay: {$ref: '#/components/schemas/Span', title: 'Delay of a helpdesk passcode', description: 'It works only after this time, so that the user can object. 1 minute to 72 hours, or 0 for no delay.'}
+        objection_link: {type: boolean, title: 'Notices have the link “This was not me”', description: 'With it the user locks their self-service for a day and alerts the administrators.'}
+        limit_links: {type: boolean, title: 'Limit links for a first password', description: 'An account gets at most three links a day, and its own mailbox is told of each.'}
         exclude_protected: {type: boolean, title: 'Exclude accounts that the domain protects', description: 'These are members of Domain Admins and similar groups, accounts with adminCount 1, and members of the protected groups of the connection.'}
     Notices:
       description: 'Who gets a mail when a workflow has ended. The setting of a workflow replaces that of its policy.'
@@ -3479,6 +3589,7 @@ components:
         source_limit: {$ref: '#/components/schemas/Lockout'}
         session: {$ref: '#/components/schemas/Span', title: 'Self-service session timeout', description: 'From the user''s first step to the last.'}
         mirror: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/MirrorSettings'}]}
+        inside_networks: {type: array, items: {type: string}, title: 'Inside networks', description: 'Such as 10.0.0.0/8. Other addresses and all visitors of a DMZ node are outside. Without a list, only the latter are. Nodes must see the addresses of visitors, not that of a load balancer.'}
         monitors: {type: array, items: {type: string, description: An address or a network.}, title: 'Monitors', description: 'Addresses or networks that may read /status and /metrics without a token. The node''s own host and the nodes of the realm always may.'}
         logging: {type: array, items: {type: string, description: 'Such as `raft=debug` or `3:sites=trace`.'}, title: 'Log levels', description: '[NODE:][COMPONENT=]LEVEL, such as debug, raft=trace or 3:sites=debug. The last one that matches applies.'}
         certificate_life: {$ref: '#/components/schemas/Span', title: 'Node certificate lifetime', description: 'Applies to new certificates. Each node renews its certificate after about two thirds of this time.'}
@@ -3824,6 +3935,8 @@ components:
         passkeys: {type: boolean, title: 'Sign-in with a passkey alone'}
         fresh_for: {$ref: '#/components/schemas/Span', title: 'Require reauthentication after', description: 'After this time an administrator must sign in again before they change roles, tokens, nodes or sign-ins, or start bulk tasks. At most an hour.'}
         bulk_approval: {type: boolean, title: 'A second administrator approves each bulk task', description: 'Two-person approval for the tasks of full administrators on the After a breach page. Tasks of responders always need an approval.'}
+        passcode_needs_password: {type: boolean, title: 'A passcode for staff works only after their password', description: 'For roles that need a second factor. It then lasts at most an hour, and the Self-Service site refuses it.'}
+        max_token_days: {type: [integer, 'null'], minimum: 1, maximum: 3650, title: 'Maximum lifetime of new API tokens, in days', description: '1 to 3650. A token that is created without a lifetime gets this one. Existing tokens keep theirs.'}
         first_factor_needs_passcode: {type: boolean, title: 'The first factor of these roles needs a passcode', description: 'Otherwise a stolen password is enough to register one on the Self-Service site. It has no effect alone: also choose the roles that need a second factor, and that factor.'}
     WebhookUrl: {type: string, maxLength: 1000, examples: ['https://siem.corp.example/in'], description: 'Over http:// only an address of the node''s own host. `syslog+tls://HOST:PORT` names a syslog server, whose secret is empty. From feature level 7 a caller without the scope `config` reads `/(kept)` instead of path and query, which may contain a token. If you send `/(kept)`, the stored path and query stay.'}
     RecordFormat: {enum: [native, flat, ocsf-1.8, cef], default: native, description: 'Any other than `native` needs feature level 7. Over HTTP, `ocsf-1.8` comes as a JSON array and `cef` as lines of text.'}
@@ -4588,7 +4701,7 @@ components:
       additionalProperties: false
       required: [workflow, name]
       properties:
-        workflow: {type: string, description: 'As in the address of its first page: forgot-password, unlock-account, change-password, register, manage-profile, use-passcode, my-notifications, or the id of a custom workflow.'}
+        workflow: {type: string, description: 'As in the address of its first page: forgot-password, unlock-account, change-password, register, manage-profile, use-passcode, my-notifications, approve (for a manager), or the id of a custom workflow.'}
         name: {type: string, minLength: 1, description: 'The user name, as the user types it at the site.'}
         domain: {type: [string, 'null'], description: 'The domain that was chosen, where people are offered a list.'}
         computer: {type: [string, 'null'], description: 'Offline reset: the name that the computer shows.'}
@@ -4634,7 +4747,7 @@ components:
       additionalProperties: false
       required: [kind, title, text, fields]
       properties:
-        kind: {enum: [AuthenticateWithPassword, AuthenticateWithQuestions, EditProfile, ResetPassword, ChangePassword, UnlockAccount, EnableAccount, AuthenticateWithPasscode, AcceptAgreement, Captcha, AuthenticationMethods, AuthenticateWithMailCode, SubscribeToNotifications, RegisterPrivateAddress, Custom, AuthenticateWithFactor, RegisterMethods], description: The activity.}
+        kind: {enum: [AuthenticateWithPassword, AuthenticateWithQuestions, EditProfile, ResetPassword, ChangePassword, UnlockAccount, EnableAccount, AuthenticateWithPasscode, AcceptAgreement, Captcha, AuthenticationMethods, AuthenticateWithMailCode, SubscribeToNotifications, RegisterPrivateAddress, Custom, AuthenticateWithFactor, RegisterMethods, DecideApproval], description: The activity.}
         title: {type: string}
         text: {type: array, items: {type: string}, description: 'What the person is to know and to do, by paragraphs.'}
         fields: {type: array, items: {$ref: '#/components/schemas/StepField'}, description: 'Leave out to send the step without fields.'}
@@ -4731,12 +4844,29 @@ components:
         person: {$ref: '#/components/schemas/SeenPerson'}
         day: {type: [integer, 'null'], description: 'As it came with the questions, which others are drawn for at midnight.'}
         answers: {type: object, additionalProperties: {type: string}, description: 'What the caller said, by the name of the question.'}
+        by_number: {type: boolean, description: 'Where `caller.by_number` is true: creates `caller.number`. Ask for the person again until the caller is verified; there is no `proof`.'}
         knows: {type: [boolean, 'null'], description: 'Whether the caller knows the answers that were shown; goes with the `proof` of that answer.'}
         method: {type: [string, 'null'], description: 'One of `caller.methods`. The answer has its first `step` and a `run`.'}
         run: {type: [string, 'null'], description: 'From the last answer or problem, with `fields`. It is valid for ten minutes.'}
         fields: {type: object, additionalProperties: {type: string}, description: 'The values of the step, by the name of the field.'}
         reason: {type: [string, 'null'], description: 'Where `caller.another_way` is true: how the operator verified the caller, in 5 to 300 characters, for the audit.'}
+        tasks: {type: array, items: {$ref: '#/components/schemas/HelpdeskTask'}, description: 'With `reason`: those of `caller.approvable_tasks` that a second person is asked to approve. Ask for the person again until the caller is verified; there is no `proof`.'}
+        withdraw: {type: [string, 'null'], description: 'The id of `caller.approval`, to end it.'}
       examples: [{session: x8K2vQ, person: {name: 'EXAMPLE\alice', guid: 01010101-0101-0101-0101-010101010101}, day: 20717, answers: {answer-0: Stavoren}}]
+    ApprovalsRequest:
+      type: object
+      additionalProperties: false
+      required: [session]
+      properties:
+        session: {type: string}
+        decide: {type: [object, 'null'], additionalProperties: false, required: [id, decision], properties: {id: {$ref: '#/components/schemas/Id'}, decision: {enum: [approve, deny]}}}
+      examples: [{session: x8K2vQ}]
+    ApprovalList:
+      type: object
+      additionalProperties: false
+      required: [requests]
+      properties:
+        requests: {type: array, items: {type: object, additionalProperties: false, required: [id, name, display_name, operator, reason, tasks, until], properties: {id: {$ref: '#/components/schemas/Id'}, name: {type: string}, display_name: {type: string}, operator: {type: string}, reason: {type: string}, tasks: {type: array, items: {$ref: '#/components/schemas/HelpdeskTask'}}, until: {$ref: '#/components/schemas/Time'}}}}
     TaskAsked:
       type: object
       additionalProperties: false
@@ -4790,6 +4920,16 @@ components:
         attempts: {type: integer, minimum: 0, description: Wrong ones that count.}
         credentials: {type: array, items: {$ref: '#/components/schemas/UserCredential'}}
         passcode_until: {$ref: '#/components/schemas/TimeOrNone'}
+        passcode_from: {$ref: '#/components/schemas/Time', description: 'When the passcode begins to work, if the policy delays it.'}
+        objection:
+          type: object
+          description: Present for seven days after the user has reported "This was not me".
+          required: [at, notified_at, locked_until, credentials]
+          properties:
+            at: {$ref: '#/components/schemas/Time'}
+            notified_at: {$ref: '#/components/schemas/Time'}
+            locked_until: {$ref: '#/components/schemas/TimeOrNone'}
+            credentials: {type: array, items: {$ref: '#/components/schemas/Id'}, description: Those added from an hour before the notice until the objection.}
         account: {type: object, additionalProperties: false, required: [locked, disabled, expired, must_change_password], properties: {locked: {type: boolean}, disabled: {type: boolean}, expired: {type: boolean}, must_change_password: {type: boolean}}}
         is_staff: {type: boolean, description: 'Whether the user is in a group of administrators or operators. Operators can then unlock self-service for them, and do nothing else. The same limit holds for a protected account.'}
         caller: {$ref: '#/components/schemas/CallerCheck'}
@@ -4819,9 +4959,14 @@ components:
       additionalProperties: false
       required: [state]
       properties:
-        state: {enum: [not-asked, verified, to-verify, to-compare, shown, locked, impossible, to-choose], description: '`to-choose`: there are no questions to ask, but `methods` or `another_way`.'}
+        state: {enum: [not-asked, verified, to-verify, to-compare, shown, locked, impossible, to-choose], description: '`to-choose`: there are no questions to ask, but `methods`, `by_number` or `another_way`.'}
         methods: {type: array, minItems: 1, items: {type: object, additionalProperties: false, required: [method, label], properties: {method: {type: string}, label: {type: string}}}, description: The methods that can verify this caller now.}
+        by_number: {type: boolean, description: The operator may ask for a number.}
+        number: {type: string, description: 'What the caller enters on the Self-Service site, within ten minutes.'}
+        in_browser: {type: boolean, description: 'The caller is verified by a number. Only their browser gets a password or passcode, and `fields.new` is refused.'}
         another_way: {type: boolean, description: The operator may verify the caller in another way.}
+        approvable_tasks: {type: array, items: {$ref: '#/components/schemas/HelpdeskTask'}, description: Present if another way needs a second person.}
+        approval: {type: object, additionalProperties: false, required: [id, state, tasks, until], properties: {id: {$ref: '#/components/schemas/Id'}, state: {enum: [pending, approved, denied]}, tasks: {type: array, items: {$ref: '#/components/schemas/HelpdeskTask'}}, until: {$ref: '#/components/schemas/Time'}, manager: {type: string}}, description: 'The request of this operator, with the tasks that are not used yet.'}
         until: {$ref: '#/components/schemas/Time'}
         day: {type: integer}
         questions: {type: array, items: {type: object, additionalProperties: false, required: [name, label], properties: {name: {type: string}, label: {type: string}, characters: {type: array, minItems: 1, items: {type: integer, minimum: 1}, description: 'Only these characters of the answer, counted from 1 without its spaces.'}}}}
@@ -4838,7 +4983,7 @@ components:
         steps: {type: array, minItems: 1, items: {type: object, additionalProperties: false, required: [task, end, text], properties: {task: {$ref: '#/components/schemas/HelpdeskTask'}, end: {enum: [done, nothing-to-do, stopped, not-begun]}, text: {type: string}}}, description: The tasks of a workflow.}
         password: {type: string, description: 'A generated password. It is returned only this once.'}
         response: {type: string, description: 'Offline reset: what the caller types at the computer.'}
-        passcode: {type: object, additionalProperties: false, required: [text, until], properties: {text: {type: string, examples: [01ZA4-56789]}, until: {$ref: '#/components/schemas/Time'}}, description: 'Returned only this once.'}
+        passcode: {type: object, additionalProperties: false, required: [text, until], properties: {text: {type: string, examples: [01ZA4-56789]}, until: {$ref: '#/components/schemas/Time'}}, description: 'Returned only this once. Absent if the policy emails passcodes.'}
         proof: {$ref: '#/components/schemas/Carried'}
         step: {$ref: '#/components/schemas/Step'}
         run: {$ref: '#/components/schemas/Carried'}

@@ -3,8 +3,8 @@
 use super::{
     ApiAccess, ApiRoute, ApiState, audit, backup, backup_schedule, config, connected_systems, connection,
     directory, drills, factors, first_password, helpdesk, history, history_store, join, keys, labels, mail,
-    methods, nodes, offline, openapi, passwords, profiles, reports, rights, runs, scripts, selftest, setup,
-    sign_out, status, tasks, tokens, upgrade, users, webhooks, workflows,
+    methods, nodes, offline, openapi, passwords, profiles, reports, rights, runs, safeguards, scripts,
+    selftest, setup, sign_out, status, tasks, tokens, upgrade, users, webhooks, workflows,
 };
 use axum::routing::{self, MethodRouter};
 use http::Method;
@@ -55,6 +55,12 @@ pub const ROUTES: &[ApiRoute] = &[
     }),
     route(Method::POST, "/api/v1/config/changes", CONFIG_SCOPE, CONFIG_BODY_LIMIT, || {
         routing::post(config::submit_change)
+    }),
+    route(Method::GET, "/api/v1/safeguards", READ_SCOPE, DEFAULT_BODY_LIMIT, || {
+        routing::get(safeguards::list_safeguards)
+    }),
+    route(Method::POST, "/api/v1/safeguards", CONFIG_SCOPE, DEFAULT_BODY_LIMIT, || {
+        routing::post(safeguards::turn_on)
     }),
     route(Method::GET, "/api/v1/config/revisions", CONFIG_SCOPE, DEFAULT_BODY_LIMIT, || {
         routing::get(history::list_revisions)
@@ -315,6 +321,9 @@ pub const ROUTES: &[ApiRoute] = &[
     }),
     route(Method::POST, "/api/v1/helpdesk/withdraw-passcode", HELPDESK_SCOPE, DEFAULT_BODY_LIMIT, || {
         routing::post(helpdesk::withdraw_passcode)
+    }),
+    route(Method::POST, "/api/v1/helpdesk/approvals", HELPDESK_SCOPE, DEFAULT_BODY_LIMIT, || {
+        routing::post(helpdesk::review_approvals)
     }),
     route(Method::POST, "/api/v1/helpdesk/task", HELPDESK_SCOPE, DEFAULT_BODY_LIMIT, || {
         routing::post(helpdesk::run_task)

@@ -4,6 +4,7 @@ use super::operator::OperatorRequest;
 use crate::extract::computer::{ComputerParams, OfflineFields};
 use crate::extract::{CsrfCheckedForm, cookies};
 use crate::page_error::{self, PageError};
+use crate::view::see_other;
 use crate::view::{PageLayout, form_status, render_with_status};
 use askama::Template;
 use askama::filters::HtmlSafe;
@@ -28,6 +29,7 @@ use passquorum_sites_engine::helpdesk::{
     user_path,
 };
 use passquorum_sites_engine::locale::{Message, MessageKey, text};
+use passquorum_sites_engine::methods::calls::NUMBER_FIELD;
 use passquorum_sites_engine::visitor::FormData;
 use passquorum_sites_engine::visitor::step_form::StepForm;
 use std::sync::Arc;
@@ -146,6 +148,9 @@ pub(super) async fn verify_caller(
     CsrfCheckedForm(form): CsrfCheckedForm,
 ) -> Result<Response, PageError> {
     let (user, mut report) = question_verification::verify(&context, &form).await?;
+    if form.text(NUMBER_FIELD).is_some() {
+        return Ok(see_other(&format!("{HOME_PATH}call/{}", user_path::encode(&user.record.user)), None));
+    }
     let Some(CallerPrompt { form, run }) = report.prompt.take() else {
         return render_user_page(&context, user, report).await;
     };

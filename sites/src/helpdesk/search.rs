@@ -10,6 +10,7 @@ use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
 use http::StatusCode;
+use passquorum_domain::policy::safeguards::ApproverKind;
 use passquorum_domain::state::audit::Site;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_sites_engine::error::AppError;
@@ -24,6 +25,8 @@ use passquorum_sites_engine::locale::MessageKey;
 #[template(path = "helpdesk/start.html")]
 struct HelpdeskSearchPage {
     page: PageLayout,
+    /// Whether operators approve requests under any policy.
+    has_approvals: bool,
     name: String,
     /// Why the page shows no user.
     empty_reason: Option<MessageKey>,
@@ -45,6 +48,12 @@ impl HelpdeskSearchPage {
             .with_reload_url(HOME_PATH.to_owned());
         Ok(Self {
             page,
+            has_approvals: context.app.ports.local_config().is_some_and(|config| {
+                config
+                    .policies
+                    .iter()
+                    .any(|policy| policy.safeguards.approvers.contains(&ApproverKind::Staff))
+            }),
             name: name.to_owned(),
             empty_reason,
             users: Vec::new(),

@@ -1,6 +1,7 @@
 //! The start page. It has three tiles: reset or unlock, change the password, and the user's methods. Workflows that administrators
 //! added get tiles too, and the other built-in ones are links below.
 
+use super::call;
 use super::{SiteContext, TASK_SLUGS};
 use crate::extract::RequestContext;
 use crate::extract::computer::ComputerParams;
@@ -106,6 +107,11 @@ pub(super) async fn show_home(
     let custom = custom
         .filter(|workflow| workflow.enabled && !workflow.hidden && workflow.kind == WorkflowKind::Custom);
     tiles.extend(custom.map(|workflow| (Icon::STEPS, link(workflow, &workflow.id.to_string()))));
+
+    if call::require_offer(&context).is_ok() {
+        let url = format!("{}call", page.home_path());
+        other_tasks.push(TaskLink { url, name: page.t("call-title"), description: page.t("call-lead") });
+    }
 
     let is_offline_enabled = config.as_ref().is_some_and(|config| config.general.offline_domain().is_some());
     if is_offline_enabled && !page.is_logon_screen() && policies().any(ManagementPolicy::allows_offline_reset)

@@ -43,11 +43,11 @@ pub(super) struct IdentifyPage {
 #[derive(Default)]
 pub(super) struct IdentifyFields {
     /// The label of the name's field, if users identify themselves by another attribute.
-    label: Option<String>,
+    pub(super) label: Option<String>,
     /// The domains to choose from, each with whether it is selected. Empty if there is no choice.
-    domains: Vec<(String, bool)>,
+    pub(super) domains: Vec<(String, bool)>,
     /// Whether visitors may search for their own account.
-    can_search: bool,
+    pub(super) can_search: bool,
 }
 
 impl IdentifyFields {

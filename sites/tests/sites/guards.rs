@@ -5,6 +5,7 @@
 mod changes;
 mod missing_groups;
 mod operators;
+mod passcodes;
 mod policy_audit;
 mod revocation;
 mod standing;

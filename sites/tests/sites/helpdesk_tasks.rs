@@ -2,9 +2,12 @@
 
 #![expect(clippy::unwrap_used, clippy::indexing_slicing, reason = "what a test reads must be there")]
 
+pub(crate) mod approval;
 pub(crate) mod by_method;
+pub(crate) mod by_number;
 mod kept;
 mod lost_method;
+mod objection;
 mod read_back;
 mod verification;
 pub(crate) mod workflow;
@@ -274,6 +277,7 @@ async fn each_form_is_carried_out_once_on_whatever_node_and_the_audit_names_oper
         "sign-out",
         "find",
         "verify",
+        "approvals",
         "answers",
         "workflow",
         "workflow/run",

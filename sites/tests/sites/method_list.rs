@@ -9,6 +9,7 @@ mod lost_factors;
 mod migration;
 mod reviews;
 mod round_trips;
+mod safeguards;
 mod verdicts;
 
 use crate::browser::{Browser, Page, STEP, start};

@@ -135,6 +135,10 @@ impl Directory for ReadOnlyDirectory {
         self.read(self.inner.search_users(query, attributes, limit)).await
     }
 
+    async fn read_manager(&self, user: &UserRef) -> Result<Option<UserRecord>> {
+        self.read(self.inner.read_manager(user)).await
+    }
+
     async fn read_user(&self, user: &UserRef) -> Result<UserRecord> {
         self.read(self.inner.read_user(user)).await
     }

@@ -90,6 +90,12 @@ named! {
         MethodRemoved = "method-removed",
         /// First password link (to a new employee).
         FirstPassword = "first-password",
+        /// To a user whose passcode is not shown to the operator.
+        PasscodeDelivery = "passcode-delivery",
+        /// To administrators: a user has reported "This was not me".
+        AdministratorObjection = "administrator-objection",
+        /// To the manager of the user whom it names.
+        ApprovalRequest = "approval-request",
     }
 }
 
@@ -120,6 +126,8 @@ named! {
         Link = "link",
         /// When the link begins to work, on the realm's clock.
         ValidFrom = "valid_from",
+        /// The link "This was not me". No text that administrators edit may have it.
+        ObjectionLink = "objection_link",
     }
 }
 
@@ -149,14 +157,19 @@ impl EmailTemplate {
             Self::TaskFailed | Self::AdministratorFailed => {
                 &[UserName, Account, Task, Time, Organisation, Site, Reason]
             }
+            Self::PasscodeDelivery => {
+                &[UserName, Account, Time, Organisation, Site, Code, EmailParameter::ValidFrom, Expires]
+            }
             Self::OneTimeCode => &[UserName, Account, Task, Time, Organisation, Site, Code],
             // The address may belong to anybody by mistake, so this email names no user.
             Self::AddressCode => &[Task, Time, Organisation, Site, Code],
+            Self::AdministratorObjection => &[Account, UserName, Time, Organisation, Site],
             Self::Test => &[Time, Organisation, Site],
             Self::RegistrationInvitation
             | Self::RegistrationReminder
             | Self::UpdateInvitation
             | Self::UpdateReminder => &[UserName, Account, Organisation, Site],
+            Self::ApprovalRequest => &[UserName, Account, Organisation, EmailParameter::Link, Expires],
             Self::PasswordExpiry => &[UserName, Account, Organisation, Site, Expires],
             Self::MethodAdded | Self::MethodRemoved => &[UserName, Account, Time, Organisation, Site, Method],
             Self::FirstPassword => {
@@ -165,11 +178,32 @@ impl EmailTemplate {
         }
     }
 
+    /// Whether it reports a new password, a passcode or a changed method to the user.
+    #[must_use]
+    pub fn allows_objection(self) -> bool {
+        matches!(
+            self,
+            Self::PasswordReset
+                | Self::PasswordChanged
+                | Self::HelpdeskReset
+                | Self::PasscodeAssigned
+                | Self::PasscodeDelivery
+                | Self::Registered
+                | Self::ProfileChanged
+                | Self::PrivateAddressChanged
+                | Self::MethodAdded
+                | Self::MethodRemoved
+        )
+    }
+
     /// The lowest feature level that knows it.
     pub(super) fn required_level(self) -> FeatureLevel {
         match self {
             Self::MethodAdded | Self::MethodRemoved => FeatureLevel::SEVENTH,
             Self::FirstPassword => FeatureLevel::EIGHTH,
+            Self::PasscodeDelivery | Self::AdministratorObjection | Self::ApprovalRequest => {
+                FeatureLevel::NINTH
+            }
             _ => FeatureLevel::START,
         }
     }
@@ -186,7 +220,8 @@ impl EmailParameters {
     /// Adds a value. It becomes one line without control characters, and is cut if it is very long.
     #[must_use]
     pub fn with(mut self, parameter: EmailParameter, value: &str) -> Self {
-        let max = if parameter == EmailParameter::Link { usize::MAX } else { MAX_VALUE_LEN };
+        let is_link = matches!(parameter, EmailParameter::Link | EmailParameter::ObjectionLink);
+        let max = if is_link { usize::MAX } else { MAX_VALUE_LEN };
         let plain = value.chars().take(max).map(|c| if is_control_or_break(c) { ' ' } else { c });
         self.0.insert(parameter, plain.collect());
         self
@@ -202,6 +237,11 @@ impl EmailParameters {
     #[must_use]
     pub fn with_formatted_times(&self, format_time: impl Fn(Timestamp) -> String) -> Self {
         self.1.iter().fold(self.clone(), |values, (parameter, at)| values.with(*parameter, &format_time(*at)))
+    }
+
+    #[must_use]
+    pub fn contains(&self, parameter: EmailParameter) -> bool {
+        self.0.contains_key(&parameter)
     }
 
     /// Whether the reason is that the task may or may not have taken effect.

@@ -178,6 +178,11 @@ pub trait Directory: Send + Sync {
         limit: u32,
     ) -> Result<Vec<UserCandidate>, DirectoryError>;
 
+    /// The user of this domain whom the attribute `manager` names, if it names exactly one.
+    async fn read_manager(&self, _: &UserRef) -> Result<Option<UserRecord>, DirectoryError> {
+        Ok(None)
+    }
+
     /// Reads a user again by `objectGUID`.
     async fn read_user(&self, user: &UserRef) -> Result<UserRecord, DirectoryError>;
 

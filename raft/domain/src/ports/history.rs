@@ -27,6 +27,14 @@ pub struct HistoryEntry {
     pub hash: ChainHash,
 }
 
+impl HistoryEntry {
+    /// Whether the actor is the user's manager, who has decided a request for approval.
+    #[must_use]
+    pub fn is_by_manager(&self) -> bool {
+        matches!((&self.actor, self.event.as_str()), (Actor::User(_), "caller.approve" | "caller.deny"))
+    }
+}
+
 /// The place of an entry in one store. Later entries have higher places.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub struct HistoryOffset(pub u64);

@@ -1,10 +1,12 @@
 //! The only code that changes the state. It is total and deterministic, and refuses by outcome, never by panic.
 
 mod access;
+mod approval;
 mod attempt;
 mod backups;
 mod bulk_task;
 mod ca_rotation;
+mod call;
 mod clocks;
 mod config;
 mod credential;
@@ -17,8 +19,10 @@ mod id_owner;
 mod keys;
 mod label;
 mod level;
+mod link_limit;
 mod method_attempt;
 mod node;
+mod objection;
 mod offline;
 mod passcode;
 mod password;
@@ -135,11 +139,13 @@ impl ApplyContext<'_> {
                 Ok(CommandEffect::Done)
             }
             Action::TakeBackAttempts { source, attempts } => self.refund_attempts(source, &attempts),
+            Action::Object(objection) => self.record_objection(*objection),
             Action::LiftLock(subject) => self.lift_lock(subject),
             Action::OpenTicket { ticket, subject, kind, node, life: lifetime } => {
                 self.open_ticket(ticket, subject, kind, node, lifetime)
             }
             Action::CloseTicket { ticket, result } => self.close_ticket(ticket, result),
+            Action::Call(subject, step) => self.apply_call_step(subject, step),
             Action::Sweep => self.sweep(),
             Action::PutLabel { key, value, condition } => self.put_label(key, value, condition),
             Action::RemoveLabel { key, condition } => self.remove_label(key, condition),
@@ -149,7 +155,9 @@ impl ApplyContext<'_> {
             Action::IssuePasscode { subject, secret, life: lifetime, password } => {
                 self.assign_passcode(subject, secret, lifetime, Some(password))
             }
+            Action::IssueHelpdeskPasscode(passcode) => self.issue_helpdesk_passcode(*passcode),
             Action::IssueFirstPasswordLink(link) => self.issue_first_password_link(*link),
+            Action::IssueLimitedLink(link) => self.issue_limited_link(*link),
             Action::WithdrawPasscode(subject) => {
                 self.withdraw_passcode(subject);
                 Ok(CommandEffect::Done)
@@ -208,6 +216,7 @@ impl ApplyContext<'_> {
             Action::RecordControllers { connection, status } => {
                 self.record_controllers(connection, status.map(|status| status.0))
             }
+            Action::Approval(change) => self.apply_approval_change(change),
             Action::Backup(change) => self.apply_backup_change(change),
             Action::Offline(change) => self.apply_offline_change(change),
             Action::BulkTask { id, step } => self.apply_bulk_step(id, step),
@@ -273,6 +282,7 @@ impl ApplyContext<'_> {
         record.hash = record.expected_hash();
         self.state.totals.audit_seq = seq;
         self.state.totals.audit_head = record.hash;
+        self.note_approver_cooldown(&record);
         self.state.audit.insert(seq, record);
         self.touch(CellKey::Audit(seq));
         if let Some(oldest) = seq.checked_sub(AUDIT_WINDOW)

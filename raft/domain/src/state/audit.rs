@@ -8,9 +8,11 @@ mod group;
 
 pub use flat::{EventOutcome, FlatRecord};
 
+use crate::authentication::call::CallEvent;
 use crate::authentication::credential::CredentialKind;
 use crate::authentication::exchange::ExchangeKind;
 use crate::email::EmailResult;
+use crate::state::approval::ApprovalEvent;
 use crate::state::backups::BackupEvent;
 use crate::state::ca_rotation::CaEvent;
 use crate::state::controllers::EnforcementStatus;
@@ -322,6 +324,12 @@ pub enum AuditEvent {
     NodePlaced(NodeId, PlacementChange),
     Backup(BackupEvent),
     CaRotation(CaEvent),
+    /// The link "This was not me" has locked the user's self-service.
+    Objected {
+        until: Timestamp,
+    },
+    Approval(ApprovalEvent),
+    Call(CallEvent),
 }
 
 /// What is done to many profiles.
@@ -382,7 +390,10 @@ impl AuditEvent {
             | Self::RadiusServerChanged { .. } => FeatureLevel::EIGHTH,
             Self::IdOwnersRecorded
             | Self::ClaimedStaffForgotten
+            | Self::Objected { .. }
             | Self::CaRotation(_)
+            | Self::Approval(_)
+            | Self::Call(_)
             | Self::NodePlaced(..)
             | Self::Backup(_)
             | Self::RollbackVoided

@@ -3,11 +3,13 @@
 mod restore;
 
 use super::{Realm, RealmCounters, RealmState, StoredOutcome};
+use crate::authentication::call::Call;
 use crate::authentication::credential::Credential;
 use crate::authentication::email_code::EmailCode;
 use crate::authentication::exchange::Exchange;
 use crate::authentication::lockout::{AttemptCounter, AttemptTarget};
 use crate::authentication::method_attempt::{FailureStreak, KnownBrowser, StreakKey, SuccessfulAttempts};
+use crate::authentication::objection::ObjectionRecord;
 use crate::authentication::passcode::Passcode;
 use crate::authentication::password_record::PasswordRecord;
 use crate::authentication::revocation::Revocation;
@@ -16,6 +18,7 @@ use crate::config::RealmConfig;
 use crate::directory::{DirectoryId, NamingRoot, ObjectGuid};
 use crate::email::QueuedEmail;
 use crate::policy::workflow::NotificationEvent;
+use crate::state::approval::Approval;
 use crate::state::audit::AuditRecord;
 use crate::state::backups::BackupState;
 use crate::state::bulk_task::BulkTask;
@@ -131,6 +134,10 @@ pub enum CellKey {
     Backups,
     /// The next CA and the former ones.
     Cas,
+    Objection(KeyedHash),
+    Approval(KeyedHash),
+    ApproverCooldown(KeyedHash),
+    Call(KeyedHash),
 }
 
 /// The content of one cell. [`RealmState::restore_cell`] loads it together with its key.
@@ -213,6 +220,10 @@ pub enum StateCell {
     Placement(JsonDocument<Placement>),
     Backups(JsonDocument<Arc<BackupState>>),
     Cas(RealmCas),
+    Objection(JsonDocument<ObjectionRecord>),
+    Approval(Approval),
+    ApproverCooldown(Timestamp),
+    Call(Call),
 }
 
 /// A cell's content does not belong to its key: stored data is damaged.
@@ -281,6 +292,10 @@ impl RealmState {
             .chain(self.successful_attempts.keys().copied().map(CellKey::RightAttempts))
             .chain(self.shared_ids.keys().copied().map(CellKey::SharedId))
             .chain(self.placements.keys().copied().map(CellKey::Placement))
+            .chain(self.calls.keys().copied().map(CellKey::Call))
+            .chain(self.approvals.keys().copied().map(CellKey::Approval))
+            .chain(self.approver_cooldowns.keys().copied().map(CellKey::ApproverCooldown))
+            .chain(self.objections.keys().copied().map(CellKey::Objection))
             .chain(self.claimed_staff.keys().copied().map(CellKey::ClaimedStaff))
     }
 
@@ -375,8 +390,16 @@ impl RealmState {
             CellKey::DefaultOwner => self.default_owner.map(StateCell::IdOwner),
             CellKey::IdOwner(key) => self.id_owners.get(key).copied().map(StateCell::IdOwner),
             CellKey::SharedId(key) => self.shared_ids.get(key).copied().map(StateCell::SharedId),
+            CellKey::Objection(user) => {
+                self.objections.get(user).copied().map(JsonDocument).map(StateCell::Objection)
+            }
             CellKey::ClaimedStaff(user) => {
                 self.claimed_staff.get(user).cloned().map(JsonDocument).map(StateCell::ClaimedStaff)
+            }
+            CellKey::Call(user) => self.calls.get(user).cloned().map(StateCell::Call),
+            CellKey::Approval(user) => self.approvals.get(user).cloned().map(StateCell::Approval),
+            CellKey::ApproverCooldown(user) => {
+                self.approver_cooldowns.get(user).copied().map(StateCell::ApproverCooldown)
             }
             CellKey::HadFactor(user) => self.had_factor.contains(user).then_some(StateCell::HadFactor),
             CellKey::Placement(id) => {

@@ -6,13 +6,15 @@ mod nodes;
 
 pub use nodes::{AdmitNode, CreateRealm, NewNode, NewWraps};
 
+use crate::authentication::call::CallStep;
 use crate::authentication::credential::{Credential, CredentialChange, CredentialUse, ResealedCredential};
 use crate::authentication::email_code::NewEmailCode;
 use crate::authentication::email_code::SealedEmail;
 use crate::authentication::exchange::ExchangeKind;
 use crate::authentication::lockout::AttemptTarget;
 use crate::authentication::method_attempt::{GuessableMethod, MethodAttempt};
-use crate::authentication::passcode::NewLink;
+use crate::authentication::objection::NewObjection;
+use crate::authentication::passcode::{HelpdeskPasscode, NewLink};
 use crate::authentication::password_record::LongPassword;
 use crate::authentication::revocation::PasswordDate;
 use crate::authentication::session::{CookieId, SessionId, StoredCookie};
@@ -20,6 +22,7 @@ use crate::config::ConfigChange;
 use crate::email::{EmailClaim, EmailDeliveryError, EmailResult};
 use crate::policy::scope::RoleScope;
 use crate::policy::workflow::NotificationEvent;
+use crate::state::approval::ApprovalChange;
 use crate::state::audit::{Actor, AuditEvent, Site};
 use crate::state::backups::BackupChange;
 use crate::state::bulk_task::BulkStep;
@@ -425,6 +428,12 @@ pub enum Action {
     PlaceNode(NodeId, PlacementChange),
     Backup(BackupChange),
     RotateCa(CaChange),
+    IssueHelpdeskPasscode(Box<HelpdeskPasscode>),
+    /// As `IssueFirstPasswordLink`, unless the account has had too many.
+    IssueLimitedLink(Box<NewLink>),
+    Object(Box<NewObjection>),
+    Approval(ApprovalChange),
+    Call(KeyedHash, CallStep),
 }
 
 impl Action {

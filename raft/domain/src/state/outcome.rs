@@ -93,6 +93,9 @@ pub enum Rejection {
     /// From feature level 8.
     #[error("the state of the realm has reached its maximum size")]
     RealmFull,
+    /// From feature level 9.
+    #[error("the helpdesk recently changed the approver's account, or they objected to a change")]
+    ApproverBarred,
 }
 
 impl Rejection {
@@ -111,6 +114,7 @@ impl Rejection {
             Self::TooOld => ErrorCode::UnknownOutcome,
             Self::KeysChanged => ErrorCode::KeysChanged,
             Self::KeyInUse { .. } => ErrorCode::KeyInUse,
+            Self::ApproverBarred => ErrorCode::Forbidden,
             Self::RealmFull => ErrorCode::RealmFull,
             Self::OutboxFull => ErrorCode::OutboxFull,
         }

@@ -57,6 +57,8 @@ uuid_id! {
     ExchangeId;
     /// A task for many users at once.
     BulkTaskId;
+    /// A request for a second person's approval.
+    ApprovalId;
 }
 
 impl EmailId {

@@ -21,6 +21,8 @@ mod names;
 #[cfg(test)]
 mod ninth_level;
 #[cfg(test)]
+mod objections;
+#[cfg(test)]
 mod outbox;
 #[cfg(test)]
 mod projection;

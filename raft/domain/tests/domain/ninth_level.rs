@@ -11,7 +11,7 @@ use passquorum_domain::types::ids::{NodeId, Revision};
 use passquorum_domain::types::time::Timestamp;
 use proptest::prelude::*;
 
-fn at_level_9(actions: Vec<Action>) -> Vec<Command> {
+pub(crate) fn at_level_9(actions: Vec<Action>) -> Vec<Command> {
     let raise = |from: u32| Action::RaiseLevel {
         from: from.into(),
         to: (from + 1).into(),

@@ -9,7 +9,7 @@ use crate::error::AppError;
 use crate::error::field_errors::FieldErrors;
 use crate::locale::{MessageKey, Texts, text};
 use crate::passwords::UserRules;
-use crate::run::{RunContext, StepResult, prepare_change};
+use crate::run::{RunContext, StepResult, prepare_change, proof_basis};
 use crate::visitor::FormData;
 use crate::visitor::step_form::StepForm;
 use async_trait::async_trait;
@@ -78,6 +78,7 @@ impl ActivityHandler for ChangePassword {
             return Ok(StepResult::retry(problems));
         }
         let user = context.require_user()?.clone();
+        proof_basis::check_no_objection(context)?;
         new_password::check_may_change(context).await?;
         let rules = new_password::load_rules(context).await?;
         let Some(accepted) =

@@ -19,6 +19,7 @@ use passquorum_domain::policy::workflow::PasscodeAuthentication;
 use passquorum_domain::state::command::Action;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::KeyedHash;
+use passquorum_domain::types::time::Timestamp;
 
 #[async_trait]
 impl ActivityHandler for PasscodeAuthentication {
@@ -97,6 +98,9 @@ impl ActivityHandler for PasscodeAuthentication {
             }
             proof_basis::verify_after_proof(context).await?;
             private_address::drop_after_passcode(context).await?;
+        } else if let Some(from) = find_delay_end(context, &secret) {
+            problems.add("passcode", MessageKey("passcode-not-yet").with("from", from));
+            return Ok(StepResult::retry(problems));
         }
         Ok(result)
     }
@@ -108,6 +112,15 @@ impl ActivityHandler for PasscodeAuthentication {
             state.passcode(context.subject(), ports.now()).is_some_and(|stored| stored.link.is_none());
         Ok((!has_passcode).then_some("The user currently has no passcode."))
     }
+}
+
+/// When the typed passcode begins to work, if it is right but early. Call it only after the attempt is counted.
+fn find_delay_end(context: &RunContext<'_>, secret: &KeyedHash) -> Option<Timestamp> {
+    let ports = &context.app.ports;
+    let now = ports.now();
+    let state = ports.consensus.local_state();
+    let stored = state.passcode(context.subject(), now)?;
+    stored.valid_from.filter(|from| now < *from && stored.matches(secret, *from))
 }
 
 /// Who has assigned the typed passcode, and the hash to spend. One that a new password has ended gets a hash that matches nothing.

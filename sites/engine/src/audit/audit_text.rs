@@ -187,6 +187,8 @@ pub fn describe_event(event: &AuditEvent) -> String {
             format!("Domain controller {controller} {enforcement}")
         }
         AuditEvent::KeyRetired(generation) => format!("Data key {generation} retired"),
+        AuditEvent::Call(event) => event.description().to_owned(),
+        AuditEvent::Approval(event) => event.description(),
         AuditEvent::CaRotation(event) => event.description(),
         AuditEvent::OfflineKeyMade(key) => format!("Key {key} for offline reset created"),
         AuditEvent::OfflineKeyRetired(key) => format!("Key {key} for offline reset retired"),
@@ -206,6 +208,10 @@ pub fn describe_event(event: &AuditEvent) -> String {
         AuditEvent::BulkTaskStopped(task) => format!("Bulk task {task} stopped"),
         AuditEvent::BulkTaskEnded { task, failed } => {
             format!("Bulk task {task} ended, {failed} users with a problem")
+        }
+        AuditEvent::Objected { until } => {
+            let until = crate::locale::text::format_utc(*until);
+            format!("Reported \"This was not me\"; self-service locked until {until}")
         }
         AuditEvent::SelfServiceLocked { until } => {
             format!("Self-service locked until {}", crate::locale::text::format_utc(*until))

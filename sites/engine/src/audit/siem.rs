@@ -196,8 +196,8 @@ impl SiemRecord {
         self.subject.as_deref().or(self.actor_id.as_deref().filter(|_| self.actor == ActorKind::User))
     }
 
-    fn is_failed_or_unknown(&self) -> bool {
-        matches!(self.outcome, EventOutcome::Failure | EventOutcome::Unknown)
+    fn is_warning(&self) -> bool {
+        self.event == "user.object" || matches!(self.outcome, EventOutcome::Failure | EventOutcome::Unknown)
     }
 }
 

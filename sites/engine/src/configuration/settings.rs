@@ -435,6 +435,7 @@ pub const ALL_SECTIONS: &[SettingsSection] = &[
                 factors::REAUTH_INTERVAL,
             ],
             &[factors::BULK_APPROVAL],
+            factors::STAFF_LIMITS,
         ],
     ),
     section(

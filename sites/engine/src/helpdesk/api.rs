@@ -4,13 +4,16 @@
 //! Invariants: a token alone allows nothing: the operator signs in as at the site, and the program keeps the session. Session and proofs
 //! about callers are sealed, expire, and are worthless with another token. No cookies are used here, so forms need no CSRF token.
 
+mod approvals;
 mod operator_sign_in;
 
 pub use super::person_json::{OutcomeJson, PersonJson};
+pub use approvals::{ApprovalsRequest, ApprovalsResponse, review_approvals};
 pub use operator_sign_in::{
     FactorRequest, SessionResponse, SignInRequest, SignInResponse, sign_in, submit_factor,
 };
 
+use super::approval_request;
 use super::lookup::NOT_SERVED;
 use super::operator::OperatorContext;
 use super::outcome::HelpdeskOutcome;
@@ -22,6 +25,7 @@ use crate::error::AppError;
 use crate::error::field_errors::FieldErrors;
 use crate::first_password::sending::{RECIPIENT_FIELD, VALID_FROM_FIELD};
 use crate::locale::Texts;
+use crate::methods::calls::NUMBER_FIELD;
 use crate::offline::{CHALLENGE_FIELD, COMPUTER_FIELD};
 use crate::self_service::refusal::ApiRefusal;
 use crate::staff::sign_in::lacks_helpdesk_factor;
@@ -86,6 +90,8 @@ pub struct VerifyCallerRequest {
     #[serde(default)]
     knows: Option<bool>,
     #[serde(default)]
+    by_number: bool,
+    #[serde(default)]
     method: Option<String>,
     #[serde(default)]
     run: Option<String>,
@@ -93,6 +99,10 @@ pub struct VerifyCallerRequest {
     fields: BTreeMap<String, String>,
     #[serde(default)]
     reason: Option<String>,
+    #[serde(default)]
+    tasks: Vec<HelpdeskTask>,
+    #[serde(default)]
+    withdraw: Option<String>,
 }
 
 /// A single task.
@@ -217,11 +227,27 @@ pub async fn verify_caller(
     visitor: &Visitor,
     request: VerifyCallerRequest,
 ) -> Result<OutcomeJson, ApiRefusal> {
-    let VerifyCallerRequest { session, person, day, answers, knows, method, run, fields, reason } = request;
-    let form = FormData::from(answers.into_iter().chain(fields).collect::<Vec<_>>())
+    let VerifyCallerRequest {
+        session,
+        person,
+        day,
+        answers,
+        knows,
+        by_number,
+        method,
+        run,
+        fields,
+        reason,
+        tasks,
+        withdraw,
+    } = request;
+    let tasks = tasks.into_iter().map(|task| (approval_request::task_field(task), "on".to_owned()));
+    let form = FormData::from(answers.into_iter().chain(fields).chain(tasks).collect::<Vec<_>>())
         .with_field(factor_verification::METHOD_FIELD, method)
         .with_field(factor_verification::RUN_FIELD, run)
         .with_field(manual_verification::REASON_FIELD, reason)
+        .with_field(NUMBER_FIELD, by_number.then(|| "on".to_owned()))
+        .with_field(approval_request::WITHDRAW_FIELD, withdraw)
         .with_field("day", day.map(|day| day.to_string()))
         .with_field("knows", knows.map(|knows| if knows { "yes" } else { "no" }.to_owned()));
     let (context, form) = open_session_with_user(app, visitor, &session, person, form).await?;

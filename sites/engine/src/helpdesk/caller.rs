@@ -95,7 +95,10 @@ impl VerificationProof {
                 proof_settings == settings && (1..=self.settings.questions).contains(&settings.questions)
             }
             VerificationMethod::Method(factor) => policy.caller_factors().any(|allowed| allowed == factor),
-            VerificationMethod::Another => allows_manual_verification(&policy.helpdesk, is_privileged),
+            VerificationMethod::Another => {
+                policy.safeguards.approvers.is_empty()
+                    && allows_manual_verification(&policy.helpdesk, is_privileged)
+            }
         };
         is_allowed && now < self.at.plus(settings.valid_for)
     }

@@ -1,6 +1,9 @@
 //! Finds a user for an operator, and checks before every task that the operator may do it.
 
+use super::approval_status::OwnApproval;
+use super::call_status::CallStatus;
 use super::caller::CallerProfile;
+use super::objection::ObjectionStatus;
 use super::operator::OperatorContext;
 use super::person_status::{DEFAULT_HISTORY_ROWS, PersonRegistration, PersonStatus, logon_name};
 use super::{caller, caller_dialogue};
@@ -171,8 +174,10 @@ async fn load_status(
         methods_off: (policy.safeguards.max_failures.into_iter())
             .flat_map(|max| state.disabled_methods(subject, AttemptOrigin::SelfService, max))
             .collect(),
+        objection: ObjectionStatus::read(state, subject, now),
         is_lock_imposed: counter.is_some_and(|counter| counter.admin_lock_end(now).is_some()),
         failures: counter.map_or(0, |counter| counter.failures),
+        passcode_from: passcode.and_then(|passcode| passcode.valid_from),
         passcode_until: passcode.filter(|passcode| passcode.link.is_none()).map(|passcode| passcode.until),
         link_validity: passcode.and_then(|passcode| Some((passcode.link?.from, passcode.until))),
         is_new: policy.first_password.enabled && NewAccount::check(ports, state, &record.user).await?.is_ok(),
@@ -181,6 +186,8 @@ async fn load_status(
         operator: logon_name(config, &operator.first.record),
         is_realm_operator,
         caller: caller::status(context, policy, subject, is_privileged, to_caller_profile(stored))?,
+        call: CallStatus::read(context, state, policy, subject)?,
+        approval: None,
         caller_methods: Vec::new(),
         credentials: credentials::list(ports, state, subject),
         rules: None,
@@ -188,7 +195,16 @@ async fn load_status(
         history,
         record: (**record).clone(),
     };
+    if let CallStatus::Confirmed { until, .. } = status.call {
+        status.caller = caller::CallerStatus::Verified(until);
+    }
     status.record.status = logon.status;
+    if status.offers_manual_verification() && status.needs_approval() {
+        status.approval = OwnApproval::find(context, state, subject, policy.id)?;
+    }
+    if let Some(approval) = status.approval.as_ref().filter(|approval| approval.is_approved()) {
+        status.caller = caller::CallerStatus::Verified(approval.until);
+    }
     status.caller_methods = caller_dialogue::available_methods(context, &status).await?;
     let workflows = policy.helpdesk.workflows.iter().map(|workflow| Some(workflow.id));
     let mut workflow_ids = std::iter::once(None).chain(workflows);

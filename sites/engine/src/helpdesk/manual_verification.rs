@@ -3,6 +3,7 @@
 //!
 //! Invariants: only where the policy allows it, and never for staff; the audit has the operator's reason before any task is done.
 
+use super::approval_request;
 use super::caller::VerificationMethod;
 use super::operator::OperatorContext;
 use super::outcome::{HelpdeskOutcome, TaskReport};
@@ -42,6 +43,9 @@ pub(super) async fn verify(
         );
         return Ok((user, TaskReport::rejected(ErrorCode::BadInput, problems)));
     };
+    if user.needs_approval() {
+        return Box::pin(approval_request::request(context, form, user, reason)).await;
+    }
     mark_verified(context, form, user, VerificationMethod::Another, Some(&reason)).await
 }
 

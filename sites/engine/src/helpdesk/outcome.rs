@@ -5,6 +5,7 @@ use super::person_status::PersonStatus;
 use crate::connected_systems::results::SystemReport;
 use crate::error::AppError;
 use crate::error::field_errors::FieldErrors;
+pub(super) use crate::locale::text::task_label as label;
 use crate::locale::{Message, MessageKey, Texts};
 use crate::offline::spelling::SpelledResponse;
 use crate::visitor::session::SealedCookie;
@@ -91,20 +92,6 @@ pub(super) fn join_sentences(sentences: impl IntoIterator<Item = Message>, texts
 pub struct AssignedPasscode {
     pub text: Zeroizing<String>,
     pub until: Timestamp,
-}
-
-pub(super) fn label(task: HelpdeskTask) -> MessageKey {
-    match task {
-        HelpdeskTask::UnlockProfile => MessageKey("lift-lock"),
-        HelpdeskTask::AssignPasscode => MessageKey("assign-passcode"),
-        HelpdeskTask::EnforceUpdate => MessageKey("enforce-update"),
-        HelpdeskTask::ResetPassword => MessageKey("reset-title"),
-        HelpdeskTask::ForceChange => MessageKey("force-change"),
-        HelpdeskTask::UnlockAccount => MessageKey("unlock-account"),
-        HelpdeskTask::EnableAccount => MessageKey("enable-account"),
-        HelpdeskTask::RemoveMethod => MessageKey("lost-method"),
-        HelpdeskTask::SendFirstPasswordLink => MessageKey("link-send"),
-    }
 }
 
 /// The result of a workflow.

@@ -1,8 +1,10 @@
 //! The status of a user as JSON for an operator's program. It holds what the Helpdesk page shows and no more, with texts in the operator's
 //! language.
 
+use super::approval_status::OwnApproval;
 use super::caller::{self, CallerStatus};
 use super::caller_dialogue::CallerPrompt;
+use super::objection::ObjectionStatus;
 use super::operator::OperatorContext;
 use super::outcome;
 use super::outcome::{AssignedPasscode, OneTimeSecrets, StepStatus, TaskReport};
@@ -40,7 +42,11 @@ pub struct PersonJson {
     methods_off: Vec<GuessableMethod>,
     passcode_until: Option<Timestamp>,
     #[serde(skip_serializing_if = "Option::is_none")]
+    passcode_from: Option<Timestamp>,
+    #[serde(skip_serializing_if = "Option::is_none")]
     first_password_link_until: Option<Timestamp>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    objection: Option<ObjectionStatus>,
     account: AccountStatus,
     is_staff: bool,
     caller: CallerJson,
@@ -66,7 +72,17 @@ struct CallerJson {
     #[serde(skip_serializing_if = "Vec::is_empty")]
     methods: Vec<MethodOption>,
     #[serde(skip_serializing_if = "std::ops::Not::not")]
+    by_number: bool,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    number: Option<String>,
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    in_browser: bool,
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
     another_way: bool,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    approvable_tasks: Option<Vec<HelpdeskTask>>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    approval: Option<OwnApproval>,
 }
 
 /// The state of the verification, with its questions.
@@ -237,12 +253,20 @@ impl PersonJson {
             locked_until: user.locked.as_ref().map(|(_, until)| *until),
             attempts: user.failures,
             passcode_until: user.passcode_until,
+            passcode_from: user.passcode_from,
+            objection: user.objection.clone(),
             account: user.record.status,
             is_staff: user.is_own_account || user.standing.is_staff(),
             caller: CallerJson {
                 check: VerificationJson::new(context, user),
                 methods: user.caller_methods.clone(),
+                by_number: user.offers_number(),
+                number: user.call_number().map(str::to_owned),
+                in_browser: user.is_verified_by_number(),
                 another_way: user.offers_manual_verification(),
+                approvable_tasks: (user.offers_manual_verification() && user.needs_approval())
+                    .then(|| user.approvable_tasks()),
+                approval: user.approval.clone(),
             },
             tasks,
             workflows,
@@ -279,7 +303,9 @@ impl VerificationJson {
                     .collect(),
             },
             CallerStatus::NoQuestions
-                if user.offers_manual_verification() || !user.caller_methods.is_empty() =>
+                if user.offers_manual_verification()
+                    || !user.caller_methods.is_empty()
+                    || user.offers_number() =>
             {
                 Self::ToChoose
             }

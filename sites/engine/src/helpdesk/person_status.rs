@@ -1,7 +1,10 @@
 //! The status of a user for the helpdesk: their account, their security questions, their lock, and what the operator may do for them.
 
+use super::approval_status::OwnApproval;
+use super::call_status::CallStatus;
 use super::caller;
 use super::caller::{CallerStatus, OperatorCallerPair};
+use super::objection::ObjectionStatus;
 use super::operator::OperatorContext;
 use crate::connected_systems::SystemAccount;
 use crate::notify;
@@ -57,8 +60,11 @@ pub struct PersonStatus {
     pub methods_off: Vec<GuessableMethod>,
     /// Whether an administrator has set the lock.
     pub is_lock_imposed: bool,
+    pub objection: Option<ObjectionStatus>,
     /// Wrong or undecided attempts that count towards a lock.
     pub failures: u32,
+    /// When a delayed passcode begins to work.
+    pub passcode_from: Option<Timestamp>,
     /// When an assigned passcode expires.
     pub passcode_until: Option<Timestamp>,
     /// When a link for a first password begins and ends to work.
@@ -73,6 +79,9 @@ pub struct PersonStatus {
     /// Whether the operator may help the users of all policies.
     pub(super) is_realm_operator: bool,
     pub caller: CallerStatus,
+    /// The operator's request, unless the caller is verified without it.
+    pub approval: Option<OwnApproval>,
+    pub(super) call: CallStatus,
     /// The methods that can verify the caller now.
     pub caller_methods: Vec<MethodOption>,
     pub credentials: Vec<CredentialSummary>,
@@ -155,7 +164,26 @@ impl PersonStatus {
     /// Whether the operator may do this task now, alone or within a workflow.
     pub fn authorize(&self, task: HelpdeskTask, workflow_id: Option<WorkflowId>) -> Result<(), AppError> {
         self.check_allowed(task, workflow_id)?;
+        if self
+            .approval
+            .as_ref()
+            .is_some_and(|approval| approval.is_approved() && !approval.tasks.contains(&task))
+        {
+            return forbidden(MessageKey("approval-not-covered"));
+        }
+        self.call.check_task(task)?;
         if self.caller.allows_tasks() { Ok(()) } else { forbidden(MessageKey("verify-first")) }
+    }
+
+    /// The credentials that were added between a notice and the user's objection to it.
+    pub fn disputed_credentials(&self) -> impl Iterator<Item = &CredentialSummary> {
+        self.credentials.iter().filter(|credential| {
+            self.objection.as_ref().is_some_and(|objection| objection.credentials.contains(&credential.id))
+        })
+    }
+
+    pub fn is_locked_by_objection(&self) -> bool {
+        self.objection.as_ref().is_some_and(|objection| objection.locked_until.is_some())
     }
 
     /// The label and the value of the page's line on registration.
@@ -183,11 +211,27 @@ impl PersonStatus {
             && caller::allows_manual_verification(&self.policy.helpdesk, self.is_privileged())
     }
 
+    /// Whether another way needs a second person.
+    pub fn needs_approval(&self) -> bool {
+        !self.policy.safeguards.approvers.is_empty()
+    }
+
+    pub fn is_approval_pending(&self) -> bool {
+        self.approval.as_ref().is_some_and(OwnApproval::is_pending)
+    }
+
+    /// Whether the operator acts on a second person's approval.
+    pub fn is_approved(&self) -> bool {
+        self.approval.as_ref().is_some_and(OwnApproval::is_approved)
+    }
+
     /// Whether only the lock keeps questions or methods from verifying the caller.
     pub fn is_blocked_by_lock(&self) -> bool {
         let has_method = match self.caller {
             CallerStatus::Unverified(_) => true,
-            CallerStatus::NoQuestions => self.policy.caller_factors().next().is_some(),
+            CallerStatus::NoQuestions => {
+                self.policy.caller_factors().next().is_some() || self.policy.verifies_by_number()
+            }
             CallerStatus::VerificationNotRequired
             | CallerStatus::Verified(_)
             | CallerStatus::AnswersRevealed(_) => false,

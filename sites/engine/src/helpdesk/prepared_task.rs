@@ -1,6 +1,8 @@
 //! One helpdesk task in two parts: the first reads all input from the form, the second does the task. So a workflow starts no task while
 //! its form has errors.
 
+use super::approval_request;
+use super::number_verification;
 use super::operator::OperatorContext;
 use super::outcome::{HelpdeskOutcome, OneTimeSecrets, TaskReport};
 use super::passcode::{self, PasscodeOptions};
@@ -23,10 +25,12 @@ pub enum PreparedTask {
     AssignPasscode(PasscodeOptions),
     EnforceUpdate,
     ResetPassword(Box<PreparedReset>),
+    /// The caller chooses the password in their own browser.
+    AllowPassword,
     ForceChange,
     UnlockAccount,
     EnableAccount,
-    RemoveMethod(Option<CredentialId>),
+    RemoveMethod(Vec<CredentialId>),
     SendLink(LinkOptions),
 }
 
@@ -41,8 +45,14 @@ impl PreparedTask {
     ) -> Result<Option<Self>, AppError> {
         Ok(Some(match task {
             HelpdeskTask::UnlockProfile => Self::UnlockProfile,
-            HelpdeskTask::AssignPasscode => Self::AssignPasscode(PasscodeOptions::from_form(form, user)?),
+            HelpdeskTask::AssignPasscode => {
+                Self::AssignPasscode(PasscodeOptions::from_form(context, form, user).await?)
+            }
             HelpdeskTask::EnforceUpdate => Self::EnforceUpdate,
+            HelpdeskTask::ResetPassword if user.is_verified_by_number() => {
+                number_verification::check_no_secret(form)?;
+                Self::AllowPassword
+            }
             HelpdeskTask::ResetPassword => {
                 let prepared_reset = PreparedReset::from_form(context, form, user, problems).await?;
                 return Ok(prepared_reset.map(Box::new).map(Self::ResetPassword));
@@ -50,7 +60,9 @@ impl PreparedTask {
             HelpdeskTask::ForceChange => Self::ForceChange,
             HelpdeskTask::UnlockAccount => Self::UnlockAccount,
             HelpdeskTask::EnableAccount => Self::EnableAccount,
-            HelpdeskTask::RemoveMethod => Self::RemoveMethod(remove_method::parse_credential_id(form, user)?),
+            HelpdeskTask::RemoveMethod => {
+                Self::RemoveMethod(remove_method::parse_credential_ids(form, user)?)
+            }
             HelpdeskTask::SendFirstPasswordLink => {
                 return Ok(link::parse_options(form, user, problems).map(Self::SendLink));
             }
@@ -65,6 +77,10 @@ impl PreparedTask {
     ) -> Result<Message, AppError> {
         match self {
             Self::UnlockProfile => tasks::lift_lock(submission).await,
+            Self::AllowPassword => number_verification::allow_password(submission).await,
+            Self::AssignPasscode(options) if submission.user.is_verified_by_number() => {
+                number_verification::assign_passcode(submission, options).await
+            }
             Self::AssignPasscode(options) => passcode::assign(submission, options, secrets).await,
             Self::EnforceUpdate => tasks::enforce_update(submission).await,
             Self::ResetPassword(prepared_reset) => {
@@ -73,7 +89,7 @@ impl PreparedTask {
             Self::ForceChange => tasks::force_change(submission, secrets).await,
             Self::UnlockAccount => tasks::unlock_account(submission, secrets).await,
             Self::EnableAccount => tasks::enable_account(submission, secrets).await,
-            Self::RemoveMethod(id) => remove_method::remove(submission, id).await,
+            Self::RemoveMethod(ids) => remove_method::remove(submission, &ids).await,
             Self::SendLink(options) => link::send(submission, options).await,
         }
     }
@@ -93,7 +109,9 @@ pub async fn run_task(context: &OperatorContext, form: &FormData, task: Helpdesk
     };
     let mut secrets = OneTimeSecrets::default();
     let submission = TaskSubmission { context, user: &user, form_id: form.text("once").unwrap_or("") };
-    let (notice, code) = match prepared.execute(&submission, &mut secrets).await {
+    let work = Box::pin(prepared.execute(&submission, &mut secrets));
+    let result = approval_request::use_for(context, &user, task, work).await;
+    let (notice, code) = match result {
         Ok(notice) => (notice, None),
         // Show the password all the same: it may be in force, and nobody else knows it.
         Err(error) if secrets.password.is_some() => (error.user_message(), Some(error.code)),

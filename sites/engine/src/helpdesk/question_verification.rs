@@ -7,10 +7,12 @@
 //! one operator, one user and one browser or program, and no longer than the policy says. The browser or program carries it, sealed, so
 //! that every node accepts it.
 
+use super::approval_request;
 use super::caller::{
     CallerChallenge, CallerStatus, OperatorCallerPair, QUESTION_ROTATION_INTERVAL, VerificationMethod,
     answer_characters,
 };
+use super::number_verification;
 use super::operator::OperatorContext;
 use super::outcome::{HelpdeskOutcome, TaskReport};
 use super::person_status::{PersonStatus, caller_pair};
@@ -20,6 +22,7 @@ use crate::attempt::{AttemptIds, Claimant, CountedAttempt, UncountedAttempt};
 use crate::error::AppError;
 use crate::error::field_errors::FieldErrors;
 use crate::locale::text;
+use crate::methods::calls::NUMBER_FIELD;
 use crate::visitor::FormData;
 use crate::visitor::session::SealedCookie;
 use passquorum_domain::authentication::method_attempt::GuessableMethod;
@@ -46,8 +49,12 @@ pub async fn verify(context: &OperatorContext, form: &FormData) -> HelpdeskOutco
         factor_verification::submit_step(context, form, user, sealed).await
     } else if let Some(method) = form.text(factor_verification::METHOD_FIELD) {
         factor_verification::begin(context, user, method).await
+    } else if form.text(NUMBER_FIELD).is_some() {
+        number_verification::begin(context, form, user).await
     } else if let Some(reason) = form.text(manual_verification::REASON_FIELD) {
         manual_verification::verify(context, form, user, reason).await
+    } else if let Some(id) = form.text(approval_request::WITHDRAW_FIELD) {
+        approval_request::withdraw(context, form, user, id).await
     } else {
         verify_answers(context, form, user).await
     }

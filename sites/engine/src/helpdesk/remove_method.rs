@@ -1,4 +1,4 @@
-//! *Remove method*: removes one credential of a user, such as the app on a lost phone. A repeated form finds it gone.
+//! *Remove method*: removes credentials of a user, such as the app on a lost phone. A repeated form finds them gone.
 
 use super::person_status::PersonStatus;
 use super::tasks::TaskSubmission;
@@ -16,26 +16,25 @@ impl PersonStatus {
     }
 }
 
-/// The credential that the form names. A workflow names none for a user who has none.
-pub(super) fn parse_credential_id(
+/// The credential that the form names, or all that the user disputes. A workflow names none for a user who has none.
+pub(super) fn parse_credential_ids(
     form: &FormData,
     user: &PersonStatus,
-) -> Result<Option<CredentialId>, AppError> {
-    match form.text("credential").and_then(|id| id.parse().ok()) {
+) -> Result<Vec<CredentialId>, AppError> {
+    if form.text("credential") == Some("disputed") {
+        return Ok(user.disputed_credentials().map(|credential| credential.id).collect());
+    }
+    match form.text("credential").and_then(|id| id.parse::<CredentialId>().ok()) {
         None if !user.credentials.is_empty() => Err(AppError::bad_input(MessageKey("lost-method-choose"))),
-        id => Ok(id),
+        id => Ok(id.into_iter().collect()),
     }
 }
 
 pub(super) async fn remove(
     submission: &TaskSubmission<'_>,
-    id: Option<CredentialId>,
+    ids: &[CredentialId],
 ) -> Result<Message, AppError> {
     let TaskSubmission { context, user, .. } = submission;
-    let not_found = MessageKey("lost-method-gone");
-    let Some(credential) = user.credentials.iter().find(|credential| Some(credential.id) == id) else {
-        return Ok(not_found.into());
-    };
     let owner = CredentialOwner {
         user: &user.record.user,
         subject: user.subject,
@@ -44,12 +43,17 @@ pub(super) async fn remove(
     };
     let ports = &context.app.ports;
     let note = context.audit_note(user);
-    let is_removed =
-        credential_changes::remove_and_notify(ports, &context.permit()?, &owner, credential, &note).await?;
-    let removed = if user.is_last_credential(credential) {
-        MessageKey("lost-method-removed-last")
-    } else {
-        MessageKey("lost-method-removed")
-    };
-    Ok(if is_removed { removed } else { not_found }.into())
+    let mut removed = Vec::new();
+    for credential in user.credentials.iter().filter(|credential| ids.contains(&credential.id)) {
+        if credential_changes::remove_and_notify(ports, &context.permit()?, &owner, credential, &note).await?
+        {
+            removed.push(credential);
+        }
+    }
+    Ok(Message::from(match removed.as_slice() {
+        [] => MessageKey("lost-method-gone"),
+        [credential] if user.is_last_credential(credential) => MessageKey("lost-method-removed-last"),
+        [_] => MessageKey("lost-method-removed"),
+        _ => MessageKey("objection-removed"),
+    }))
 }

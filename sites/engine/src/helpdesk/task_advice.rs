@@ -12,6 +12,8 @@ impl PersonStatus {
         let task = match self.verdict.obstacle {
             Some(ResetObstacle::Disabled) => HelpdeskTask::EnableAccount,
             _ if self.record.status.locked => HelpdeskTask::UnlockAccount,
+            // Unlocking first would let an impostor use their methods.
+            _ if self.is_locked_by_objection() => return None,
             _ if self.any_lock_until.is_some() => HelpdeskTask::UnlockProfile,
             _ if self.is_new => HelpdeskTask::SendFirstPasswordLink,
             Some(ResetObstacle::NotRegistered | ResetObstacle::TooFewMethods) => HelpdeskTask::AssignPasscode,

@@ -4,6 +4,7 @@
 //! before each task its permission is checked again, and a task that would change nothing is skipped; the first failed task ends the
 //! workflow; a form is carried out once, and to its end even if the browser goes away.
 
+use super::approval_request;
 use super::intake_form;
 use super::operator::OperatorContext;
 use super::outcome::{
@@ -167,7 +168,10 @@ async fn run_tasks(
                     return Ok((StepStatus::NothingToDo, MessageKey("workflow-nothing").into()));
                 }
                 let submission = TaskSubmission { context, user: &user, form_id: &form_id };
-                prepared.execute(&submission, secrets).await.map(|message| (StepStatus::Done, message))
+                let work = Box::pin(prepared.execute(&submission, secrets));
+                approval_request::use_for(context, &user, task, work)
+                    .await
+                    .map(|message| (StepStatus::Done, message))
             };
             execution.await.unwrap_or_else(|error: AppError| {
                 let message = error.user_message();

@@ -27,6 +27,19 @@ fn subject_and_body(text: &EmailText) -> (String, String) {
     (text.subject.clone(), text.body.clone())
 }
 
+fn append_objection_link(body: &str, language: &Language) -> String {
+    let mut languages = language.fallback_chain().chain([Language::english()]);
+    let lead = languages.find_map(|language| {
+        BUILT_IN_CATALOGUES.text(language.as_str(), "objection-link").map(str::to_owned)
+    });
+    format!(
+        "{}\n\n{}\n{{{}}}\n",
+        body.trim_end(),
+        lead.unwrap_or_default(),
+        EmailParameter::ObjectionLink.name()
+    )
+}
+
 /// Why the built-in email is sent instead of this one.
 pub(super) fn defect(text: &EmailText) -> Option<String> {
     let mut parameters = text.template.parameters().iter();
@@ -76,6 +89,8 @@ pub fn render_email(
         Some((custom.or_else(offered)?, language))
     });
     let ((subject, body), language) = found.unwrap_or_default();
+    let has_link = template.allows_objection() && values.contains(EmailParameter::ObjectionLink);
+    let body = if has_link { append_objection_link(&body, &language) } else { body };
     let texts = Locales::built_in().for_realm(general).texts(&language);
     RenderedEmail::new(language, &subject, &body, &values.with_formatted_times(|at| texts.format_time(at)))
 }

@@ -2,12 +2,27 @@
 
 use crate::locale::{Message, MessageKey};
 use passquorum_domain::directory::AccountStatus;
+use passquorum_domain::policy::helpdesk::HelpdeskTask;
 use passquorum_domain::policy::qa::QaProfileError;
 use passquorum_domain::policy::workflow::NotificationEvent;
 use passquorum_domain::state::audit::Site;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::time::{Span, Timestamp};
 use passquorum_domain::types::utc;
+
+pub fn task_label(task: HelpdeskTask) -> MessageKey {
+    match task {
+        HelpdeskTask::UnlockProfile => MessageKey("lift-lock"),
+        HelpdeskTask::AssignPasscode => MessageKey("assign-passcode"),
+        HelpdeskTask::EnforceUpdate => MessageKey("enforce-update"),
+        HelpdeskTask::ResetPassword => MessageKey("reset-title"),
+        HelpdeskTask::ForceChange => MessageKey("force-change"),
+        HelpdeskTask::UnlockAccount => MessageKey("unlock-account"),
+        HelpdeskTask::EnableAccount => MessageKey("enable-account"),
+        HelpdeskTask::RemoveMethod => MessageKey("lost-method"),
+        HelpdeskTask::SendFirstPasswordLink => MessageKey("link-send"),
+    }
+}
 
 pub const NODE_HOLDS_NO_KEY: MessageKey = MessageKey("node-holds-no-key");
 pub const NOT_THIS_NODE: MessageKey = MessageKey("not-this-node");

@@ -6,7 +6,9 @@
 use super::credentials;
 use crate::error::AppError;
 use crate::locale::Locales;
-use crate::notify::{EmailDraft, email_address, preferred_language, seal_email_with_id, user_parameters};
+use crate::notify::{
+    EmailDraft, email_address, objection_link, preferred_language, seal_email_with_id, user_parameters,
+};
 use crate::ports::Ports;
 use crate::users;
 use passquorum_domain::authentication::credential::CredentialKind;
@@ -53,6 +55,7 @@ pub(super) async fn compose(
         .first_available(owner.language.into_iter().chain([&settings.language]));
     let values = user_parameters(ports, &record, task)
         .with(EmailParameter::Method, &texts.text(credentials::title(kind).0));
+    let values = objection_link::add(ports, owner.policy, owner.user, values);
     let to_user = email_address(&record)
         .filter(|_| notices.user)
         .map(|to| (to, EmailDraft { template: event, language: owner.language, values: &values }));

@@ -93,7 +93,7 @@ impl ResetVerdict {
         {
             Some(ResetObstacle::NoNotification)
         } else {
-            is_locked.then_some(ResetObstacle::Locked)
+            (is_locked || state.objection_lock_end(subject, now).is_some()).then_some(ResetObstacle::Locked)
         };
         if let Some(obstacle) = obstacle {
             return Ok(obstacle.into());

@@ -45,7 +45,10 @@ impl RunContext<'_> {
     }
 
     /// Tells a user whose password is not enough to register why that is so.
-    pub(crate) async fn explain_refused_registration(&self, mut page: StepForm) -> Result<StepForm, AppError> {
+    pub(crate) async fn explain_refused_registration(
+        &self,
+        mut page: StepForm,
+    ) -> Result<StepForm, AppError> {
         if self.is_first_registration_refused().await? {
             let safeguards = &self.policy()?.safeguards;
             let reason = if safeguards.allows_first_registration(Location::Inside, self.app.ports.now()) {
@@ -62,7 +65,9 @@ impl RunContext<'_> {
     pub(crate) async fn audit_refused_registration(&self) -> Result<(), AppError> {
         let registers = matches!(
             self.activity(),
-            Some(Activity::RegisterMethods(_) | Activity::EditProfile(_) | Activity::RegisterPrivateAddress(_))
+            Some(
+                Activity::RegisterMethods(_) | Activity::EditProfile(_) | Activity::RegisterPrivateAddress(_)
+            )
         );
         if registers && self.is_first_registration_refused().await? {
             self.audit_location_refusal("first registration by password refused").await?;

@@ -102,6 +102,9 @@ pub struct RunProgress {
     /// Whether one of these was a passkey.
     #[serde(default, rename = "key", skip_serializing_if = "std::ops::Not::not")]
     pub has_passkey: bool,
+    /// Whether the run began outside, where its policy needs more methods. It needs them wherever it continues.
+    #[serde(default, rename = "out", skip_serializing_if = "std::ops::Not::not")]
+    pub has_outside_rules: bool,
     /// The place in the present activity, if that has more than one page.
     #[serde(rename = "within", default, skip_serializing_if = "ActivityState::is_start")]
     pub activity_state: ActivityState,
@@ -129,6 +132,8 @@ pub struct RunProgress {
 pub enum ConsentPurpose {
     /// The user confirms that they have called the helpdesk.
     Call,
+    /// A manager decides a request for approval.
+    Approval,
 }
 
 /// The place of a run in an activity with more than one page.
@@ -216,6 +221,7 @@ impl RunProgress {
             must_update_questions: false,
             has_factor: false,
             has_passkey: false,
+            has_outside_rules: false,
             activity_state: ActivityState::default(),
             skipped: Vec::new(),
             values: RunValues::default(),

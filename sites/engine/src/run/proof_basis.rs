@@ -29,6 +29,7 @@ pub(crate) async fn verify_after_proof(context: &RunContext<'_>) -> Result<(), A
     if let Some(until) = run_config.user.admin_locked_until {
         return Err(AppError { until: Some(until), ..AppError::new(ErrorCode::Locked) });
     }
+    check_no_objection(context)?;
     let initial_mark = basis.map(|basis| basis.revocation).unwrap_or_default();
     if progress.consent == Some(ConsentPurpose::Call) {
         return consent::verify_call(context).await;
@@ -53,6 +54,17 @@ pub(crate) async fn verify_after_proof(context: &RunContext<'_>) -> Result<(), A
         Err(revoked_error())
     } else {
         Ok(())
+    }
+}
+
+/// Fails during the lock of an objection. A passcode passes it, so that somebody who reads the mailbox cannot keep the user out.
+pub(crate) fn check_no_objection(context: &RunContext<'_>) -> Result<(), AppError> {
+    let uses_passcode =
+        context.has_passcode() || matches!(context.activity(), Some(Activity::AuthenticateWithPasscode(_)));
+    match context.run_config.user.objection_locked_until.filter(|_| !uses_passcode) {
+        Some(until) => Err(AppError::new(ErrorCode::Forbidden)
+            .with_message(MessageKey("objection-locked").with("until", until))),
+        None => Ok(()),
     }
 }
 

@@ -1,6 +1,6 @@
 //! Chooses the page on which a user consents to something, after they have passed a method.
 
-use super::call;
+use super::{approval, call};
 use crate::error::AppError;
 use crate::run::{ConsentPurpose, RunContext, StepResult};
 use crate::visitor::FormData;
@@ -9,6 +9,7 @@ use crate::visitor::step_form::StepForm;
 pub(super) async fn show(context: &RunContext<'_>, purpose: ConsentPurpose) -> Result<StepForm, AppError> {
     match purpose {
         ConsentPurpose::Call => call::show(context).await,
+        ConsentPurpose::Approval => approval::show(context).await,
     }
 }
 
@@ -20,5 +21,6 @@ pub(super) async fn submit(
     context.standing().await?;
     match purpose {
         ConsentPurpose::Call => call::submit(context, form).await,
+        ConsentPurpose::Approval => approval::submit(context, form).await,
     }
 }

@@ -11,6 +11,7 @@ use super::{
     steps, systems,
 };
 use crate::app::App;
+use crate::approvals::{self, MANAGER_TASK};
 use crate::error::AppError;
 use crate::error::field_errors::{FieldErrors, RejectedForm};
 use crate::first_password;
@@ -107,6 +108,13 @@ impl SelfService for Engine {
         })
     }
 
+    async fn submit_objection(&self, visitor: &Visitor, form: FormData) -> Result<(), AppError> {
+        let texts = self.page_texts(&form);
+        self.check_csrf(visitor, &form).map_err(|error| error.localize(&texts))?;
+        let work = Box::pin(super::objection::submit(&self.0.ports, visitor, &form));
+        request_log::step(visitor.request_id(), "object", work).await.map_err(|error| error.localize(&texts))
+    }
+
     async fn end_run(&self, visitor: &Visitor, run: SealedRun) -> Result<(), AppError> {
         // A run that cannot be read has expired already.
         let Ok(progress) = self.open_run(visitor, &run).await else { return Ok(()) };
@@ -172,11 +180,23 @@ impl Engine {
         }
         let (search_result, name) = search::selected_user(&self.0, visitor.browser(), form)?.unzip();
         let requested = RequestedUser {
+            visitor,
             login_name: name.as_deref().or(form.text("name")).unwrap_or("").trim(),
             search_result,
             domain: form.text(DOMAIN_FIELD).filter(|domain| !domain.is_empty()),
             client_dc: form.text(CONTROLLER_FIELD).and_then(ClientController::parse),
         };
+        if form.text(MANAGER_TASK).is_some() {
+            let config = self.0.ports.current_config().await?;
+            approvals::ensure_managers_approve(&config)?;
+            let task = RequestedTask::Kind(WorkflowKind::ForgotPassword);
+            let start = Box::pin(begin_run(&self.0, visitor.origin(), task, &requested));
+            let mut progress = self.0.with_fixed_timing(start).await?;
+            progress.language = parse_language(form, LANGUAGE_FIELD);
+            let progress =
+                progress.for_consent(run::ConsentPurpose::Approval, self.page_texts(form).text("approvals"));
+            return self.seal_run(visitor, None, &progress).await;
+        }
         if let Some(number) = form.text(NUMBER_FIELD) {
             let texts = self.page_texts(form);
             let start = Box::pin(async {

@@ -1,6 +1,7 @@
 //! The workflow engine: computes the next step from the activities, the progress and the input.
 
 use super::admission::check_location;
+use super::consent;
 use super::systems;
 use crate::activity::{self, StepView};
 use crate::app::App;
@@ -27,6 +28,9 @@ pub(crate) async fn show(
     let context = RunContext::new(app, run_config, progress, visitor);
     check_location(&context).await?;
     proof_basis::verify(&context).await?;
+    if let Some(purpose) = progress.pending_consent() {
+        return consent::show(&context, purpose).await.map(StepView::Form);
+    }
     StepView::for_step(&context, require_activity(run_config, progress)?, form, texts).await
 }
 
@@ -55,6 +59,8 @@ pub(crate) async fn submit(
     }
     let submitted = if run_config.has_set_password && systems::resume_delivery(&context, form).await? {
         Ok(StepResult::changed())
+    } else if let Some(purpose) = progress.pending_consent() {
+        consent::submit(&context, purpose, form).await
     } else {
         activity::submit(&context, require_activity(run_config, progress)?, form).await
     };

@@ -90,6 +90,10 @@ impl<T: VoterTransport> SelfService for T {
         }
     }
 
+    async fn submit_objection(&self, visitor: &Visitor, form: FormData) -> Result<(), AppError> {
+        self.send(visitor, SelfServiceRequest::Object { form }).await.map(drop)
+    }
+
     async fn end_run(&self, visitor: &Visitor, run: SealedRun) -> Result<(), AppError> {
         self.send(visitor, SelfServiceRequest::End { run }).await.map(drop)
     }
@@ -129,6 +133,10 @@ pub async fn dispatch(
         }
         SelfServiceRequest::End { run } => {
             service.end_run(visitor, run).await?;
+            SelfServiceResponse::Ended
+        }
+        SelfServiceRequest::Object { form } => {
+            service.submit_objection(visitor, form).await?;
             SelfServiceResponse::Ended
         }
         SelfServiceRequest::Former => return Err(AppError::new(ErrorCode::BadInput)),

@@ -45,9 +45,11 @@ fn template_label(template: EmailTemplate) -> &'static str {
         EmailTemplate::HelpdeskEnabled => "Account enabled by the helpdesk (to the user)",
         EmailTemplate::MustChangePassword => "Password change required by the helpdesk (to the user)",
         EmailTemplate::MustUpdateProfile => "New security questions required by the helpdesk (to the user)",
+        EmailTemplate::PasscodeDelivery => "Passcode (to the user)",
         EmailTemplate::PasscodeAssigned => "Passcode assigned (to the user)",
         EmailTemplate::OneTimeCode => "Verification code (to the user)",
         EmailTemplate::AdministratorDone => "Task completed (to administrators)",
+        EmailTemplate::AdministratorObjection => "This was not me (to administrators)",
         EmailTemplate::AdministratorFailed => "Task failed (to administrators)",
         EmailTemplate::Test => "Test email (to administrators)",
         EmailTemplate::RegistrationInvitation => "Invitation to register (to the user)",
@@ -59,6 +61,7 @@ fn template_label(template: EmailTemplate) -> &'static str {
         EmailTemplate::PrivateAddressChanged => "Private email address changed (to the user)",
         EmailTemplate::MethodAdded => "Method added (to the user)",
         EmailTemplate::MethodRemoved => "Method removed (to the user)",
+        EmailTemplate::ApprovalRequest => "Request for approval (to the user's manager)",
         EmailTemplate::FirstPassword => "First password link (to a new employee)",
     }
 }

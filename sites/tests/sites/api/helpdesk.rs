@@ -1,5 +1,6 @@
 //! The helpdesk's work over the API: a program does what its operator could do in a browser, and nothing more.
 
+mod approval;
 mod by_method;
 mod second_factor;
 

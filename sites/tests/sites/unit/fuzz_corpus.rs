@@ -63,6 +63,7 @@ fn every_input_of_cookies_passes() {
         subject: RunSubject::Decoy { hash },
         login_name: "alice".into(),
         position: 0,
+        consent: None,
         delivered: None,
         tickets_used: 0,
         outcome: None,

@@ -106,6 +106,7 @@ fn max_size_progress() -> RunProgress {
         values: RunValues::default(),
         // No run has both.
         link: None,
+        consent: None,
         delivered: None,
         offline: Some(OfflineChallenge(
             ComputerName::parse(&"\u{1f511}".repeat(ComputerName::MAX_LEN)).unwrap(),

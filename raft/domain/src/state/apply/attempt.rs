@@ -34,7 +34,10 @@ impl RealmState {
     /// When the last lock of a user ends, including those of their password and of their known browsers.
     #[must_use]
     pub fn latest_lock_end(&self, subject: KeyedHash, at: Timestamp) -> Option<Timestamp> {
-        self.attempt_targets(subject).filter_map(|target| self.locked_until(target, at)).max()
+        self.attempt_targets(subject)
+            .filter_map(|target| self.locked_until(target, at))
+            .chain(self.objection_lock_end(subject, at))
+            .max()
     }
 
     fn attempt_targets(&self, subject: KeyedHash) -> impl Iterator<Item = AttemptTarget> {
@@ -160,7 +163,8 @@ impl ApplyContext<'_> {
         let counted =
             self.state.attempt_targets(subject).filter(|target| self.state.counters.contains_key(target));
         let targets: Vec<_> = counted.collect();
-        if targets.is_empty() {
+        let had_objection_lock = self.lift_objection_lock(subject);
+        if targets.is_empty() && !had_objection_lock {
             return Err(Rejection::NotFound);
         }
         for target in targets {

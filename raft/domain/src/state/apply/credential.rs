@@ -114,6 +114,11 @@ impl ApplyContext<'_> {
                 self.remove_credential(subject, id, run)?
             }
         };
+        self.queue_notices(subject, emails);
+        Ok(CommandEffect::Done)
+    }
+
+    pub(super) fn queue_notices(&mut self, subject: KeyedHash, emails: Vec<SealedEmail>) {
         for SealedEmail { id, content } in emails {
             // A full outbox must not keep a stolen credential valid.
             if let Err(refusal) =
@@ -122,7 +127,6 @@ impl ApplyContext<'_> {
                 self.audit(AuditEvent::Refused(refusal), Some(subject));
             }
         }
-        Ok(CommandEffect::Done)
     }
 
     /// A run may have passed its proofs before an administrator locked the user.
@@ -192,6 +196,7 @@ impl ApplyContext<'_> {
         usage: CredentialUse,
     ) -> CommandOutcome {
         let existing = self.state.credentials.get(&(subject, id)).ok_or(Rejection::TokenInvalid)?;
+        self.check_undisputed(subject, existing)?;
         let next = existing.after_use(usage, self.at).ok_or(Rejection::TokenInvalid)?;
         let kind = next.kind;
         let stays_unused = match kind {

@@ -213,8 +213,10 @@ impl ApplyContext<'_> {
         self.touched
             .extend(take(&mut self.state.join_token_records).keys().copied().map(CellKey::JoinTokenRecord));
         self.touched.extend(take(&mut self.state.replacements).keys().copied().map(CellKey::Replacement));
+        self.touched.extend(take(&mut self.state.approvals).keys().copied().map(CellKey::Approval));
         self.touched.extend(take(&mut self.state.passcodes).keys().copied().map(CellKey::Passcode));
         self.touched.extend(take(&mut self.state.email_codes).keys().copied().map(CellKey::MailCode));
+        self.touched.extend(take(&mut self.state.calls).keys().copied().map(CellKey::Call));
         self.close_offline_reset();
         self.stop_bulk_tasks();
     }

@@ -44,6 +44,7 @@ impl ApplyContext<'_> {
         if !has_approved_passcode && !is_staff {
             self.withdraw_passcode(subject);
         }
+        self.revoke_call(subject, None);
         // A revocation would also end the task that an approved passcode opens. The lock stops the others.
         if is_staff || !(has_approved_passcode || has_approved_task) {
             self.end_runs_and_sessions(subject, None);

@@ -79,6 +79,7 @@ impl ApplyContext<'_> {
             Some(_) => AuditEvent::FirstPasswordLinkUsed,
             None => AuditEvent::PasscodeSpent,
         };
+        self.protect_approved_task(subject);
         if !planted::is_active(PlantedBug::ReusePasscode) {
             self.state.passcodes.remove(&subject);
         }

@@ -22,13 +22,18 @@ impl ApplyContext<'_> {
         if self.state.level < FeatureLevel::EIGHTH || planted::is_active(PlantedBug::KeepRevokedProofs) {
             return;
         }
-        let next = self.state.revocation(subject).next(self.at, run);
-        self.state.revocations.insert(subject, next);
-        self.touch(CellKey::Revocation(subject));
+        self.end_runs_and_sessions(subject, run);
+        self.revoke_call(subject, run);
         self.withdraw_passcode(subject);
         if run.is_none() {
             self.forget_browsers(subject);
         }
+    }
+
+    pub(super) fn end_runs_and_sessions(&mut self, subject: KeyedHash, run: Option<SessionId>) {
+        let next = self.state.revocation(subject).next(self.at, run);
+        self.state.revocations.insert(subject, next);
+        self.touch(CellKey::Revocation(subject));
     }
 
     pub(super) fn sweep_revocations(&mut self) {

@@ -46,10 +46,14 @@ impl RealmState {
             || self.keys.as_ref().is_some_and(|keys| keys.is_overdue(at))
             || self.passcodes.values().any(|passcode| at >= passcode.until)
             || self.email_codes.values().any(|code| code.is_expired(at))
+            || self.calls.values().any(|call| at >= call.until)
             || self.exchanges.values().any(|exchange| at >= exchange.until)
             || self.ended_sessions.values().any(|until| at >= *until)
             || self.claimed_staff.values().any(|claimed| at >= claimed.until)
+            || self.approvals.values().any(|approval| at >= approval.until)
+            || self.approver_cooldowns.values().any(|end| at >= *end)
             || self.cookies.values().any(|cookie| at >= cookie.until)
+            || self.objections.values().any(|record| record.is_expired(at))
             || self.revocations.values().any(|revocation| revocation.is_expired(at))
             || self.offline.responses.values().any(|response| at >= response.until)
             || self.bulk_tasks.values().any(|task| task.is_past_retention(at))
@@ -159,10 +163,14 @@ impl ApplyContext<'_> {
         self.sweep_successful_attempts();
         self.sweep_passcodes();
         self.sweep_email_codes();
+        // Before the sessions: a call has ended with its run.
+        self.sweep_calls();
         self.sweep_sessions();
         self.sweep_cookies();
         self.sweep_revocations();
+        self.sweep_objections();
         self.sweep_claimed_staff();
+        self.sweep_approvals();
         self.sweep_exchanges();
         self.sweep_password_records();
         self.sweep_offline_responses();

@@ -2,9 +2,11 @@
 //! other systems read this form. The names are a public format: never change one.
 
 use super::{AuditEvent, AuditRecord};
+use crate::authentication::call::CallEvent;
 use crate::authentication::exchange::ExchangeKind;
 use crate::email::EmailResult;
 use crate::state::RealmState;
+use crate::state::approval::ApprovalEvent;
 use crate::state::backups::BackupEvent;
 use crate::state::outcome::Rejection;
 use crate::state::ticket::{TicketKind, TicketResult};
@@ -93,6 +95,19 @@ impl BackupEvent {
     }
 }
 
+impl ApprovalEvent {
+    fn flat_name(self) -> &'static str {
+        match self {
+            Self::Requested => "caller.request",
+            Self::Granted => "caller.approve",
+            Self::Denied => "caller.deny",
+            Self::Withdrawn => "caller.withdraw",
+            Self::Used(_) => "caller.use-approval",
+            Self::Restored(_) => "caller.restore-approval",
+        }
+    }
+}
+
 impl TicketKind {
     fn flat_name(self) -> &'static str {
         match self {
@@ -119,6 +134,7 @@ impl AuditEvent {
             Self::AttemptCounted { .. } | Self::AttemptSucceeded | Self::AttemptFailed => "attempt.check",
             Self::Refused(Rejection::Locked { .. } | Rejection::MethodOff) => "attempt.locked",
             Self::LockLifted => "attempt.unlock",
+            Self::Objected { .. } => "user.object",
             Self::SelfServiceLocked { .. } => "attempt.lock",
             Self::PasswordChangeForced(_) => TicketKind::MustChange.flat_name(),
             Self::Unregistered(_) => "profile.remove",
@@ -145,7 +161,9 @@ impl AuditEvent {
             Self::MailCodeSent { .. } => "mail-code.send",
             Self::MailCodeSpent => "mail-code.use",
             Self::CallerVerified { .. } => "caller.verify",
+            Self::Call(event) => event.flat_name(),
             Self::CallerVerifiedAnotherWay { .. } => "caller.vouch",
+            Self::Approval(event) => event.flat_name(),
             Self::CredentialAdded(_) => "method.add",
             Self::CredentialRemoved(_) => "method.remove",
             Self::CredentialUsed(_) => "method.use",
@@ -245,6 +263,8 @@ impl AuditEvent {
             | Self::ConfigRefused(..)
             | Self::DrillEnded { ok: false, .. }
             | Self::Backup(BackupEvent::Failed(_))
+            | Self::Call(CallEvent::NumberRefused | CallEvent::Declined)
+            | Self::Approval(ApprovalEvent::Denied)
             | Self::SelfTestEnded { ok: false }
             | Self::MailClosed(_, EmailResult::Refused { .. } | EmailResult::Expired) => {
                 EventOutcome::Failure

@@ -37,7 +37,9 @@ impl AuditEvent {
             | Self::MailCodeSent { .. }
             | Self::MailCodeSpent
             | Self::CallerVerified { .. }
+            | Self::Call(_)
             | Self::CallerVerifiedAnotherWay { .. }
+            | Self::Approval(_)
             | Self::CredentialAdded(_)
             | Self::CredentialRemoved(_)
             | Self::CredentialUsed(_)
@@ -52,6 +54,7 @@ impl AuditEvent {
             | Self::AttemptSucceeded
             | Self::AttemptFailed
             | Self::LockLifted
+            | Self::Objected { .. }
             | Self::SelfServiceLocked { .. }
             | Self::Refused(Rejection::Locked { .. } | Rejection::MethodOff) => EventGroup::Lockouts,
             Self::ConfigChanged(_)

@@ -120,8 +120,18 @@ impl RealmState {
             (CellKey::DefaultOwner, StateCell::IdOwner(owner)) => self.default_owner = Some(owner),
             (CellKey::IdOwner(key), StateCell::IdOwner(owner)) => drop(self.id_owners.insert(key, owner)),
             (CellKey::SharedId(key), StateCell::SharedId(guid)) => drop(self.shared_ids.insert(key, guid)),
+            (CellKey::Objection(user), StateCell::Objection(JsonDocument(record))) => {
+                self.objections.insert(user, record);
+            }
             (CellKey::ClaimedStaff(user), StateCell::ClaimedStaff(JsonDocument(claimed))) => {
                 self.claimed_staff.insert(user, claimed);
+            }
+            (CellKey::Call(user), StateCell::Call(call)) => drop(self.calls.insert(user, call)),
+            (CellKey::Approval(user), StateCell::Approval(approval)) => {
+                self.approvals.insert(user, approval);
+            }
+            (CellKey::ApproverCooldown(user), StateCell::ApproverCooldown(end)) => {
+                self.approver_cooldowns.insert(user, end);
             }
             (CellKey::HadFactor(user), StateCell::HadFactor) => drop(self.had_factor.insert(user)),
             (CellKey::Placement(id), StateCell::Placement(JsonDocument(placement))) => {

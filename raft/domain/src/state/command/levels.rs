@@ -61,7 +61,12 @@ impl Action {
             | Self::Backup(_)
             | Self::ForgetClaimedStaff(_)
             | Self::RotateCa(_)
+            | Self::IssueLimitedLink(_)
+            | Self::Object(_)
+            | Self::Approval(_)
+            | Self::Call(..)
             | Self::PlaceNode(..)
+            | Self::IssueHelpdeskPasscode(_)
             | Self::VoidAfterRollback { .. }
             | Self::MarkHadFactor(_) => FeatureLevel::NINTH,
             _ => FeatureLevel::START,

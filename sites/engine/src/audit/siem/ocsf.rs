@@ -183,7 +183,7 @@ fn to_event(record: &SiemRecord) -> OcsfEvent<'_> {
         activity_name,
         type_uid: class_uid * 100 + activity_id,
         time: record.time.0,
-        severity_id: if record.is_failed_or_unknown() { 3 } else { 1 },
+        severity_id: if record.is_warning() { 3 } else { 1 },
         status_id,
         status,
         message: &record.text,

@@ -13,7 +13,7 @@ const MAX_HOSTNAME_LEN: usize = 255;
 /// The line gets no byte order mark: parsers of JSON and CEF would take it for content.
 pub fn format_frame(record: &SiemRecord, host: &str, line: &str, line_feed: bool) -> String {
     let priority =
-        FACILITY_LOG_AUDIT * 8 + if record.is_failed_or_unknown() { SEVERITY_WARNING } else { SEVERITY_INFO };
+        FACILITY_LOG_AUDIT * 8 + if record.is_warning() { SEVERITY_WARNING } else { SEVERITY_INFO };
     let host: String = host.chars().filter(char::is_ascii_graphic).take(MAX_HOSTNAME_LEN).collect();
     let host = if host.is_empty() { "-" } else { host.as_str() };
     let message = format!(

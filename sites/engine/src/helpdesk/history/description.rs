@@ -27,13 +27,14 @@ pub fn describe_entry(
     threshold: Option<u32>,
 ) -> EventDescription {
     let event = flat.map(|flat| &flat.record.event);
-    let actor_name = names.actor_label(&entry.actor);
+    let role = if entry.is_by_manager() { MessageKey("who-manager") } else { role_label(&entry.actor) };
+    let actor_name = names.actor_label(&entry.actor, role);
     let message = describe_change(entry)
         .or_else(|| describe_attempt(entry, flat, threshold))
         .map(|message| message.with("who", &actor_name));
     let message = message.or_else(|| describe_other(entry, event, &actor_name));
     EventDescription {
-        role: role_label(&entry.actor),
+        role,
         is_english: message.is_none(),
         message: message.unwrap_or_else(|| entry.text.clone().into()),
         is_problem: matches!(entry.outcome, EventOutcome::Failure | EventOutcome::Unknown),
@@ -105,6 +106,7 @@ fn describe_attempt(
 
 fn describe_other(entry: &HistoryEntry, event: Option<&AuditEvent>, actor_name: &Message) -> Option<Message> {
     let key = match (entry.event.as_str(), entry.outcome) {
+        ("user.object", _) => MessageKey("did-object"),
         ("attempt.lock", _) => MessageKey("did-lock"),
         ("attempt.unlock", _) => MessageKey("did-lift-lock"),
         ("passcode.assign", _) => MessageKey("did-assign-passcode"),
@@ -115,8 +117,24 @@ fn describe_other(entry: &HistoryEntry, event: Option<&AuditEvent>, actor_name: 
         ("password.reuse", _) => MessageKey("did-type-earlier-password"),
         ("mail-code.send", _) => MessageKey("did-ask-for-code"),
         ("mail-code.use", _) => MessageKey("did-use-code"),
+        ("caller.number", _) => MessageKey("did-create-number"),
+        ("caller.enter", outcome) => {
+            let result = if outcome == EventOutcome::Success {
+                MessageKey("attempt-right")
+            } else {
+                MessageKey("attempt-wrong")
+            };
+            let sentence = MessageKey("did-with-detail").with("what", result.with("who", actor_name));
+            return Some(sentence.with("detail", Message::from(MessageKey("call-number"))));
+        }
+        ("caller.decline", _) => MessageKey("did-decline-call"),
+        ("caller.grant", _) => MessageKey("did-grant-to-caller"),
         ("caller.verify", _) => MessageKey("did-verify"),
         ("caller.vouch", _) => MessageKey("did-verify-another-way"),
+        ("caller.request", _) => MessageKey("did-request-approval"),
+        ("caller.approve", _) => MessageKey("did-approve"),
+        ("caller.deny", _) => MessageKey("did-deny"),
+        ("caller.use-approval", _) => MessageKey("did-use-approval"),
         ("profile.show", _) => MessageKey("did-see-answers"),
         ("profile.read", _) => MessageKey("did-refuse-profile"),
         ("profile.notifications", _) => MessageKey("did-choose-notifications"),

@@ -78,9 +78,9 @@ impl OperatorNames {
     }
 
     /// The words for an actor at the beginning of a sentence.
-    pub(super) fn actor_label(&self, actor: &Actor) -> Message {
+    pub(super) fn actor_label(&self, actor: &Actor, role: MessageKey) -> Message {
         let name = Self::actor_subject(actor).and_then(|person| self.get(person));
-        name.map_or_else(|| role_label(actor).into(), |name| name.clone().into())
+        name.map_or_else(|| role.into(), |name| name.clone().into())
     }
 }
 

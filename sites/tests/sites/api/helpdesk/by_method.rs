@@ -2,6 +2,7 @@
 
 use super::*;
 use crate::helpdesk_tasks::by_method::{add_app, by_factors, next_code, take_methods};
+use crate::helpdesk_tasks::by_number;
 
 fn realm() -> World {
     let world = World::raised();
@@ -43,6 +44,18 @@ async fn a_method_is_a_step_as_data_and_its_proof_lets_the_operator_remove_it() 
     let response = helpdesk.about("alice", "task", "", remove).await.turn();
     assert!(response["text"].as_str().unwrap().starts_with("The method is removed."), "{response}");
     assert_eq!(response["person"]["credentials"], json!([]));
+}
+
+#[tokio::test]
+async fn a_program_gets_the_number_and_no_passcode() {
+    let (world, key) = by_number::realm().await;
+    let mut helpdesk = HelpdeskClient::of(world).await;
+    let response = helpdesk.about("alice", "verify", "", json!({ "by_number": true })).await.turn();
+    by_number::confirm(helpdesk.world(), &key, response["person"]["caller"]["number"].as_str().unwrap())
+        .await;
+    let response = helpdesk.act(HelpdeskTask::AssignPasscode, "").await.turn();
+    assert_eq!(response["person"]["caller"]["in_browser"], true);
+    assert!(response.get("passcode").is_none(), "{response}");
 }
 
 #[tokio::test]

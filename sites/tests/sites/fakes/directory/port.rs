@@ -131,6 +131,12 @@ impl Directory for FakeDirectory {
             .collect())
     }
 
+    async fn read_manager(&self, user: &UserRef) -> Result<Option<UserRecord>, DirectoryError> {
+        let account = self.get("read", user)?.record.account;
+        let manager = lock(&self.details).get(&(account, "manager".into())).cloned();
+        Ok(manager.map(|manager| self.user(&manager).record))
+    }
+
     async fn read_user(&self, user: &UserRef) -> Result<UserRecord, DirectoryError> {
         self.get("read", user).map(|user| user.record)
     }
