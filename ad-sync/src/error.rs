@@ -31,6 +31,7 @@ mod ldap_code {
     pub(super) const BUSY: u32 = 51;
     pub(super) const UNAVAILABLE: u32 = 52;
     pub(super) const UNWILLING_TO_PERFORM: u32 = 53;
+    pub(super) const OBJECT_CLASS_VIOLATION: u32 = 65;
 }
 
 /// The error for a reason that this program or the network gave.
@@ -122,6 +123,7 @@ fn classify(ldap: u32, win32: Option<u32>) -> DirectoryErrorKind {
         }
         (ldap_code::INSUFFICIENT_ACCESS_RIGHTS, _) => DirectoryErrorKind::AccessDenied,
         (ldap_code::NO_SUCH_OBJECT, _) => DirectoryErrorKind::NotFound,
+        (ldap_code::OBJECT_CLASS_VIOLATION, None) => DirectoryErrorKind::ObjectClassViolation,
         _ => DirectoryErrorKind::Refused,
     }
 }
@@ -205,6 +207,7 @@ mod tests {
             (19, "00002082: AtrErr: DSID-03191041, #1:", "TooLarge", 0x2082),
             (11, "00002024: SvcErr", "TooLarge", 0x2024),
             (53, "unwilling", "Refused", 53),
+            (65, "attribute 'carLicense' not allowed", "ObjectClassViolation", 65),
         ];
         for (rc, text, reason, code) in table {
             let error = from_ldap_result("dc1", "reset password", &answer(rc, text));

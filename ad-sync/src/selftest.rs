@@ -148,7 +148,11 @@ impl TestedDomain<'_> {
         reporter: &mut SelfTestReporter<'_>,
     ) -> Result<(), DirectoryError> {
         let servers = || vec![ServerEntry::Host(controller.address.clone())];
-        let creator_settings = LdapsSettings { bind_name: request.creator.clone(), ..self.settings.clone() };
+        let creator_settings = LdapsSettings {
+            bind_name: request.creator.clone(),
+            base: request.ou.clone(),
+            ..self.settings.clone()
+        };
         let access_pool = self.open_pool(self.settings, servers(), &self.bind_password)?;
         let objects = TestObjects {
             creator_pool: self.open_pool(&creator_settings, servers(), &request.password)?,
@@ -157,7 +161,11 @@ impl TestedDomain<'_> {
             dialect: kinds::dialect_for(self.settings.kind),
             connection: self.connection,
         };
-        let leftovers = match objects.remove_all().await {
+        let prepared = async {
+            objects.check_writable().await?;
+            objects.remove_all().await
+        };
+        let leftovers = match prepared.await {
             Ok(leftovers) => leftovers,
             Err(error) if error.reason == DirectoryErrorKind::ReadOnly => {
                 reporter

@@ -7,6 +7,7 @@ use rustls::pki_types::{CertificateDer, PrivateKeyDer};
 use rustls::sign::{CertifiedKey, SingleCertAndKey};
 use std::path::Path;
 use std::sync::Arc;
+use x509_parser::time::ASN1Time;
 use zeroize::Zeroizing;
 
 const MAX_FILE_BYTES: u64 = 1024 * 1024;
@@ -21,7 +22,10 @@ fn load(config: &ClientConfig, path: &Path) -> Result<CertifiedKey, ClientCertif
     if !path.is_absolute() {
         return Err(ClientCertificateError::RelativePath);
     }
-    let unreadable = |error: std::io::Error| ClientCertificateError::Unreadable(error.kind());
+    let unreadable = |error: std::io::Error| match error.kind() {
+        std::io::ErrorKind::NotFound => ClientCertificateError::Missing,
+        kind => ClientCertificateError::Unreadable(kind),
+    };
     let metadata = path.metadata().map_err(unreadable)?;
     if !metadata.is_file() || metadata.len() > MAX_FILE_BYTES {
         return Err(ClientCertificateError::NoCertificate);
@@ -29,12 +33,20 @@ fn load(config: &ClientConfig, path: &Path) -> Result<CertifiedKey, ClientCertif
     let pem = Zeroizing::new(std::fs::read(path).map_err(unreadable)?);
     let chain = CertificateDer::pem_slice_iter(&pem).collect::<Result<Vec<_>, _>>();
     let chain = chain.ok().filter(|chain| !chain.is_empty()).ok_or(ClientCertificateError::NoCertificate)?;
+    if chain.first().is_some_and(|leaf| has_expired(leaf)) {
+        return Err(ClientCertificateError::Expired);
+    }
     let key = PrivateKeyDer::from_pem_slice(&pem).map_err(|_| ClientCertificateError::NoKey)?;
     CertifiedKey::from_der(chain, key, config.crypto_provider()).map_err(|error| match error {
         rustls::Error::InconsistentKeys(_) => ClientCertificateError::KeyMismatch,
         rustls::Error::InvalidCertificate(_) => ClientCertificateError::NoCertificate,
         _ => ClientCertificateError::UnsupportedKey,
     })
+}
+
+fn has_expired(certificate: &[u8]) -> bool {
+    x509_parser::parse_x509_certificate(certificate)
+        .is_ok_and(|(_, parsed)| parsed.validity().not_after < ASN1Time::now())
 }
 
 #[cfg(test)]
@@ -49,7 +61,12 @@ mod tests {
         let other_key = rcgen::KeyPair::generate().unwrap().serialize_pem();
         let mut config = Arc::unwrap_or_clone(client_config(&certificate).unwrap());
         let file = tempfile::NamedTempFile::new().unwrap();
+        let absent = file.path().with_extension("absent");
+        assert_eq!(load(&config, &absent).err(), Some(ClientCertificateError::Missing));
+        let mut expired = rcgen::CertificateParams::default();
+        expired.not_after = rcgen::date_time_ymd(2001, 1, 1);
         for (pem, expected) in [
+            (expired.self_signed(&key).unwrap().pem(), Err(ClientCertificateError::Expired)),
             (key.serialize_pem(), Err(ClientCertificateError::NoCertificate)),
             (certificate.clone(), Err(ClientCertificateError::NoKey)),
             (format!("{certificate}{other_key}"), Err(ClientCertificateError::KeyMismatch)),

@@ -3,6 +3,7 @@
 
 use passquorum_domain::config::LdapsSettings;
 use passquorum_domain::directory::{DirectoryKind, ObjectGuid};
+use std::collections::BTreeSet;
 use uuid::Uuid;
 
 /// SAM_NORMAL_USER_ACCOUNT (MS-SAMR 2.2.1.9): no contacts, computers or trusts.
@@ -27,13 +28,19 @@ pub(crate) struct LdapSchema {
 /// The filters from the settings of a connection.
 #[derive(Debug, Clone)]
 pub(crate) struct CustomFilters {
-    users: Option<String>,
+    pub(crate) users: Option<String>,
     /// The negated filter for disabled accounts. An entry for which the server cannot evaluate it does not match, and so is disabled.
     pub(crate) enabled: Option<String>,
 }
 
 impl CustomFilters {
     pub(crate) const NONE: Self = Self { users: None, enabled: None };
+
+    /// The attributes that they compare. A valid filter has no parenthesis in a value.
+    pub(crate) fn attributes(&self) -> BTreeSet<&str> {
+        let items = self.users.iter().chain(&self.enabled).flat_map(|filter| filter.split('('));
+        items.filter_map(|item| item.split_once(['=', '<', '>', '~', ':'])).map(|(name, _)| name).collect()
+    }
 }
 
 /// How a server writes what stands for `objectGUID`.

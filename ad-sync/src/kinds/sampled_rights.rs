@@ -1,6 +1,6 @@
 //! Picks the users on whom the rights of the access account are checked, and sums up the results for each place.
 
-use crate::connection::{LdapConnection, NO_SUCH_OBJECT};
+use crate::connection::{LdapConnection, LdapEntry, NO_SUCH_OBJECT};
 use crate::error::LdapRequestError;
 use crate::users::dialect::{LdapDialect, ResponseOrigin, RightsCheckParams};
 use crate::users::find;
@@ -20,6 +20,18 @@ pub(super) struct SampledUser {
     pub(super) user: DistinguishedName,
 }
 
+async fn search(
+    connection: &LdapConnection,
+    base: &DistinguishedName,
+    filter: &str,
+) -> Result<Vec<LdapEntry>, LdapRequestError> {
+    let attributes = ["objectGUID", "sAMAccountName"];
+    match connection.search(base.as_str(), Scope::Subtree, filter, &attributes, SAMPLE_SIZE).await {
+        Err(LdapRequestError::Refused(result)) if result.rc == NO_SUCH_OBJECT => Ok(Vec::new()),
+        found => found,
+    }
+}
+
 impl RightsSample {
     /// Also notes whether the users can be read.
     pub(super) async fn collect(
@@ -33,10 +45,14 @@ impl RightsSample {
         let checks = Vec::new();
         let protected = Vec::new();
         let mut warnings = Vec::new();
+        let has_user_filter = connection.schema().custom_filters.users.is_some();
         let mut bases = params.query.user_containers.clone();
         for name in &params.query.users {
             match find::find_user(dialect, connection, origin, params.base, name).await? {
                 UserLookup::One(user) => bases.push(user.dn),
+                UserLookup::NotFound if has_user_filter => {
+                    warnings.push(format!("no user is called {name} and matches --user-filter"));
+                }
                 UserLookup::NotFound => warnings.push(format!("no user is called {name}")),
                 UserLookup::Ambiguous => warnings.push(format!("more than one user is called {name}")),
             }
@@ -44,14 +60,18 @@ impl RightsSample {
         let mut sample = Self { report: RightsReport { account, dc, users: 0, checks, protected, warnings } };
         let mut users = Vec::new();
         for base in bases {
-            let attributes = ["objectGUID", "sAMAccountName"];
-            let found = match connection
-                .search(base.as_str(), Scope::Subtree, connection.schema().users(), &attributes, SAMPLE_SIZE)
-                .await
-            {
-                Err(LdapRequestError::Refused(result)) if result.rc == NO_SUCH_OBJECT => Vec::new(),
-                found => found?,
-            };
+            let mut found = search(connection, &base, connection.schema().users()).await?;
+            if found.is_empty() && has_user_filter {
+                // These entries show whether the filter's attributes are hidden.
+                found = search(connection, &base, "(uid=*)").await?;
+                if !found.is_empty() {
+                    sample
+                        .report
+                        .warnings
+                        .push(format!("{base}: --user-filter matches none of its accounts"));
+                    sample.record_check(&base, AccessRight::ApplyFilters, RightStatus::Missing);
+                }
+            }
             if found.is_empty() {
                 sample
                     .report

@@ -1,6 +1,7 @@
 //! The servers that follow the LDAP standards: users of RFC 2798, groups of RFC 4519 and RFC 2307, Password Modify and password
 //! policies.
 
+mod classes;
 mod groups;
 mod inactivity;
 mod name_tokens;

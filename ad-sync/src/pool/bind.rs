@@ -2,12 +2,15 @@
 
 use super::{ControllerPreference, LdapPool, PooledController, log_call};
 use crate::connection::schema::LdapSchema;
-use crate::connection::{LdapConnectError, LdapConnection, UnboundConnection, connect};
-use crate::error;
+use crate::connection::{
+    LdapConnectError, LdapConnection, NO_SUCH_OBJECT, UnboundConnection, connect, filter,
+};
+use crate::error::{self, LdapRequestError};
 use futures::future::join_all;
-use passquorum_domain::directory::DistinguishedName;
-use passquorum_domain::ports::DirectoryErrorKind;
+use ldap3::Scope;
+use passquorum_domain::directory::{DirectoryKind, DistinguishedName};
 use passquorum_domain::ports::directory_probe::ControllerFailure;
+use passquorum_domain::ports::{DirectoryErrorKind, RetrySafety};
 use rustls::ClientConfig;
 use rustls::client::Resumption;
 use secrecy::{ExposeSecret as _, SecretString};
@@ -135,7 +138,15 @@ impl LdapPool {
             }
             _ => {}
         }
-        bound?.for_users(Arc::clone(schema), base).map(Some)
+        let connection = bound?.for_users(Arc::clone(schema), base)?;
+        // OpenLDAP does not replicate access rules with the data, so another server may show what this one hides.
+        if schema.kind == DirectoryKind::Openldap {
+            let found = connection.search(base.as_str(), Scope::Base, filter::ANY_OBJECT, &["1.1"], 1).await;
+            if matches!(found, Err(LdapRequestError::Refused(result)) if result.rc == NO_SUCH_OBJECT) {
+                return Err(LdapConnectError::Unsuitable(DirectoryErrorKind::NoSuchBase));
+            }
+        }
+        Ok(Some(connection))
     }
 }
 
@@ -151,7 +162,11 @@ pub(crate) fn to_failure(dc: &str, operation: &'static str, cause: &LdapConnectE
     match cause {
         LdapConnectError::Unreachable(text) => with_text(DirectoryErrorKind::Unreachable, text),
         LdapConnectError::Tls(failure, text) => with_text(DirectoryErrorKind::Tls(*failure), text),
-        LdapConnectError::Unsuitable(reason) => with_text(*reason, ""),
+        LdapConnectError::Unsuitable(reason) => {
+            let mut failure = with_text(*reason, "");
+            failure.error.retry = RetrySafety::Safe;
+            failure
+        }
         LdapConnectError::BindRefused(result) => ControllerFailure {
             error: error::from_bind_result(dc, operation, result),
             diagnostic: error::diagnostic(result),

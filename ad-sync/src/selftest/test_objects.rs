@@ -3,7 +3,7 @@
 //! An object is deleted only if it lies directly in the test's OU, and has both the name's prefix and the description as its mark.
 
 use crate::conformance::{ConformanceError, DirectoryFixture, FixtureUser, PasswordSource, describe_error};
-use crate::connection::{LdapConnection, filter};
+use crate::connection::{AttributeChange, LdapConnection, filter};
 use crate::error::LdapRequestError;
 use crate::pool::{ControllerPreference, LdapPool};
 use crate::users::dialect::{LdapDialect, ResponseOrigin, TestUser, single_valued};
@@ -40,7 +40,9 @@ pub(super) fn setup_error(rule: &'static str, error: &DirectoryError) -> Conform
         DirectoryErrorKind::AccessDenied => {
             "the account may not create and delete users and groups in the OU; delegate that"
         }
-        DirectoryErrorKind::NotFound => "the OU does not exist, or the account may not read it",
+        DirectoryErrorKind::NotFound | DirectoryErrorKind::NoSuchBase => {
+            "the OU does not exist, or the account may not read it"
+        }
         DirectoryErrorKind::PasswordPolicy | DirectoryErrorKind::PasswordRule(_) => {
             "the domain refuses random passwords of the test; exempt the OU from its password filter"
         }
@@ -96,6 +98,24 @@ impl TestObjects<'_> {
         Fut: Future<Output = Result<T, LdapRequestError>>,
     {
         self.run(operation, request).await.map_err(|error| setup_error(SETUP_RULE, &error))
+    }
+
+    /// OpenLDAP and 389 show that they are read-only only by refusing a change. This one is for an entry that does not exist.
+    pub(super) async fn check_writable(&self) -> Result<(), DirectoryError> {
+        if self.dialect.schema().is_microsoft() {
+            return Ok(());
+        }
+        let dn = &format!("cn={NAME_PREFIX}absent,{}", self.ou.as_str());
+        self.run("try a change", |connection| async move {
+            // A referral for an OU of another server must not count as read-only.
+            connection.search(self.ou.as_str(), Scope::Base, filter::ANY_OBJECT, &["1.1"], 1).await?;
+            let change = AttributeChange::Delete("description", NAME_PREFIX.into());
+            match connection.modify(dn, vec![change], Vec::new()).await {
+                Err(LdapRequestError::Refused(_)) => Ok(()),
+                outcome => outcome,
+            }
+        })
+        .await
     }
 
     /// Also those of earlier runs. Returns how many it has deleted. One that is refused does not keep the others.

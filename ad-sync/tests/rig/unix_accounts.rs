@@ -1,7 +1,8 @@
 //! Tests the filters of a connection, the dates of `shadowAccount`, and bars that a server computes.
 
-use crate::connections::{BASE, accounts, open, rights};
-use crate::ldap_server::{LdapServer, person};
+use crate::connections::{BASE, accounts, missing, open, rights, selftest};
+use crate::domain_controller::ADMINISTRATOR;
+use crate::ldap_server::{LdapServer, ReplicatedLdap, person};
 use crate::people::{first_password, one, password};
 use passquorum_domain::config::LdapsSettings;
 use passquorum_domain::directory::{DirectoryKind, PersonQuery};
@@ -42,11 +43,47 @@ async fn ds389_applies_filters_and_shows_inactivity() {
     assert!(!one(directory.as_ref(), "alice").await.status.expired);
 }
 
+#[tokio::test]
+async fn the_check_names_what_breaks_a_filter() {
+    let server = LdapServer::start(DirectoryKind::Openldap, Ipv4Addr::new(127, 0, 55, 171)).await;
+    server.delegate().await;
+    for (users, disabled, cause) in [
+        ("", "(loginShell=/bin/false)", "read loginShell"),
+        ("", "(loginShel=/bin/false)", "names loginShel,"),
+        ("", "(title>=a)", "cannot evaluate"),
+        ("(loginShell=*)", "", "read loginShell"),
+        ("(objectClas=person)", "", "names objectClas,"),
+        ("(objectClass=persn)", "", "matches none"),
+    ] {
+        let directory = open(&LdapsSettings {
+            user_filter: users.parse().ok(),
+            disabled_filter: disabled.parse().ok(),
+            ..server.settings()
+        });
+        let report = rights(directory.as_ref(), "People").await;
+        let named = missing(&report).iter().chain(&report.warnings).any(|text| text.contains(cause));
+        assert!(named && !report.is_complete(), "{cause}: {report:?}");
+    }
+}
+
+#[tokio::test]
+async fn a_consumer_that_cannot_serve_is_skipped() {
+    let pair = ReplicatedLdap::start(Ipv4Addr::new(127, 0, 55, 172)).await;
+    let servers = [pair.consumer.settings().servers, pair.provider.settings().servers].concat();
+    let settings = LdapsSettings { servers, ..pair.consumer.settings() };
+    let skipped = selftest(&settings, &format!("uid=admin,ou=Svc,{BASE}"), ADMINISTRATOR.1).await;
+    assert_eq!(skipped[0], "set-up");
+
+    pair.consumer.hide(BASE, "entry").await;
+    assert_eq!(one(open(&settings).as_ref(), "alice").await.account, "alice");
+}
+
 async fn filters_select_and_disable(server: &LdapServer) {
     server.modify(&format!("dn: uid=batch,ou=People,{BASE}\nobjectClass: account\nuid: batch\n")).await;
     let user_filter = "(objectClass=account)".parse().ok();
     let directory = open(&LdapsSettings { user_filter, ..server.settings() });
     assert_eq!(accounts(directory.as_ref(), &UserFilter::default()).await, ["batch"]);
+    assert_eq!(missing(&rights(directory.as_ref(), "People").await), ["keep a profile in carLicense"]);
 
     server.replace(&person("frank"), "title", "left").await;
     let directory =

@@ -1,6 +1,7 @@
 //! Asks a server what an account may do. These servers have no common way to show their access rules, so each right is tried with a
 //! request that cannot change anything.
 
+use super::classes;
 use super::policies::ServerPolicyCache;
 use super::server::{StandardServer, USER_POLICY_ATTR};
 use crate::connection::{AttributeChange, LdapConnection, filter};
@@ -81,6 +82,8 @@ pub(super) async fn check(
         sample.report.warnings.push(NO_PPOLICY_WARNING.to_owned());
     }
     writes.extend(params.profiles.names().map(|name| (name, PROBE_VALUE)));
+    let filter_attributes = connection.schema().custom_filters.attributes();
+    reads.retain(|name| !filter_attributes.contains(name.as_str()));
     for sampled in &users {
         let dn = sampled.user.as_str();
         let reset = probe_write(connection, dn, "userPassword", PROBE_VALUE).await?;
@@ -91,15 +94,60 @@ pub(super) async fn check(
                 sample.record_user(sampled, AccessRight::Read(attribute.clone()), status);
             }
         }
+        check_filters(connection, sampled, &mut sample).await?;
         for (attribute, value) in &writes {
             let status = probe_write(connection, dn, attribute, value).await?;
             sample.record_user(sampled, AccessRight::Write((*attribute).to_owned()), status);
+        }
+    }
+    let profile_attribute = params.profiles.names().next();
+    if let Some(attribute) = profile_attribute
+        && let Some(allowing) = classes::filter_allowing(connection, attribute).await?
+    {
+        for sampled in &users {
+            if connection.read(sampled.user.as_str(), &allowing, &["1.1"]).await?.is_none() {
+                sample.record_user(
+                    sampled,
+                    AccessRight::KeepProfile(attribute.to_owned()),
+                    RightStatus::Missing,
+                );
+            }
         }
     }
     if has_policies {
         check_policies(server, connection, params, &users, &mut sample).await?;
     }
     Ok(sample.report)
+}
+
+async fn check_filters(
+    connection: &LdapConnection,
+    sampled: &SampledUser,
+    sample: &mut RightsSample,
+) -> Result<(), LdapRequestError> {
+    let filters = &connection.schema().custom_filters;
+    let dn = sampled.user.as_str();
+    let mut problems = Vec::new();
+    for attribute in filters.attributes() {
+        match probe_read(connection, dn, attribute).await? {
+            Some(status) => sample.record_user(sampled, AccessRight::Read(attribute.to_owned()), status),
+            None => {
+                problems.push(format!("a filter names {attribute}, and the server has no such attribute"))
+            }
+        }
+    }
+    if let Some(enabled) = &filters.enabled
+        && connection.read(dn, &format!("(|{enabled}(!{enabled}))"), &["1.1"]).await?.is_none()
+    {
+        problems
+            .push("users count as disabled because the server cannot evaluate --disabled-filter".to_owned());
+    }
+    if !problems.is_empty() {
+        sample.record_user(sampled, AccessRight::ApplyFilters, RightStatus::Missing);
+    }
+    problems.retain(|problem| !sample.report.warnings.contains(problem));
+    sample.report.warnings.extend(problems);
+    Ok(())
 }
 
 async fn check_policies(

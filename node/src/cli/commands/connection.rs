@@ -15,7 +15,7 @@ use passquorum_domain::config::{INVALID_BASE_MESSAGE, RealmConfig};
 use passquorum_domain::directory::{
     AdSite, ControllerAddress, DirectoryKind, DistinguishedName, SearchFilter, ServerEntry,
 };
-use passquorum_domain::ports::random_uuid;
+use passquorum_domain::ports::{DirectoryErrorKind, random_uuid};
 use passquorum_domain::types::finding::Finding;
 use passquorum_domain::types::ids::ConnectionId;
 use secrecy::{ExposeSecret as _, SecretString};
@@ -34,7 +34,7 @@ pub(super) async fn run(ConnectionCommand::Set(args): ConnectionCommand) -> Resu
     let config: RealmConfig = serde_json::from_value(current)?;
     let (id, mut args) = lookup::resolve_connection(args, &config, || random_uuid(&SystemEntropy));
     if args.kind.is_none() && config.connection(ConnectionId(id)).is_none() {
-        args.kind = detect_kind(&args).await;
+        args.kind = choose_kind(discover_kind(&args).await)?;
     }
     let body = Zeroizing::new(request_body(&args, &ca_pem, password.expose_secret()).to_string());
     let path = format!("/api/v1/connections/{id}");
@@ -103,19 +103,38 @@ fn validate_args(args: &ConnectionArgs) -> Result<(), CliError> {
     Ok(())
 }
 
-/// The kind that the first server's root DSE shows, unless that is the default. No password is sent.
-async fn detect_kind(args: &ConnectionArgs) -> Option<DirectoryKind> {
+/// The kind that the first server's root DSE shows. No password is sent.
+async fn discover_kind(args: &ConnectionArgs) -> Option<Result<DirectoryKind, DirectoryErrorKind>> {
     let address = ControllerAddress::parse(args.servers.first()?).ok()?;
     let node = file::load(&data_dir(&args.output.local.dir).ok()?).ok()?;
     let resolver = match node.name_servers.as_slice() {
         [] => DnsResolver::from_system(),
         servers => DnsResolver::from_servers(servers),
     };
-    let kind = discovery::discover(&resolver, &address).await.ok()?.kind;
-    (!kind.is_default()).then(|| {
-        eprint_line(&format!("{address} is {kind}"));
-        kind
-    })
+    let result = discovery::discover(&resolver, &address).await;
+    match &result {
+        Ok(found) if !found.kind.is_default() => eprint_line(&format!("{address} is {}", found.kind)),
+        Err(error) if !args.output.json && !error.reason.needs_client_certificate() => {
+            eprint_line(&format!(
+                "{address} does not show its kind; without --kind it counts as Active Directory"
+            ));
+        }
+        _ => {}
+    }
+    Some(result.map(|found| found.kind).map_err(|error| error.reason))
+}
+
+/// `None` stands for the default kind.
+fn choose_kind(
+    discovered: Option<Result<DirectoryKind, DirectoryErrorKind>>,
+) -> Result<Option<DirectoryKind>, CliError> {
+    match discovered {
+        Some(Ok(kind)) if !kind.is_default() => Ok(Some(kind)),
+        Some(Err(reason)) if reason.needs_client_certificate() => Err(CliError::usage(format!(
+            "cannot detect the kind of the first server: {reason}; use both --kind and --client-certificate"
+        ))),
+        _ => Ok(None),
+    }
 }
 
 fn request_body(args: &ConnectionArgs, ca_pem: &str, password: &str) -> Value {
@@ -165,4 +184,17 @@ pub(super) fn read_password() -> Result<SecretString, CliError> {
         return Err(CliError::usage("enter the access account's password on standard input"));
     }
     Ok(password)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use passquorum_domain::types::tls_failure::TlsFailure;
+
+    #[test]
+    fn a_server_that_demands_a_certificate_gets_no_default_kind() {
+        let demand = DirectoryErrorKind::Tls(TlsFailure::ClosedAfterCertificateRequest);
+        assert!(choose_kind(Some(Err(demand))).is_err());
+        assert!(matches!(choose_kind(Some(Err(DirectoryErrorKind::Unreachable))), Ok(None)));
+    }
 }

@@ -173,6 +173,8 @@ pub enum DirectoryErrorKind {
     RootDseHidden,
     #[error("the user's password policy refuses a new password without the old one (pwdSafeModify)")]
     OldPasswordRequired,
+    #[error("the entry's object classes do not allow an attribute, or require another")]
+    ObjectClassViolation,
 }
 
 /// A rule of the directory that a new password breaks.
@@ -197,6 +199,19 @@ impl DirectoryErrorKind {
     #[must_use]
     pub fn is_password_rejected(self) -> bool {
         matches!(self, Self::PasswordPolicy | Self::PasswordRule(_))
+    }
+
+    /// Whether the connection lacks a client certificate that the server accepts.
+    #[must_use]
+    pub fn needs_client_certificate(self) -> bool {
+        matches!(
+            self,
+            Self::Tls(
+                TlsFailure::ClientCertificate
+                    | TlsFailure::ClientCertificateFile(_)
+                    | TlsFailure::ClosedAfterCertificateRequest
+            )
+        )
     }
 
     /// Whether the controller's certificate was rejected.
@@ -241,7 +256,8 @@ impl DirectoryErrorKind {
                  directory set-account --alias ALIAS."
             }
             Self::NoSuchBase => {
-                "Correct the search base of the connection, such as DC=corp,DC=example, and let the access account read it."
+                "Correct the search base of the connection, such as DC=corp,DC=example, and let the access account read it. \
+                 On OpenLDAP, run the script of passquorum directory delegate on every server."
             }
             Self::SizeLimit => {
                 "Run the script of passquorum directory delegate, which lifts the limit for the access account."
@@ -256,6 +272,9 @@ impl DirectoryErrorKind {
                  use passquorum connection set --kind KIND."
             }
             Self::OldPasswordRequired => "Turn off pwdSafeModify in the user's password policy.",
+            Self::ObjectClassViolation => {
+                "Give the user an object class that allows the profile attribute, or choose another attribute."
+            }
             reason => reason.code().remedy(),
         }
     }

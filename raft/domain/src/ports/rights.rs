@@ -36,7 +36,7 @@ pub enum AccessRight {
     ResetPassword,
     /// Write this attribute of a user.
     Write(String),
-    /// Have room for a profile in this attribute.
+    /// Have room for a profile in this attribute, and an object class that allows it.
     KeepProfile(String),
     /// Change users through the connection's port.
     ChangeUsers,
@@ -61,6 +61,8 @@ pub enum AccessRight {
     UnexpirePassword,
     /// The extended right *Change Password* on a user of AD LDS.
     ChangePassword,
+    /// Get a usable result from the connection's filters for users and for disabled accounts.
+    ApplyFilters,
 }
 
 impl fmt::Display for AccessRight {
@@ -71,6 +73,7 @@ impl fmt::Display for AccessRight {
             Self::ResetPassword => f.write_str("reset passwords of users"),
             Self::Write(attribute) => write!(f, "write {attribute} of users"),
             Self::KeepProfile(attribute) => write!(f, "keep a profile in {attribute}"),
+            Self::ApplyFilters => f.write_str("apply the connection's filters"),
             Self::ChangeUsers => f.write_str("change users through the port that is named"),
             Self::ReadPasswordSettings => f.write_str("read the fine-grained password policies"),
             Self::ReadPasswordPolicy => f.write_str("read the password policy"),

@@ -38,6 +38,10 @@ pub enum TlsFailure {
 pub enum ClientCertificateError {
     #[error("its path is not absolute")]
     RelativePath,
+    #[error("it does not exist on this node")]
+    Missing,
+    #[error("its certificate has expired")]
+    Expired,
     #[error("{0}")]
     Unreadable(std::io::ErrorKind),
     #[error("it has no X.509 v3 certificate in PEM")]
@@ -91,14 +95,14 @@ impl TlsFailure {
             }
             Self::NotTls => "Use the server's TLS port, or StartTLS on this one.",
             Self::ClientCertificateFile(_) => {
-                "Put the certificate and its key into that file on each node, and let the service read it."
+                "Put a valid certificate and its key into that file on each node, and let the service read it."
             }
             Self::ClientCertificate => {
                 "Let the server accept the nodes without a client certificate. A connection to a directory can present \
                  one: passquorum connection set --client-certificate FILE."
             }
             Self::ClosedAfterCertificateRequest => {
-                "If the server demands one, give the connection one that it trusts: passquorum connection set \
+                "If the server demands one, give the connection an unexpired one that it trusts: passquorum connection set \
                  --client-certificate FILE. Otherwise read the server's log."
             }
             Self::Other => "Read the server's log, and try it with: openssl s_client -connect HOST:PORT",

@@ -142,6 +142,7 @@ impl From<DirectoryError> for ReminderError {
             | DirectoryErrorKind::Ambiguous
             | DirectoryErrorKind::ForeignValue
             | DirectoryErrorKind::NotFound
+            | DirectoryErrorKind::ObjectClassViolation
             | DirectoryErrorKind::Refused
             | DirectoryErrorKind::SizeLimit
             | DirectoryErrorKind::TooLarge => Self::User(error),

@@ -3,6 +3,7 @@
 
 use crate::ports::Ports;
 use passquorum_domain::config::{ConfigChange, ConfigProblem, DomainConnection, RealmConfig};
+use passquorum_domain::directory::DirectoryKind;
 use passquorum_domain::ports::{DirectoryError, DirectoryErrorKind, ProfileFilter, UserFilter};
 
 /// The flag with which an administrator discards the profiles.
@@ -56,7 +57,7 @@ pub async fn check_connection(
             Ok(0) => continue,
             // A connection of the wrong kind could store no profile in that kind's default attribute.
             Err(error)
-                if error.reason == DirectoryErrorKind::KindMismatch(after.kind())
+                if corrects_kind(before.kind(), after.kind(), error.reason)
                     && attribute == before.kind().default_profile_attribute()
                     && attribute != after.kind().default_profile_attribute() =>
             {
@@ -94,6 +95,7 @@ pub async fn attribute_conflicts(ports: &Ports, current: &RealmConfig, next: &Re
                 "At least {count} users of {} have other data in {attribute}. The service never overwrites it. These users cannot register until an administrator removes that data.",
                 after.alias
             )),
+            Err(error) if corrects_kind(before.kind(), after.kind(), error.reason) => {}
             Err(error) => warnings.push(format!(
                 "The service could not check whether users of {} have other data in {attribute}, which would keep them from registering: {error}.",
                 after.alias
@@ -101,6 +103,12 @@ pub async fn attribute_conflicts(ports: &Ports, current: &RealmConfig, next: &Re
         }
     }
     warnings
+}
+
+/// Whether the old settings fail because of their kind, or before the server could show its kind.
+fn corrects_kind(before: DirectoryKind, after: DirectoryKind, reason: DirectoryErrorKind) -> bool {
+    before != after
+        && (reason == DirectoryErrorKind::KindMismatch(after) || reason.needs_client_certificate())
 }
 
 /// A setting of a connection that names an attribute for profiles.

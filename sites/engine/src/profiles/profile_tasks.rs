@@ -301,6 +301,7 @@ fn to_user_failure(user: &str, error: DirectoryError) -> Result<ProfileOutcome, 
         | DirectoryErrorKind::NotFound
         | DirectoryErrorKind::NoResponse
         | DirectoryErrorKind::TooLarge
+        | DirectoryErrorKind::ObjectClassViolation
         | DirectoryErrorKind::Refused => {
             Ok(ProfileOutcome::Failed(UserProblem::new(user, error.reason.code(), &error)))
         }

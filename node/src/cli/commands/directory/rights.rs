@@ -62,8 +62,12 @@ fn render(report: &RightsReport, kind: DirectoryKind) -> String {
     for warning in warnings {
         out.push_str(&format!("  warning  {}\n", escape_controls(warning)));
     }
-    let is_grantable =
-        |check: &RightCheck| !matches!(check.right, AccessRight::KeepProfile(_) | AccessRight::ChangeUsers);
+    let is_grantable = |check: &RightCheck| {
+        !matches!(
+            check.right,
+            AccessRight::KeepProfile(_) | AccessRight::ChangeUsers | AccessRight::ApplyFilters
+        ) && !is_refused_by_policy(check, kind)
+    };
     let is_missing = |check: &&RightCheck| check.status != RightStatus::Held;
     let form = if kind.is_windows_domain() { String::new() } else { format!(" --form {}", kind.name()) };
     let reads = read_options(checks, kind);
@@ -71,6 +75,10 @@ fn render(report: &RightsReport, kind: DirectoryKind) -> String {
         format!("`passquorum directory delegate{form}{reads}` writes the script that grants what is missing");
     out.push_str(if report.is_complete() {
         "no right is missing"
+    } else if report.users > 0
+        && checks.iter().filter(is_missing).all(|check| is_refused_by_policy(check, kind))
+    {
+        "change the password policy on the server"
     } else if report.users > 0 && !checks.iter().filter(is_missing).any(is_grantable) {
         "`passquorum connection set` changes the connection"
     } else {
@@ -79,11 +87,17 @@ fn render(report: &RightsReport, kind: DirectoryKind) -> String {
     out
 }
 
+/// A reset that an access rule refuses has a user as its example.
+fn is_refused_by_policy(check: &RightCheck, kind: DirectoryKind) -> bool {
+    kind == DirectoryKind::Openldap && check.right == AccessRight::ResetPassword && check.example.is_none()
+}
+
 /// The options for hidden attributes that the script does not grant by itself.
 fn read_options(checks: &[RightCheck], kind: DirectoryKind) -> String {
     let mut options = BTreeSet::new();
     for check in checks.iter().filter(|check| check.status != RightStatus::Held) {
         if let AccessRight::Read(name) = &check.right
+            && !name.eq_ignore_ascii_case("userPassword")
             && !kind.attributes().read.contains(&name.as_str())
             && checks.iter().all(|other| other.right != AccessRight::Write(name.clone()))
         {
@@ -93,10 +107,8 @@ fn read_options(checks: &[RightCheck], kind: DirectoryKind) -> String {
     options.into_iter().collect()
 }
 
-fn render_check(
-    RightCheck { right, object, status, lacking, example }: &RightCheck,
-    kind: DirectoryKind,
-) -> String {
+fn render_check(check: &RightCheck, kind: DirectoryKind) -> String {
+    let RightCheck { right, object, status, lacking, example } = check;
     let at = escape_controls(object.as_str());
     match status {
         RightStatus::Held => format!("  yes      {right}: {at}\n"),
@@ -104,6 +116,9 @@ fn render_check(
             format!(
                 "  unknown  {right}: {at}; the server's answer does not show whether the account has this right\n"
             )
+        }
+        RightStatus::Missing if is_refused_by_policy(check, kind) => {
+            format!("  MISSING  {right}: {at}\n           turn off pwdSafeModify in the password policy\n")
         }
         RightStatus::Missing => {
             let affected = example.as_ref().map_or_else(String::new, |example| {
@@ -122,6 +137,14 @@ fn grant_hint(right: &AccessRight, kind: DirectoryKind) -> String {
         DirectoryKind::ActiveDirectory | DirectoryKind::AdLds => return windows_grant_hint(right),
     };
     let access = match right {
+        AccessRight::KeepProfile(attribute) => {
+            return format!(
+                "no object class of these users allows {attribute}: add one that does, or choose another profile attribute"
+            );
+        }
+        AccessRight::Read(attribute) if attribute.eq_ignore_ascii_case("userPassword") => {
+            format!("search access to {attribute}")
+        }
         AccessRight::Read(attribute) => format!("read access to {attribute}"),
         AccessRight::Write(attribute) => format!("write access to {attribute}"),
         AccessRight::ResetPassword => "write access to userPassword".to_owned(),
@@ -148,6 +171,9 @@ fn windows_grant_hint(right: &AccessRight) -> String {
         }
         AccessRight::KeepProfile(attribute) => {
             format!("{attribute} is too small: choose another profile attribute, such as comment")
+        }
+        AccessRight::ApplyFilters => {
+            "correct --user-filter or --disabled-filter, unless one of their attributes is listed as unreadable".to_owned()
         }
         AccessRight::ChangeUsers => {
             "port 3269 is the global catalog, where nothing can be changed: name the controller without a port".to_owned()
@@ -191,6 +217,31 @@ mod tests {
             .to_vec();
         checks.push(check(AccessRight::Write("comment".to_owned())));
         assert_eq!(read_options(&checks, DirectoryKind::ActiveDirectory), " --read pager");
+    }
+
+    #[test]
+    fn a_grant_is_advised_only_where_it_helps() {
+        for (right, advice, is_grantable) in [
+            (AccessRight::ResetPassword, "pwdSafeModify", false),
+            (AccessRight::KeepProfile("carLicense".to_owned()), "no object class", false),
+            (AccessRight::ApplyFilters, "--user-filter", false),
+            (AccessRight::Read("loginShell".to_owned()), "--read loginShell", true),
+        ] {
+            let object = DistinguishedName::parse("DC=a").unwrap();
+            let checks =
+                vec![RightCheck { right, object, status: RightStatus::Missing, lacking: 0, example: None }];
+            let report = RightsReport {
+                account: String::new(),
+                dc: String::new(),
+                users: 1,
+                checks,
+                protected: Vec::new(),
+                warnings: Vec::new(),
+            };
+            let output = render(&report, DirectoryKind::Openldap);
+            assert!(output.contains(advice), "{output}");
+            assert_eq!(output.contains("grant"), is_grantable, "{output}");
+        }
     }
 
     #[test]

@@ -196,6 +196,7 @@ fn is_unavailable(reason: DirectoryErrorKind) -> bool {
         | Reason::Changed
         | Reason::ForeignValue
         | Reason::TooLarge
+        | Reason::ObjectClassViolation
         | Reason::OldPasswordRequired
         | Reason::TestCopy
         | Reason::Refused => false,
