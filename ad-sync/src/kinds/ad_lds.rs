@@ -26,6 +26,7 @@ use passquorum_domain::directory::{
     ObjectGuid,
 };
 use passquorum_domain::policy::scope::ScopeMemberships;
+use passquorum_domain::ports::logon_state::AccountObstacles;
 use passquorum_domain::ports::{
     AccessRight, DirectoryErrorKind, PasswordCheck, PasswordOwner, ResetOptions, RightStatus, RightsReport,
 };
@@ -80,6 +81,7 @@ impl LdapDialect for AdLds {
                 status,
                 password_set,
                 password_expires: None,
+                obstacles: AccountObstacles::default(),
                 can_require_change: !user.is_true(NEVER_EXPIRES_ATTR),
             });
         }

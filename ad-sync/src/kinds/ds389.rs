@@ -15,6 +15,7 @@ use async_trait::async_trait;
 use passquorum_domain::directory::{
     AccountStatus, DirectoryKind, DomainLockout, DomainPasswordRules, RulesSource,
 };
+use passquorum_domain::ports::logon_state::AccountObstacles;
 use passquorum_domain::types::time::{Span, Timestamp};
 use passquorum_rules::rule::{RepetitionRule, RequiredRule, Rule};
 
@@ -154,6 +155,7 @@ impl StandardServer for Ds389 {
                 .map(|threshold| DomainLockout::new(threshold, Some(window))),
             lock_duration: None,
             max_idle: None,
+            records_binds: false,
             forbids_resets: false,
             name_token_length: syntax("passwordMinTokenLength", 3),
             enforces_must_change: entry.is_true("passwordMustChange"),
@@ -189,6 +191,7 @@ impl StandardServer for Ds389 {
             status,
             password_set: time_of("pwdUpdateTime"),
             password_expires,
+            obstacles: AccountObstacles::default(),
             can_require_change: policy.enforces_must_change && policy.users_may_change,
         }
     }

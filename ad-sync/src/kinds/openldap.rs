@@ -18,6 +18,7 @@ use passquorum_domain::directory::{
     AccountStatus, DirectoryKind, DistinguishedName, DomainLockout, DomainPasswordRules, RulesSource,
 };
 use passquorum_domain::ports::DirectoryErrorKind;
+use passquorum_domain::ports::logon_state::AccountObstacles;
 use passquorum_domain::types::time::Timestamp;
 use passquorum_rules::rule::{LengthRule, Rule};
 
@@ -116,6 +117,7 @@ impl StandardServer for OpenLdap {
                 .map(|threshold| DomainLockout::new(threshold, window)),
             lock_duration: parse_duration(entry, "pwdLockoutDuration"),
             max_idle: parse_duration(entry, "pwdMaxIdle").filter(|_| entry.is_true("pwdLockout")),
+            records_binds: false,
             enforces_must_change: entry.is_true("pwdMustChange"),
             users_may_change: entry.text("pwdAllowUserChange").is_none()
                 || entry.is_true("pwdAllowUserChange"),
@@ -130,7 +132,13 @@ impl StandardServer for OpenLdap {
         const DEFAULT_POLICY_ATTR: &str = "olcPPolicyDefault";
         let config_filter = "(|(olcSuffix=*)(olcPPolicyDefault=*))";
         let settings = match connection
-            .search("cn=config", Scope::Subtree, config_filter, &["olcSuffix", DEFAULT_POLICY_ATTR], 100)
+            .search(
+                "cn=config",
+                Scope::Subtree,
+                config_filter,
+                &["olcSuffix", "olcLastBind", DEFAULT_POLICY_ATTR],
+                100,
+            )
             .await
         {
             Err(LdapRequestError::Refused(_)) => Vec::new(),
@@ -148,6 +156,7 @@ impl StandardServer for OpenLdap {
             let lacks_overlay = connection.lacks_ppolicy().await?;
             return Ok(if lacks_overlay { absent_policy() } else { ServerPolicy::UNREADABLE });
         };
+        let records_binds = database.is_true("olcLastBind");
         let policy_under = |parent: &str| {
             settings
                 .iter()
@@ -157,12 +166,14 @@ impl StandardServer for OpenLdap {
         let Some(default) =
             policy_under(database.dn()).or_else(|| policy_under("olcDatabase={-1}frontend,cn=config"))
         else {
-            return Ok(absent_policy());
+            return Ok(ServerPolicy { records_binds, ..absent_policy() });
         };
         let entry =
             scope::read_object(connection, &default, &filter::visibility_probe("pwdMinLength"), POLICY_ATTRS)
                 .await?;
-        Ok(entry.map_or(ServerPolicy::UNREADABLE, |entry| self.parse_policy(&entry, RulesSource::Domain)))
+        let policy =
+            entry.map_or(ServerPolicy::UNREADABLE, |entry| self.parse_policy(&entry, RulesSource::Domain));
+        Ok(ServerPolicy { records_binds, ..policy })
     }
 
     fn account_state(&self, user: &LdapEntry, policy: &ServerPolicy, now: Timestamp) -> AccountState {
@@ -171,9 +182,9 @@ impl StandardServer for OpenLdap {
         let has_ended = time_of(LOCKED_TIME_ATTR)
             .zip(policy.lock_duration)
             .is_some_and(|(since, duration)| since.plus(duration) <= now);
-        let is_idle =
-            time_of("pwdLastSuccess").zip(policy.max_idle).is_some_and(|(last, max)| last.plus(max) < now);
         let password_set = time_of("pwdChangedTime");
+        let last_use = time_of("pwdLastSuccess").or(password_set).filter(|_| policy.records_binds);
+        let is_idle = last_use.zip(policy.max_idle).is_some_and(|(last, max)| last.plus(max) < now);
         let password_expires = password_set.zip(policy.maximum_age).map(|(set, age)| set.plus(age));
         let status = AccountStatus {
             locked: !disabled && (is_idle || (user.text(LOCKED_TIME_ATTR).is_some() && !has_ended)),
@@ -187,6 +198,7 @@ impl StandardServer for OpenLdap {
             status,
             password_set,
             password_expires,
+            obstacles: AccountObstacles { refuses_reset: disabled, ..AccountObstacles::default() },
             can_require_change: policy.enforces_must_change && policy.users_may_change,
         }
     }

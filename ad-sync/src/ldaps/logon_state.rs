@@ -60,6 +60,7 @@ impl LdapsDirectory {
                     status,
                     is_complete: have_all_answered && is_replicated,
                     enforces_change,
+                    obstacles: first.obstacles,
                 });
             }
             sleep(POLL_INTERVAL).await;

@@ -12,6 +12,7 @@ use passquorum_domain::directory::{
     DomainPasswordRules, NormalizedDn, ObjectGuid, UserRecord,
 };
 use passquorum_domain::policy::scope::ScopeMemberships;
+use passquorum_domain::ports::logon_state::AccountObstacles;
 use passquorum_domain::ports::{
     DirectoryErrorKind, PasswordCheck, PasswordOwner, ResetOptions, RightsQuery, RightsReport,
 };
@@ -40,6 +41,7 @@ pub(crate) struct AccountState {
     pub(crate) password_expires: Option<Timestamp>,
     /// Whether the server would make the user change the password on request.
     pub(crate) can_require_change: bool,
+    pub(crate) obstacles: AccountObstacles,
 }
 
 /// The members of a group, with those of the groups in it.

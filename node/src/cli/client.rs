@@ -5,6 +5,7 @@ use crate::http::connection::{HttpRequestError, StreamingResponse, send_streamin
 use bytes::Bytes;
 use http::{Method, Request, Response, StatusCode};
 use http_body_util::Full;
+use passquorum_domain::ports::DirectoryErrorKind;
 use passquorum_domain::types::error_code::ErrorCode;
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
@@ -67,6 +68,12 @@ impl ApiProblem {
             }
             _ => self,
         }
+    }
+
+    /// Only the remedy tells a read-only directory from one that cannot be reached.
+    #[must_use]
+    pub fn is_directory_read_only(&self) -> bool {
+        self.remedy == DirectoryErrorKind::ReadOnly.remedy()
     }
 
     /// Whether the request itself is fine, so that it can be tried again later.

@@ -36,12 +36,23 @@ pub struct AppError {
     /// For the log only.
     #[serde(skip)]
     pub cause: Option<String>,
+    /// Whether the account or its password policy is the cause, so that neither rights nor another try help.
+    #[serde(skip)]
+    pub is_permanent: bool,
 }
 
 impl AppError {
     #[must_use]
     pub fn new(code: ErrorCode) -> Self {
-        Self { code, status: None, message: None, until: None, retry_path: None, cause: None }
+        Self {
+            code,
+            status: None,
+            message: None,
+            until: None,
+            retry_path: None,
+            cause: None,
+            is_permanent: false,
+        }
     }
 
     /// Shows the visitor this text instead of the usual one of the code.
@@ -99,6 +110,9 @@ impl AppError {
     /// What the visitor of this site can do about it.
     #[must_use]
     pub fn remedy(&self, site: Site) -> Message {
+        if self.is_permanent && site != Site::SelfService {
+            return text::PERMANENT_REMEDY.into();
+        }
         text::error_remedy(self.code, site)
     }
 }
@@ -155,7 +169,17 @@ impl From<DirectoryError> for AppError {
             DirectoryErrorKind::NotFound => ErrorCode::DirectoryRefused,
             reason => reason.code(),
         };
-        Self::new(error_code).with_cause(format!("{error}{code}"))
+        let is_permanent = matches!(
+            error.reason,
+            DirectoryErrorKind::AccountDisabled
+                | DirectoryErrorKind::AccountExpired
+                | DirectoryErrorKind::NeverDemanded
+                | DirectoryErrorKind::CannotChange
+                | DirectoryErrorKind::OldPasswordRequired
+        );
+        let message = (error.reason == DirectoryErrorKind::ReadOnly)
+            .then(|| MessageKey("happened-directory-read-only").into());
+        Self { message, is_permanent, ..Self::new(error_code) }.with_cause(format!("{error}{code}"))
     }
 }
 

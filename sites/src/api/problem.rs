@@ -8,10 +8,12 @@ use passquorum_domain::ports::{
     AdmissionError, BackupError, DirectoryError, KeyAdminError, MembershipError, ProposeError, ReadError,
     VaultError,
 };
+use passquorum_domain::state::audit::Site;
 use passquorum_domain::state::outcome::Rejection;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_sites_engine::configuration::legacy::LegacyError;
 use passquorum_sites_engine::error::AppError;
+use passquorum_sites_engine::locale::{Message, text};
 use passquorum_sites_engine::self_service::refusal::ApiRefusal;
 use passquorum_sites_engine::visitor::session::SealedRun;
 use serde::Serialize;
@@ -23,8 +25,8 @@ pub struct ApiError {
     pub code: ErrorCode,
     /// What was wrong with this request. Never contains a secret, nor text from a field for one.
     pub detail: String,
-    /// Why the directory failed, if its remedy is more precise than that of the code.
-    pub directory_error: Option<Box<DirectoryError>>,
+    /// Replaces the remedy of the code.
+    pub remedy: Option<Box<Message>>,
     /// The errors in single fields.
     pub fields: Vec<FieldProblem>,
     /// The present revision of the object, if a condition failed.
@@ -42,7 +44,7 @@ struct ProblemBody<'a> {
     status: u16,
     detail: &'a str,
     code: &'a str,
-    remedy: &'a str,
+    remedy: String,
     #[serde(skip_serializing_if = "<[_]>::is_empty")]
     problems: &'a [FieldProblem],
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -57,16 +59,7 @@ impl ApiError {
         let status = default_status(code);
         let detail = detail.into();
         let fields = Vec::new();
-        Self {
-            status,
-            code,
-            detail,
-            directory_error: None,
-            fields,
-            current: None,
-            run: None,
-            retry_after: None,
-        }
+        Self { status, code, detail, remedy: None, fields, current: None, run: None, retry_after: None }
     }
 
     /// A refusal of one invalid part of the request. The detail names the part.
@@ -88,8 +81,15 @@ impl ApiError {
         Self { fields, ..Self::new(ErrorCode::InvalidConfig, detail) }
     }
 
-    pub(super) fn remedy(&self) -> &'static str {
-        self.directory_error.as_deref().map_or_else(|| self.code.remedy(), DirectoryError::remedy)
+    /// A portal shows the remedy to its user. Only bad input may be the portal's own fault.
+    pub(super) fn for_user(refusal: ApiRefusal) -> Self {
+        let remedy = (refusal.code != ErrorCode::BadInput)
+            .then(|| Box::new(text::error_remedy(refusal.code, Site::SelfService)));
+        Self { remedy, ..Self::from(refusal) }
+    }
+
+    pub(super) fn remedy(&self) -> String {
+        self.remedy.as_deref().map_or_else(|| self.code.remedy().to_owned(), ToString::to_string)
     }
 
     pub(super) fn with_status(self, status: StatusCode) -> Self {
@@ -193,8 +193,9 @@ impl From<AppError> for ApiError {
 
 impl From<ApiRefusal> for ApiError {
     fn from(refusal: ApiRefusal) -> Self {
-        let ApiRefusal { code, message, fields, retry_after_secs: retry_after, run } = refusal;
-        Self { fields, run, retry_after, ..Self::new(code, message) }
+        let ApiRefusal { code, message, fields, retry_after_secs: retry_after, run, is_permanent } = refusal;
+        let remedy = is_permanent.then(|| Box::new(text::PERMANENT_REMEDY.into()));
+        Self { remedy, fields, run, retry_after, ..Self::new(code, message) }
     }
 }
 
@@ -244,7 +245,7 @@ impl From<AdmissionError> for ApiError {
 impl From<DirectoryError> for ApiError {
     fn from(error: DirectoryError) -> Self {
         let problem = Self::new(error.reason.code(), format!("{error}; nothing was changed"));
-        Self { directory_error: Some(Box::new(error)), ..problem }
+        Self { remedy: Some(Box::new(error.remedy().into())), ..problem }
     }
 }
 

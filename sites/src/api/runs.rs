@@ -37,7 +37,7 @@ pub(super) async fn start_run(
     {
         // The types of the other fields are checked already, so the error is about the name.
         ErrorCode::BadInput => ApiError::for_field("name", refusal.message),
-        _ => refusal.into(),
+        _ => ApiError::for_user(refusal),
     })
 }
 
@@ -49,5 +49,5 @@ pub(super) async fn submit_step(
 ) -> Result<Json<RunPosition>, ApiError> {
     let (visitor, body) = extract_visitor_and_body(&app, &caller, request).await?;
     let step_request = body.secret_json()?;
-    Ok(Json(ApiUser::continue_run(&app, engine, visitor, step_request).await?))
+    ApiUser::continue_run(&app, engine, visitor, step_request).await.map(Json).map_err(ApiError::for_user)
 }

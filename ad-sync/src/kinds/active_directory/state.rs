@@ -6,6 +6,7 @@ use crate::users::dialect::{AccountState, StatePart};
 use crate::users::time::{from_file_time, parse_generalized, read_server_time};
 use crate::users::{identity, versions};
 use passquorum_domain::directory::{AccountStatus, AccountUse, ObjectGuid};
+use passquorum_domain::ports::logon_state::AccountObstacles;
 
 const ACCOUNT_CONTROL_ATTR: &str = "userAccountControl";
 const COMPUTED_CONTROL_ATTR: &str = "msDS-User-Account-Control-Computed";
@@ -45,6 +46,7 @@ pub(super) async fn account_state(
         },
         password_set: user.number("pwdLastSet").and_then(from_file_time),
         password_expires: user.number(PASSWORD_EXPIRY_ATTR).and_then(from_file_time),
+        obstacles: AccountObstacles::default(),
         can_require_change: user
             .number(ACCOUNT_CONTROL_ATTR)
             .is_some_and(|bits| bits & NEVER_EXPIRES_FLAGS == 0),

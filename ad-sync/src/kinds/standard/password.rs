@@ -104,8 +104,7 @@ pub(super) async fn reset(
     new: &Password,
     must_change: bool,
 ) -> Result<(), LdapRequestError> {
-    // The mark that the filter finds may be part of the old hash.
-    if user.state.status.disabled && connection.schema().custom_filters.enabled.is_some() {
+    if user.state.obstacles.refuses_reset {
         return Err(LdapRequestError::Reason(DirectoryErrorKind::AccountDisabled));
     }
     server.ensure_resettable(connection, &user.entry).await?;

@@ -63,7 +63,10 @@ impl<'a> ServerPolicyCache<'a> {
             match scope::read_object(self.connection, &dn, filter::ANY_OBJECT, self.server.policy_search().1)
                 .await?
             {
-                Some(entry) => self.server.parse_policy(&entry, RulesSource::Pso(dn.clone())),
+                Some(entry) => ServerPolicy {
+                    records_binds: self.default.records_binds,
+                    ..self.server.parse_policy(&entry, RulesSource::Pso(dn.clone()))
+                },
                 None => {
                     let mut policy = self.default.clone();
                     policy.rules.source = RulesSource::UnreadablePso(dn.clone());

@@ -27,6 +27,8 @@ pub(crate) struct ServerPolicy {
     pub(crate) lock_duration: Option<Span>,
     /// An account is locked this long after its last bind, until it gets a new password.
     pub(crate) max_idle: Option<Span>,
+    /// Whether the database has `lastbind` on. OpenLDAP ignores [`Self::max_idle`] otherwise.
+    pub(crate) records_binds: bool,
     /// Whether the server obeys the mark that a password must be changed.
     pub(crate) enforces_must_change: bool,
     pub(crate) users_may_change: bool,
@@ -47,6 +49,7 @@ impl ServerPolicy {
         lockout: None,
         lock_duration: None,
         max_idle: None,
+        records_binds: false,
         enforces_must_change: true,
         users_may_change: true,
         forbids_resets: false,

@@ -32,6 +32,7 @@ pub(super) fn apply_shadow_dates(
     state.status.expired |= date("shadowExpire").is_some_and(|end| end <= now);
     let max_days = parse_positive(user, "shadowMax").filter(|days| *days < UNLIMITED_DAYS);
     let Some((changed, max_days)) = date("shadowLastChange").zip(max_days) else { return };
+    state.obstacles.is_shadow_password_expired = changed.plus(Span::days(max_days)) <= now;
     // A new password may leave `shadowLastChange` as it was.
     let end = state.password_set.map_or(changed, |set| set.max(changed)).plus(Span::days(max_days));
     state.password_expires = Some(state.password_expires.map_or(end, |other| other.min(end)));
@@ -62,7 +63,10 @@ pub(super) async fn apply_disabled_filter(
     }
     let enabled: BTreeSet<_> = enabled.iter().map(LdapEntry::dn).collect();
     for (user, state) in users.iter().zip(states) {
-        state.status.disabled |= !enabled.contains(user.dn());
+        state.obstacles.is_disabled_by_filter = !enabled.contains(user.dn());
+        state.status.disabled |= state.obstacles.is_disabled_by_filter;
+        // The mark that the filter finds may be part of the old hash.
+        state.obstacles.refuses_reset |= state.status.disabled;
     }
     Ok(())
 }

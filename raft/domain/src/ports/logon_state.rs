@@ -23,6 +23,17 @@ impl ExpectedState {
     }
 }
 
+/// What only an account in OpenLDAP or 389 can have in its way.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+pub struct AccountObstacles {
+    /// The connection's filter finds it, so the realm can neither enable nor reset it.
+    pub is_disabled_by_filter: bool,
+    /// It gets no new password until it is enabled.
+    pub refuses_reset: bool,
+    /// Unix hosts go by `shadowLastChange`, which a new password may leave as it was.
+    pub is_shadow_password_expired: bool,
+}
+
 /// The state of an account at the servers that were asked.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct LogonState {
@@ -32,6 +43,7 @@ pub struct LogonState {
     pub is_complete: bool,
     /// Whether the directory obeys the mark that this password must be changed; `None` if its policy cannot be read.
     pub enforces_change: Option<bool>,
+    pub obstacles: AccountObstacles,
 }
 
 impl LogonState {

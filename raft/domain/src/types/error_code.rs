@@ -41,7 +41,7 @@ codes! {
         "Try again in a moment. If the problem persists, start the stopped nodes or repair the network between them. If the disks of a majority are lost for good, run passquorum recover on a node that is left, as ops/runbooks/lose-quorum.md describes. If their site is down for longer than you can wait, follow ops/runbooks/lose-site.md.";
     Busy = "PQ-BUSY", "The node is overloaded, so nothing was done.",
         "Try again after the time in Retry-After. If the problem persists, look at pq_refused_total in the node's metrics.";
-    UnknownOutcome = "PQ-UNKNOWN-OUTCOME", "The request was sent, but no answer came: it may or may not have taken effect.",
+    UnknownOutcome = "PQ-UNKNOWN-OUTCOME", "The request was sent, but its result is not confirmed: it may or may not have taken effect.",
         "Check the current state before you try again.";
     ClockSkew = "PQ-CLOCK-SKEW", "The clock of this node is more than a minute off the leader's, or too far off the other nodes' clocks to lead; nothing was changed.",
         "Correct the clocks of the nodes, for example with NTP, then try again.";
@@ -77,13 +77,13 @@ codes! {
         "Start the voters that do not answer, remove voters that are lost for good, or let another voter join first. If a majority is lost for good, you cannot remove a voter.";
     Membership = "PQ-MEMBERSHIP", "The cluster membership cannot be changed in this way now.",
         "The message gives the reason. passquorum status shows the role and state of each node.";
-    DirectoryUnreachable = "PQ-DIRECTORY-UNREACHABLE", "No domain controller could be reached.",
+    DirectoryUnreachable = "PQ-DIRECTORY-UNREACHABLE", "No domain controller could be reached, or none accepts changes.",
         "Check the servers of the domain connection, the network and the certificates. If the access account is not accepted, enter its password again: passquorum directory set-account.";
     DirectoryRefused = "PQ-DIRECTORY-REFUSED", "The domain controller refused the request.",
         "Check the access account's rights with passquorum directory check.";
     ForeignValue = "PQ-FOREIGN-VALUE", "The profile attribute of this user contains data of another program, so it was not changed.",
         "Move or delete that data, or choose another profile attribute for the domain connection.";
-    PasswordPolicy = "PQ-PASSWORD-POLICY", "The domain refuses this password: it is too short, too simple or was used before.",
+    PasswordPolicy = "PQ-PASSWORD-POLICY", "The domain refuses this password: it breaks a rule on length, content, age or reuse.",
         "Choose another password.";
     WrongCredentials = "PQ-WRONG-CREDENTIALS", "The user name, password or answers are incorrect.",
         "Check them and try again.";

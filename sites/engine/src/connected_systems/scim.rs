@@ -16,6 +16,7 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 use zeroize::Zeroizing;
 
+const CONFIG_PATH: &str = "ServiceProviderConfig";
 const MEDIA_TYPE: &str = "application/scim+json";
 /// The most groups of one account, nested ones included. Each costs a request.
 const MAX_GROUPS: usize = 200;
@@ -49,16 +50,20 @@ pub(super) async fn check(ports: &Ports, target: &ScimTarget) -> Result<Option<&
     Ok((support == PasswordSupport::Undeclared).then_some(UNDECLARED_WARNING))
 }
 
-/// Warns unless the service says that it takes passwords. One that does not answer gets a finding from the nodes' own probes.
+/// Warns of what [`check`] finds. A service that does not answer gets a finding from the nodes' own probes.
 pub(crate) async fn support_warning(ports: &Ports, system: &ConnectedSystem) -> Option<String> {
-    let client = ScimClient::new(ports, system.scim()?).ok()?;
+    let target = system.scim()?;
+    let client = ScimClient::new(ports, target).ok()?;
+    let request = client.build_request(HttpMethod::Get, CONFIG_PATH).ok()?;
+    let result = match client.services.send_http(request).await {
+        Err(ServiceError::Unreachable(_) | ServiceError::Timeout) => return None,
+        Err(error) => Err(permanent_error(error)),
+        Ok(_) => check(ports, target).await,
+    };
     let name = &system.name;
-    match client.fetch_support().await.ok()? {
-        PasswordSupport::Declared => None,
-        PasswordSupport::Undeclared => Some(format!("The connected system {name} {UNDECLARED_WARNING}")),
-        PasswordSupport::Unsupported(cause) => {
-            Some(format!("The connected system {name} cannot be used: {cause}."))
-        }
+    match result {
+        Ok(warning) => warning.map(|warning| format!("The connected system {name} {warning}")),
+        Err(error) => Some(format!("The connected system {name} cannot be used: {}.", error.cause)),
     }
 }
 
@@ -160,7 +165,7 @@ impl ScimClient {
     }
 
     async fn fetch_support(&self) -> Result<PasswordSupport, SystemError> {
-        let response = self.get("ServiceProviderConfig").await?;
+        let response = self.get(CONFIG_PATH).await?;
         match response.status {
             200 => Ok(parse_support(&response.body)),
             429 | 502.. => Err(status_error(response.status)),

@@ -68,6 +68,11 @@ impl TaskReport {
             let note = MessageKey("account-still-barred").with("reasons", names.join(", "));
             self.notice = Some(join_sentences(self.notice.take().into_iter().chain([note]), texts));
         }
+        if self.secrets.is_confirmed.is_some() && user.obstacles.is_shadow_password_expired {
+            self.has_obstacle = true;
+            let note = Message::from(MessageKey("unix-password-expired"));
+            self.notice = Some(join_sentences(self.notice.take().into_iter().chain([note]), texts));
+        }
         self
     }
 

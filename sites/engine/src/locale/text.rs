@@ -58,6 +58,7 @@ pub const TASK_CHANGED: MessageKey = MessageKey("task-changed");
 pub const STEP_NOT_DONE: MessageKey = MessageKey("step-not-done");
 pub const PROFILE_CHANGED: MessageKey = MessageKey("profile-changed");
 pub const ATTEMPT_UNSURE: MessageKey = MessageKey("attempt-unsure");
+pub const PERMANENT_REMEDY: MessageKey = MessageKey("remedy-staff-permanent");
 pub const TICKET_UNSURE: MessageKey = MessageKey("ticket-unsure");
 pub const INTERNATIONAL_DOMAIN: MessageKey = MessageKey("international-domain");
 pub const NOT_AN_ADDRESS: MessageKey = MessageKey("not-an-address");

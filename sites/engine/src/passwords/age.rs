@@ -94,6 +94,7 @@ pub async fn enforced_expiry(
 pub struct PasswordDates {
     set_at: Option<Timestamp>,
     expires_at: Option<Timestamp>,
+    has_expired: bool,
 }
 
 impl PasswordDates {
@@ -105,9 +106,11 @@ impl PasswordDates {
     ) -> Result<Self, AppError> {
         let by_domain = matched.directory.password_expiry(&matched.record.user).await?;
         let by_policy = enforced_expiry(ports, config, matched).await?;
+        let expires_at = by_domain.into_iter().chain(by_policy).min();
         Ok(Self {
             set_at: matched.record.password_set,
-            expires_at: by_domain.into_iter().chain(by_policy).min(),
+            expires_at,
+            has_expired: expires_at.is_some_and(|end| end <= ports.now()),
         })
     }
 
@@ -116,9 +119,11 @@ impl PasswordDates {
         let set_at = self.set_at.map(|set_at| (MessageKey("fact-password-set"), set_at.into()));
         let never = self.set_at.map(|_| MessageKey("password-never-expires").into());
         let expires = self.expires_at.map(Message::from).or(never);
-        set_at
-            .into_iter()
-            .chain(expires.map(|expires| (MessageKey("fact-password-expires"), expires)))
-            .collect()
+        let label = if self.has_expired {
+            MessageKey("fact-password-expired")
+        } else {
+            MessageKey("fact-password-expires")
+        };
+        set_at.into_iter().chain(expires.map(|expires| (label, expires))).collect()
     }
 }

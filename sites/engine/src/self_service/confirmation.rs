@@ -46,6 +46,10 @@ pub(super) async fn add_account_state(context: &RunContext<'_>, activities: &[Ac
         page.title = texts.text(title.0);
         page.text.clear();
     }
+    if state.is_some_and(|state| state.obstacles.is_shadow_password_expired) {
+        page.has_warning = true;
+        notes.push(MessageKey("unix-password-expired"));
+    }
     page.text.extend(notes.into_iter().map(|note| texts.text(note.0)));
 }
 

@@ -19,6 +19,8 @@ pub struct ApiRefusal {
     pub retry_after_secs: Option<u64>,
     /// The run, if it has changed.
     pub run: Option<SealedRun>,
+    /// See [`AppError::is_permanent`].
+    pub is_permanent: bool,
 }
 
 impl ApiRefusal {
@@ -30,7 +32,14 @@ impl ApiRefusal {
             message = format!("{message} {}", texts.format(&text::describe_lock_end(until, now)));
         }
         let retry_after_secs = error.until.map(|until| until.since(now).0.div_ceil(1000));
-        Self { code: error.code, message, fields: Vec::new(), retry_after_secs, run: None }
+        Self {
+            code: error.code,
+            message,
+            fields: Vec::new(),
+            retry_after_secs,
+            run: None,
+            is_permanent: error.is_permanent,
+        }
     }
 
     /// A refusal because of errors in the input.
@@ -42,6 +51,6 @@ impl ApiRefusal {
         let mut fields: Vec<_> = problems.all().iter().map(localize).collect();
         let message = fields.iter().map(|problem| problem.message.as_str()).collect::<Vec<_>>().join(" ");
         fields.retain(|problem| !problem.field.is_empty());
-        Self { code, message, fields, retry_after_secs: None, run: None }
+        Self { code, message, fields, retry_after_secs: None, run: None, is_permanent: false }
     }
 }

@@ -2,9 +2,14 @@
 
 use super::Api;
 use crate::fakes::POLICY;
-use passquorum_domain::ports::Vault;
+use async_trait::async_trait;
+use passquorum_domain::ports::{
+    DatagramSocket, ExternalServices, HttpRequest, HttpResponse, ServiceError, Vault,
+};
+use passquorum_domain::types::address::HostPort;
 use passquorum_domain::types::sealed::KeyPurpose;
 use serde_json::{Value, json};
+use std::sync::Arc;
 
 const PATH: &str = "/api/v1/connected-systems/wiki";
 const URL: &str = "https://scim.example/v2";
@@ -44,6 +49,35 @@ async fn a_token_is_in_no_answer_and_does_not_follow_a_system_to_another_url() {
             refused["problems"][0]["field"].as_str().unwrap().ends_with("target.scim.token"),
             "{refused}"
         );
+    }
+}
+
+struct HtmlService(Result<u16, ServiceError>);
+
+#[async_trait]
+impl ExternalServices for HtmlService {
+    async fn send_http(&self, _: HttpRequest) -> Result<HttpResponse, ServiceError> {
+        self.0.clone().map(|status| HttpResponse { status, body: b"<html>".to_vec().into() })
+    }
+
+    async fn connect_udp(&self, _: &HostPort) -> Result<Box<dyn DatagramSocket>, ServiceError> {
+        Err(ServiceError::Timeout)
+    }
+}
+
+#[tokio::test]
+async fn saving_names_why_a_service_cannot_be_used() {
+    for (response, cause) in [
+        (Ok(401), "does not accept the token"),
+        (Ok(404), "check the URL"),
+        (Ok(200), "its answer for Users"),
+        (Err(ServiceError::Untrusted("unknown CA".to_owned())), "unknown CA"),
+    ] {
+        let api = Api::new();
+        api.world.raise();
+        *api.world.services.0.lock().unwrap() = Some(Arc::new(HtmlService(response)));
+        let saved = api.on_top("PUT", PATH, &body(URL, Some("T0KEN"))).await.json();
+        assert!(saved["warnings"].to_string().contains(cause), "{saved}");
     }
 }
 

@@ -301,6 +301,7 @@ async fn failure_is_localised_and_hides_its_cause() {
     portal.take(&ANSWERS).await.turn();
     portal.world().directory.set_controller(Controller::Forbids);
     let refused = portal.take(&NEW).await.problem(502, "PQ-DIRECTORY-REFUSED");
+    assert!(refused["remedy"].to_string().contains("Ask the helpdesk"), "{refused}");
     assert!(refused["run"].is_string(), "another ticket: {refused}");
     let detail = refused["detail"].as_str().unwrap();
     assert!(!detail.contains("dc1") && detail.contains("Verzeichnis"), "{detail}");

@@ -48,7 +48,7 @@ async fn a_remaining_lock_is_no_success_in_email_or_audit() {
     browser.post(STEP, &ANSWERS).await;
     assert!(browser.post(STEP, &[]).await.html.contains("still locked"));
     let emails = queued_emails(&world);
-    assert!(emails.len() == 1 && emails[0].2.starts_with("Not done: "), "{emails:?}");
+    assert!(emails.len() == 1 && emails[0].2.starts_with("We do not know the outcome: "), "{emails:?}");
     let state = world.consensus.state();
     assert!(
         state
@@ -73,7 +73,8 @@ async fn the_start_page_offers_no_unlock_without_locks() {
 
 #[tokio::test]
 async fn operators_read_no_result_that_the_directory_does_not_show() {
-    let cases: [(&str, Case); 7] = [
+    let cases: [(&str, Case); 8] = [
+        ("enable", (|state| state.obstacles.is_shadow_password_expired = true, "Unix computers")),
         ("reset", (|state| state.enforces_change = Some(false), "is set. The directory does not demand")),
         (
             "reset",
@@ -94,6 +95,29 @@ async fn operators_read_no_result_that_the_directory_does_not_show() {
             act(&mut hilda(&world).await, &path, &named(&world, "alice", "1"), &[("how", "made")]).await.html;
         assert!(html.contains(expected), "{task}, {expected}: {html}");
         assert!(!html.contains("The user has to change") && !html.contains("account is unlocked"), "{html}");
+    }
+}
+
+#[tokio::test]
+async fn a_disabled_account_gets_no_task_that_cannot_work() {
+    let cases: [(&str, Case); 3] = [
+        ("enable", (|state| state.obstacles.is_disabled_by_filter = true, "enabled only there")),
+        ("reset", (|state| state.obstacles.is_disabled_by_filter = true, "enabled only there")),
+        ("reset", (|state| state.obstacles.refuses_reset = true, "must be enabled before")),
+    ];
+    for (task, (edit, cause)) in cases {
+        let world = World::raised();
+        configure(&world, all());
+        world.directory.edit("alice", |user| {
+            user.record.status.disabled = true;
+            user.edit_logon_state = edit;
+        });
+        let path = format!("/helpdesk/{task}");
+        let mut browser = hilda(&world).await;
+        let html = find(&mut browser, "alice").await.html;
+        assert!(html.contains(cause) && !html.contains(&path), "{task}: {html}");
+        let html = act(&mut browser, &path, &named(&world, "alice", "1"), &[("how", "made")]).await.html;
+        assert!(html.contains(cause) && html.contains("will not help"), "{task}: {html}");
     }
 }
 

@@ -1,7 +1,9 @@
 //! The texts of failures and remedies.
 
+use passquorum_domain::ports::{DirectoryError, DirectoryErrorKind, RetrySafety};
 use passquorum_domain::state::audit::Site;
 use passquorum_domain::types::error_code::ErrorCode;
+use passquorum_sites_engine::error::AppError;
 use passquorum_sites_engine::locale::Message;
 use passquorum_sites_engine::locale::text::{
     DOMAIN_REFUSES_PASSWORD, NODE_HOLDS_NO_KEY, WRONG_PASSWORD, error_message, error_remedy,
@@ -27,6 +29,23 @@ fn employees_get_no_advice_for_administrators() {
         for word in ["administrator", "passquorum", "node", "voter", "token", "configuration", "realm"] {
             assert!(!remedy.contains(word), "{code}: {remedy}");
         }
+    }
+}
+
+#[test]
+fn a_directory_refusal_blames_neither_network_nor_rights() {
+    let error = |reason| {
+        AppError::from(DirectoryError {
+            dc: String::new(),
+            operation: "",
+            reason,
+            ad_code: None,
+            retry: RetrySafety::Pointless,
+        })
+    };
+    assert!(error(DirectoryErrorKind::ReadOnly).to_string().contains("accepts no changes"));
+    for reason in [DirectoryErrorKind::NeverDemanded, DirectoryErrorKind::CannotChange] {
+        assert!(error(reason).remedy(Site::Helpdesk).to_string().contains("will not help"), "{reason}");
     }
 }
 

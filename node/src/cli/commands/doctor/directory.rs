@@ -2,12 +2,12 @@
 
 use super::report::{CheckCategory, CheckVerdict, DoctorCheck};
 use super::request::{check_from_error, with_timeout};
-use crate::cli::client::LocalClient;
+use crate::cli::client::{ClientError, LocalClient};
 use crate::realm::controller_check::{ControllerProbe, ControllerProbeResult, ROUTE_PATH};
 use passquorum_domain::config::{DomainConnection, RealmConfig};
 use passquorum_domain::types::ids::ConnectionId;
 use passquorum_sites_engine::configuration::unproven_roles::{REMEDY_TEXT, groups_to_check};
-use serde_json::json;
+use serde_json::{Value, json};
 
 /// Also names the members of a role's group who get no role from it.
 pub(super) async fn check(
@@ -30,6 +30,29 @@ pub(super) async fn check(
         Err(error) => checks.push(check_from_error(CheckCategory::Directory, CheckVerdict::Note, &error)),
     }
     checks
+}
+
+pub(crate) fn are_all_ok(checks: &[DoctorCheck]) -> bool {
+    checks.iter().all(|check| check.verdict == CheckVerdict::Ok)
+}
+
+/// OpenLDAP and 389 show that they are read-only only at a write, such as those by which the rights are checked.
+pub(crate) async fn check_writable(
+    client: &LocalClient,
+    id: ConnectionId,
+    base: &str,
+) -> Option<DoctorCheck> {
+    let config: RealmConfig = client.get("/api/v1/config").await.ok()?;
+    let connection = config.connection(id).filter(|connection| !connection.kind().is_windows_domain())?;
+    let path = format!("/api/v1/connections/{id}/rights");
+    let response: Result<Value, _> = client.post(&path, &json!({ "below": [base] })).await;
+    match response {
+        Err(ClientError::Refused(problem)) if problem.is_directory_read_only() => {
+            let text = format!("{}: every server is read-only, so no reset can work.", connection.alias);
+            Some(CheckCategory::Directory.finding(CheckVerdict::Wrong, text, problem.remedy))
+        }
+        _ => None,
+    }
 }
 
 pub(crate) async fn check_connection(

@@ -73,5 +73,5 @@ printf '%s\n' "$ous" | while IFS= read -r ou; do
     fi
     echo "delegated on $ou, ahead of all other rules of $database"
 done
-grant 'olcDatabase={0}config,cn=config' "attrs=entry,objectClass,olcSuffix$(known olcPPolicyDefault)" read "$@"
+grant 'olcDatabase={0}config,cn=config' "attrs=entry,objectClass,olcSuffix$(known 'olcPPolicyDefault olcLastBind')" read "$@"
 echo 'delegated on cn=config: the name of the default password policy'

@@ -10,7 +10,7 @@ use passquorum_domain::directory::*;
 use passquorum_domain::policy::profile::{DirectoryProfile, ProfileValue};
 use passquorum_domain::policy::scope::ScopeMemberships;
 use passquorum_domain::policy::workflow::UserAttribute;
-use passquorum_domain::ports::logon_state::{ExpectedState, LogonState};
+use passquorum_domain::ports::logon_state::{AccountObstacles, ExpectedState, LogonState};
 use passquorum_domain::ports::*;
 use passquorum_domain::types::time::{Span, Timestamp};
 use std::collections::{BTreeMap, BTreeSet};
@@ -299,8 +299,12 @@ impl Directory for FakeDirectory {
 
     async fn logon_state(&self, user: &UserRef, _: ExpectedState) -> Result<LogonState, DirectoryError> {
         let user = self.get("read", user)?;
-        let mut state =
-            LogonState { status: user.record.status, is_complete: true, enforces_change: Some(true) };
+        let mut state = LogonState {
+            status: user.record.status,
+            is_complete: true,
+            enforces_change: Some(true),
+            obstacles: AccountObstacles::default(),
+        };
         (user.edit_logon_state)(&mut state);
         Ok(state)
     }

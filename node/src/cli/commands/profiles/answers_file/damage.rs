@@ -43,6 +43,8 @@ pub(super) fn find_damage(question: &str, answer: &str) -> Option<&'static str> 
         || TYPE_NAME_PREFIXES.iter().any(|prefix| answer.starts_with(prefix))
     {
         Some("the answer is a program's word for a missing value; correct or delete the line")
+    } else if is_mask(answer) {
+        Some("the answer is a mask, such as ******** or -----; export the real answer, or delete the line")
     } else if has_export_marks(answer) {
         Some("the answer has marks of the export, such as =\"…\", &amp; or a leading apostrophe; remove them")
     } else {
@@ -54,6 +56,11 @@ fn has_lost_letters(text: &str) -> bool {
     let is_before_letter = text.split('?').skip(1).any(|rest| rest.starts_with(char::is_alphabetic));
     let is_whole_word = text.split_whitespace().any(|word| word.starts_with("??"));
     text == "?" || is_before_letter || is_whole_word || text.contains('\u{fffd}') || is_misread_utf8(text)
+}
+
+fn is_mask(answer: &str) -> bool {
+    let is_filler = |c: char| c.is_ascii_punctuation() || " xX•●·–—…＊█■".contains(c);
+    !answer.trim().is_empty() && !answer.eq_ignore_ascii_case("x") && answer.chars().all(is_filler)
 }
 
 fn has_export_marks(answer: &str) -> bool {
