@@ -28,6 +28,7 @@ mod first_password;
 mod helpdesk;
 mod helpdesk_methods;
 mod hostile;
+mod impostor;
 mod journey;
 mod keys;
 mod languages;
