@@ -97,6 +97,7 @@ async fn make(store: &dyn HistoryStore, kind: ReportKind, days: u16, rows: RowRa
         sign_in_keys: &|_| Vec::new(),
         state: &RealmState::default(),
         users_with_questions: None,
+        can_reset_outside: None,
     };
     Ok(passquorum_reports::build_report(sources, &config, &query, rows).await?)
 }

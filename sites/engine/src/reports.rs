@@ -1,16 +1,19 @@
 //! Makes reports for the Admin site, the API and emails, and writes them as files.
 
 pub mod filters;
+mod outside_resets;
 
 use crate::error::AppError;
 use crate::ports::Ports;
 use crate::staff::sign_in;
 use crate::users;
+use outside_resets::OutsideResets;
 use passquorum_domain::config::{RealmConfig, ReportKind};
+use passquorum_domain::policy::safeguards::Location;
 use passquorum_domain::ports::{ProfileFilter, UserFilter};
 use passquorum_domain::state::audit::{Actor, AuditEvent};
 use passquorum_domain::types::ids::KeyedHash;
-use passquorum_reports::{ReportData, ReportQuery, ReportSources, RowRange};
+use passquorum_reports::{OutsideResetCheck, ReportData, ReportQuery, ReportSources, RowRange};
 use serde::Deserialize;
 use std::collections::{BTreeSet, HashSet};
 use std::time::Duration;
@@ -36,8 +39,18 @@ pub async fn build_report(
     };
     let state = ports.consensus.local_state();
     let keys = |user| sign_in::counter_keys(ports, user);
-    let sources =
-        ReportSources { history: &*ports.history, sign_in_keys: &keys, state: &state, users_with_questions };
+    let policies: Vec<_> =
+        config.policies.iter().map(|policy| policy.at_location(Location::Outside)).collect();
+    let outside = OutsideResets::new(config, &policies);
+    let check: OutsideResetCheck<'_> =
+        &|policy, subject, has_answers| outside.allows(&state, policy, subject, has_answers);
+    let sources = ReportSources {
+        history: &*ports.history,
+        sign_in_keys: &keys,
+        state: &state,
+        users_with_questions,
+        can_reset_outside: outside.is_limited().then_some(check),
+    };
     Ok(passquorum_reports::build_report(sources, config, query, rows).await?)
 }
 

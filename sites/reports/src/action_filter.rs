@@ -17,7 +17,7 @@ impl ActionFilter {
         events: &["profile.write", "profile.address", "profile.remove", "method.add", "method.remove"],
     };
 
-    pub const ALL: [Self; 11] = [
+    pub const ALL: [Self; 12] = [
         Self::RESET,
         Self { name: "change", label: "Password changes", events: &["password.change"] },
         Self { name: "connected", label: "Passwords in connected systems", events: &["password.connected"] },
@@ -39,6 +39,10 @@ impl ActionFilter {
             events: &[
                 "caller.verify",
                 "caller.vouch",
+                "caller.number",
+                "caller.enter",
+                "caller.decline",
+                "caller.grant",
                 "caller.request",
                 "caller.approve",
                 "caller.deny",
@@ -46,6 +50,11 @@ impl ActionFilter {
                 "caller.use-approval",
                 "caller.restore-approval",
             ],
+        },
+        Self {
+            name: "objection",
+            label: "Objections and declined calls",
+            events: &["user.object", "caller.decline"],
         },
         Self { name: "sign-in", label: "Sign-ins", events: &["session.sign-in", "session.end"] },
         Self { name: "email", label: "Emails", events: &["mail.send", "mail-code.send"] },

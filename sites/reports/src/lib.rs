@@ -26,12 +26,15 @@ pub use xlsx::XlsxError;
 use passquorum_domain::config::{RealmConfig, ReportKind};
 use passquorum_domain::ports::history::{History, HistoryError};
 use passquorum_domain::state::RealmState;
-use passquorum_domain::types::ids::KeyedHash;
+use passquorum_domain::types::ids::{KeyedHash, PolicyId};
 use std::collections::HashSet;
 use user_list::UserList;
 
 /// Returns the keys under which the sign-ins of a user at the staff's sites are counted.
 pub type SignInKeys<'a> = &'a (dyn Fn(KeyedHash) -> Vec<KeyedHash> + Sync);
+
+/// Whether a user, with or without security questions, can reset from outside under this policy.
+pub type OutsideResetCheck<'a> = &'a (dyn Fn(PolicyId, KeyedHash, bool) -> bool + Sync);
 
 /// What reports are made from.
 pub struct ReportSources<'a> {
@@ -41,11 +44,15 @@ pub struct ReportSources<'a> {
     pub state: &'a RealmState,
     /// The users who have security questions, if that is known. Only [`ReportKind::UserMethods`] needs them.
     pub users_with_questions: Option<HashSet<KeyedHash>>,
+    /// None if no policy limits resets from outside.
+    pub can_reset_outside: Option<OutsideResetCheck<'a>>,
 }
 
 /// Makes some rows of a report.
 pub async fn build_report(
-    ReportSources { history, sign_in_keys, state, users_with_questions }: ReportSources<'_>,
+    ReportSources { history, sign_in_keys, state, users_with_questions, can_reset_outside }: ReportSources<
+        '_,
+    >,
     config: &RealmConfig,
     query: &ReportQuery,
     rows: RowRange,
@@ -59,9 +66,13 @@ pub async fn build_report(
         ReportKind::ServedUsers => users::list_served(&user_list, &mut table),
         ReportKind::MustRegister => users::list_must_register(&user_list, &mut table),
         ReportKind::ExpiringPasswords => users::list_expiring_passwords(&user_list, &mut table),
-        ReportKind::UserMethods => {
-            users::list_methods(&user_list, state, users_with_questions.as_ref(), &mut table)
-        }
+        ReportKind::UserMethods => users::list_methods(
+            &user_list,
+            state,
+            users_with_questions.as_ref(),
+            can_reset_outside,
+            &mut table,
+        ),
         ReportKind::Resets => actions::list_resets(history, &user_list, &mut table).await?,
         ReportKind::Audit => actions::list_audit_records(history, &user_list, &mut table).await?,
         ReportKind::Registrations => actions::list_registrations(history, &user_list, &mut table).await?,

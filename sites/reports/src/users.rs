@@ -1,9 +1,11 @@
 //! Reports about the present, from the census and what users have registered.
 
+use crate::OutsideResetCheck;
 use crate::table::{ReportCell, ReportData};
 use crate::user_list::UserList;
 use passquorum_domain::authentication::credential::CredentialKind;
 use passquorum_domain::policy::ManagementPolicy;
+use passquorum_domain::policy::workflow::WorkflowKind;
 use passquorum_domain::ports::history::{CensusRegistration, CensusUser};
 use passquorum_domain::state::RealmState;
 use passquorum_domain::types::ids::KeyedHash;
@@ -77,6 +79,7 @@ pub(crate) fn list_methods(
     user_list: &UserList<'_>,
     state: &RealmState,
     users_with_questions: Option<&HashSet<KeyedHash>>,
+    can_reset_outside: Option<OutsideResetCheck<'_>>,
     table: &mut ReportData,
 ) {
     table.add_columns(&[
@@ -90,14 +93,17 @@ pub(crate) fn list_methods(
     ]);
     table.add_time_column("Last used");
     table.add_columns(&["OU"]);
+    if can_reset_outside.is_some() {
+        table.add_columns(&["Can reset"]);
+    }
     table.extend_rows(user_list.current_users(), |user| {
         let credentials = || state.credentials(user.subject);
         let count = |kind| {
             ReportCell::Number(credentials().filter(|credential| credential.kind == kind).count() as u64)
         };
-        let questions = users_with_questions
-            .map_or("Unknown", |users| if users.contains(&user.subject) { "Yes" } else { "No" });
-        vec![
+        let has_questions = users_with_questions.map(|users| users.contains(&user.subject));
+        let questions = has_questions.map_or("Unknown", |has| if has { "Yes" } else { "No" });
+        let mut row = vec![
             user_list.name_cell(user.subject),
             user_list.policy_cell(user.subject),
             count(CredentialKind::Passkey),
@@ -110,6 +116,26 @@ pub(crate) fn list_methods(
                 .max()
                 .map_or_else(|| ReportCell::text(""), ReportCell::Time),
             user_list.ou_cell(user.subject),
-        ]
+        ];
+        row.extend(can_reset_outside.map(|check| reset_location_cell(user_list, user, has_questions, check)));
+        row
     });
+}
+
+fn reset_location_cell(
+    user_list: &UserList<'_>,
+    user: &CensusUser,
+    has_questions: Option<bool>,
+    can_reset_outside: OutsideResetCheck<'_>,
+) -> ReportCell {
+    let policy = user.policy.and_then(|id| user_list.config.policy(id)).filter(|policy| {
+        user.registration != CensusRegistration::Missing
+            && policy.workflow(WorkflowKind::ForgotPassword).is_some()
+    });
+    ReportCell::text(match (policy, has_questions) {
+        (None, _) => "No",
+        (_, None) => "Unknown",
+        (Some(policy), Some(has)) if can_reset_outside(policy.id, user.subject, has) => "Anywhere",
+        _ => "Only inside",
+    })
 }

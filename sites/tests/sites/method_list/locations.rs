@@ -145,6 +145,22 @@ async fn a_reset_outside_needs_two_methods_wherever_it_began() {
 }
 
 #[tokio::test]
+async fn a_report_says_who_can_reset_only_inside() {
+    let world = world(PolicyPreset::Standard);
+    let mut browser = alice(&world).await;
+    add_app(&world, &mut browser, 0).await;
+    let report =
+        async || administrator(&world).await.get("/admin/reports/show?report=user-methods").await.html;
+    assert!(!report().await.contains("Can reset"));
+    edit_policy(&world, |policy| policy.safeguards.outside_methods = Some(2));
+    assert_eq!(report().await.matches("Only inside").count(), 1);
+    add_codes(&mut browser).await;
+    assert_eq!(report().await.matches("Anywhere").count(), 1);
+    edit_policy(&world, |policy| policy.safeguards.inside_only_tasks = [WorkflowKind::ForgotPassword].into());
+    assert_eq!(report().await.matches("Only inside").count(), 1);
+}
+
+#[tokio::test]
 async fn a_reset_with_its_own_methods_is_closed_outside() {
     let world = world(PolicyPreset::Standard);
     edit_policy(&world, |own| {
