@@ -59,6 +59,31 @@ reset_by_every_method() {
     ' --args "${methods[@]}"
 }
 
+# Visitors have loopback addresses, so the list of networks decides where they are.
+place_visitors() { # inside or outside, variant
+  local network=127.0.0.0/8
+  [ "$1" = inside ] || network=10.0.0.0/8
+  edit_config --arg network "$network" --arg variant "$2" '
+    .general.inside_networks = [$network] |
+    .policies[0].safeguards += { outside_methods: 2, verify_by_number: true, inside_only_tasks: ["register"] } |
+    if $variant == "closed" then
+      .policies += [.policies[0] + { id: "00000000-0000-4000-8000-000000000002", name: "Open" }] |
+      .policies[0].safeguards.inside_only_tasks += ["forgot-password"]
+    else . end'
+  tries=10 wait_for "visitors are $1 (see location.html)" is_visitor_at "$1"
+}
+
+is_visitor_at() { # inside or outside
+  local page=$work/location.html expected='Enter your password' request csrf
+  [ "$1" = inside ] || expected='This task is available only in'
+  request=(curl --silent --location --cacert "$haproxy_dir/ca.crt" --cookie "$work/cookies" --cookie-jar "$work/cookies"
+    "$site/self-service/start/register")
+  "${request[@]}" >"$page"
+  csrf=$(sed -n '/name="csrf"/{s/.*name="csrf" value="\([^"]*\).*/\1/p;q}' "$page")
+  "${request[@]}" --data-urlencode "csrf=$csrf" --data name=ghost1 >>"$page"
+  grep -q "$expected" "$page"
+}
+
 apply_preset() { # standard or migration
   local until=null
   methods=(passkey app recovery-code)

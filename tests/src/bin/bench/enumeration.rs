@@ -1,4 +1,4 @@
-//! Records what an anonymous visitor sees of *Forgot My Password* for several kinds of names. Every name gets the same
+//! Records what an anonymous visitor sees of *Forgot My Password*, or of the page for callers, for several kinds of names. Every name gets the same
 //! requests with wrong answers, in random order. Each exchange is printed as a JSON line for `ops/bench/told_apart.py`.
 
 use crate::Failure;
@@ -22,6 +22,7 @@ struct Attempt {
     number: usize,
     /// The place and label of the method that the visitor chooses, if there is a choice.
     method: Option<(usize, String)>,
+    is_call: bool,
 }
 
 pub(crate) enum Rounds {
@@ -29,6 +30,8 @@ pub(crate) enum Rounds {
     Questions(usize),
     /// One for each offered method, with these labels.
     Methods(Vec<String>),
+    /// This many with a wrong number on the page for callers.
+    Numbers(usize),
 }
 
 /// Parses a comma-separated list of `LABEL=PREFIX:FIRST-LAST`.
@@ -45,15 +48,18 @@ fn kinds(text: &str) -> Result<Vec<Kind>, Failure> {
 /// Tries every name once in each round, `at_once` names at a time.
 pub(crate) async fn run(site: Site, list: &str, rounds: Rounds, at_once: usize) -> Result<(), Failure> {
     let kinds = kinds(list)?;
+    let is_call = matches!(rounds, Rounds::Numbers(_));
     let rounds: Vec<_> = match rounds {
-        Rounds::Questions(tries) => (1..=tries).map(|number| (number, None)).collect(),
+        Rounds::Questions(tries) | Rounds::Numbers(tries) => {
+            (1..=tries).map(|number| (number, None)).collect()
+        }
         Rounds::Methods(labels) => labels.into_iter().enumerate().map(|method| (1, Some(method))).collect(),
     };
     for (number, method) in rounds {
         let mut attempts: Vec<Attempt> = kinds
             .iter()
             .flat_map(|kind| kind.names.iter().map(|name| (kind.label.clone(), name.clone())))
-            .map(|(kind, name)| Attempt { kind, name, number, method: method.clone() })
+            .map(|(kind, name)| Attempt { kind, name, number, method: method.clone(), is_call })
             .collect();
         attempts.shuffle(&mut rand::thread_rng());
         round(&site, attempts, at_once).await?;
@@ -87,6 +93,9 @@ async fn round(site: &Site, attempts: Vec<Attempt>, at_once: usize) -> Result<()
 
 /// Goes as far through the workflow as a visitor can without knowing the answers.
 async fn walk(visitor: &mut Visitor, attempt: &Attempt) -> Result<(), Failure> {
+    if attempt.is_call {
+        return visitor.guess_number(&attempt.name).await;
+    }
     visitor.begin("forgot-password", &attempt.name).await?;
     if let Some((index, _)) = attempt.method {
         return crate::visitor::factors::guess(visitor, index).await;

@@ -42,7 +42,7 @@ or: bench register|resets|visits --site URL --ca FILE
   register:     --people FIRST-LAST --fate registered|locked|disabled, and a controller
   resets:       --people FIRST-LAST --at-once N --seconds S [--pids PID,…], and perhaps a controller
                 with --app-key KEY each user resets once, by the code of an app
-  visits:       --kinds LABEL=PREFIX:FIRST-LAST,… (--tries N | --methods LABEL,…) --at-once N
+  visits:       --kinds LABEL=PREFIX:FIRST-LAST,… (--tries N | --methods LABEL,… | --numbers N) --at-once N
   controller:   --controller HOST --controller-ca FILE --bind-name NAME --bind-password PASSWORD
 or: bench directory --listen HOST:PORT --tls FILE --users N";
 
@@ -93,6 +93,9 @@ fn main() -> Result<(), Failure> {
             &options.required("--kinds")?,
             match options.get("--methods") {
                 Some(labels) => enumeration::Rounds::Methods(labels.split(',').map(str::to_owned).collect()),
+                None if options.get("--numbers").is_some() => {
+                    enumeration::Rounds::Numbers(options.number("--numbers")?)
+                }
                 None => enumeration::Rounds::Questions(options.number("--tries")?),
             },
             options.number("--at-once")?,

@@ -72,6 +72,16 @@ impl Visitor {
         self.send(["name", "first step"], &path, vec![("name".to_owned(), name.to_owned())]).await
     }
 
+    /// Enters this user name on the page for callers, with a number that no operator has created.
+    pub(crate) async fn guess_number(&mut self, name: &str) -> Result<(), Failure> {
+        let path = "/self-service/call";
+        self.open("start", path).await?;
+        self.expect("name=\"number\"")?;
+        let fields = vec![("name".to_owned(), name.to_owned()), ("number".to_owned(), "123456".to_owned())];
+        self.send(["name", "first step"], path, fields).await?;
+        self.expect("the number is wrong")
+    }
+
     /// Submits the current step and reads the next page. `steps` names these two exchanges.
     pub(crate) async fn step(
         &mut self,
