@@ -34,6 +34,7 @@ mod rejoin;
 mod released;
 mod reset;
 mod restore_ca;
+mod safeguards;
 mod scheduled_backups;
 mod site_learner;
 mod spe;
