@@ -1,4 +1,4 @@
-//! The tour in Chromium, from its first step to its last: with a passkey, and with the leader killed by its button.
+//! The tour in Chromium, with a passkey, an objection, and the leader killed by its button.
 
 use crate::journey::{choose_password, look, screenshots, start_task};
 use crate::turn::Turn;
@@ -35,6 +35,21 @@ impl Visitor {
             self.browser.texts(css).await.ok()?.into_iter().next()
         };
         wait::until(css, TIMEOUT, shown).await.unwrap()
+    }
+
+    async fn object_to_a_notice(&self) {
+        self.open("/").await;
+        let script = "document.querySelectorAll('.email').forEach(email => email.open = true)";
+        let find_link = || async {
+            self.browser.execute(script).await.ok()?;
+            let text = self.browser.text().await.ok()?;
+            text.split_whitespace()
+                .find(|word| word.starts_with(&self.site) && word.contains('#'))
+                .map(str::to_owned)
+        };
+        let link = wait::until("a notice has a link", TIMEOUT, find_link).await.unwrap();
+        self.browser.open(&link).await.unwrap();
+        self.send(&[], "Your self-service is locked").await;
     }
 
     async fn set_password(&self, new: &str) {
@@ -148,6 +163,10 @@ async fn a_visitor_takes_the_tour_with_an_app_a_passkey_and_a_killed_leader() {
     command.args(["reports", "show", "audit", "--action", "reset", "--user", "bob", "--file"]).arg(&file);
     assert!(command.arg("--dir").arg(dir.path().join("demo/node-2")).output().unwrap().status.success());
     assert_eq!(std::fs::read_to_string(file).unwrap().matches("\"password.reset\",\"success\"").count(), 1);
+
+    visitor.open("/self-service/call").await;
+    browser.wait_for_text("Confirm a call to the helpdesk").await.unwrap();
+    visitor.object_to_a_notice().await;
 
     visitor.browser.stop().await.unwrap();
     cluster.stop().await.unwrap();

@@ -76,6 +76,8 @@ fn build_config(port: u16, smtp_port: u16) -> Result<RealmConfig, CliError> {
     let (mut config, _) = realm::build_config()?;
     for policy in &mut config.policies {
         PolicyPreset::Standard.apply(policy, true);
+        policy.safeguards.verify_by_number = true;
+        policy.safeguards.objection_link = true;
         policy.helpdesk.tasks.extend([
             HelpdeskTask::ForceChange,
             HelpdeskTask::EnableAccount,
