@@ -149,7 +149,16 @@ impl Directory for LdapsDirectory {
         self.pool
             .run("read user", ControllerPreference::Named(&user.dc), |lease| async move {
                 let origin = ResponseOrigin { connection: self.connection, dc: lease.dc() };
-                find::read_manager(self.dialect, &lease.connection, origin, user.guid).await
+                let manager = find::read_manager(self.dialect, &lease.connection, origin, user.guid).await?;
+                if manager.is_some()
+                    && self.dialect.may_write_own_attribute(&lease, user.guid, None, "manager").await?
+                {
+                    tracing::warn!(
+                        "a user can write their own attribute manager, so it is ignored; remove that right"
+                    );
+                    return Ok(None);
+                }
+                Ok(manager)
             })
             .await
     }

@@ -20,6 +20,7 @@ async fn a_domain_shows_the_privileges_of_users() {
     let samba = DomainController::start(Ipv4Addr::new(127, 0, 55, 41)).await;
     let directory = open(&settings(&samba, &[&samba.url()]), SERVICE_PASSWORD);
     writable_attributes_are_found_without_a_password(&samba, directory.as_ref()).await;
+    a_manager_whom_the_user_can_choose_is_ignored(&samba, directory.as_ref()).await;
     a_distribution_group_counts_the_primary_group(&samba, directory.as_ref()).await;
     membership_protects_without_admin_count(&samba, directory.as_ref()).await;
     samba.stop().await;
@@ -44,6 +45,16 @@ async fn writable_attributes_are_found_without_a_password(
         samba.tool("samba-tool", &["dsacl", "set", "-H", &samba.database(), &object, &sddl]).await;
         assert!(may_write(IdentifyingAttribute::Mail).await, "{account}");
         assert_eq!(may_write(IdentifyingAttribute::AccountName).await, account == "carol");
+    }
+}
+
+/// By now Alice may write only her address, and Carol may grant herself any right.
+async fn a_manager_whom_the_user_can_choose_is_ignored(samba: &DomainController, directory: &dyn Directory) {
+    let change = format!("changetype: modify\nreplace: manager\nmanager: {}", person("bob"));
+    for (account, expected) in [("alice", Some("bob")), ("carol", None)] {
+        samba.modify(&format!("dn: {}\n{change}\n", person(account))).await;
+        let manager = directory.read_manager(&one(directory, account).await.user).await.unwrap();
+        assert_eq!(manager.map(|manager| manager.account).as_deref(), expected, "{account}");
     }
 }
 

@@ -1,4 +1,4 @@
-//! The page with the number for a caller. It reloads without a script, and leads to the user's page when the number is used or void.
+//! The page with the number for a caller. It reloads without a script, and leads to the user's page when the caller is verified.
 
 use super::operator::OperatorRequest;
 use super::pages::{HOME_PATH, user_url};
@@ -23,7 +23,6 @@ const REFRESH_SECONDS: &str = "5";
 struct CallNumberPage<'a> {
     page: PageLayout,
     user: &'a PersonStatus,
-    number: &'a str,
     lead: String,
     back_url: String,
 }
@@ -35,10 +34,15 @@ pub(super) async fn show_number(
     let user = user_path::resolve(&context, &path).await?;
     let user = user.ok_or_else(|| AppError::new(ErrorCode::NotFound).with_message(USER_NOT_FOUND))?;
     let back_url = user_url(&context, &user.record.user).unwrap_or_else(|| HOME_PATH.to_owned());
-    let Some(number) = user.call_number() else { return Ok(view::see_other(&back_url, None)) };
+    let is_waiting = user.call_number().is_some();
+    if !is_waiting && user.caller.allows_tasks() {
+        return Ok(view::see_other(&back_url, None));
+    }
     let page = PageLayout::new(&context.app, &context.request, Site::Helpdesk, MessageKey("verify-title"))?;
     let lead = page.t_with("call-read", "task", page.t("call-title"));
-    let mut response = view::render(&CallNumberPage { page, user: &user, number, lead, back_url })?;
-    response.headers_mut().insert(header::REFRESH, HeaderValue::from_static(REFRESH_SECONDS));
+    let mut response = view::render(&CallNumberPage { page, user: &user, lead, back_url })?;
+    if is_waiting {
+        response.headers_mut().insert(header::REFRESH, HeaderValue::from_static(REFRESH_SECONDS));
+    }
     Ok(response)
 }

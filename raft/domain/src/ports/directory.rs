@@ -178,7 +178,7 @@ pub trait Directory: Send + Sync {
         limit: u32,
     ) -> Result<Vec<UserCandidate>, DirectoryError>;
 
-    /// The user of this domain whom the attribute `manager` names, if it names exactly one.
+    /// The user of this domain whom the attribute `manager` names, if it names exactly one. None if the user is known to be able to write it.
     async fn read_manager(&self, _: &UserRef) -> Result<Option<UserRecord>, DirectoryError> {
         Ok(None)
     }

@@ -109,8 +109,10 @@ async fn find_eligible_manager(
     let Some(record) = approvals::find_manager(ports, &user.record.user).await? else { return Ok(None) };
     let Some(matches) = users::find_by_ref(ports, &user.config, &record.user).await? else { return Ok(None) };
     let subject = users::subject(ports, matches.user())?;
-    let is_served = users::find_serving_policy(&user.config, &matches).await?.is_some();
-    let is_eligible = is_served
+    let offers_method = users::find_serving_policy(&user.config, &matches)
+        .await?
+        .is_some_and(|(policy, _)| user.config.approver_methods(policy, ports.now()).is_some());
+    let is_eligible = offers_method
         && subject != user.subject
         && subject != context.staff.subject
         && !ports.consensus.local_state().is_barred_from_approving(subject, ports.now());

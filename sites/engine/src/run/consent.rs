@@ -21,7 +21,10 @@ pub(super) fn plan_steps(
     purpose: ConsentPurpose,
     now: Timestamp,
 ) -> Option<Vec<Activity>> {
-    let choice = config.any_one_method(policy, now)?;
+    let choice = match purpose {
+        ConsentPurpose::Call => config.any_one_method(policy, now)?,
+        ConsentPurpose::Approval => config.approver_methods(policy, now)?,
+    };
     let proof = match choice.offered.as_slice() {
         [only] if !choice.questions_fade => only.to_activity(),
         _ => Activity::AuthenticationMethods(choice),

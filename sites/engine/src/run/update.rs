@@ -12,6 +12,10 @@ use passquorum_domain::policy::workflow::{Activity, EditProfile};
 /// Whether the user must choose new questions now. Never after a change in this run, since the earlier steps must keep their
 /// positions. Also not for unknown names or unreadable profiles: the next steps report these.
 pub(crate) async fn is_due(context: &RunContext<'_>) -> bool {
+    // One method may be less than new questions need, and the operator allows only a password.
+    if context.progress.consent.is_some() {
+        return false;
+    }
     let is_proof = context.run_config.current_activity(context.progress).is_some_and(Activity::authenticates);
     let has_acted = context.run_config.has_completed(context.progress, Activity::needs_proof);
     let activities = context.run_config.activities();

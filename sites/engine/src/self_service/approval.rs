@@ -1,9 +1,10 @@
 //! A manager who has passed a method decides the oldest request for approval that waits for them.
 
+use super::outcome::EndPage;
 use crate::approvals::{self, ApprovalDecision, ApprovalDetails, PendingApproval};
 use crate::error::AppError;
-use crate::locale::MessageKey;
-use crate::run::{RunContext, StepResult};
+use crate::locale::{MessageKey, Texts};
+use crate::run::{NextStep, RunContext, RunOutcome, RunProgress, StepCompletion, StepResult};
 use crate::users;
 use crate::visitor::FormData;
 use crate::visitor::step_form::{InputKind, StepButton, StepField, StepForm};
@@ -44,7 +45,18 @@ pub(super) async fn submit(context: &RunContext<'_>, form: &FormData) -> Result<
     let approval = pending.iter().find(|approval| Some(approval.id) == id).ok_or_else(approvals::not_open)?;
     let name = format!("{:?} from {}", context.progress.login_name, context.origin);
     approval.decide(&context.app.ports, Actor::User(context.subject()), &name, decision).await?;
-    Ok(StepResult::passed())
+    let completion = match decision {
+        ApprovalDecision::Approve => StepCompletion::Passed,
+        ApprovalDecision::Deny => StepCompletion::Unchanged,
+    };
+    Ok(StepResult { next: NextStep::Advance(completion), ..StepResult::passed() })
+}
+
+/// Makes the last page name the decision. A denial has ended the run as one that changed nothing.
+pub(super) fn describe_decision(progress: &RunProgress, texts: &Texts, page: &mut EndPage) {
+    let is_granted = progress.outcome == Some(RunOutcome::Done);
+    page.title = texts.text("done-title-custom");
+    page.text = vec![if is_granted { texts.text("approval-granted") } else { texts.text("approval-denied") }];
 }
 
 /// The requests about users whose manager this user still is.

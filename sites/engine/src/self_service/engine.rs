@@ -293,6 +293,9 @@ impl Engine {
                     matches!(progress.activity_state.nested_dialogue, Some(run::NestedDialogue::Confirm(_)));
                 (*problems, *proof) = (rejected, proof.or(is_confirming.then_some(ProofKind::Other)));
             }
+            PageContent::End(end) if progress.consent == Some(run::ConsentPurpose::Approval) => {
+                super::approval::describe_decision(progress, &texts, end);
+            }
             PageContent::End(end) => {
                 end.response = self
                     .offline_response(progress)

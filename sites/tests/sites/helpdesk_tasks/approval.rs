@@ -48,7 +48,7 @@ async fn reset(world: &World, browser: &mut Browser, account: &str, once: &str) 
 }
 
 /// The state as a restarted node has it.
-fn restored(world: &World) -> RealmState {
+pub(super) fn restored(world: &World) -> RealmState {
     let state = world.consensus.state();
     let mut copy = RealmState::default();
     for key in state.cell_keys() {
@@ -180,6 +180,53 @@ async fn the_user_the_operator_and_a_disabled_account_are_no_manager() {
         set_bobs_manager(&world, manager);
         let page = send(&world, &mut hilda(&world).await, "bob", &REQUEST).await;
         assert!(page.html.contains("names no manager"), "{manager}: {}", page.html);
+    }
+}
+
+#[tokio::test]
+async fn a_manager_at_a_dmz_node_sees_their_decision() {
+    let world = realm(ApproverKind::Manager);
+    take_methods(&world, 1);
+    let key = add_app(&world, "alice").await;
+    reset_by_app(&world);
+    set_bobs_manager(&world, "alice");
+    let mut operator = hilda(&world).await;
+    for (button, text) in [("deny", "The request was denied."), ("approve", "The request was approved.")] {
+        let id = request(&world, &mut operator, "bob").await.to_string();
+        let mut manager = Browser::new(world.dmz_router(crate::perimeter::Wire::to(&world)));
+        start(&mut manager, "approve", "alice").await;
+        manager.post(STEP, &[("code", &next_code(&world, &key))]).await;
+        let page = manager.post(STEP, &[("request", &id), (button, "on")]).await;
+        assert!(page.html.contains(text), "{}", page.html);
+        assert_eq!(is_verified(&mut operator, "bob").await, button == "approve");
+    }
+}
+
+#[tokio::test]
+async fn answers_that_operators_hear_are_no_method_of_a_manager() {
+    let world = realm(ApproverKind::Manager);
+    register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
+    set_bobs_manager(&world, "alice");
+    let is_asked = async || {
+        let mut manager = Browser::new(world.node("n2"));
+        start(&mut manager, "approve", "alice").await.html.contains("name=\"answer-")
+    };
+    assert!(is_asked().await);
+    edit_policy(&world, |policy| policy.helpdesk.verification = Some(VERIFIED));
+    assert!(!is_asked().await);
+    let page = send(&world, &mut hilda(&world).await, "bob", &REQUEST).await;
+    assert!(page.html.contains("names no manager"), "{}", page.html);
+}
+
+#[tokio::test]
+async fn a_sweep_removes_only_expired_requests() {
+    let world = realm(ApproverKind::Staff);
+    request(&world, &mut hilda(&world).await, "bob").await;
+    let requested_at = world.clock.now();
+    for expected in [1, 0] {
+        world.consensus.apply(Action::Sweep).unwrap();
+        assert_eq!(world.consensus.state().approvals(requested_at).count(), expected);
+        world.clock.forward(Approval::PENDING_LIFETIME);
     }
 }
 

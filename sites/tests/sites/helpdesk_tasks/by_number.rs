@@ -6,6 +6,7 @@ use super::by_method::{
 };
 use super::*;
 use passquorum_domain::authentication::call::Call;
+use passquorum_domain::ports::Clock as _;
 use passquorum_domain::state::command::Action;
 use passquorum_factors::totp::TotpKey;
 
@@ -130,6 +131,68 @@ async fn a_number_is_bound_to_one_user_counts_guesses_and_expires() {
     let (number, _) = create_number(&world, &mut operator).await;
     world.clock.forward(Call::NUMBER_LIFETIME);
     assert!(is_refused(&world, "alice", &number).await);
+}
+
+#[tokio::test]
+async fn the_operator_is_told_that_a_number_has_expired() {
+    let (world, _) = realm().await;
+    let mut operator = hilda(&world).await;
+    let (_, path) = create_number(&world, &mut operator).await;
+    world.clock.forward(Call::NUMBER_LIFETIME);
+    let page = operator.get(&path).await;
+    assert!(page.html.contains("Start again with a new number"), "{}", page.html);
+    assert!(!page.headers.contains_key("refresh"));
+}
+
+#[tokio::test]
+async fn a_call_opens_no_page_for_new_questions() {
+    let world = World::raised();
+    configure(&world, all());
+    register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
+    let mut operator = hilda(&world).await;
+    let page = act(&mut operator, "/helpdesk/enforce-update", &named(&world, "alice", "2"), &[]).await;
+    assert_eq!(page.status, StatusCode::OK);
+    edit_policy(&world, |policy| {
+        policy.helpdesk = by_factors();
+        policy.safeguards.verify_by_number = true;
+    });
+    let (number, _) = create_number(&world, &mut operator).await;
+    let (mut caller, _) = enter(&world, "alice", &number).await;
+    caller.post(STEP, &ANSWERS).await;
+    caller.post(STEP, &CONFIRM).await;
+    act(&mut operator, "/helpdesk/reset", &named(&world, "alice", "3"), &[]).await;
+    caller.post(STEP, &[]).await;
+    let page = caller.post(STEP, &NEW_PASSWORD).await;
+    assert_eq!(world.directory.user("alice").password, PASSWORD, "{}", page.html);
+}
+
+#[tokio::test]
+async fn a_caller_confirms_at_a_dmz_node() {
+    let (world, key) = realm().await;
+    let mut operator = hilda(&world).await;
+    let (number, _) = create_number(&world, &mut operator).await;
+    let mut caller = Browser::new(world.dmz_router(crate::perimeter::Wire::to(&world)));
+    caller.get(CALL).await;
+    caller.post(CALL, &[("name", "alice"), ("number", &number)]).await;
+    caller.post(STEP, &[("code", &next_code(&world, &key))]).await;
+    let page = caller.post(STEP, &CONFIRM).await;
+    assert!(is_verified(&mut operator, "alice").await, "{}", page.html);
+    let alice = subject(&world, "alice");
+    let state = super::approval::restored(&world);
+    assert!(state.call(alice, world.clock.now()).unwrap().is_confirmed);
+}
+
+#[tokio::test]
+async fn a_password_that_an_operator_allows_bars_an_approver() {
+    let (world, key) = realm().await;
+    let mut operator = hilda(&world).await;
+    let (number, _) = create_number(&world, &mut operator).await;
+    confirm(&world, &key, &number).await;
+    let is_barred =
+        || world.consensus.state().is_barred_from_approving(subject(&world, "alice"), world.clock.now());
+    assert!(!is_barred());
+    act(&mut operator, "/helpdesk/reset", &named(&world, "alice", "2"), &[]).await;
+    assert!(is_barred());
 }
 
 #[tokio::test]

@@ -1,6 +1,7 @@
 //! Approvals: requested by one operator, decided by a second person, and used once for each task.
 
 use super::ApplyContext;
+use crate::authentication::call::CallEvent;
 use crate::authentication::email_code::SealedEmail;
 use crate::policy::ManagementPolicy;
 use crate::policy::helpdesk::CallerVerification;
@@ -54,14 +55,23 @@ impl RealmState {
 
 /// Until when a record keeps its user from approving.
 fn cooldown_end(record: &AuditRecord) -> Option<Timestamp> {
-    let Actor::Helpdesk(operator) = record.actor else { return None };
+    let is_by_helpdesk =
+        matches!(record.actor, Actor::Helpdesk(operator) if record.subject != Some(operator));
     let changed_at = match record.event {
-        AuditEvent::TicketOpened(_, TicketKind::Reset) | AuditEvent::CredentialRemoved(_) => record.at,
-        // These can set a password until they expire.
-        AuditEvent::PasscodeAssigned { until } | AuditEvent::FirstPasswordLinkSent { until, .. } => until,
+        AuditEvent::TicketOpened(_, TicketKind::Reset)
+        | AuditEvent::CredentialRemoved(_)
+        | AuditEvent::Call(CallEvent::PasswordAllowed)
+            if is_by_helpdesk =>
+        {
+            record.at
+        }
+        // A passcode or a link can set a password until it expires.
+        AuditEvent::PasscodeAssigned { until } if is_by_helpdesk => until,
+        // An operator may hold the token that sent it.
+        AuditEvent::FirstPasswordLinkSent { until, .. } => until,
         _ => return None,
     };
-    (record.subject != Some(operator)).then_some(changed_at.plus(Approval::APPROVER_COOLDOWN))
+    Some(changed_at.plus(Approval::APPROVER_COOLDOWN))
 }
 
 impl ApplyContext<'_> {
