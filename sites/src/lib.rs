@@ -46,6 +46,7 @@ use axum::response::Redirect;
 use axum::routing::{MethodRouter, get};
 use axum::{Extension, Router};
 use extract::entry_point::EntryPoint;
+use passquorum_domain::policy::safeguards::Location;
 use passquorum_domain::ports::{LeaderReads, Leadership, ProposeError};
 use passquorum_domain::state::audit::Site;
 use passquorum_sites_engine::app::App;
@@ -143,8 +144,9 @@ pub fn dmz_api_router(ports: &Ports) -> Router {
 /// `port` carries out the requests of its pages.
 pub fn dmz_router(ports: Ports, settings: SiteSettings, port: Arc<dyn SelfService>) -> Router {
     let app = App::new(ports, SourceLimits::new(Arc::new(settings)));
-    let sites =
-        common_routes(&app, port, &[ServedSite::SelfService]).fallback(legacy_paths::redirect_self_service);
+    let sites = common_routes(&app, port, &[ServedSite::SelfService])
+        .fallback(legacy_paths::redirect_self_service)
+        .layer(Extension(Location::Outside));
     headers::with_middleware(sites, app)
 }
 

@@ -2,16 +2,18 @@
 //! added get tiles too, and the other built-in ones are links below.
 
 use super::call;
-use super::{SiteContext, TASK_SLUGS};
+use super::{RequestedTask, SiteContext, TASK_SLUGS};
 use crate::extract::RequestContext;
 use crate::extract::computer::ComputerParams;
 use crate::page_error::PageError;
 use crate::view::navigation::Icon;
 use crate::view::{self, PageLayout};
 use askama::Template;
+use axum::Extension;
 use axum::extract::State;
 use axum::response::Response;
 use passquorum_domain::policy::ManagementPolicy;
+use passquorum_domain::policy::safeguards::Location;
 use passquorum_domain::policy::workflow::{Activity, Workflow, WorkflowKind};
 use passquorum_domain::state::audit::Site;
 use passquorum_domain::types::ids::WorkflowId;
@@ -58,6 +60,7 @@ fn tile_title(workflow: &Workflow, has_locks: bool) -> Option<MessageKey> {
 pub(super) async fn show_home(
     State(context): State<SiteContext>,
     request: RequestContext,
+    dmz_location: Option<Extension<Location>>,
     computer: ComputerParams,
 ) -> Result<Response, PageError> {
     let config = context.app.ports.local_config();
@@ -69,11 +72,19 @@ pub(super) async fn show_home(
         name: request.localize(&workflow.name, &workflow.names),
         description: request.localize(&workflow.description, &workflow.descriptions),
     };
+    let is_open = |task: RequestedTask| {
+        config.as_ref().is_none_or(|config| {
+            let location = dmz_location
+                .map_or_else(|| request.visitor().location(config), |Extension(location)| location);
+            !task.is_closed_to_all(config, location)
+        })
+    };
     let scopes = || policies().flat_map(|policy| &policy.scope);
     let has_locks = scopes().next().is_none()
         || scopes().any(|scope| !context.app.ports.directories.lacks_locks(scope.connection));
     let offered = TASK_SLUGS.iter().filter(|(kind, _)| context.entry_point.offers(*kind));
     let offered = offered
+        .filter(|(kind, _)| is_open(RequestedTask::Kind(*kind)))
         .filter(|(kind, _)| has_locks || *kind != WorkflowKind::UnlockAccount)
         .filter_map(|(kind, slug)| Some((policies().find_map(|policy| policy.workflow(*kind))?, *slug)));
     let mut built_in: Vec<_> = offered.filter(|(workflow, _)| !workflow.hidden).collect();
@@ -105,10 +116,11 @@ pub(super) async fn show_home(
     let custom =
         policies().flat_map(|policy| &policy.workflows).filter(|_| context.offers_custom_workflows());
     let custom = custom
-        .filter(|workflow| workflow.enabled && !workflow.hidden && workflow.kind == WorkflowKind::Custom);
+        .filter(|workflow| workflow.enabled && !workflow.hidden && workflow.kind == WorkflowKind::Custom)
+        .filter(|workflow| is_open(RequestedTask::Custom(workflow.id)));
     tiles.extend(custom.map(|workflow| (Icon::STEPS, link(workflow, &workflow.id.to_string()))));
 
-    if call::require_offer(&context).is_ok() {
+    if call::require_offer(&context).is_ok() && is_open(RequestedTask::Kind(WorkflowKind::ForgotPassword)) {
         let url = format!("{}call", page.home_path());
         other_tasks.push(TaskLink { url, name: page.t("call-title"), description: page.t("call-lead") });
     }

@@ -193,6 +193,7 @@ impl EmailTemplate {
                 | Self::PrivateAddressChanged
                 | Self::MethodAdded
                 | Self::MethodRemoved
+                | Self::TaskDone
         )
     }
 

@@ -2,7 +2,7 @@
 
 use super::ManagementPolicy;
 use super::safeguards::Location;
-use super::workflow::{Activity, AuthenticationMethod, ProofRequirement, Workflow};
+use super::workflow::{Activity, AuthenticationMethod, CodeAddress, ProofRequirement, Workflow};
 use std::borrow::Cow;
 
 impl ManagementPolicy {
@@ -41,7 +41,28 @@ fn resets_without_list(workflow: &Workflow) -> bool {
     unguarded.any(|step| matches!(step, Activity::ResetPassword(_)))
 }
 
+impl AuthenticationMethod {
+    /// Whether its code can go to the mailbox at work, which the password may open.
+    pub(crate) fn uses_work_mailbox(&self) -> bool {
+        matches!(self, Self::MailCode(code) if code.to != CodeAddress::Private)
+    }
+}
+
 impl Activity {
+    /// Whether it stops somebody who has only the password and the mailbox at work.
+    #[must_use]
+    pub fn resists_stolen_password(&self) -> bool {
+        match self {
+            Self::AuthenticateWithMailCode(code) => code.to == CodeAddress::Private,
+            Self::AuthenticationMethods(choice) => {
+                let by_mailbox = choice.offered.iter().filter(|method| method.uses_work_mailbox());
+                let strengths: Vec<_> = by_mailbox.map(AuthenticationMethod::strength).collect();
+                self.proves_without_password() && choice.needs.missing_count(&strengths) > 0
+            }
+            _ => self.proves_without_password(),
+        }
+    }
+
     /// Whether it asks for one of the user's methods, and does not accept the password instead.
     #[must_use]
     pub fn proves_without_password(&self) -> bool {

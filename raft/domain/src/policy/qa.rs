@@ -360,6 +360,9 @@ pub struct QaProfile {
     /// there.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub private_address: Option<EmailAddress>,
+    /// Whether the address was confirmed after the user's first factor, so by more than the password.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_address_guarded: bool,
 }
 
 /// One question of a profile.
@@ -384,7 +387,7 @@ impl QaProfile {
             let answer = AnswerHash::new(&new_answer.answer, level, cost, salt())?;
             Ok(ProfileEntry { answer, question: new_answer.question, sealed_answer: None })
         });
-        Ok(Self { entries: entries.collect::<Result<_, HashError>>()?, private_address: None })
+        Ok(Self { entries: entries.collect::<Result<_, HashError>>()?, ..Self::default() })
     }
 
     /// Whether each of the answers to the entries at `indices` is right. All are checked, whatever the result

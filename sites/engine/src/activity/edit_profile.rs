@@ -118,8 +118,8 @@ impl ActivityHandler for EditProfile {
         let register =
             move || QaProfile::from_answers(answers, level, cost, || salts.next().unwrap_or_default());
         let profile = stored_answers::attach(app.hasher.run(register).await??, sealed_answers);
-        let private_address = profile_store::open(&app.ports, &user, &expected).into_private_address();
-        let profile = QaProfile { private_address, ..profile };
+        let former = profile_store::open(&app.ports, &user, &expected).into_profile().unwrap_or_default();
+        let profile = QaProfile { entries: profile.entries, ..former };
         let registered = RegisteredProfile { profile, requirements: RequirementsDigest::from_policy(qa) };
         let sealed = profile_store::seal_for(&app.ports, &user, registered, &expected)?;
         let work =

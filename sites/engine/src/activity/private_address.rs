@@ -28,6 +28,7 @@ use passquorum_domain::policy::workflow::{EmailCodeAuthentication, RegisterPriva
 use passquorum_domain::ports::{Directory, DirectoryError};
 use passquorum_domain::state::ticket::TicketKind;
 use passquorum_domain::types::error_code::ErrorCode;
+use passquorum_domain::types::feature_level::FeatureLevel;
 use std::sync::Arc;
 
 const ADDRESS_FIELD: &str = "address";
@@ -289,10 +290,19 @@ async fn submit_code(
         return Ok(result);
     }
     // A repeated form: the address is stored already.
-    if profile.registered.profile.private_address.as_ref() == Some(address) {
+    let current = &profile.registered.profile;
+    if current.private_address.as_ref() == Some(address)
+        && (current.is_address_guarded || !is_guarded(context))
+    {
         return finish_unchanged(context).await;
     }
     profile.save_address(context, permit, Some(address.clone())).await
+}
+
+/// Whether the guard asks this user for more than the password.
+fn is_guarded(context: &RunContext<'_>) -> bool {
+    let state = context.app.ports.consensus.local_state();
+    state.level() >= FeatureLevel::NINTH && state.ever_had_factor(context.subject())
 }
 
 /// The person's profile as the directory has it now.
@@ -350,7 +360,8 @@ impl CurrentProfile {
         // Seal the kept answers again too. Otherwise they would stay under an older key, unnoticed inside a newly
         // sealed profile.
         let profile = stored_answers::reseal(&*ports.vault, user.guid, profile)?;
-        let profile = QaProfile { private_address: address, ..profile };
+        let is_address_guarded = address.is_some() && is_guarded(context);
+        let profile = QaProfile { private_address: address, is_address_guarded, ..profile };
         let next = if profile == QaProfile::default() {
             None
         } else {

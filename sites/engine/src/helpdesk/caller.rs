@@ -3,6 +3,7 @@
 //! Invariants: the choice of questions and characters changes once a day and is the same for all operators, so asking again gives no
 //! others; no operator sees the answers of users who may use the Admin or the Helpdesk site.
 
+use super::objection::ObjectionStatus;
 use super::operator::OperatorContext;
 use crate::error::AppError;
 use crate::locale::{MessageKey, Texts};
@@ -197,6 +198,7 @@ pub fn status(
     subject: KeyedHash,
     is_privileged: bool,
     person: Option<CallerProfile>,
+    objection: Option<&ObjectionStatus>,
 ) -> Result<CallerStatus, AppError> {
     let ports = &context.app.ports;
     let Some(settings) = verification_settings(policy, is_privileged) else {
@@ -205,13 +207,15 @@ pub fn status(
     let proof: Option<(Timestamp, VerificationProof)> = context.open_proof(SealedCookie::VerifiedCaller);
     let pair = OperatorCallerPair { operator: context.staff.subject, person: subject, policy: policy.id };
     let is_valid = |(_, proof): &(Timestamp, VerificationProof)| {
-        proof.pair == pair && proof.is_sufficient(policy, settings, is_privileged, ports.now())
+        proof.pair == pair
+            && !objection.is_some_and(|objection| objection.ends_verification(proof.at))
+            && proof.is_sufficient(policy, settings, is_privileged, ports.now())
     };
     if let Some((until, _)) = proof.filter(is_valid) {
         return Ok(CallerStatus::Verified(until));
     }
     let day = ports.now().0 / QUESTION_ROTATION_INTERVAL.0;
-    let challenge = match person {
+    let challenge = match person.filter(|_| !objection.is_some_and(ObjectionStatus::bars_answers)) {
         Some(person) => build_challenge(context, policy, settings, day, person)?,
         None => None,
     };

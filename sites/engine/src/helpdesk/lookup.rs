@@ -150,6 +150,7 @@ async fn load_status(
     let has_answers = matches!(&stored, StoredProfile::Profile(registered) if registered.has_questions());
     let registrant =
         UserRegistration { subject, is_registered: has_answers || has_other_methods, has_answers };
+    let objection = ObjectionStatus::read(state, subject, &stored, now);
     let logon = directory.logon_state(&record.user, ExpectedState::default()).await?;
     let mut status = PersonStatus {
         may_change_password: directory.may_change_password(&record.user).await?,
@@ -174,7 +175,6 @@ async fn load_status(
         methods_off: (policy.safeguards.max_failures.into_iter())
             .flat_map(|max| state.disabled_methods(subject, AttemptOrigin::SelfService, max))
             .collect(),
-        objection: ObjectionStatus::read(state, subject, now),
         is_lock_imposed: counter.is_some_and(|counter| counter.admin_lock_end(now).is_some()),
         failures: counter.map_or(0, |counter| counter.failures),
         passcode_from: passcode.and_then(|passcode| passcode.valid_from),
@@ -185,7 +185,15 @@ async fn load_status(
         is_own_account,
         operator: logon_name(config, &operator.first.record),
         is_realm_operator,
-        caller: caller::status(context, policy, subject, is_privileged, to_caller_profile(stored))?,
+        caller: caller::status(
+            context,
+            policy,
+            subject,
+            is_privileged,
+            to_caller_profile(stored),
+            objection.as_ref(),
+        )?,
+        objection,
         call: CallStatus::read(context, state, policy, subject)?,
         approval: None,
         caller_methods: Vec::new(),

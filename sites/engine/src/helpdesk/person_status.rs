@@ -4,7 +4,7 @@ use super::approval_status::OwnApproval;
 use super::call_status::CallStatus;
 use super::caller;
 use super::caller::{CallerStatus, OperatorCallerPair};
-use super::objection::ObjectionStatus;
+use super::objection::{DisputedProfile, ObjectionStatus};
 use super::operator::OperatorContext;
 use crate::connected_systems::SystemAccount;
 use crate::notify;
@@ -182,6 +182,10 @@ impl PersonStatus {
         })
     }
 
+    pub(super) fn disputed_profile(&self) -> DisputedProfile {
+        self.objection.as_ref().map(|objection| objection.profile).unwrap_or_default()
+    }
+
     pub fn is_locked_by_objection(&self) -> bool {
         self.objection.as_ref().is_some_and(|objection| objection.locked_until.is_some())
     }
@@ -313,7 +317,7 @@ impl PersonStatus {
             HelpdeskTask::ForceChange => !must_change_password,
             HelpdeskTask::UnlockAccount => locked,
             HelpdeskTask::EnableAccount => disabled,
-            HelpdeskTask::RemoveMethod => !self.credentials.is_empty(),
+            HelpdeskTask::RemoveMethod => !self.credentials.is_empty() || !self.disputed_profile().is_empty(),
             HelpdeskTask::SendFirstPasswordLink => self.is_new,
         }
     }

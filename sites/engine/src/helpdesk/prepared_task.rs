@@ -31,6 +31,8 @@ pub enum PreparedTask {
     UnlockAccount,
     EnableAccount,
     RemoveMethod(Vec<CredentialId>),
+    /// Removes all that the user has objected to.
+    RemoveDisputed,
     SendLink(LinkOptions),
 }
 
@@ -60,6 +62,7 @@ impl PreparedTask {
             HelpdeskTask::ForceChange => Self::ForceChange,
             HelpdeskTask::UnlockAccount => Self::UnlockAccount,
             HelpdeskTask::EnableAccount => Self::EnableAccount,
+            HelpdeskTask::RemoveMethod if form.text("credential") == Some("disputed") => Self::RemoveDisputed,
             HelpdeskTask::RemoveMethod => {
                 Self::RemoveMethod(remove_method::parse_credential_ids(form, user)?)
             }
@@ -89,6 +92,7 @@ impl PreparedTask {
             Self::ForceChange => tasks::force_change(submission, secrets).await,
             Self::UnlockAccount => tasks::unlock_account(submission, secrets).await,
             Self::EnableAccount => tasks::enable_account(submission, secrets).await,
+            Self::RemoveDisputed => remove_method::remove_disputed(submission).await,
             Self::RemoveMethod(ids) => remove_method::remove(submission, &ids).await,
             Self::SendLink(options) => link::send(submission, options).await,
         }

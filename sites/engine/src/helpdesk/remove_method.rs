@@ -1,13 +1,20 @@
 //! *Remove method*: removes credentials of a user, such as the app on a lost phone. A repeated form finds them gone.
 
+use super::objection::DisputedProfile;
 use super::person_status::PersonStatus;
-use super::tasks::TaskSubmission;
+use super::tasks::{TaskDescriptor, TaskSubmission};
 use crate::error::AppError;
 use crate::locale::{Message, MessageKey};
 use crate::methods::credential_changes;
 use crate::methods::credential_emails::CredentialOwner;
 use crate::methods::credentials::CredentialSummary;
+use crate::profiles::profile_store::{self, StoredProfile};
+use crate::profiles::stored_answers;
 use crate::visitor::FormData;
+use passquorum_domain::email::EmailTemplate;
+use passquorum_domain::policy::profile::RequirementsDigest;
+use passquorum_domain::policy::qa::QaProfile;
+use passquorum_domain::state::ticket::TicketKind;
 use passquorum_domain::types::ids::CredentialId;
 
 impl PersonStatus {
@@ -16,18 +23,63 @@ impl PersonStatus {
     }
 }
 
-/// The credential that the form names, or all that the user disputes. A workflow names none for a user who has none.
+/// The credential that the form names. A workflow names none for a user who has none.
 pub(super) fn parse_credential_ids(
     form: &FormData,
     user: &PersonStatus,
 ) -> Result<Vec<CredentialId>, AppError> {
-    if form.text("credential") == Some("disputed") {
-        return Ok(user.disputed_credentials().map(|credential| credential.id).collect());
-    }
     match form.text("credential").and_then(|id| id.parse::<CredentialId>().ok()) {
         None if !user.credentials.is_empty() => Err(AppError::bad_input(MessageKey("lost-method-choose"))),
         id => Ok(id.into_iter().collect()),
     }
+}
+
+pub(super) async fn remove_disputed(submission: &TaskSubmission<'_>) -> Result<Message, AppError> {
+    let ids: Vec<_> = submission.user.disputed_credentials().map(|credential| credential.id).collect();
+    let message = remove(submission, &ids).await?;
+    let disputed = submission.user.disputed_profile();
+    if disputed.is_empty() {
+        return Ok(message);
+    }
+    remove_from_profile(submission, disputed).await?;
+    Ok(MessageKey("objection-removed").into())
+}
+
+async fn remove_from_profile(
+    submission: &TaskSubmission<'_>,
+    disputed: DisputedProfile,
+) -> Result<(), AppError> {
+    let ports = &submission.context.app.ports;
+    let (directory, user_ref) = submission.open_directory().await?;
+    let stored = directory.read_profile(&user_ref).await?;
+    let StoredProfile::Profile(mut registered) = profile_store::open(ports, &user_ref, &stored) else {
+        return Ok(());
+    };
+    if disputed.has_answers {
+        registered.profile.entries.clear();
+        registered.requirements = RequirementsDigest::NONE;
+    }
+    if disputed.has_address {
+        registered.profile.private_address = None;
+        registered.profile.is_address_guarded = false;
+    }
+    registered.profile = stored_answers::reseal(&*ports.vault, user_ref.guid, registered.profile)?;
+    let next = if registered.profile == QaProfile::default() {
+        None
+    } else {
+        Some(profile_store::seal_for(ports, &user_ref, registered, &stored)?)
+    };
+    let (kind, template) = if disputed.has_answers {
+        (TicketKind::EnforceUpdate, EmailTemplate::ProfileChanged)
+    } else {
+        (TicketKind::WritePrivateAddress, EmailTemplate::PrivateAddressChanged)
+    };
+    let descriptor = TaskDescriptor { kind, task: "Helpdesk: remove disputed methods", template };
+    let permit = submission.context.permit()?;
+    let work =
+        async move { profile_store::write(&permit, &*directory, &user_ref, &stored, next.as_ref()).await };
+    submission.run_ticketed(descriptor, work).await?.into_result()?;
+    Ok(())
 }
 
 pub(super) async fn remove(

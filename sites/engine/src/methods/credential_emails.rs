@@ -106,6 +106,7 @@ pub(crate) async fn compose_all_removed(
     let values = user_parameters(ports, record, "")
         .with(EmailParameter::Method, &texts.text("credentials-all"))
         .with_time(EmailParameter::Time, removed_at);
+    let values = objection_link::add(ports, policy, user, values);
     let id = EmailId::for_task(random_uuid(&*ports.entropy).into_bytes());
     let draft =
         EmailDraft { template: EmailTemplate::MethodRemoved, language: language.as_ref(), values: &values };

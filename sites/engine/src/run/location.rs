@@ -33,7 +33,7 @@ impl RunContext<'_> {
 
     pub(super) fn may_register_first(&self) -> Result<bool, AppError> {
         Ok(self.policy()?.safeguards.allows_first_registration(self.location, self.app.ports.now())
-            || self.run_config.has_completed(self.progress, Activity::proves_without_password))
+            || self.run_config.has_completed(self.progress, Activity::resists_stolen_password))
     }
 
     async fn is_first_registration_refused(&self) -> Result<bool, AppError> {

@@ -37,7 +37,7 @@ impl RequestedTask {
     }
 
     /// Whether the task is offered, but to no user at this location.
-    pub(crate) fn is_closed_to_all(self, config: &RealmConfig, location: Location) -> bool {
+    pub fn is_closed_to_all(self, config: &RealmConfig, location: Location) -> bool {
         let serving = config.policies.iter().filter(|policy| !policy.scope.is_empty());
         let mut offers = serving.filter_map(|policy| Some((policy, self.find_workflow(policy)?))).peekable();
         offers.peek().is_some() && !offers.any(|(policy, workflow)| policy.is_open(workflow, location))

@@ -25,6 +25,15 @@ fn emailing_realm() -> World {
     world
 }
 
+async fn confirm_address(world: &World, browser: &mut Browser) {
+    let earlier = letters(world);
+    browser.post(STEP, &[("address", PRIVATE_ADDRESS)]).await;
+    let email =
+        letters(world).into_iter().find(|email| earlier.iter().all(|old| old.text != email.text)).unwrap();
+    let code: String = email.text.chars().filter(char::is_ascii_digit).take(6).collect();
+    browser.post(STEP, &[("code", &code)]).await;
+}
+
 async fn enter(world: &World, passcode: &str) -> Page {
     let mut browser = Browser::new(world.node("n2"));
     start(&mut browser, "use-passcode", "alice").await;
@@ -63,21 +72,41 @@ async fn an_emailed_passcode_is_hidden_from_the_operator() {
 #[tokio::test]
 async fn no_passcode_goes_to_an_address_that_the_password_can_change() {
     let world = emailing_realm();
+    edit_policy(&world, |policy| policy.safeguards.objection_link = true);
     *world.directory.is_self_written.lock().unwrap() = true;
     let register_address = Activity::RegisterPrivateAddress(RegisterPrivateAddress::default());
     set_steps(&world, WorkflowKind::ManageProfile, vec![by_password(), register_address]);
     let (mut browser, _) = open(&world, "manage-profile", "alice").await;
-    browser.post(STEP, &[("address", PRIVATE_ADDRESS)]).await;
-    let code: String = letters(&world)[0].text.chars().filter(char::is_ascii_digit).take(6).collect();
-    browser.post(STEP, &[("code", &code)]).await;
+    confirm_address(&world, &mut browser).await;
 
     let mut helpdesk = hilda(&world).await;
     let (page, shown) = assign(&mut helpdesk, "1").await;
     assert!(page.html.contains("this user has no address") && shown.is_empty(), "{}", page.html);
 
     let (mut browser, _) = open(&world, "register", "alice").await;
-    add_app(&world, &mut browser, 0).await;
+    let key = add_app(&world, &mut browser, 0).await;
+    assert!(assign(&mut helpdesk, "1").await.0.html.contains("this user has no address"));
+
+    world.clock.forward(Span::minutes(5));
+    let (mut browser, _) = open(&world, "manage-profile", "alice").await;
+    press(&mut browser, "confirm-app").await;
+    browser.post(STEP, &[("code", &code(&world, &key, 0))]).await;
+    confirm_address(&world, &mut browser).await;
     assign(&mut helpdesk, "1").await;
     assert_eq!(emailed_passcodes(&world, PRIVATE_ADDRESS).len(), 1);
     assert!(emailed_passcodes(&world, WORK_ADDRESS).is_empty());
+
+    let emails = letters(&world);
+    let path = "/self-service/not-me";
+    let link = emails.iter().flat_map(|email| email.text.lines()).find(|line| line.contains(path)).unwrap();
+    browser.get(path).await;
+    browser.submit(path, &[("link", link)]).await;
+    assert!(assign(&mut helpdesk, "1").await.0.html.contains("this user has no address"));
+    let form = named(&world, "alice", "removal");
+    let page = act(&mut helpdesk, "/helpdesk/remove-method", &form, &[("credential", "disputed")]).await;
+    assert!(
+        page.html.contains("The methods are removed") && !page.html.contains("may have added"),
+        "{}",
+        page.html
+    );
 }

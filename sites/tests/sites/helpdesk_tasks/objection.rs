@@ -6,6 +6,8 @@ use super::by_method::{
 use super::*;
 use crate::notify::letters;
 use crate::perimeter::Wire;
+use passquorum_domain::directory::LoginName;
+use passquorum_sites_engine::profiles::user_methods;
 
 const PATH: &str = "/self-service/not-me";
 const LOCKED: &str = "Self-service is locked because";
@@ -130,6 +132,70 @@ async fn staff_lose_their_session_but_can_sign_in() {
     object(&world).await;
     assert!(!find(&mut session, "alice").await.html.contains("id=\"verdict\""));
     assert!(find(&mut hilda(&world).await, "alice").await.html.contains("id=\"verdict\""));
+}
+
+async fn object_to_administrators_passcode(world: &World) {
+    let earlier = links(world);
+    let name = LoginName::parse("alice").unwrap();
+    user_methods::assign_passcode(&world.ports(), &Actor::Realm, &name, Span::hours(1)).await.unwrap();
+    let link = links(world).into_iter().find(|link| !earlier.contains(link)).unwrap();
+    assert_eq!(confirm(world, &link).await, StatusCode::OK);
+}
+
+#[tokio::test]
+async fn an_objection_ends_only_an_earlier_verification() {
+    let world = realm(HelpdeskPolicy { another_way: true, ..by_factors() });
+    let reason = [("reason", "Called back on the desk phone")];
+    let mut browser = hilda(&world).await;
+    send(&world, &mut browser, "alice", &reason).await;
+    assert!(is_verified(&mut browser, "alice").await);
+    object_to_administrators_passcode(&world).await;
+    assert!(!is_verified(&mut browser, "alice").await);
+    world.clock.forward(Span::minutes(1));
+    send(&world, &mut browser, "alice", &reason).await;
+    assert!(is_verified(&mut browser, "alice").await);
+}
+
+#[tokio::test]
+async fn disputed_answers_verify_no_caller_and_are_removed() {
+    for (age, is_disputed) in [(Span::minutes(5), true), (Span::hours(2), false)] {
+        let world = realm(all());
+        configure(&world, HelpdeskPolicy { verification: Some(VERIFIED), another_way: true, ..all() });
+        enable_email(&world, NoticeRecipients { user: true, administrators: false });
+        edit_policy(&world, |policy| policy.safeguards.objection_link = true);
+        register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
+        world.clock.forward(age);
+        object_to_administrators_passcode(&world).await;
+        let asks_questions = async || find(&mut hilda(&world).await, "alice").await.html.contains("answer-0");
+        assert_eq!(asks_questions().await, !is_disputed);
+
+        world.clock.forward(Span::hours(25));
+        assert!(asks_questions().await);
+        let mut browser = hilda(&world).await;
+        let page = send(&world, &mut browser, "alice", &[("reason", "Called back on the desk phone")]).await;
+        assert_eq!(page.html.contains("Remove these methods"), is_disputed);
+        act(
+            &mut browser,
+            "/helpdesk/remove-method",
+            &named(&world, "alice", "2"),
+            &[("credential", "disputed")],
+        )
+        .await;
+        assert_eq!(asks_questions().await, !is_disputed);
+    }
+}
+
+#[tokio::test]
+async fn the_lock_stops_a_change_of_the_password() {
+    let world = realm(all());
+    object_to_administrators_passcode(&world).await;
+    let mut browser = Browser::new(world.node("n1"));
+    start(&mut browser, "change-password", "alice").await;
+    let fields =
+        [("current", "Alice-0ld-Secret"), ("new", "Correct-Horse-7"), ("confirm", "Correct-Horse-7")];
+    let page = browser.post(STEP, &fields).await;
+    assert!(page.html.contains(LOCKED), "{}", page.html);
+    assert_eq!(world.directory.user("alice").password, "Alice-0ld-Secret");
 }
 
 #[tokio::test]

@@ -280,7 +280,7 @@ impl<'c> AttackScenario<'c> {
             if !passes {
                 break;
             }
-            if !workflow.allows_first_registration && activity.proves_without_password() {
+            if !workflow.allows_first_registration && activity.resists_stolen_password() {
                 passes_guard = self.passes_guard(attacker, true);
             }
         }

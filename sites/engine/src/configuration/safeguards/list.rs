@@ -83,7 +83,7 @@ pub(super) const SAFEGUARDS: [Safeguard; 18] = [
     Safeguard {
         name: "two-methods-outside",
         title: "Two methods for a reset from outside",
-        effect: "Users with one method can reset only inside, unless it is a passkey.",
+        effect: "Users with one method can reset only inside, unless it is a passkey. A code by email verifies no caller.",
         prerequisites: &[Prerequisite::TwoMethods],
         edit: SafeguardEdit::EachPolicy(|policy, _| require_two_methods_outside(policy)),
     },

@@ -21,10 +21,10 @@ pub(super) async fn find_address(ports: &Ports, user: &PersonStatus) -> Result<E
     email_settings(user)?;
     let user_ref = &user.record.user;
     let directory = ports.directories.open(user_ref.connection).await?;
-    // Until a user has had a factor, the guard lets the password change their private address.
-    let is_guarded = ports.current_state().await?.ever_had_factor(user.subject);
-    if is_guarded
-        && let Some(address) = profile_store::read(ports, &*directory, user_ref).await?.into_private_address()
+    if !user.disputed_profile().has_address
+        && let Some(profile) = profile_store::read(ports, &*directory, user_ref).await?.into_profile()
+        && profile.is_address_guarded
+        && let Some(address) = profile.private_address
     {
         return Ok(address);
     }

@@ -132,9 +132,8 @@ async fn plan_import(
     let requirements = RequirementsDigest::from_policy(&policy.qa);
     let sealed_answers = stored_answers::seal_all(&*context.ports.vault, user.guid, &policy.qa, &answers)
         .map_err(AppError::from)?;
-    let private_address = before.and_then(|before| before.private_address);
     let profile = stored_answers::attach(hash_answers(context, hashing, answers).await?, sealed_answers);
-    let profile = QaProfile { private_address, ..profile };
+    let profile = QaProfile { entries: profile.entries, ..before.unwrap_or_default() };
     let registered = RegisteredProfile { profile, requirements };
     let next = Some(profile_store::seal_for(&context.ports, &user, registered, &current)?);
     Ok(ProfileAction::Write(ProfileWrite { directory, user, name: login, current, next }))
