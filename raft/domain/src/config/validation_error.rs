@@ -376,8 +376,6 @@ pub enum ValidationError {
     IncompleteClient,
     #[error("only Active Directory has this, and the connection leads to {0}; remove it")]
     OnlyActiveDirectory(DirectoryKind),
-    #[error("this filter is for OpenLDAP and 389, and the connection leads to {0}; remove it")]
-    FilterUnsupported(DirectoryKind),
     #[error("this connection only gets passwords, and no user comes from it; name another one")]
     ConnectionWithoutUsers,
     #[error(
@@ -392,6 +390,8 @@ pub enum ValidationError {
         "this base joins two directories whose users the realm keeps apart; use a base within one of them"
     )]
     SpansDirectories,
+    #[error("this filter is for OpenLDAP and 389, and the connection leads to {0}; remove it")]
+    FilterUnsupported(DirectoryKind),
     #[error("use 2 or more, and give the policy a list that offers so many methods; or leave this empty")]
     OutsideMethods,
 }
