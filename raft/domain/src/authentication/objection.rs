@@ -32,6 +32,8 @@ pub struct Objection {
 impl Objection {
     /// How long a link works, and so how long the realm must remember its use.
     pub const LINK_LIFETIME: Span = Span::days(7);
+    /// How far in the future a notice may be dated. Its lock lasts that much longer.
+    pub(crate) const MAX_CLOCK_LEAD: Span = Span::hours(1);
     pub const LOCK_DURATION: Span = Span::hours(24);
     /// The time allowed for all steps of one task.
     pub const TASK_DURATION: Span = Span::hours(1);

@@ -1,6 +1,8 @@
 //! Corrects times recorded by fast clocks, once the clocks are right again. Otherwise a lock, the pause between two
 //! emailed codes, or an unclosed ticket could last for years.
 
+use crate::authentication::objection::Objection;
+use crate::policy::helpdesk::CallerVerification;
 use crate::state::command::Action;
 use crate::state::ticket::{Ticket, TicketState};
 use crate::state::{CellKey, RealmState};
@@ -26,6 +28,22 @@ impl RealmState {
             if let Some(exchange) = exchange.clamped_to(now) {
                 self.exchanges.insert((subject, id), exchange);
                 touched.push(CellKey::Exchange(subject, id));
+            }
+        }
+        for (subject, call) in &self.calls.clone() {
+            if call.until > now.plus(CallerVerification::MAX_VALIDITY) {
+                self.calls.remove(subject);
+                touched.push(CellKey::Call(*subject));
+            }
+        }
+        for (subject, mut record) in self.objections.clone() {
+            if let Some(objection) = &mut record.latest
+                && objection.at > now.plus(Objection::MAX_CLOCK_LEAD)
+            {
+                objection.at = now;
+                objection.notified_at = objection.notified_at.min(now);
+                self.objections.insert(subject, record);
+                touched.push(CellKey::Objection(subject));
             }
         }
         let expires_at = now.plus(Action::MAX_TICKET_LIFETIME);

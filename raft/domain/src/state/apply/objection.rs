@@ -31,6 +31,9 @@ impl ApplyContext<'_> {
         if is_used || self.at >= notified_at.plus(Objection::LINK_LIFETIME) {
             return Err(Rejection::TokenInvalid);
         }
+        if notified_at > self.at.plus(Objection::MAX_CLOCK_LEAD) {
+            return Err(Rejection::TokenInvalid);
+        }
         // The node that wrote the notice may have a clock that is ahead.
         let at = self.at.max(notified_at);
         let notified_at = earlier.map_or(notified_at, |earlier| earlier.notified_at);
