@@ -12,6 +12,7 @@ use passquorum_domain::state::audit::Site;
 use passquorum_domain::types::time::Timestamp;
 use passquorum_sites_engine::error::AppError;
 use passquorum_sites_engine::locale::Texts;
+use passquorum_sites_engine::notify::objection_link;
 use passquorum_sites_engine::ports::SiteSettings;
 use passquorum_sites_engine::run::RunProgress;
 use passquorum_sites_engine::staff::sign_in::openid::AuthorizationRequest;
@@ -24,6 +25,8 @@ pub fn forms(data: &[u8]) {
     let _ =
         passquorum_sites_engine::configuration::logo_warnings::svg_warning(&String::from_utf8_lossy(data));
     drop(path_prefix::prefix_urls("/pw", &String::from_utf8_lossy(data)));
+    let _ = svg::has_illustrator_data(data);
+    drop(objection_link::parse_unverified(&String::from_utf8_lossy(data)));
     let Ok(form) = FormData::parse(data) else { return };
     for name in ["name", "csrf", "step", "answer-0", "password"] {
         form.text(name);

@@ -5,6 +5,7 @@
 
 mod directories;
 mod new_commands;
+mod new_settings;
 
 use crate::{LIMIT, TURN, ca_file};
 use passquorum_tests::rig::cluster::{self, Cluster};
@@ -288,6 +289,7 @@ async fn a_realm_is_upgraded_under_load_and_a_node_can_go_back_until_the_level_r
             refusal.contains("PQ-UPGRADE-NOT-READY") && refusal.contains(&format!("node {back} ")),
             "{refusal}"
         );
+        new_settings::check_refusals(&site, via, back).await;
         new_commands::check_refusals(&site, via, back).await;
         new_commands::check_manual_backups(&site, &[via, back]).await;
     } else {
@@ -316,6 +318,7 @@ async fn a_realm_is_upgraded_under_load_and_a_node_can_go_back_until_the_level_r
     assert_eq!(raised, (2..=new_level).map(|level| json!({ "LevelRaised": level })).collect::<Vec<_>>());
 
     if new_level > OLD_LEVEL {
+        new_settings::check_results(&site, via, back).await;
         new_commands::check_results(&site, via, back).await;
         keeps_the_old_program_out(&mut site, back).await;
     } else {

@@ -31,6 +31,8 @@ mod properties;
 #[cfg(test)]
 mod revocation;
 #[cfg(test)]
+mod safeguard_formats;
+#[cfg(test)]
 mod standing;
 #[cfg(test)]
 mod webhooks;

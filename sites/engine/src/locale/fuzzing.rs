@@ -8,6 +8,7 @@ use passquorum_domain::types::language::Language;
 pub fn catalogues(data: &[u8]) {
     let Ok(source) = str::from_utf8(data) else { return };
     drop(realm_texts::render_example(&Language::english(), "rule-min", source, 3));
+    drop(realm_texts::render_example(&Language::english(), "date-time", source, 3));
     drop(realm_texts::parse_overrides(source, &Locales::built_in(), &Language::english()));
     match parse_keys(source) {
         Ok(_) => {

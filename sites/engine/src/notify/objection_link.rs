@@ -60,14 +60,21 @@ fn sign(ports: &Ports, user: &UserRef, notified_at: Timestamp) -> Option<Zeroizi
 /// The user and the time of the notice, if the realm wrote this link.
 pub(crate) fn verify(ports: &Ports, link: &str) -> Option<(UserRef, Timestamp)> {
     let code = link.rsplit('#').next()?.trim();
+    let (user, notified_at) = parse_unverified(code)?;
+    let signed = sign(ports, &user, notified_at)?;
+    bool::from(signed.as_bytes().ct_eq(code.as_bytes())).then_some((user, notified_at))
+}
+
+/// The user and the time that a code claims.
+#[must_use]
+pub fn parse_unverified(code: &str) -> Option<(UserRef, Timestamp)> {
     let bytes = Zeroizing::new(URL_SAFE_NO_PAD.decode(code).ok()?);
     let (connection, rest) = bytes.split_first_chunk()?;
     let (guid, rest) = rest.split_first_chunk()?;
     let notified_at = Timestamp(u64::from_be_bytes(*rest.first_chunk()?));
     let connection = ConnectionId(Uuid::from_bytes(*connection));
     let user = UserRef { connection, guid: ObjectGuid(*guid), dc: String::new() };
-    let expected = sign(ports, &user, notified_at)?;
-    bool::from(expected.as_bytes().ct_eq(code.as_bytes())).then_some((user, notified_at))
+    Some((user, notified_at))
 }
 
 /// The emails to administrators, which no setting turns off. Without the account's record they name its id.

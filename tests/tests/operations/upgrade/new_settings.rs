@@ -1,0 +1,73 @@
+//! The settings that need feature level 9, before and after the upgrade is finished.
+
+use super::Site;
+use passquorum_tests::rig::command_line;
+use serde_json::{Value, json};
+
+/// JSON pointers into the configuration, and their values.
+fn settings() -> Vec<(&'static str, Value)> {
+    vec![
+        ("/general/inside_networks", json!(["192.0.2.0/24"])),
+        ("/general/factors/staff/passcode_needs_password", json!(true)),
+        ("/policies/0/safeguards/registration_inside_only", json!(true)),
+        ("/policies/0/safeguards/registration_until", json!("2099-01-01")),
+        ("/policies/0/safeguards/inside_only_tasks", json!(["forgot-password"])),
+        ("/policies/0/safeguards/verify_by_number", json!(true)),
+        ("/policies/0/safeguards/approvers", json!(["staff"])),
+        ("/policies/0/safeguards/passcode_delay", json!(900_000)),
+        ("/policies/0/safeguards/objection_link", json!(true)),
+        ("/policies/0/safeguards/limit_links", json!(true)),
+    ]
+}
+
+async fn export(site: &Site, node: u64) -> Value {
+    let file = site.folder.path().join("exported.json");
+    site.run_cli(&site.new, node, &["config", "export", file.to_str().unwrap()]).await.unwrap();
+    let text = std::fs::read_to_string(&file).unwrap();
+    std::fs::remove_file(file).unwrap();
+    command_line::parse(&text).unwrap()
+}
+
+/// Writes the configuration with these settings, and returns the file's path.
+fn write_changed(site: &Site, mut config: Value, settings: Vec<(&str, Value)>) -> String {
+    for (pointer, value) in settings {
+        // An export leaves out defaults. Indexing adds the missing objects.
+        let field = pointer.split('/').skip(1).fold(&mut config, |parent, key| match key.parse::<usize>() {
+            Ok(index) => &mut parent[index],
+            Err(_) => &mut parent[key],
+        });
+        *field = value;
+    }
+    let file = site.folder.path().join("changed.json");
+    std::fs::write(&file, config.to_string()).unwrap();
+    file.display().to_string()
+}
+
+async fn limit_token_lifetime(site: &Site, node: u64) -> String {
+    site.run_cli(&site.new, node, &["safeguards", "--apply", "--only", "token-lifetime", "--yes"])
+        .await
+        .unwrap()
+}
+
+pub(super) async fn check_refusals(site: &Site, new_node: u64, old_node: u64) {
+    let before = export(site, old_node).await;
+    for (pointer, value) in settings() {
+        let file = write_changed(site, before.clone(), vec![(pointer, value)]);
+        let refusal = site.refusal(&site.new, new_node, &["config", "import", &file]).await;
+        assert!(refusal.contains("PQ-UPGRADE-UNFINISHED"), "{pointer}: {refusal}");
+    }
+    let review = limit_token_lifetime(site, new_node).await;
+    assert!(review.contains("Finish the upgrade"), "{review}");
+    assert_eq!(export(site, new_node).await, before, "both programs show the unchanged configuration");
+}
+
+pub(super) async fn check_results(site: &Site, via: u64, other: u64) {
+    let file = write_changed(site, export(site, via).await, settings());
+    site.run_cli(&site.new, via, &["config", "import", &file]).await.unwrap();
+    limit_token_lifetime(site, via).await;
+    let config = export(site, other).await;
+    for (pointer, value) in settings() {
+        assert_eq!(config.pointer(pointer), Some(&value), "{pointer}");
+    }
+    assert!(config["general"]["factors"]["staff"]["max_token_days"].is_u64());
+}
