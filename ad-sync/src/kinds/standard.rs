@@ -125,6 +125,9 @@ impl LdapDialect for StandardDialect {
         if !user.state.status.disabled {
             return Ok(());
         }
+        if user.state.obstacles.is_disabled_by_filter {
+            return Err(LdapRequestError::Reason(DirectoryErrorKind::AccountDisabled));
+        }
         connection.modify(user.entry.dn(), vec![self.0.change_to_enable()], Vec::new()).await?;
         // A role can disable its members, whatever their own entries say.
         if PolicyUser::read(self.0, connection, guid, &[]).await?.state.status.disabled {

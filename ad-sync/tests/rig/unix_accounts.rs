@@ -6,6 +6,7 @@ use crate::ldap_server::{LdapServer, ReplicatedLdap, person};
 use crate::people::{first_password, one, password};
 use passquorum_domain::config::LdapsSettings;
 use passquorum_domain::directory::{DirectoryKind, PersonQuery};
+use passquorum_domain::ports::logon_state::ExpectedState;
 use passquorum_domain::ports::{
     BarredReason, Directory, DirectoryErrorKind, PasswordCheck, ResetOptions, UserFilter,
 };
@@ -26,6 +27,17 @@ async fn openldap_serves_unix_accounts() {
     server.modify(&format!("{entry}mail: z@x.example\nmail: -\nmail: b@x.example\n")).await;
     server.replace(&person("hugo"), "mail", name).await;
     assert_eq!(one(directory.as_ref(), name).await.email.as_deref(), Some("b@x.example"));
+    idle_accounts_lock_only_with_lastbind(&server, directory.as_ref()).await;
+}
+
+async fn idle_accounts_lock_only_with_lastbind(server: &LdapServer, directory: &dyn Directory) {
+    server.set_policy(("pwdMaxIdle", ""), "3600").await;
+    server.replace(&person("alice"), "pwdLastSuccess", "20000101000000Z").await;
+    for (lastbind, is_locked) in [("FALSE", false), ("TRUE", true)] {
+        server.replace("olcDatabase={1}mdb,cn=config", "olcLastBind", lastbind).await;
+        assert_eq!(one(directory, "alice").await.status.locked, is_locked);
+        assert_eq!(server.bind_works("alice", NEW).await, !is_locked);
+    }
 }
 
 #[tokio::test]
@@ -91,6 +103,9 @@ async fn filters_select_and_disable(server: &LdapServer) {
     let frank = one(directory.as_ref(), "frank").await;
     let refusal = directory.reset_password(&frank.user, &password(NEW), RESET).await.unwrap_err();
     assert_eq!(refusal.reason, DirectoryErrorKind::AccountDisabled);
+    assert_eq!(directory.enable(&frank.user).await.unwrap_err().reason, DirectoryErrorKind::AccountDisabled);
+    let state = directory.logon_state(&frank.user, ExpectedState::default()).await.unwrap();
+    assert!(state.obstacles.is_disabled_by_filter);
     assert!(server.bind_works("frank", &first_password("frank")).await);
     let found = directory.search_users(&PersonQuery::Email(frank.email.unwrap()), &[], 10).await.unwrap();
     assert_eq!(found.len(), 2);
@@ -116,6 +131,8 @@ async fn shadow_dates_end_passwords_and_accounts(server: &LdapServer, directory:
     }
     directory.reset_password(&user.user, &password(NEW), RESET).await.unwrap();
     assert!(!one(directory, "alice").await.status.must_change_password);
+    let state = directory.logon_state(&user.user, ExpectedState::default()).await.unwrap();
+    assert!(state.obstacles.is_shadow_password_expired);
     assert!(rights(directory, "People").await.warnings.iter().any(|text| text.contains("smbk5pwd")));
 
     for (day, expected) in [

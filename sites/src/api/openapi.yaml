@@ -4104,7 +4104,7 @@ components:
       additionalProperties: false
       required: [right, at, standing, lacking, example]
       properties:
-        right: {oneOf: [{enum: [read-user, reset-password, change-users, read-password-settings, make-connection-point, write-connection-points, remove-connection-point, write-mirror, push-changes, push-passwords, read-password-policy, unexpire-password, change-password]}, {type: object, additionalProperties: false, required: [read], properties: {read: {type: string}}}, {type: object, additionalProperties: false, required: [write], properties: {write: {type: string}}}, {type: object, additionalProperties: false, required: [keep-profile], properties: {keep-profile: {type: string, description: An attribute that has to have room for a profile.}}}]}
+        right: {oneOf: [{enum: [read-user, reset-password, change-users, read-password-settings, make-connection-point, write-connection-points, remove-connection-point, write-mirror, push-changes, push-passwords, read-password-policy, unexpire-password, change-password, apply-filters]}, {type: object, additionalProperties: false, required: [read], properties: {read: {type: string}}}, {type: object, additionalProperties: false, required: [write], properties: {write: {type: string}}}, {type: object, additionalProperties: false, required: [keep-profile], properties: {keep-profile: {type: string, description: An attribute that has to have room for a profile.}}}]}
         at: {$ref: '#/components/schemas/Name'}
         standing: {enum: [held, missing, unknown]}
         lacking: {$ref: '#/components/schemas/Count'}
@@ -4747,7 +4747,7 @@ components:
       additionalProperties: false
       required: [kind, title, text, fields]
       properties:
-        kind: {enum: [AuthenticateWithPassword, AuthenticateWithQuestions, EditProfile, ResetPassword, ChangePassword, UnlockAccount, EnableAccount, AuthenticateWithPasscode, AcceptAgreement, Captcha, AuthenticationMethods, AuthenticateWithMailCode, SubscribeToNotifications, RegisterPrivateAddress, Custom, AuthenticateWithFactor, RegisterMethods, DecideApproval], description: The activity.}
+        kind: {enum: [AuthenticateWithPassword, AuthenticateWithQuestions, EditProfile, ResetPassword, ChangePassword, UnlockAccount, EnableAccount, AuthenticateWithPasscode, AcceptAgreement, Captcha, AuthenticationMethods, AuthenticateWithMailCode, SubscribeToNotifications, RegisterPrivateAddress, Custom, AuthenticateWithFactor, RegisterMethods, DecideApproval, ConfirmCall], description: The activity.}
         title: {type: string}
         text: {type: array, items: {type: string}, description: 'What the person is to know and to do, by paragraphs.'}
         fields: {type: array, items: {$ref: '#/components/schemas/StepField'}, description: 'Leave out to send the step without fields.'}

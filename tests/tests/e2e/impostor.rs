@@ -153,7 +153,7 @@ impl Scenario {
         pass_passkey(&self.browser, REASON).await;
         look(&self.browser, "approval-by-manager").await;
         self.kill_leader().await;
-        press(&self.browser, "Approve", "Everything that you asked for is done").await;
+        press(&self.browser, "Approve", "The request was approved").await;
         self.reset_with_approval("bob").await;
     }
 

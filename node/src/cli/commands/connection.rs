@@ -51,7 +51,11 @@ pub(super) async fn run(ConnectionCommand::Set(args): ConnectionCommand) -> Resu
     }
     print_line(&format!("connection {id} is set; the configuration is at revision {revision} now"))?;
     // The connection stays as it is set: its controllers may be reachable later.
-    for check in doctor::directory::check_connection(&client, ConnectionId(id), &args.alias).await {
+    let mut checks = doctor::directory::check_connection(&client, ConnectionId(id), &args.alias).await;
+    if doctor::directory::are_all_ok(&checks) {
+        checks.extend(doctor::directory::check_writable(&client, ConnectionId(id), &args.base).await);
+    }
+    for check in checks {
         eprint_line(&check.to_text());
     }
     warn_of_password_expiry(&client, ConnectionId(id)).await;

@@ -35,6 +35,10 @@ impl RealmConfig {
                 }
             }
         }
+        // Otherwise a password that opens the mailbox would get from the helpdesk what self-service refuses.
+        if policy.safeguards.outside_methods.is_some() {
+            choice.offered.retain(|method| !method.uses_work_mailbox());
+        }
         choice.offered.truncate(AuthenticationMethods::MAX_METHODS);
         (!choice.offered.is_empty()).then_some(choice)
     }

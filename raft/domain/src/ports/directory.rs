@@ -3,7 +3,7 @@
 use super::directory_error::{DirectoryError, DirectoryErrorKind, RetrySafety};
 use super::directory_probe::DirectoryProbe;
 use super::discovery::DiscoveredDomain;
-use super::logon_state::{ExpectedState, LogonState};
+use super::logon_state::{AccountObstacles, ExpectedState, LogonState};
 use super::{SelfTestListener, SelfTestRequest};
 use crate::authentication::secret::Password;
 use crate::config::DomainConnection;
@@ -285,7 +285,12 @@ pub trait Directory: Send + Sync {
     /// Reads the account at every server that has locks of its own, and waits briefly for an expected change to reach them.
     async fn logon_state(&self, user: &UserRef, _: ExpectedState) -> Result<LogonState, DirectoryError> {
         let status = self.read_user(user).await?.status;
-        Ok(LogonState { status, is_complete: true, enforces_change: Some(true) })
+        Ok(LogonState {
+            status,
+            is_complete: true,
+            enforces_change: Some(true),
+            obstacles: AccountObstacles::default(),
+        })
     }
 
     /// Whether the user may change their own password. Always true in directories without rights.

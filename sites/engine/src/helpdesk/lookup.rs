@@ -155,6 +155,7 @@ async fn load_status(
     let mut status = PersonStatus {
         may_change_password: directory.may_change_password(&record.user).await?,
         may_enforce_change: logon.enforces_change != Some(false),
+        obstacles: logon.obstacles,
         verdict: ResetVerdict::evaluate(ports, state, policy, matched, &stored).await?,
         password: PasswordDates::load(ports, config, matched).await?,
         config: Arc::clone(config),

@@ -27,6 +27,7 @@ use passquorum_domain::config::RealmConfig;
 use passquorum_domain::directory::{AccountStatus, UserRecord};
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::helpdesk::{HelpdeskTask, HelpdeskWorkflow};
+use passquorum_domain::ports::logon_state::AccountObstacles;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::{KeyedHash, WorkflowId};
 use passquorum_domain::types::time::Timestamp;
@@ -47,6 +48,7 @@ pub struct PersonStatus {
     pub(super) may_change_password: bool,
     /// False if the directory is known to ignore a forced change.
     pub(super) may_enforce_change: bool,
+    pub(super) obstacles: AccountObstacles,
     pub registration: PersonRegistration,
     /// Whether they can pass the policy's reset.
     pub can_reset: bool,
@@ -256,10 +258,22 @@ impl PersonStatus {
         if !self.policy.helpdesk.permits(task, workflow_id) {
             return forbidden(MessageKey("policy-forbids"));
         }
+        if let Some(reason) = self.disabled_refusal(task) {
+            return forbidden(reason).map_err(|error| AppError { is_permanent: true, ..error });
+        }
         if task == HelpdeskTask::ResetPassword {
             notify::ensure_notifiable(&self.config, &self.policy, self.policy.notices, &self.record)?;
         }
         Ok(())
+    }
+
+    /// Why the directory would refuse the task for a disabled account.
+    fn disabled_refusal(&self, task: HelpdeskTask) -> Option<MessageKey> {
+        use HelpdeskTask::{EnableAccount, ResetPassword};
+        if self.obstacles.is_disabled_by_filter && matches!(task, EnableAccount | ResetPassword) {
+            return Some(MessageKey("disabled-by-filter"));
+        }
+        (task == ResetPassword && self.obstacles.refuses_reset).then_some(MessageKey("reset-needs-enabling"))
     }
 
     /// Operators cannot reset the passwords of such users, so that none gains more rights or acts as another.

@@ -93,6 +93,53 @@ async fn answers_still_lead_to_a_first_factor_outside() {
 }
 
 #[tokio::test]
+async fn the_home_page_omits_closed_tasks() {
+    let world = world(PolicyPreset::Standard);
+    edit_policy(&world, |policy| {
+        policy.safeguards.inside_only_tasks = [WorkflowKind::ManagePasswords].into()
+    });
+    for (mut browser, is_listed) in [(Browser::new(world.node("n1")), true), (outside(&world), false)] {
+        let page = browser.get("/self-service/").await.html;
+        assert!(page.contains("start/forgot-password"), "{page}");
+        assert_eq!(page.contains("start/change-password"), is_listed);
+    }
+}
+
+#[tokio::test]
+async fn the_mailbox_at_work_allows_no_first_registration() {
+    let world = with_defaults();
+    enable_email(&world, NoticeRecipients::default());
+    edit_policy(&world, |policy| {
+        policy.safeguards.registration_inside_only = true;
+        let workflow =
+            policy.workflows.iter_mut().find(|workflow| workflow.kind == WorkflowKind::Register).unwrap();
+        *workflow.activities.first_mut().unwrap() =
+            ListedMethod::EmailCode.to_authentication_method().to_activity();
+    });
+    let mut browser = outside(&world);
+    start(&mut browser, "register", "alice").await;
+    browser.post(STEP, &[("send", "on")]).await;
+    let code: String = letters(&world).remove(0).text.chars().filter(char::is_ascii_digit).take(6).collect();
+    let page = browser.post(STEP, &[("code", &code)]).await;
+    assert!(page.html.contains("You can register with your password only in"), "{}", page.html);
+}
+
+#[tokio::test]
+async fn the_mailbox_at_work_confirms_no_call_if_a_reset_needs_more() {
+    let world = world(PolicyPreset::Standard);
+    let mut policy = policy(&world);
+    policy.methods.as_mut().unwrap().offered.push(ListedMethod::EmailCode);
+    for outside_methods in [None, Some(2)] {
+        policy.safeguards.outside_methods = outside_methods;
+        let offered = config(&world).any_one_method(&policy, world.clock.now()).unwrap().offered;
+        assert_eq!(
+            offered.contains(&ListedMethod::EmailCode.to_authentication_method()),
+            outside_methods.is_none()
+        );
+    }
+}
+
+#[tokio::test]
 async fn a_closed_task_refuses_every_name_and_every_step() {
     let world = world(PolicyPreset::Standard);
     edit_policy(&world, |policy| policy.safeguards.inside_only_tasks = [WorkflowKind::Register].into());

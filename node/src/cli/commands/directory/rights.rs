@@ -1,9 +1,10 @@
 //! `directory check`: prints which rights of the access account the node found, and how to grant missing ones.
 
 use super::super::connection::warn_of_password_expiry;
+use super::super::doctor::directory::{are_all_ok, check_connection};
 use super::super::{CliError, data_dir, escape_controls, find_connection, print_line};
 use crate::cli::args::CheckArgs;
-use crate::cli::client::LocalClient;
+use crate::cli::client::{ClientError, LocalClient};
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::directory::DirectoryKind;
 use passquorum_domain::ports::{AccessRight, RightCheck, RightStatus, RightsReport};
@@ -17,7 +18,19 @@ pub(super) async fn check(args: CheckArgs) -> Result<(), CliError> {
     let connection = find_connection(&config, &alias)?;
     let path = format!("/api/v1/connections/{}/rights", connection.id);
     let request = json!({ "below": ou, "users": user, "containers": container });
-    let report: RightsReport = client.post(&path, &request).await?;
+    let report: RightsReport = match client.post(&path, &request).await {
+        Err(ClientError::Refused(problem)) if problem.is_directory_read_only() => {
+            // A server that does not answer may be the writable one.
+            let checks = check_connection(&client, connection.id, &connection.alias).await;
+            let message = problem.to_string();
+            return Err(if are_all_ok(&checks) {
+                CliError::failed(message)
+            } else {
+                CliError::unavailable(message)
+            });
+        }
+        response => response?,
+    };
     print_line(&if output.json {
         serde_json::to_string(&report)?
     } else {

@@ -49,7 +49,7 @@ async fn a_method_is_a_step_as_data_and_its_proof_lets_the_operator_remove_it() 
 #[tokio::test]
 async fn a_program_gets_the_number_and_no_passcode() {
     let (world, key) = by_number::realm().await;
-    let mut helpdesk = HelpdeskClient::of(world).await;
+    let helpdesk = HelpdeskClient::of(world).await;
     let response = helpdesk.about("alice", "verify", "", json!({ "by_number": true })).await.turn();
     by_number::confirm(helpdesk.world(), &key, response["person"]["caller"]["number"].as_str().unwrap())
         .await;
