@@ -178,7 +178,7 @@ async fn a_caller_confirms_at_a_dmz_node() {
     let page = caller.post(STEP, &CONFIRM).await;
     assert!(is_verified(&mut operator, "alice").await, "{}", page.html);
     let alice = subject(&world, "alice");
-    let state = super::approval::restored(&world);
+    let state = approval::restored(&world);
     assert!(state.call(alice, world.clock.now()).unwrap().is_confirmed);
 }
 
