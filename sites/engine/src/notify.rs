@@ -393,6 +393,14 @@ pub fn email_address(record: &UserRecord) -> Option<EmailAddress> {
     address
 }
 
+/// The URL of a page, for a link that a user may open from home.
+pub(crate) fn link_url(ports: &Ports, policy: &ManagementPolicy, path: &str) -> String {
+    let state = ports.consensus.local_state();
+    let node = state.instance(ports.consensus.node_id()).map(|node| node.site_url.clone());
+    let site = policy.first_password.address.as_ref().map(ToString::to_string).or(node).unwrap_or_default();
+    format!("{}{path}", site.trim_end_matches('/'))
+}
+
 fn common_parameters(ports: &Ports) -> EmailParameters {
     let state = ports.consensus.local_state();
     let site = state.instance(ports.consensus.node_id()).map_or("", |node| node.site_url.as_str());

@@ -125,7 +125,7 @@ mod tests {
     use std::path::Path;
 
     /// Forms that are only a button, and those of the sign-in.
-    const WITHOUT_FIELDS: [&str; 12] = [
+    const WITHOUT_FIELDS: [&str; 13] = [
         "/sign-",
         "/remove",
         "/revoke",
@@ -133,6 +133,7 @@ mod tests {
         "/forget-claim",
         "/rebuild",
         "/approve",
+        "/approvals",
         "/stop",
         "/earlier",
         "/later",

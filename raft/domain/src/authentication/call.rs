@@ -79,15 +79,6 @@ pub enum CallEvent {
 }
 
 impl CallEvent {
-    pub(crate) fn flat_name(self) -> &'static str {
-        match self {
-            Self::Opened => "caller.number",
-            Self::NumberAccepted | Self::NumberRefused => "caller.enter",
-            Self::Declined => "caller.decline",
-            Self::PasswordAllowed | Self::PasscodeShown => "caller.grant",
-        }
-    }
-
     #[must_use]
     pub fn description(self) -> &'static str {
         match self {

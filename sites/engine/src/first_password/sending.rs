@@ -137,10 +137,8 @@ pub async fn send_link(
     let derived = Zeroizing::new(ports.vault.keyed_hash(KeyPurpose::Passcode, &hash_input)?.0);
     let code = LinkCode(user.guid, Zeroizing::new(derived.first_chunk().copied().unwrap_or_default()));
     let id = uuid::Builder::from_random_bytes(derived.last_chunk().copied().unwrap_or_default()).into_uuid();
-    let node = state.instance(ports.consensus.node_id()).map(|node| node.site_url.clone());
-    let site = policy.first_password.address.as_ref().map(ToString::to_string).or(node).unwrap_or_default();
-    let link =
-        Zeroizing::new(format!("{}{LINK_PATH}?{CODE_FIELD}={}", site.trim_end_matches('/'), *code.encode()));
+    let url = notify::link_url(ports, policy, LINK_PATH);
+    let link = Zeroizing::new(format!("{url}?{CODE_FIELD}={}", *code.encode()));
 
     let email = match (&options.destination, &config.general.email) {
         (LinkDestination::Email(to), Some(settings)) => {
@@ -187,7 +185,7 @@ pub async fn send_link(
 
 /// Tells the account's own mailbox, since the link goes to an address that the sender chose.
 async fn notify_account(app: &App, sender: &LinkSender, account: &NewAccount<'_>) {
-    let task = app.texts_in(None).text("link-notice-task");
+    let task = app.texts_in(None).text(MessageKey("link-notice-task").0);
     let NewAccount { policy, record, subject, .. } = account;
     let actor = sender.actor.clone();
     notify::report_helpdesk_task(&app.ports, actor, policy, record, *subject, &task, EmailTemplate::TaskDone)

@@ -128,11 +128,8 @@ async fn compose_email(
     let Some(settings) = &user.config.general.email else { return Ok(None) };
     let Some(to) = notify::email_address(&manager.record) else { return Ok(None) };
     let language = notify::preferred_language(ports, manager).await?;
-    let state = ports.consensus.local_state();
-    let site =
-        state.instance(ports.consensus.node_id()).map_or("", |node| node.site_url.trim_end_matches('/'));
     let values = notify::user_parameters(ports, &user.record, "")
-        .with(EmailParameter::Link, &format!("{site}{MANAGER_PATH}"))
+        .with(EmailParameter::Link, &notify::link_url(ports, &user.policy, MANAGER_PATH))
         .with_time(EmailParameter::Expires, ports.now().plus(Approval::PENDING_LIFETIME));
     let draft =
         EmailDraft { template: EmailTemplate::ApprovalRequest, language: language.as_ref(), values: &values };

@@ -3,7 +3,7 @@
 //! The realm stores no link: its code is the user and the time of the notice, with a keyed hash of both. The code is the fragment of
 //! the URL, which browsers send to no server or proxy.
 
-use super::{EmailDraft, common_parameters, seal_email, user_parameters};
+use super::{EmailDraft, common_parameters, link_url, seal_email, user_parameters};
 use crate::error::AppError;
 use crate::ports::Ports;
 use base64::Engine as _;
@@ -41,10 +41,9 @@ fn build_url(ports: &Ports, policy: Option<&ManagementPolicy>, user: &UserRef) -
     let state = ports.consensus.local_state();
     let candidates = policy.map_or(state.config()?.policies.as_slice(), std::slice::from_ref);
     let policy = candidates.iter().find(|policy| policy.safeguards.objection_link)?;
-    let node = state.instance(ports.consensus.node_id()).map(|node| node.site_url.clone());
-    let site = policy.first_password.address.as_ref().map(ToString::to_string).or(node).unwrap_or_default();
+    let url = link_url(ports, policy, OBJECTION_PATH);
     let code = sign(ports, user, ports.now())?;
-    Some(Zeroizing::new(format!("{}{OBJECTION_PATH}#{}", site.trim_end_matches('/'), *code)))
+    Some(Zeroizing::new(format!("{url}#{}", *code)))
 }
 
 /// Returns none on a node without the realm key.

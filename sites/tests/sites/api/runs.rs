@@ -108,6 +108,7 @@ async fn a_program_reads_the_result_of_each_connected_system_and_tries_a_failed_
 #[tokio::test]
 async fn a_password_is_reset_by_questions_with_each_step_on_another_node() {
     let mut portal = Program::of(registered().await);
+    portal.world().raise();
     let other: Router = portal.world().node("n2");
     let turn = portal.begin("forgot-password", "EXAMPLE\\Alice").await.turn();
     assert_eq!(turn["step"]["kind"], "AuthenticateWithQuestions");

@@ -224,7 +224,7 @@ async fn a_sweep_removes_only_expired_requests() {
     request(&world, &mut hilda(&world).await, "bob").await;
     let requested_at = world.clock.now();
     for expected in [1, 0] {
-        world.consensus.apply(Action::Sweep).unwrap();
+        world.ports().commit(Actor::Realm, Action::Sweep).await.unwrap();
         assert_eq!(world.consensus.state().approvals(requested_at).count(), expected);
         world.clock.forward(Approval::PENDING_LIFETIME);
     }

@@ -127,6 +127,7 @@ async fn only_a_passcode_from_after_the_objection_works() {
 async fn staff_lose_their_session_but_can_sign_in() {
     let world = realm(all());
     world.directory.edit("hilda", |user| user.record.email = Some("hilda@corp.example".into()));
+    world.directory.edit("hilda", |user| user.groups.push(dn("CN=Staff,DC=example,DC=com")));
     add_app(&world, "hilda").await;
     let mut session = hilda(&world).await;
     object(&world).await;

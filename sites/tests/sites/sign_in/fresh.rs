@@ -24,7 +24,7 @@ async fn after_ten_minutes_no_form_of_these_sections_changes_anything() {
         let is_guarded = route.path.split('/').nth(2).is_some_and(|section| SECTIONS.contains(&section));
         let is_guarded = is_guarded || route.path.starts_with("/admin/passwords/systems/");
         let is_guarded = is_guarded || route.path == "/admin/users/forget-claim";
-        let is_guarded = is_guarded || route.path == "/admin/approvals";
+        let is_guarded = is_guarded || ["/admin/approvals", "/admin/safeguards"].contains(&route.path);
         // A task that is about to do harm must stop at once.
         let is_guarded = is_guarded && route.path != "/admin/breach/{id}/stop";
         assert_eq!(route.needs_fresh_proof, is_guarded, "{}", route.path);

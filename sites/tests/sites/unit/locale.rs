@@ -83,7 +83,7 @@ fn used_keys_match_the_catalogue_keys() {
     for path in below(".", "rs").into_iter().filter(|path| !path.ends_with("unit/locale.rs")) {
         used.extend(quoted_behind(
             &std::fs::read_to_string(path).unwrap(),
-            &["Key(", "self.t(", "texts.text("],
+            &["Key(", "self.t(", "page.t_with(", "texts.text(", "texts().text("],
         ));
     }
     assert_eq!(used, known_keys());

@@ -95,6 +95,17 @@ impl BackupEvent {
     }
 }
 
+impl CallEvent {
+    fn flat_name(self) -> &'static str {
+        match self {
+            Self::Opened => "caller.number",
+            Self::NumberAccepted | Self::NumberRefused => "caller.enter",
+            Self::Declined => "caller.decline",
+            Self::PasswordAllowed | Self::PasscodeShown => "caller.grant",
+        }
+    }
+}
+
 impl ApprovalEvent {
     fn flat_name(self) -> &'static str {
         match self {

@@ -164,7 +164,7 @@ pub const FIRST_PASSWORD: &[Setting] = &[
     setting(
         "address",
         "Address in the link",
-        "Where new employees reach the Self-Service site from home, such as https://pw.example.com. Without it the link has the URL of a node.",
+        "Where new employees reach the Self-Service site from home, such as https://pw.example.com. Without it the link has the URL of a node. Links for objections and approvals use it too.",
         SettingInput::OptionalLine,
     ),
 ];
