@@ -210,8 +210,10 @@ async fn the_script_grants_what_was_missing_and_no_more() {
     assert_eq!(directory.probe(false).await.netbios_name.as_deref(), Some("EXAMPLE"));
 
     // The attribute company, which only the query names, and the right Unexpire Password.
-    let company = "--sddl=(OD;CIIO;RP;f0f8ff88-1191-11d0-a060-00aa006c33ed;;AU)";
-    samba.tool("samba-tool", &["dsacl", "set", "-H", &database, &object, company]).await;
+    let company = "--sddl=(OD;;RP;f0f8ff88-1191-11d0-a060-00aa006c33ed;;AU)";
+    // An inherited denial would yield to each user's own grant of Public Information.
+    let user = format!("--objectdn=CN=alice,{people}");
+    samba.tool("samba-tool", &["dsacl", "set", "-H", &database, &user, company]).await;
     let unexpire = "--sddl=(OD;;CR;ccc2dc7d-a6ad-4a7a-8846-c04e3cc53501;;AU)";
     samba
         .tool("samba-tool", &["dsacl", "set", "-H", &database, &format!("--objectdn={BASE}"), unexpire])

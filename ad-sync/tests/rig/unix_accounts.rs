@@ -32,7 +32,8 @@ async fn openldap_serves_unix_accounts() {
 
 async fn idle_accounts_lock_only_with_lastbind(server: &LdapServer, directory: &dyn Directory) {
     server.set_policy(("pwdMaxIdle", ""), "3600").await;
-    server.replace(&person("alice"), "pwdLastSuccess", "20000101000000Z").await;
+    server.set_policy(("pwdMaxAge", ""), "0").await;
+    server.replace(&person("alice"), "pwdChangedTime", "20000101000000Z").await;
     for (lastbind, is_locked) in [("FALSE", false), ("TRUE", true)] {
         server.replace("olcDatabase={1}mdb,cn=config", "olcLastBind", lastbind).await;
         assert_eq!(one(directory, "alice").await.status.locked, is_locked);

@@ -2925,7 +2925,7 @@ components:
         max_account_days: {type: integer, title: 'Maximum age of the account, in days', description: '1 to 180. The account must also never have logged on, and have no method.'}
         valid_days: {type: integer, title: 'Days for which a link is valid', description: '1 to 14.'}
         provider: {type: [string, 'null'], title: 'Provider for links to phones', description: 'The name of a provider of text messages on the Factors page. Without it links go by email only.'}
-        address: {type: [string, 'null'], title: 'Address in the link', description: 'Where new employees reach the Self-Service site from home, such as https://pw.example.com. Without it the link has the URL of a node.'}
+        address: {type: [string, 'null'], title: 'Address in the link', description: 'Where new employees reach the Self-Service site from home, such as https://pw.example.com. Without it the link has the URL of a node. Links for objections and approvals use it too.'}
     LinkRequest:
       type: object
       additionalProperties: false
