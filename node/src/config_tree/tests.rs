@@ -138,7 +138,7 @@ fn edited(file: &str, from: &str, to: &str) -> ConfigTree {
 fn the_files_are_as_people_read_them() {
     let tree = ConfigTree::from_config(&config()).unwrap();
     let connection = "\
-# A domain that users live in. The access account's password is never here: \"kept\" leaves it is in
+# A domain that users live in. The access account's password is never here: \"kept\" leaves it as it is in
 # the realm; `passquorum connection set` enters another.
 
 id = \"00000000-0000-0000-0000-000000000001\"

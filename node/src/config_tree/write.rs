@@ -24,7 +24,7 @@ const GENERAL_COMMENT: &str = "General settings, which belong to no single domai
 const EMAIL_COMMENT: &str = "How the realm sends mail. Passwords are never here: \"kept\" leaves one as it is in the realm; `passquorum mail set`
 enters another. A text in [[texts]] overrides the built-in one of its language; add further languages here.";
 const WEBHOOKS_COMMENT: &str = "Webhooks, which get the audit's records over HTTP. Secrets are never here: \"kept\" leaves one as it is in the
-realm; another is entered on the Admin site. A path may hold a token: \"/(kept)\" leaves it is in the realm. `events` are
+realm; another is entered on the Admin site. A path may hold a token: \"/(kept)\" leaves it as it is in the realm. `events` are
 sign-ins, accounts, lockouts, configuration, nodes, or everything.";
 const FACTORS_COMMENT: &str = "The services behind factors, and the sign-in of staff. Secrets are never here: \"kept\" leaves one as it is in the
 realm; `passquorum factors set-secret` enters another. Changing the domain of passkeys makes all passkeys useless.";
@@ -37,7 +37,7 @@ const ADMINISTRATORS_COMMENT: &str = "Members of these groups may use the Admin 
 responder, or policy-administrator with the names of its `policies`.";
 const HELPDESK_COMMENT: &str = "Members of these groups may use the Helpdesk site.";
 const CONNECTION_COMMENT: &str =
-    "A domain that users live in. The access account's password is never here: \"kept\" leaves it is in
+    "A domain that users live in. The access account's password is never here: \"kept\" leaves it as it is in
 the realm; `passquorum connection set` enters another.";
 const POLICY_COMMENT: &str =
     "Which users this policy serves, which operators help them, and when wrong answers lock a user out.

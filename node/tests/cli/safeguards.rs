@@ -31,7 +31,10 @@ async fn reviews_and_refused_commands_change_nothing() {
     let review = output(&realm, "safeguards --apply --dry-run --yes");
     assert!(review.contains("turn on   second-person"), "{review}");
     assert!(review.contains("stays off objection-link"), "{review}");
+    let single = run_line(&realm, "safeguards --apply --yes --only objection-link");
+    assert_eq!(single.out.matches("stays off").count(), 1, "{single:?}");
     for (line, advice) in [
+        ("safeguards --apply --yes --only objection-link", "Add a mail server"),
         ("safeguards --yes", "--apply"),
         ("safeguards --apply", "confirm with --yes"),
         ("safeguards --apply --yes --only typo", "use these names"),

@@ -94,7 +94,7 @@ pub(crate) fn list_methods(
     table.add_time_column("Last used");
     table.add_columns(&["OU"]);
     if can_reset_outside.is_some() {
-        table.add_columns(&["Can reset"]);
+        table.add_columns(&["Enough methods for an ordinary user"]);
     }
     table.extend_rows(user_list.current_users(), |user| {
         let credentials = || state.credentials(user.subject);
@@ -128,10 +128,15 @@ fn reset_location_cell(
     has_questions: Option<bool>,
     can_reset_outside: OutsideResetCheck<'_>,
 ) -> ReportCell {
-    let policy = user.policy.and_then(|id| user_list.config.policy(id)).filter(|policy| {
-        user.registration != CensusRegistration::Missing
-            && policy.workflow(WorkflowKind::ForgotPassword).is_some()
-    });
+    let policy = user
+        .policy
+        .and_then(|id| user_list.config.policy(id))
+        .filter(|policy| policy.workflow(WorkflowKind::ForgotPassword).is_some());
+    if user.registration == CensusRegistration::Missing {
+        // A census ignores questions that have a last day, although they may still work.
+        let has_last_day = policy.and_then(|policy| policy.methods.as_ref()?.questions_until).is_some();
+        return ReportCell::text(if has_last_day && has_questions != Some(false) { "Unknown" } else { "No" });
+    }
     ReportCell::text(match (policy, has_questions) {
         (None, _) => "No",
         (_, None) => "Unknown",

@@ -96,6 +96,9 @@ pub(super) async fn submit_form(
             preview
                 .warnings
                 .extend(LostResets::find(&context.app.ports, &config, &plan.next).await.describe());
+            let planned = plan.safeguards.iter().filter(|safeguard| safeguard.planned);
+            let titles: Vec<_> = planned.map(|safeguard| safeguard.title.as_str()).collect();
+            preview.notes.push(format!("This turns on: {}.", titles.join("; ")));
             for safeguard in &plan.safeguards {
                 if !safeguard.on && !safeguard.planned && fields.is_checked(&safeguard.name) {
                     preview.warnings.push(format!(

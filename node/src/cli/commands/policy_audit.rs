@@ -96,6 +96,7 @@ mod tests {
                 }],
                 unknown: Vec::new(),
                 unknown_settings: Vec::new(),
+                location_advice: None,
             };
             let failure = check_audits(&[audit]).unwrap_err();
             assert_eq!(failure.exit, CliExitCode::Warning);
@@ -113,6 +114,7 @@ mod tests {
             accounts: Vec::new(),
             unknown,
             unknown_settings: vec!["who is staff".into()],
+            location_advice: None,
         };
         assert!(check_audits(&[audit(Vec::new())]).is_ok());
         assert_eq!(check_audits(&[audit(vec!["Register".into()])]).unwrap_err().exit, CliExitCode::Unknown);

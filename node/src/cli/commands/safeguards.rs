@@ -2,7 +2,7 @@
 
 use super::{CliError, confirm, data_dir, eprint_line, escape_controls, print_response};
 use crate::cli::args::SafeguardsArgs;
-use crate::cli::client::LocalClient;
+use crate::cli::client::{ClientError, LocalClient};
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::types::ids::Revision;
 use passquorum_domain::types::time::Timestamp;
@@ -33,15 +33,34 @@ struct AdministratorPasscode {
 pub(super) async fn run(args: &SafeguardsArgs) -> Result<(), CliError> {
     let client = LocalClient::new(data_dir(&args.output.local.dir)?);
     let print = |response: Value, render: fn(&SafeguardsResponse) -> Vec<String>| {
-        print_response(&args.output, response, |response: SafeguardsResponse| Ok(render(&response)))
+        print_response(&args.output, response, |response: SafeguardsResponse| {
+            Ok(render(&response.keep_chosen(args)))
+        })
     };
-    let list: Value = client.get(API_PATH).await?;
+    let list: Value = match client.get(API_PATH).await {
+        // A node without a realm answers with the same code.
+        Err(ClientError::Refused(problem)) if problem.to_string().contains("no such path") => {
+            return Err(CliError::failed(
+                "this node runs an older release, which has no list of safeguards; upgrade and restart it first",
+            ));
+        }
+        result => result?,
+    };
     if !args.apply {
         return print(list, render_list);
     }
     let request = |dry_run: bool| json!({ "base": list.get("revision"), "only": args.only, "administrator": args.administrator, "dry_run": dry_run });
     let response: Value = client.post(API_PATH, &request(true)).await?;
-    let review: SafeguardsResponse = serde_json::from_value(response.clone())?;
+    let review = serde_json::from_value::<SafeguardsResponse>(response.clone())?.keep_chosen(args);
+    let blocked = review.safeguards.iter().find(|status| !status.on && !status.planned);
+    if let Some(status) = blocked.filter(|_| args.only.is_some()) {
+        print(response, render_review)?;
+        return Err(CliError::failed(format!(
+            "nothing was changed, because {} cannot be turned on. {}",
+            status.name,
+            status.needs.join(" ")
+        )));
+    }
     if args.dry_run || !review.has_plan() {
         return print(response, render_review);
     }
@@ -63,6 +82,13 @@ pub(super) fn hint(config: &RealmConfig) -> Option<String> {
 }
 
 impl SafeguardsResponse {
+    fn keep_chosen(mut self, args: &SafeguardsArgs) -> Self {
+        if let Some(names) = &args.only {
+            self.safeguards.retain(|status| names.contains(&status.name));
+        }
+        self
+    }
+
     fn has_plan(&self) -> bool {
         self.safeguards.iter().any(|status| status.planned)
     }

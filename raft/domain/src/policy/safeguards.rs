@@ -89,6 +89,11 @@ impl Safeguards {
         location == Location::Inside || !self.inside_only_tasks.contains(&kind)
     }
 
+    #[must_use]
+    pub fn has_location_rules(&self) -> bool {
+        self.registration_inside_only || !self.inside_only_tasks.is_empty() || self.outside_methods.is_some()
+    }
+
     pub(super) fn needs_ninth_level(&self) -> bool {
         let at_eighth_level = Self {
             exclude_protected: self.exclude_protected,

@@ -232,6 +232,12 @@ impl IpNetwork {
             .then(|| format!("{self} means its whole network; for one host, write {}", self.address))
     }
 
+    /// Whether it has every IPv4 or every IPv6 address.
+    #[must_use]
+    pub fn is_unrestricted(&self) -> bool {
+        self.prefix == 0
+    }
+
     fn max_prefix_len(address: IpAddr) -> u8 {
         if address.is_ipv4() { 32 } else { 128 }
     }

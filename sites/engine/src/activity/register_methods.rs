@@ -101,7 +101,15 @@ impl ActivityHandler for RegisterMethods {
             };
         let Some(mut page) = nested else {
             let overview = MethodOverview::load(context, self).await?;
-            let page = overview.into_form(confirm_factors.as_deref(), factors, &texts);
+            let is_blocked = confirm_factors.is_some()
+                && context.is_first_registration_refused().await?
+                && matches!(finish(context, &overview, self).await?.next, NextStep::Retry(_));
+            let mut page = overview.into_form(confirm_factors.as_deref(), factors, &texts);
+            if is_blocked {
+                // Only the first group helps: it leads to a passcode.
+                page.groups.truncate(1);
+                page.buttons.clear();
+            }
             return context.explain_refused_registration(page).await;
         };
         page.buttons.push(StepButton::new(BACK_BUTTON, texts.text("methods-back")));

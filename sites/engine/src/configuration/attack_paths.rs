@@ -59,12 +59,9 @@ impl AttackAsset {
     /// Those that can matter under this policy. Each one doubles the search.
     fn relevant_to(policy: &ManagementPolicy) -> Vec<Self> {
         let safeguards = &policy.safeguards;
-        let has_location_rules = safeguards.registration_inside_only
-            || !safeguards.inside_only_tasks.is_empty()
-            || safeguards.outside_methods.is_some();
         let mut assets = Self::COMMON.to_vec();
         assets.extend((!safeguards.approvers.is_empty()).then_some(Self::SecondPerson));
-        assets.extend(has_location_rules.then_some(Self::InsideAccess));
+        assets.extend(safeguards.has_location_rules().then_some(Self::InsideAccess));
         assets
     }
 
@@ -172,6 +169,8 @@ pub struct PolicyAudit {
     pub unknown: Vec<String>,
     /// What else the configuration does not show, each as a clause that follows "It is unknown".
     pub unknown_settings: Vec<String>,
+    #[serde(skip)]
+    pub location_advice: Option<String>,
 }
 
 impl PolicyAudit {
@@ -231,6 +230,7 @@ impl PolicyAudit {
         {
             sentences.push("From outside, the password alone opens no way.".to_owned());
         }
+        sentences.extend(self.location_advice.clone().filter(|_| matters(AttackAsset::InsideAccess)));
         sentences
     }
 }
@@ -270,6 +270,7 @@ impl<'c> AttackPathAnalysis<'c> {
             accounts,
             unknown: unknown::scripted_workflows(policy),
             unknown_settings: unknown::describe_settings(self.config, policy),
+            location_advice: super::safeguards::location_advice(self.config),
         }
     }
 

@@ -25,7 +25,7 @@ const GRACE_PERIOD: Span = Span::days(30);
 #[derive(Clone, Copy)]
 pub struct Safeguard {
     pub name: &'static str,
-    title: &'static str,
+    pub title: &'static str,
     effect: &'static str,
     prerequisites: &'static [Prerequisite],
     edit: SafeguardEdit,
@@ -73,7 +73,7 @@ pub struct SafeguardStatus {
     pub optional: bool,
     /// Whether the plan turns it on.
     pub planned: bool,
-    /// What has to be done first, in whole sentences.
+    /// What has to be done before it can be turned on or has its full effect, in whole sentences.
     pub needs: Vec<String>,
 }
 
@@ -140,6 +140,24 @@ impl Safeguard {
     }
 }
 
+/// What to do if policies have rules by location, and visitors from the internet may count as inside.
+#[must_use]
+pub fn location_advice(config: &RealmConfig) -> Option<String> {
+    if !config.policies.iter().any(|policy| policy.safeguards.has_location_rules()) {
+        return None;
+    }
+    let networks = &config.general.inside_networks;
+    let problem = if networks.is_empty() {
+        "No inside networks are listed, so only visitors of a DMZ node are outside.".to_owned()
+    } else {
+        let network = networks.iter().find(|network| network.is_unrestricted())?;
+        format!("The inside network {network} includes the internet.")
+    };
+    Some(format!(
+        "{problem} Unless the internet reaches only DMZ nodes, set Inside networks (inside_networks) to your own networks."
+    ))
+}
+
 impl Prerequisite {
     /// None if it is met.
     fn remedy(self, config: &RealmConfig, context: PlanContext) -> Option<String> {
@@ -195,6 +213,9 @@ impl SafeguardPlan {
                 }
                 Ok(_) => {}
                 Err(needs) => status.needs = needs,
+            }
+            if status.on && list::BY_LOCATION.contains(&safeguard.name) {
+                status.needs.extend(location_advice(current));
             }
             safeguards.push(status);
         }

@@ -7,7 +7,7 @@ use futures::future::join_all;
 use passquorum_domain::authentication::credential::CredentialKind;
 use passquorum_domain::config::factors::OidcIssuer;
 use passquorum_domain::config::{DirectoryEndpoint, RealmConfig};
-use passquorum_domain::directory::DistinguishedName;
+use passquorum_domain::directory::{DirectoryKind, DistinguishedName};
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::safeguards::Location;
 use passquorum_domain::policy::scope::UserScope;
@@ -55,6 +55,11 @@ pub async fn warnings(ports: &Ports, current: &RealmConfig, next: &RealmConfig) 
     );
     let known = location_warnings(current);
     messages.extend(location_warnings(next).into_iter().filter(|warning| !known.contains(warning)));
+    if current.general.inside_networks != next.general.inside_networks {
+        messages.extend(super::safeguards::location_advice(next));
+    }
+    let known = passcode_warnings(current);
+    messages.extend(passcode_warnings(next).into_iter().filter(|warning| !known.contains(warning)));
     messages.extend(public_suffix_warning(current, next));
     // A connection that this change adds cannot be opened yet.
     let existing_connections =
@@ -97,6 +102,24 @@ fn location_warnings(config: &RealmConfig) -> Vec<String> {
     messages
 }
 
+/// Only Microsoft's directories show whether users can change their own address.
+fn passcode_warnings(config: &RealmConfig) -> Vec<String> {
+    let mut messages = Vec::new();
+    for policy in config.policies.iter().filter(|policy| policy.safeguards.send_passcodes) {
+        let connections = policy.scope.iter().filter_map(|scope| config.connection(scope.connection));
+        let affected = connections.filter(|connection| {
+            !matches!(connection.kind(), DirectoryKind::ActiveDirectory | DirectoryKind::AdLds)
+        });
+        messages.extend(affected.map(|connection| {
+            format!(
+                "No user of {} can receive a helpdesk passcode until they have registered a private address. Make sure that a workflow of the policy {} asks for one, or leave send_passcodes off.",
+                connection.alias, policy.name
+            )
+        }));
+    }
+    messages
+}
+
 fn link_warnings(config: &RealmConfig) -> Vec<String> {
     let mut messages = Vec::new();
     for policy in config.policies.iter().filter(|policy| policy.first_password.enabled) {
@@ -118,6 +141,15 @@ fn method_warnings(current: &RealmConfig, next: &RealmConfig, policy: &Managemen
     if before.is_some_and(ManagementPolicy::uses_questions) && !policy.uses_questions() {
         messages.push(format!(
             "Users of the policy {} who have only security questions can no longer reset their password, and need a passcode. To give them time, set a date until which questions still work.",
+            policy.name
+        ));
+    }
+    if policy.uses_questions()
+        && policy.requires_more(Location::Outside)
+        && before.is_some_and(|before| !before.requires_more(Location::Outside))
+    {
+        messages.push(format!(
+            "Users of the policy {} who have only security questions lose their reset from outside at once. Ask them to register more methods.",
             policy.name
         ));
     }

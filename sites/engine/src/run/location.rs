@@ -36,7 +36,7 @@ impl RunContext<'_> {
             || self.run_config.has_completed(self.progress, Activity::resists_stolen_password))
     }
 
-    async fn is_first_registration_refused(&self) -> Result<bool, AppError> {
+    pub(crate) async fn is_first_registration_refused(&self) -> Result<bool, AppError> {
         if self.is_anonymous() || self.has_passcode() || self.may_register_first()? {
             return Ok(false);
         }
@@ -56,7 +56,8 @@ impl RunContext<'_> {
             } else {
                 self.texts().text("registration-ended")
             };
-            page.text = vec![reason.into()];
+            page.title = reason;
+            page.text.clear();
         }
         Ok(page)
     }

@@ -12,6 +12,8 @@ use passquorum_domain::config::RealmConfig;
 use passquorum_domain::directory::LoginName;
 use passquorum_domain::ports::RightsQuery;
 use passquorum_domain::state::audit::EventOutcome;
+use passquorum_domain::types::utc::Date;
+use passquorum_sites_engine::configuration::safeguards::{Safeguard, location_advice};
 use passquorum_sites_engine::error::AppError;
 use passquorum_sites_engine::ports::Ports;
 use passquorum_sites_engine::profiles::user_methods;
@@ -27,6 +29,9 @@ struct SetupFinishPage {
     menu_path: &'static str,
     step: SetupStep,
     smtp_server_count: usize,
+    safeguards: Vec<Safeguard>,
+    deadline: Option<Date>,
+    location_advice: Option<String>,
     name: String,
     findings: Vec<SetupFinding>,
 }
@@ -45,6 +50,9 @@ fn render_page(
         menu_path: "/admin/",
         step: SetupStep::Finish,
         smtp_server_count,
+        safeguards: Safeguard::ALL.into_iter().filter(|safeguard| safeguard.is_on(config)).collect(),
+        deadline: config.policies.first().and_then(|policy| policy.safeguards.registration_until),
+        location_advice: location_advice(config),
         name,
         findings,
     })

@@ -72,6 +72,7 @@ async fn an_open_registration_ends_with_the_last_day() {
     set_last_day(world.clock.now().minus(Span::days(1)));
     let page = browser.get(STEP).await.html;
     assert!(page.contains("your password has ended") && page.contains("for a passcode"), "{page}");
+    assert!(!page.contains("Done</button>") && !page.contains("None yet"), "{page}");
     assert!(find(&mut hilda(&world).await, "alice").await.html.contains("the registration period has ended"));
 }
 
@@ -84,6 +85,10 @@ async fn answers_still_lead_to_a_first_factor_outside() {
         policy.methods.as_mut().unwrap().questions_until = Some(Date::from_timestamp(world.clock.now()));
         policy.safeguards.registration_inside_only = true;
     });
+    edit_policy(&world, |policy| policy.safeguards.outside_methods = Some(2));
+    let report = administrator(&world).await.get("/admin/reports/show?report=user-methods").await.html;
+    assert!(report.contains("Unknown"), "{report}");
+    edit_policy(&world, |policy| policy.safeguards.outside_methods = None);
     let questions = policy(&world).methods.unwrap().offered.len().to_string();
     let mut browser = outside(&world);
     start(&mut browser, "forgot-password", "alice").await;
@@ -198,7 +203,7 @@ async fn a_report_says_who_can_reset_only_inside() {
     add_app(&world, &mut browser, 0).await;
     let report =
         async || administrator(&world).await.get("/admin/reports/show?report=user-methods").await.html;
-    assert!(!report().await.contains("Can reset"));
+    assert!(!report().await.contains("Enough methods"));
     edit_policy(&world, |policy| policy.safeguards.outside_methods = Some(2));
     assert_eq!(report().await.matches("Only inside").count(), 1);
     add_codes(&mut browser).await;

@@ -4,11 +4,13 @@ use super::first_password::{hiring, send_link};
 use super::*;
 use crate::sign_in::enrolment::enrol_app;
 use crate::sign_in::second_factor::{FACTOR, PASSWORD, is_in, open_factor_prompt};
+use passquorum_domain::policy::helpdesk::HelpdeskTask;
 use passquorum_domain::policy::workflow::Factor;
 use passquorum_domain::ports::Clock as _;
 use passquorum_sites_engine::configuration::attack_paths::AttackPathAnalysis;
 use passquorum_sites_engine::configuration::safeguards::lost_resets::LostResets;
 use passquorum_sites_engine::configuration::safeguards::{PlanContext, Safeguard, SafeguardPlan};
+use passquorum_sites_engine::configuration::save_warnings;
 
 const PAGE: &str = "/admin/safeguards";
 
@@ -36,6 +38,7 @@ async fn every_preset_gets_all_safeguards_once_there_is_a_mail_server() {
         enable_email(&world, NoticeRecipients::default());
         world.consensus.configure(plan(&world).to_change());
         assert_eq!(names_off(&world), ["send-passcodes"], "{preset}");
+        assert!(policy(&world).helpdesk.tasks.contains(&HelpdeskTask::RemoveMethod), "{preset}");
         world.clock.forward(Span::days(40));
         assert_eq!(plan(&world).next, config(&world), "{preset}");
     }
@@ -51,6 +54,43 @@ async fn the_safeguards_close_the_weak_way_of_the_standard_preset() {
     };
     assert!(is_weak(&config(&world)));
     assert!(!is_weak(&plan(&world).next));
+}
+
+#[tokio::test]
+async fn rules_by_location_ask_for_inside_networks() {
+    let world = world(PolicyPreset::Standard);
+    world.consensus.configure(plan(&world).to_change());
+    for (network, is_advised) in [(Some("10.0.0.0/8"), false), (None, true), (Some("0.0.0.0/0"), true)] {
+        let mut next = config(&world);
+        next.general.inside_networks = network.iter().map(|text| text.parse().unwrap()).collect();
+        let review = save_warnings::warnings(&world.ports(), &config(&world), &next).await;
+        let audit =
+            AttackPathAnalysis::new(&next, FeatureLevel::CURRENT, world.clock.now()).audit(&next.policies[0]);
+        world.consensus.configure(ConfigChange::SetGeneral(next.general));
+        let needs: Vec<_> = plan(&world).safeguards.into_iter().flat_map(|status| status.needs).collect();
+        for sentences in [review, audit.describe(), needs] {
+            assert_eq!(sentences.concat().contains("set Inside networks"), is_advised, "{sentences:?}");
+        }
+    }
+}
+
+#[tokio::test]
+async fn the_review_says_that_questions_stop_working_outside() {
+    let world = world(PolicyPreset::Classic);
+    let review = save_warnings::warnings(&world.ports(), &config(&world), &plan(&world).next).await.concat();
+    assert!(review.contains("from outside at once"), "{review}");
+}
+
+#[tokio::test]
+async fn the_last_page_of_the_set_up_names_only_what_is_on() {
+    let world = world(PolicyPreset::Classic);
+    edit_policy(&world, |policy| policy.safeguards.registration_inside_only = true);
+    let page = administrator(&world).await.get("/admin/setup/finish").await.html;
+    assert!(
+        page.contains("First registration only inside") && page.contains("set Inside networks"),
+        "{page}"
+    );
+    assert!(!page.contains("deadline") && !page.contains("need a passcode"), "{page}");
 }
 
 #[tokio::test]

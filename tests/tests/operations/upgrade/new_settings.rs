@@ -43,11 +43,7 @@ fn write_changed(site: &Site, mut config: Value, settings: Vec<(&str, Value)>) -
     file.display().to_string()
 }
 
-async fn limit_token_lifetime(site: &Site, node: u64) -> String {
-    site.run_cli(&site.new, node, &["safeguards", "--apply", "--only", "token-lifetime", "--yes"])
-        .await
-        .unwrap()
-}
+const LIMIT_TOKENS: [&str; 5] = ["safeguards", "--apply", "--only", "token-lifetime", "--yes"];
 
 pub(super) async fn check_refusals(site: &Site, new_node: u64, old_node: u64) {
     let before = export(site, old_node).await;
@@ -56,7 +52,9 @@ pub(super) async fn check_refusals(site: &Site, new_node: u64, old_node: u64) {
         let refusal = site.refusal(&site.new, new_node, &["config", "import", &file]).await;
         assert!(refusal.contains("PQ-UPGRADE-UNFINISHED"), "{pointer}: {refusal}");
     }
-    let review = limit_token_lifetime(site, new_node).await;
+    let refusal = site.refusal(&site.new, old_node, &["safeguards"]).await;
+    assert!(refusal.contains("runs an older release"), "{refusal}");
+    let review = site.refusal(&site.new, new_node, &LIMIT_TOKENS).await;
     assert!(review.contains("Finish the upgrade"), "{review}");
     assert_eq!(export(site, new_node).await, before, "both programs show the unchanged configuration");
 }
@@ -64,7 +62,7 @@ pub(super) async fn check_refusals(site: &Site, new_node: u64, old_node: u64) {
 pub(super) async fn check_results(site: &Site, via: u64, other: u64) {
     let file = write_changed(site, export(site, via).await, settings());
     site.run_cli(&site.new, via, &["config", "import", &file]).await.unwrap();
-    limit_token_lifetime(site, via).await;
+    site.run_cli(&site.new, via, &LIMIT_TOKENS).await.unwrap();
     let config = export(site, other).await;
     for (pointer, value) in settings() {
         assert_eq!(config.pointer(pointer), Some(&value), "{pointer}");

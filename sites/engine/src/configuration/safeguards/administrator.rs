@@ -28,7 +28,14 @@ pub async fn needs_passcode(ports: &Ports, config: &RealmConfig, name: &LoginNam
         return Err(AppError::bad_input("No single user has the administrator's name. Use DOMAIN\\name."));
     };
     let subject = users::subject(ports, matches.user())?;
-    let is_usable = !matches.first.record.status.disabled && !matches.is_access_account(config);
+    let status = &matches.first.record.status;
+    if status.must_change_password {
+        return Err(AppError::bad_input(
+            "This user cannot sign in until they change their password. Have them change it, or name another administrator.",
+        ));
+    }
+    let is_usable =
+        !status.disabled && !status.locked && !status.expired && !matches.is_access_account(config);
     let member = GroupMember { matches, claimed_groups: None };
     if !is_usable || !member.administrator_groups(config).await?.iter().any(|group| group.role.is_full()) {
         return Err(AppError::bad_input(

@@ -6,7 +6,7 @@ use passquorum_domain::authentication::method_attempt::GuessRules;
 use passquorum_domain::config::attempts::AttemptSettings;
 use passquorum_domain::config::factors::{FactorSettings, StaffRole};
 use passquorum_domain::policy::ManagementPolicy;
-use passquorum_domain::policy::helpdesk::{CallerCheck, CallerVerification};
+use passquorum_domain::policy::helpdesk::{CallerCheck, CallerVerification, HelpdeskTask};
 use passquorum_domain::policy::methods::ListedMethod;
 use passquorum_domain::policy::safeguards::ApproverKind;
 use passquorum_domain::policy::workflow::{
@@ -15,6 +15,7 @@ use passquorum_domain::policy::workflow::{
 use passquorum_domain::types::time::Span;
 
 pub(super) const SEND_PASSCODES: &str = "send-passcodes";
+pub(super) const BY_LOCATION: [&str; 3] = ["register-inside", "password-tasks-inside", "two-methods-outside"];
 
 pub(super) const SAFEGUARDS: [Safeguard; 18] = [
     Safeguard {
@@ -122,17 +123,18 @@ pub(super) const SAFEGUARDS: [Safeguard; 18] = [
     Safeguard {
         name: "objection-link",
         title: "A link “This was not me” in notices",
-        effect: "With it users lock their self-service and alert the administrators.",
+        effect: "With it users lock their self-service and alert the administrators. Operators can remove methods, including suspect ones.",
         prerequisites: &[Prerequisite::MailServer, Prerequisite::AlertAddress],
         edit: SafeguardEdit::EachPolicy(|policy, _| {
             notify_user(policy);
             policy.safeguards.objection_link = true;
+            policy.helpdesk.tasks.insert(HelpdeskTask::RemoveMethod);
         }),
     },
     Safeguard {
         name: "passcode-delay",
         title: "A delay for helpdesk passcodes",
-        effect: "A passcode works only after 15 minutes, so that the user can object.",
+        effect: "A passcode works only after 15 minutes, so that the user can object. The link does not end an approved passcode: it alerts the administrators, and the helpdesk withdraws the passcode.",
         prerequisites: &[Prerequisite::MailServer],
         edit: SafeguardEdit::EachPolicy(|policy, _| {
             policy.safeguards.passcode_delay.get_or_insert(Span::minutes(15));
