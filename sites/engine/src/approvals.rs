@@ -5,6 +5,7 @@ use crate::locale::text::{TASK_NOT_OFFERED, task_label};
 use crate::locale::{MessageKey, Texts};
 use crate::ports::Ports;
 use crate::visitor::step_form::Paragraph;
+use passquorum_domain::authentication::objection::Objection;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::directory::{UserRecord, UserRef};
 use passquorum_domain::policy::helpdesk::HelpdeskTask;
@@ -55,6 +56,12 @@ pub enum ApprovalDecision {
     Deny,
 }
 
+#[derive(Serialize)]
+struct ObjectionTimes {
+    at: Timestamp,
+    notified_at: Timestamp,
+}
+
 /// A request as the second person sees it.
 #[derive(Serialize)]
 pub struct PendingApproval {
@@ -65,10 +72,12 @@ pub struct PendingApproval {
     reason: String,
     tasks: Vec<HelpdeskTask>,
     until: Timestamp,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    objection: Option<ObjectionTimes>,
 }
 
 impl PendingApproval {
-    pub(crate) fn new(approval: &Approval, details: ApprovalDetails) -> Self {
+    pub(crate) fn new(approval: &Approval, details: ApprovalDetails, objection: Option<Objection>) -> Self {
         Self {
             id: approval.request.id,
             display_name: details.display_name,
@@ -77,6 +86,7 @@ impl PendingApproval {
             reason: details.reason,
             tasks: approval.unused_tasks().collect(),
             until: approval.until,
+            objection: objection.map(|Objection { at, notified_at, .. }| ObjectionTimes { at, notified_at }),
         }
     }
 
@@ -84,11 +94,17 @@ impl PendingApproval {
         let user = format!("{} ({})", self.display_name, self.name);
         let summary = MessageKey("approval-summary").with("operator", &self.operator).with("user", user);
         let items = self.tasks.iter().map(|task| texts.text(task_label(*task).0)).collect();
-        vec![
+        let mut paragraphs = vec![
             Paragraph { items, ..texts.format(&summary).into() },
             Paragraph::with_emphasis(texts.text("approval-reason"), self.reason.clone()),
             texts.text("approval-warning").into(),
-        ]
+        ];
+        if let Some(ObjectionTimes { at, notified_at }) = self.objection {
+            let warning = MessageKey("objection-summary").with("at", at).with("notice", notified_at);
+            let items = vec![texts.format(&warning)];
+            paragraphs.insert(1, Paragraph { items, ..texts.text("did-object").into() });
+        }
+        paragraphs
     }
 
     pub(crate) async fn decide(

@@ -52,8 +52,8 @@ pub trait SelfService: Send + Sync {
     /// Searches for the visitor's own account by name.
     async fn search(&self, visitor: &Visitor, form: FormData) -> Result<SearchOutcome, AppError>;
 
-    /// Confirms "This was not me". The form has the link from the notice.
-    async fn submit_objection(&self, visitor: &Visitor, form: FormData) -> Result<(), AppError>;
+    /// Confirms "This was not me". The form has the link from the notice. Returns whether an earlier passcode still works.
+    async fn submit_objection(&self, visitor: &Visitor, form: FormData) -> Result<bool, AppError>;
 
     /// The present step of a run.
     async fn show_step(
@@ -171,6 +171,9 @@ pub enum SelfServiceResponse {
     },
     Searched(SearchResponse),
     Ended,
+    Objected {
+        has_spared_passcode: bool,
+    },
 }
 
 #[derive(Serialize, Deserialize)]

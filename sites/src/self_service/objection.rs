@@ -20,6 +20,7 @@ struct ObjectionPage {
     page: PageLayout,
     /// Where the form goes. None after the confirmation.
     action: Option<&'static str>,
+    has_spared_passcode: bool,
 }
 
 pub(super) async fn show_page(
@@ -30,6 +31,7 @@ pub(super) async fn show_page(
     view::render(&ObjectionPage {
         page: build_layout(&context, &request, csrf),
         action: Some(OBJECTION_PATH),
+        has_spared_passcode: false,
     })
 }
 
@@ -42,8 +44,13 @@ pub(super) async fn submit_form(
     if !context.app.ports.has_level(FeatureLevel::NINTH) {
         return Err(AppError::new(ErrorCode::NotFound).into());
     }
-    context.port.submit_objection(&request.visitor(), with_language(form, &request)).await?;
-    view::render(&ObjectionPage { page: build_layout(&context, &request, String::new()), action: None })
+    let has_spared_passcode =
+        context.port.submit_objection(&request.visitor(), with_language(form, &request)).await?;
+    view::render(&ObjectionPage {
+        page: build_layout(&context, &request, String::new()),
+        action: None,
+        has_spared_passcode,
+    })
 }
 
 fn build_layout(context: &SiteContext, request: &RequestContext, csrf: String) -> PageLayout {

@@ -27,6 +27,10 @@ pub struct Objection {
     /// When the earliest notice was written that the user has objected to.
     pub notified_at: Timestamp,
     pub is_lock_lifted: bool,
+    /// Later than `at` if an earlier passcode has opened a task that the objection does not stop.
+    pub(crate) disputed_until: Timestamp,
+    /// Whether the user's passcode, if they have one, was issued before the objection.
+    pub(crate) is_passcode_earlier: bool,
 }
 
 impl Objection {
@@ -47,7 +51,7 @@ impl Objection {
     /// Whether a method that was added at this time may be an impostor's. A task can add one before the step that the notice reports.
     #[must_use]
     pub fn disputes(&self, added: Timestamp) -> bool {
-        (self.notified_at.minus(Self::TASK_DURATION)..=self.at).contains(&added)
+        (self.notified_at.minus(Self::TASK_DURATION)..=self.disputed_until).contains(&added)
     }
 }
 

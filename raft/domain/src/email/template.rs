@@ -128,6 +128,8 @@ named! {
         ValidFrom = "valid_from",
         /// The link "This was not me". No text that administrators edit may have it.
         ObjectionLink = "objection_link",
+        /// Present if a passcode outlasts an objection. It adds a warning after the text.
+        SparedPasscode = "spared_passcode",
     }
 }
 

@@ -63,6 +63,22 @@ fn only_approved_and_staff_passcodes_outlast_an_objection() {
 }
 
 #[test]
+fn only_the_task_of_an_earlier_passcode_is_disputed() {
+    let spend = || Action::SpendPasscode { subject: user(1), secret: user(9) };
+    for (actions, expected) in [
+        (vec![issue_passcode(true), object(NOW, false), spend()], true),
+        (vec![issue_passcode(true), spend(), object(NOW, false)], true),
+        (vec![issue_passcode(true), object(NOW, false), spend(), issue_passcode(true), spend()], false),
+    ] {
+        let (state, disk) = stored(&at_level_9(actions));
+        assert_eq!(restored(&disk), state);
+        let objection = state.objection(user(1), NOW).unwrap();
+        assert_eq!(objection.disputes(NOW.plus(Span::minutes(5))), expected);
+        assert!(!objection.disputes(NOW.plus(Span::hours(2))));
+    }
+}
+
+#[test]
 fn the_task_of_an_approved_passcode_is_spared_for_an_hour() {
     let later = NOW.plus(Objection::TASK_DURATION);
     for (is_approved, at, expected) in [(true, NOW, false), (true, later, true), (false, NOW, true)] {

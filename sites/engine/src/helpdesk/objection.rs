@@ -17,6 +17,10 @@ pub struct ObjectionStatus {
     pub locked_until: Option<Timestamp>,
     /// The credentials that an impostor may have added.
     pub credentials: Vec<CredentialId>,
+    /// Whether a passcode from before the objection still works.
+    pub has_spared_passcode: bool,
+    #[serde(skip)]
+    is_lock_lifted: bool,
     #[serde(skip)]
     pub profile: DisputedProfile,
 }
@@ -55,6 +59,7 @@ impl ObjectionStatus {
         state: &RealmState,
         subject: KeyedHash,
         stored: &StoredProfile,
+        has_valid_passcode: bool,
         now: Timestamp,
     ) -> Option<Self> {
         let objection = state.objection(subject, now)?;
@@ -65,6 +70,8 @@ impl ObjectionStatus {
             at: objection.at,
             notified_at: objection.notified_at,
             locked_until: objection.lock_end(now),
+            has_spared_passcode: has_valid_passcode && state.has_spared_passcode(subject, now),
+            is_lock_lifted: objection.is_lock_lifted,
             credentials: disputed.map(|credential| credential.id).collect(),
             profile: DisputedProfile {
                 has_answers: has_answers && is_disputed(TicketKind::WriteProfile),
@@ -82,8 +89,24 @@ impl ObjectionStatus {
         self.locked_until.is_some() && self.profile.has_answers
     }
 
+    pub(super) fn bars_credential(&self, id: CredentialId) -> bool {
+        self.locked_until.is_some() && self.credentials.contains(&id)
+    }
+
+    /// A lock that has only expired does not count: nobody may have looked at the account.
+    #[must_use]
+    pub fn is_resolved(&self) -> bool {
+        self.is_lock_lifted
+            && !self.has_spared_passcode
+            && self.credentials.is_empty()
+            && self.profile.is_empty()
+    }
+
     #[must_use]
     pub fn summary(&self) -> Message {
+        if self.is_resolved() {
+            return MessageKey("objection-resolved").with("at", self.at);
+        }
         MessageKey("objection-summary").with("at", self.at).with("notice", self.notified_at)
     }
 }

@@ -92,5 +92,10 @@ pub fn render_email(
     let has_link = template.allows_objection() && values.contains(EmailParameter::ObjectionLink);
     let body = if has_link { append_objection_link(&body, &language) } else { body };
     let texts = Locales::built_in().for_realm(general).texts(&language);
+    let body = if values.contains(EmailParameter::SparedPasscode) {
+        format!("{}\n\n{}\n", body.trim_end(), texts.text("objection-passcode"))
+    } else {
+        body
+    };
     RenderedEmail::new(language, &subject, &body, &values.with_formatted_times(|at| texts.format_time(at)))
 }

@@ -82,12 +82,14 @@ pub(crate) fn compose_alerts(
     config: &RealmConfig,
     user: &UserRef,
     record: Option<&UserRecord>,
+    spares_passcode: bool,
 ) -> Result<Vec<SealedEmail>, AppError> {
     let Some(settings) = &config.general.email else { return Ok(Vec::new()) };
     let values = match record {
         Some(record) => user_parameters(ports, record, ""),
         None => common_parameters(ports).with(EmailParameter::Account, &user.guid.to_string()),
     };
+    let values = if spares_passcode { values.with(EmailParameter::SparedPasscode, "") } else { values };
     let draft =
         EmailDraft { template: EmailTemplate::AdministratorObjection, language: None, values: &values };
     let seal = |to: &EmailAddress| {

@@ -1,4 +1,4 @@
-//! Commits a user's "This was not me". It works without the directory, and tells the visitor nothing about the account.
+//! Commits a user's "This was not me". It works without the directory. The visitor learns only whether a passcode still works.
 
 use crate::attempt::limits;
 use crate::error::AppError;
@@ -21,7 +21,7 @@ use tokio::time::timeout;
 
 const LOOKUP_TIMEOUT: Duration = Duration::from_secs(3);
 
-pub(super) async fn submit(ports: &Ports, visitor: &Visitor, form: &FormData) -> Result<(), AppError> {
+pub(super) async fn submit(ports: &Ports, visitor: &Visitor, form: &FormData) -> Result<bool, AppError> {
     let origin = visitor.origin();
     let source = limits::count_source(ports, origin).await?;
     let (user, notified_at) = objection_link::verify(ports, form.text("link").unwrap_or_default())
@@ -30,21 +30,28 @@ pub(super) async fn submit(ports: &Ports, visitor: &Visitor, form: &FormData) ->
     let subject = users::subject(ports, &user)?;
     let account = timeout(LOOKUP_TIMEOUT, read_account(ports, &config, &user)).await.ok().flatten();
     let (record, is_staff) = account.unzip();
-    let alerts = objection_link::compose_alerts(ports, &config, &user, record.as_ref())?;
+    let is_staff = is_staff == Some(true);
+    let spares_passcode = ports.current_state().await?.would_spare_passcode(subject, is_staff, ports.now());
+    let alerts = objection_link::compose_alerts(ports, &config, &user, record.as_ref(), spares_passcode)?;
     let name = record.map_or_else(|| user.guid.to_string(), |record| record.account);
     let detail = Some(ports.seal_detail(&format!("{name:?} from {origin}"))?);
-    let objection = NewObjection { subject, notified_at, is_staff: is_staff == Some(true), alerts };
+    let objection = NewObjection { subject, notified_at, is_staff, alerts };
     let request = request_id(ports, visitor, subject, notified_at)?;
     match ports.commit_with_id(request, Actor::Anonymous, Action::Object(Box::new(objection)), detail).await {
         Ok(_) => {
+            let state = ports.current_state().await?;
+            // A repeated form succeeds even after the lock has ended.
+            state.objection_lock_end(subject, ports.now()).ok_or_else(void_link_error)?;
             source.refund(ports).await;
-            Ok(())
+            Ok(state.has_spared_passcode(subject, ports.now()))
         }
-        Err(error) if error.code == ErrorCode::TokenInvalid => {
-            Err(AppError::new(ErrorCode::Forbidden).with_message(MessageKey("objection-void")))
-        }
+        Err(error) if error.code == ErrorCode::TokenInvalid => Err(void_link_error()),
         Err(error) => Err(error),
     }
+}
+
+fn void_link_error() -> AppError {
+    AppError::new(ErrorCode::Forbidden).with_message(MessageKey("objection-void"))
 }
 
 /// The account, and whether it is one of the staff.

@@ -90,8 +90,11 @@ impl<T: VoterTransport> SelfService for T {
         }
     }
 
-    async fn submit_objection(&self, visitor: &Visitor, form: FormData) -> Result<(), AppError> {
-        self.send(visitor, SelfServiceRequest::Object { form }).await.map(drop)
+    async fn submit_objection(&self, visitor: &Visitor, form: FormData) -> Result<bool, AppError> {
+        match self.send(visitor, SelfServiceRequest::Object { form }).await? {
+            SelfServiceResponse::Objected { has_spared_passcode } => Ok(has_spared_passcode),
+            _ => Err(unexpected_response()),
+        }
     }
 
     async fn end_run(&self, visitor: &Visitor, run: SealedRun) -> Result<(), AppError> {
@@ -135,10 +138,9 @@ pub async fn dispatch(
             service.end_run(visitor, run).await?;
             SelfServiceResponse::Ended
         }
-        SelfServiceRequest::Object { form } => {
-            service.submit_objection(visitor, form).await?;
-            SelfServiceResponse::Ended
-        }
+        SelfServiceRequest::Object { form } => SelfServiceResponse::Objected {
+            has_spared_passcode: service.submit_objection(visitor, form).await?,
+        },
         SelfServiceRequest::Former => return Err(AppError::new(ErrorCode::BadInput)),
     })
 }

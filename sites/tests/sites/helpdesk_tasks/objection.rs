@@ -7,9 +7,12 @@ use super::*;
 use crate::notify::letters;
 use crate::perimeter::Wire;
 use passquorum_domain::directory::LoginName;
+use passquorum_domain::policy::safeguards::ApproverKind;
+use passquorum_domain::ports::Clock as _;
 use passquorum_sites_engine::profiles::user_methods;
 
 const PATH: &str = "/self-service/not-me";
+const SPARED: &str = "before the report still works";
 const LOCKED: &str = "Self-service is locked because";
 
 fn realm(helpdesk: HelpdeskPolicy) -> World {
@@ -79,6 +82,45 @@ async fn a_repeated_objection_alerts_once() {
     }
     assert_eq!(confirm(&world, &link).await, StatusCode::FORBIDDEN);
     assert_eq!(letters(&world).iter().filter(|email| email.subject.contains("not me")).count(), 1);
+}
+
+#[tokio::test]
+async fn a_repeated_objection_claims_no_lock_after_an_unlock() {
+    let world = realm(all());
+    add_app(&world, "alice").await;
+    let link = links(&world).remove(0);
+    let mut browser = open_page(&world).await;
+    assert!(!browser.submit(PATH, &[("link", &link)]).await.html.contains(SPARED));
+    assert!(!letters(&world).iter().any(|email| email.text.contains(SPARED)));
+    act(&mut hilda(&world).await, "/helpdesk/unlock", &named(&world, "alice", "1"), &[]).await;
+    browser.get(PATH).await;
+    assert_eq!(browser.submit(PATH, &[("link", &link)]).await.status, StatusCode::FORBIDDEN);
+}
+
+#[tokio::test]
+async fn a_spared_passcode_is_reported_and_approvers_see_the_objection() {
+    let world = realm(HelpdeskPolicy { another_way: true, ..by_factors() });
+    edit_policy(&world, |policy| policy.safeguards.approvers = [ApproverKind::Staff].into());
+    let request = [("reason", "Called back on the desk phone"), ("task-AssignPasscode", "on")];
+    let mut operator = hilda(&world).await;
+    send(&world, &mut operator, "alice", &request).await;
+    let id = world.consensus.state().approvals(world.clock.now()).next().unwrap().request.id.to_string();
+    let mut admin = crate::staff::administrator(&world).await;
+    assert!(!admin.get("/admin/approvals").await.html.contains("may be the caller"));
+    admin.submit("/admin/approvals", &[("id", &id), ("decision", "approve")]).await;
+    let options = [("length", "10"), ("hours", "1")];
+    act(&mut operator, "/helpdesk/passcode", &named(&world, "alice", "2"), &options).await;
+
+    let link = links(&world).remove(0);
+    assert!(open_page(&world).await.submit(PATH, &[("link", &link)]).await.html.contains(SPARED));
+    assert!(letters(&world).iter().any(|email| email.text.contains(SPARED)));
+    assert!(find(&mut operator, "alice").await.html.contains(SPARED));
+    assert!(!is_verified(&mut operator, "alice").await);
+    act(&mut operator, "/helpdesk/withdraw-passcode", &named(&world, "alice", "3"), &[]).await;
+    assert!(!find(&mut operator, "alice").await.html.contains(SPARED));
+
+    send(&world, &mut operator, "alice", &request).await;
+    assert!(admin.get("/admin/approvals").await.html.contains("may be the caller"));
 }
 
 #[tokio::test]
@@ -203,9 +245,16 @@ async fn the_lock_stops_a_change_of_the_password() {
 async fn a_disputed_method_verifies_no_caller() {
     let world = realm(by_factors());
     let key = add_app(&world, "alice").await;
-    object(&world).await;
+    edit_policy(&world, |policy| policy.safeguards.verify_by_number = true);
     let mut browser = hilda(&world).await;
+    let offers = ["value=\"app\"", "<h2>Confirmation number</h2>"];
+    let page = find(&mut browser, "alice").await;
+    assert_eq!(offers.map(|offer| page.html.contains(offer)), [true; 2]);
     let run = begin(&world, &mut browser, "alice", "app").await;
+    object(&world).await;
+    let page = find(&mut browser, "alice").await;
+    assert_eq!(offers.map(|offer| page.html.contains(offer)), [false; 2]);
+    assert!(page.html.contains("neither a number nor a suspect method"), "{}", page.html);
     send(&world, &mut browser, "alice", &[("run", &run), ("code", &next_code(&world, &key))]).await;
     assert!(!is_verified(&mut browser, "alice").await);
 }
@@ -230,7 +279,9 @@ async fn the_helpdesk_removes_only_disputed_methods_and_unlocks() {
         )
         .await;
         assert_eq!(world.consensus.state().credentials(subject(&world, "alice")).count(), remaining);
+        assert!(!find(&mut browser, "alice").await.html.contains("no suspect method remains"));
         act(&mut browser, "/helpdesk/unlock", &named(&world, "alice", "3"), &[]).await;
+        assert!(find(&mut browser, "alice").await.html.contains("no suspect method remains"));
         assert!(!is_locked(&world).await);
     }
 }

@@ -41,6 +41,7 @@ impl RealmState {
                 && objection.at > now.plus(Objection::MAX_CLOCK_LEAD)
             {
                 objection.at = now;
+                objection.disputed_until = now;
                 objection.notified_at = objection.notified_at.min(now);
                 self.objections.insert(subject, record);
                 touched.push(CellKey::Objection(subject));

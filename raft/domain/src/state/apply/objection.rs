@@ -7,7 +7,7 @@ use crate::state::audit::AuditEvent;
 use crate::state::outcome::{CommandEffect, CommandOutcome, Rejection};
 use crate::state::{CellKey, RealmState};
 use crate::types::ids::KeyedHash;
-use crate::types::time::Timestamp;
+use crate::types::time::{Span, Timestamp};
 
 impl RealmState {
     /// The user's objection, if it is recent.
@@ -20,6 +20,19 @@ impl RealmState {
     #[must_use]
     pub fn objection_lock_end(&self, subject: KeyedHash, now: Timestamp) -> Option<Timestamp> {
         self.objection(subject, now)?.lock_end(now)
+    }
+
+    /// Whether the user has a passcode that an objection would not end.
+    #[must_use]
+    pub fn would_spare_passcode(&self, subject: KeyedHash, is_staff: bool, now: Timestamp) -> bool {
+        self.passcode(subject, now).is_some_and(|passcode| passcode.is_approved || is_staff)
+    }
+
+    /// Whether the user still has a passcode from before their objection.
+    #[must_use]
+    pub fn has_spared_passcode(&self, subject: KeyedHash, now: Timestamp) -> bool {
+        self.passcode(subject, now).is_some()
+            && self.objection(subject, now).is_some_and(|objection| objection.is_passcode_earlier)
     }
 }
 
@@ -38,13 +51,19 @@ impl ApplyContext<'_> {
         let at = self.at.max(notified_at);
         let notified_at = earlier.map_or(notified_at, |earlier| earlier.notified_at);
         let record = self.state.objections.entry(subject).or_default();
-        record.latest = Some(Objection { at, notified_at, is_lock_lifted: false });
+        record.latest = Some(Objection {
+            at,
+            notified_at,
+            is_lock_lifted: false,
+            disputed_until: at.max(record.approved_task_until),
+            is_passcode_earlier: true,
+        });
         let has_approved_task = self.at < record.approved_task_until;
         self.touch(CellKey::Objection(subject));
         self.audit(AuditEvent::Objected { until: at.plus(Objection::LOCK_DURATION) }, Some(subject));
 
         let has_approved_passcode = self.has_approved_passcode(subject);
-        if !has_approved_passcode && !is_staff {
+        if !self.state.would_spare_passcode(subject, is_staff, self.at) {
             self.withdraw_passcode(subject);
         }
         self.revoke_call(subject, None);
@@ -69,6 +88,29 @@ impl ApplyContext<'_> {
         }
     }
 
+    pub(super) fn record_later_passcode(&mut self, subject: KeyedHash) {
+        let Some(objection) = self.latest_objection_mut(subject) else { return };
+        objection.is_passcode_earlier = false;
+        self.touch(CellKey::Objection(subject));
+    }
+
+    /// Disputes what the task of an earlier passcode adds, but not what the user registers with a later one.
+    pub(super) fn update_disputed_period(&mut self, subject: KeyedHash) {
+        let at = self.at;
+        let Some(objection) = self.latest_objection_mut(subject) else { return };
+        let until = if objection.is_passcode_earlier {
+            at.plus(Objection::TASK_DURATION)
+        } else {
+            objection.disputed_until.min(at.minus(Span(1)))
+        };
+        objection.disputed_until = until.max(objection.at);
+        self.touch(CellKey::Objection(subject));
+    }
+
+    fn latest_objection_mut(&mut self, subject: KeyedHash) -> Option<&mut Objection> {
+        self.state.objections.get_mut(&subject)?.latest.as_mut()
+    }
+
     /// An impostor must not have the lock lifted by showing an operator the method that they added.
     pub(super) fn check_undisputed(
         &self,
@@ -84,7 +126,7 @@ impl ApplyContext<'_> {
     /// Returns whether there was such a lock.
     pub(super) fn lift_objection_lock(&mut self, subject: KeyedHash) -> bool {
         let at = self.at;
-        let latest = self.state.objections.get_mut(&subject).and_then(|record| record.latest.as_mut());
+        let latest = self.latest_objection_mut(subject);
         let Some(objection) = latest.filter(|objection| objection.lock_end(at).is_some()) else {
             return false;
         };

@@ -35,6 +35,7 @@ impl ApplyContext<'_> {
     ) -> CommandOutcome {
         let until = self.at.plus(lifetime.min(Passcode::MAX_LIFETIME));
         self.state.passcodes.insert(subject, Passcode::new(secret, until, password));
+        self.record_later_passcode(subject);
         self.touch(CellKey::Passcode(subject));
         self.audit(AuditEvent::PasscodeAssigned { until }, Some(subject));
         Ok(CommandEffect::Done)
@@ -50,6 +51,7 @@ impl ApplyContext<'_> {
         }
         let passcode = Passcode { valid_from, is_approved, ..Passcode::new(secret, until, Some(password)) };
         self.state.passcodes.insert(subject, passcode);
+        self.record_later_passcode(subject);
         self.touch(CellKey::Passcode(subject));
         self.audit(AuditEvent::PasscodeAssigned { until }, Some(subject));
         Ok(CommandEffect::Done)
@@ -66,6 +68,7 @@ impl ApplyContext<'_> {
         self.state
             .passcodes
             .insert(subject, Passcode { link: Some(terms), ..Passcode::new(secret, until, Some(password)) });
+        self.record_later_passcode(subject);
         self.touch(CellKey::Passcode(subject));
         self.audit(AuditEvent::FirstPasswordLinkSent { from: terms.from, until }, Some(subject));
         Ok(CommandEffect::Done)
@@ -80,6 +83,7 @@ impl ApplyContext<'_> {
             None => AuditEvent::PasscodeSpent,
         };
         self.protect_approved_task(subject);
+        self.update_disputed_period(subject);
         if !planted::is_active(PlantedBug::ReusePasscode) {
             self.state.passcodes.remove(&subject);
         }
