@@ -367,7 +367,10 @@ pub(crate) fn render_error_page(app: &App, request: &RequestContext, error: &App
         path if path.starts_with("/helpdesk") => Site::Helpdesk,
         _ => Site::SelfService,
     };
-    let page = PageLayout::without_forms(app, request, site, text::error_title(error.code));
+    let mut page = PageLayout::without_forms(app, request, site, text::error_title(error.code));
+    if page.format_message(&error.user_message()) == page.texts().text("approval-not-open") {
+        page.title = page.texts().text("title-stale-revision");
+    }
     let until = |until: Timestamp| page.format_message(&text::describe_lock_end(until, app.ports.now()));
     let message = page.format_message(&error.user_message());
     // The engine returns its messages translated, so there is no key to compare.

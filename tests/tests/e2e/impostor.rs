@@ -191,7 +191,7 @@ impl Scenario {
         self.confirm_call().await;
         check_reloading_page(&self.browser).await;
         look(&self.operator, "call-verified").await;
-        self.grant_to_caller("Set the new password").await;
+        self.grant_to_caller("Let the caller choose a password").await;
         assert!(self.binds("alice", &seeded_password("alice")).await);
         reset_to(&self.browser, &self.world, FORGOTTEN).await;
         assert!(!self.binds("alice", &seeded_password("alice")).await);

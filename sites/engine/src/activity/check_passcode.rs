@@ -99,7 +99,10 @@ impl ActivityHandler for PasscodeAuthentication {
             proof_basis::verify_after_proof(context).await?;
             private_address::drop_after_passcode(context).await?;
         } else if let Some(from) = find_delay_end(context, &secret) {
-            problems.add("passcode", MessageKey("passcode-not-yet").with("from", from));
+            problems.add(
+                "passcode",
+                MessageKey("passcode-not-yet").with("from", passcodes::round_up_start(from)),
+            );
             return Ok(StepResult::retry(problems));
         }
         Ok(result)

@@ -37,7 +37,11 @@ impl PersonStatus {
             (self.is_effective(*task) && self.check_allowed(*task, None).is_ok())
                 || workflows.any(|workflow| self.check_allowed(*task, Some(workflow.id)).is_ok())
         };
-        HelpdeskTask::ALL.into_iter().filter(is_approvable).collect()
+        HelpdeskTask::ALL
+            .into_iter()
+            .filter(is_approvable)
+            .filter(|task| self.check_deliverable(*task).is_ok())
+            .collect()
     }
 
     /// The field and the label of each.

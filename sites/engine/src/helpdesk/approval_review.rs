@@ -10,6 +10,7 @@ use crate::visitor::FormData;
 use crate::visitor::session::StaffSession;
 use passquorum_domain::state::audit::Site;
 use passquorum_domain::state::outcome::Rejection;
+use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::ApprovalId;
 
 /// The requests that this member of staff may decide. The route has checked an administrator's role.
@@ -37,6 +38,13 @@ pub(super) async fn decide(
     id: ApprovalId,
     decision: ApprovalDecision,
 ) -> Result<(), AppError> {
+    let state = ports.current_state().await?;
+    if state
+        .approvals(ports.now())
+        .any(|approval| approval.request.id == id && approval.request.operator == staff.subject)
+    {
+        return Err(AppError::new(ErrorCode::Forbidden).with_message(MessageKey("approval-own")));
+    }
     let pending = list(ports, staff).await?;
     let approval = pending.iter().find(|approval| approval.id == id).ok_or_else(approvals::not_open)?;
     approval.decide(ports, staff.actor(), &staff.display_name, decision).await

@@ -196,6 +196,8 @@ async fn load_status(
         )?,
         objection,
         call: CallStatus::read(context, state, policy, subject)?,
+        call_declined_at: super::call_status::find_recent_decline(state, subject, now),
+        passcode_refusal: None,
         approval: None,
         caller_methods: Vec::new(),
         credentials: credentials::list(ports, state, subject),
@@ -214,6 +216,7 @@ async fn load_status(
     if let Some(approval) = status.approval.as_ref().filter(|approval| approval.is_approved()) {
         status.caller = caller::CallerStatus::Verified(approval.until);
     }
+    status.passcode_refusal = Box::pin(super::passcode::find_refusal(context, &status)).await;
     status.caller_methods = caller_dialogue::available_methods(context, &status).await?;
     let workflows = policy.helpdesk.workflows.iter().map(|workflow| Some(workflow.id));
     let mut workflow_ids = std::iter::once(None).chain(workflows);

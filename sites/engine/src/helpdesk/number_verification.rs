@@ -4,7 +4,7 @@
 
 use super::call_status::{CallStatus, ONLY_IN_BROWSER, derive_binding};
 use super::operator::OperatorContext;
-use super::outcome::{HelpdeskOutcome, OneTimeSecrets, TaskReport, join_sentences};
+use super::outcome::{HelpdeskOutcome, OneTimeSecrets, TaskReport};
 use super::passcode::{self, PasscodeOptions};
 use super::person_status::{PersonRegistration, PersonStatus};
 use super::tasks::TaskSubmission;
@@ -81,7 +81,8 @@ pub(super) fn check_no_secret(form: &FormData) -> Result<(), AppError> {
 }
 
 pub(super) async fn allow_password(submission: &TaskSubmission<'_>) -> Result<Message, AppError> {
-    commit_grant(submission, CallGrant::Password).await
+    commit_grant(submission, CallGrant::Password).await?;
+    Ok(MessageKey("call-granted").into())
 }
 
 pub(super) async fn assign_passcode(
@@ -94,16 +95,15 @@ pub(super) async fn assign_passcode(
     let passcode =
         secrets.passcode.ok_or_else(|| AppError::internal("no passcode for the caller's browser"))?;
     let sealed = calls::seal(&context.app.ports, user.subject, &passcode.text.as_str())?;
-    let granted = commit_grant(submission, CallGrant::Passcode(sealed)).await?;
-    Ok(join_sentences([assigned, granted], &context.texts))
+    commit_grant(submission, CallGrant::Passcode(sealed)).await?;
+    Ok(MessageKey("call-granted-passcode").with("validity", assigned))
 }
 
-async fn commit_grant(submission: &TaskSubmission<'_>, grant: CallGrant) -> Result<Message, AppError> {
+async fn commit_grant(submission: &TaskSubmission<'_>, grant: CallGrant) -> Result<(), AppError> {
     let CallStatus::Confirmed { run: Some(run), .. } = submission.user.call else {
         return Err(AppError::new(ErrorCode::Forbidden).with_message(CALL_ENDED));
     };
-    commit_step(submission.context, submission.user, CallStep::Grant { run, grant }).await?;
-    Ok(MessageKey("call-granted").into())
+    commit_step(submission.context, submission.user, CallStep::Grant { run, grant }).await
 }
 
 async fn commit_step(context: &OperatorContext, user: &PersonStatus, step: CallStep) -> Result<(), AppError> {

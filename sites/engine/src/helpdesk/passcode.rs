@@ -16,6 +16,7 @@ use crate::visitor::FormData;
 use passquorum_domain::authentication::passcode::{HelpdeskPasscode, Passcode, PasscodeText};
 use passquorum_domain::authentication::revocation::PasswordDate;
 use passquorum_domain::email::{EmailAddress, EmailTemplate};
+use passquorum_domain::policy::helpdesk::HelpdeskTask;
 use passquorum_domain::state::command::Action;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::feature_level::FeatureLevel;
@@ -30,6 +31,18 @@ impl PersonStatus {
         self.passcode_until.map(|until| describe_validity(self.passcode_from, until))
     }
 
+    fn gets_passcode_by_email(&self) -> bool {
+        self.policy.safeguards.send_passcodes && !self.is_verified_by_number()
+    }
+
+    /// Fails for a passcode that would not reach the user.
+    pub(super) fn check_deliverable(&self, task: HelpdeskTask) -> Result<(), AppError> {
+        match &self.passcode_refusal {
+            Some(refusal) if task == HelpdeskTask::AssignPasscode => Err(refusal.clone()),
+            _ => Ok(()),
+        }
+    }
+
     pub fn default_passcode_hours(&self) -> u64 {
         self.policy.helpdesk.passcode_hours.map_or(DEFAULT_VALIDITY_HOURS, u64::from)
     }
@@ -37,6 +50,15 @@ impl PersonStatus {
     pub fn max_passcode_hours(&self) -> u64 {
         self.policy.helpdesk.passcode_hours.map_or(Passcode::MAX_LIFETIME.0 / Span::hours(1).0, u64::from)
     }
+}
+
+/// A directory failure is left to the task itself, so that the user's page still opens.
+pub(super) async fn find_refusal(context: &OperatorContext, user: &PersonStatus) -> Option<AppError> {
+    if !user.gets_passcode_by_email() {
+        return None;
+    }
+    let address = delivery::find_address(&context.app.ports, user).await;
+    address.err().filter(|error| error.code == ErrorCode::Forbidden)
 }
 
 /// The length and validity that the operator chose.
@@ -65,7 +87,7 @@ impl PasscodeOptions {
         if !user.policy.accepts_passcodes() {
             return Err(AppError::bad_input(MessageKey("no-passcode-task")));
         }
-        let recipient = if user.policy.safeguards.send_passcodes && !user.is_verified_by_number() {
+        let recipient = if user.gets_passcode_by_email() {
             Some(delivery::find_address(&context.app.ports, user).await?)
         } else {
             None
@@ -133,7 +155,7 @@ pub(crate) async fn assign(
     )
     .await;
     if let Some(to) = recipient {
-        let from = valid_from.unwrap_or_else(|| ports.now());
+        let from = valid_from.map_or_else(|| ports.now(), passcodes::round_up_start);
         return Ok(MessageKey("passcode-sent")
             .with("to", to.masked())
             .with("from", from)
@@ -145,7 +167,9 @@ pub(crate) async fn assign(
 
 fn describe_validity(from: Option<Timestamp>, until: Timestamp) -> Message {
     match from {
-        Some(from) => MessageKey("passcode-delayed").with("from", from).with("until", until),
+        Some(from) => {
+            MessageKey("passcode-delayed").with("from", passcodes::round_up_start(from)).with("until", until)
+        }
         None => MessageKey("passcode-assigned").with("until", until),
     }
 }

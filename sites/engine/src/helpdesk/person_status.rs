@@ -84,6 +84,10 @@ pub struct PersonStatus {
     /// The operator's request, unless the caller is verified without it.
     pub approval: Option<OwnApproval>,
     pub(super) call: CallStatus,
+    /// When the user answered "I did not call", if that was recent.
+    pub call_declined_at: Option<Timestamp>,
+    /// Why a passcode that has to be emailed cannot be.
+    pub(super) passcode_refusal: Option<AppError>,
     /// The methods that can verify the caller now.
     pub caller_methods: Vec<MethodOption>,
     pub credentials: Vec<CredentialSummary>,
@@ -166,6 +170,7 @@ impl PersonStatus {
     /// Whether the operator may do this task now, alone or within a workflow.
     pub fn authorize(&self, task: HelpdeskTask, workflow_id: Option<WorkflowId>) -> Result<(), AppError> {
         self.check_allowed(task, workflow_id)?;
+        self.check_deliverable(task)?;
         if self
             .approval
             .as_ref()

@@ -48,6 +48,7 @@ impl PersonStatus {
                 self.is_effective(task) && !self.is_in_workflow(task) && self.suggested_task() != Some(task);
             let Some(reason) = self
                 .check_allowed(task, None)
+                .and_then(|()| self.check_deliverable(task))
                 .err()
                 .filter(|_| is_relevant)
                 .map(|reason| reason.user_message())

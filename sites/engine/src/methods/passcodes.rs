@@ -16,6 +16,11 @@ use passquorum_domain::types::sealed::KeyPurpose;
 use passquorum_domain::types::time::{Span, Timestamp};
 use zeroize::Zeroizing;
 
+/// Times are shown without seconds, and a delayed passcode must work at the time that is shown.
+pub(crate) fn round_up_start(from: Timestamp) -> Timestamp {
+    Timestamp(from.0.next_multiple_of(Span::minutes(1).0))
+}
+
 /// Who has assigned a passcode. It is part of the hash, so the state needs no field for it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum PasscodeSource {

@@ -2,11 +2,13 @@
 //!
 //! Invariant: an unknown name, a user without a call and a wrong number take the same commands and get the same error.
 
+use super::outcome::EndPage;
 use crate::error::AppError;
 use crate::locale::{MessageKey, Texts, text};
 use crate::methods::calls::{self, CallTerms};
+use crate::methods::passcodes;
 use crate::ports::Ports;
-use crate::run::{self, ConsentPurpose, RunContext, RunProgress, StepResult};
+use crate::run::{self, ConsentPurpose, NextStep, RunContext, RunOutcome, RunProgress, StepResult};
 use crate::visitor::FormData;
 use crate::visitor::origin::VisitorOrigin;
 use crate::visitor::step_form::{InputKind, Paragraph, StepButton, StepField, StepForm};
@@ -64,12 +66,20 @@ pub(super) async fn show(context: &RunContext<'_>) -> Result<StepForm, AppError>
     let passcode = Zeroizing::new(calls::open::<String>(ports, context.subject(), sealed)?);
     let state = ports.request_state().await?;
     if let Some(from) = state.passcode(context.subject(), ports.now()).and_then(|stored| stored.valid_from) {
-        page.text.push(texts.format(&MessageKey("passcode-not-yet").with("from", from)).into());
+        page.text.push(
+            texts.format(&MessageKey("passcode-starts").with("from", passcodes::round_up_start(from))).into(),
+        );
     }
     Ok(page.with_fields([
         StepField::displayed_secret("passcode", texts.text("passcode"), InputKind::Shown, &passcode),
         StepField::new(StepForm::NEEDS_PASSCODE, texts.text("call-passcode"), InputKind::Note),
     ]))
+}
+
+/// The last page of a run that ended at the consent.
+pub(super) fn describe_decline(texts: &Texts, page: &mut EndPage) {
+    page.title = texts.text("call-decline");
+    page.text = vec![texts.text("call-declined")];
 }
 
 pub(super) async fn submit(context: &RunContext<'_>, form: &FormData) -> Result<StepResult, AppError> {
@@ -87,7 +97,7 @@ pub(super) async fn submit(context: &RunContext<'_>, form: &FormData) -> Result<
                 detail,
             )
             .await?;
-        return Err(AppError::new(ErrorCode::SessionExpired).with_message(MessageKey("call-declined")));
+        return Ok(StepResult { next: NextStep::End(RunOutcome::Needless), ..StepResult::passed() });
     }
     if call.grant == Some(CallGrant::Password) {
         return Ok(StepResult::passed());

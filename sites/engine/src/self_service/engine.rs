@@ -296,6 +296,12 @@ impl Engine {
             PageContent::End(end) if progress.consent == Some(run::ConsentPurpose::Approval) => {
                 super::approval::describe_decision(progress, &texts, end);
             }
+            PageContent::End(end)
+                if progress.consent == Some(run::ConsentPurpose::Call)
+                    && progress.outcome == Some(RunOutcome::Needless) =>
+            {
+                call::describe_decline(&texts, end);
+            }
             PageContent::End(end) => {
                 end.response = self
                     .offline_response(progress)

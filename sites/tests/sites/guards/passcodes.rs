@@ -80,6 +80,8 @@ async fn no_passcode_goes_to_an_address_that_the_password_can_change() {
     confirm_address(&world, &mut browser).await;
 
     let mut helpdesk = hilda(&world).await;
+    let page = helpdesk.submit("/helpdesk/find", &[("name", "alice")]).await;
+    assert!(page.html.contains("this user has no address") && !page.html.contains("/helpdesk/passcode"));
     let (page, shown) = assign(&mut helpdesk, "1").await;
     assert!(page.html.contains("this user has no address") && shown.is_empty(), "{}", page.html);
 

@@ -78,7 +78,7 @@ async fn an_approval_allows_its_operator_the_named_task_once() {
     let mut operator = hilda(&world).await;
     let id = request(&world, &mut operator, "bob").await;
     assert_eq!(reset(&world, &mut operator, "bob", "1").await, StatusCode::FORBIDDEN);
-    assert_eq!(decide(&mut operator, "helpdesk", id, "approve").await, StatusCode::NOT_FOUND);
+    assert_eq!(decide(&mut operator, "helpdesk", id, "approve").await, StatusCode::FORBIDDEN);
     let mut second = signed_in(&world, "n2", "olga", "Olga-0ld-Secret").await;
     let page = second.get("/helpdesk/approvals").await;
     assert!(page.html.contains("Said it is") && !page.html.contains("<urgent>"), "{}", page.html);
@@ -97,6 +97,8 @@ async fn a_denied_or_withdrawn_request_cannot_be_approved() {
     let mut admin = administrator(&world).await;
     let id = request(&world, &mut operator, "bob").await;
     assert_eq!(decide(&mut admin, "admin", id, "deny").await, StatusCode::OK);
+    let page = admin.submit("/admin/approvals", &[("id", &id.to_string()), ("decision", "deny")]).await;
+    assert_eq!(page.heading(), "Changed in the meantime");
     assert_eq!(decide(&mut admin, "admin", id, "approve").await, StatusCode::NOT_FOUND);
     let id = request(&world, &mut operator, "bob").await;
     send(&world, &mut operator, "bob", &[("withdraw", &id.to_string())]).await;

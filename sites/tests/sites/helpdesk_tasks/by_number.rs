@@ -9,6 +9,7 @@ use passquorum_domain::authentication::call::Call;
 use passquorum_domain::ports::Clock as _;
 use passquorum_domain::state::command::Action;
 use passquorum_factors::totp::TotpKey;
+use passquorum_sites_engine::locale::text::format_utc;
 
 const CALL: &str = "/self-service/call";
 const CONFIRM: [(&str, &str); 1] = [("confirm-call", "on")];
@@ -64,6 +65,7 @@ pub(crate) async fn confirm(world: &World, key: &TotpKey, number: &str) -> Brows
     caller.node = world.node("n3");
     let page = caller.post(STEP, &CONFIRM).await;
     assert!(page.html.contains("You have confirmed the call"), "{}", page.html);
+    assert!(page.html.contains("Press “Continue”"));
     caller
 }
 
@@ -73,7 +75,9 @@ async fn only_the_confirming_browser_sets_the_password() {
     let mut operator = hilda(&world).await;
     let (number, path) = create_number(&world, &mut operator).await;
     let mut caller = confirm(&world, &key, &number).await;
-    assert!(operator.get(&path).await.html.contains("You have verified the caller"));
+    let page = operator.get(&path).await;
+    let (above, below) = page.html.split_once("You have verified the caller").unwrap();
+    assert!(!above.contains("Create a number") && below.contains("Let the caller choose a password"));
     assert!(!is_verified(&mut hilda(&world).await, "alice").await, "another browser");
     assert!(is_refused(&world, "alice", &number).await, "the number is used");
     assert!(caller.post(STEP, &NEW_PASSWORD).await.html.contains("data-wait"), "nothing is granted yet");
@@ -110,6 +114,7 @@ async fn only_the_caller_sees_the_passcode_after_a_removed_method() {
         act(&mut operator, "/helpdesk/passcode", &named(&world, "alice", "3"), &[("length", "10")]).await;
     let passcode = shown(&caller.get(STEP).await, "passcode").to_owned();
     assert!(!page.html.contains(&passcode));
+    assert!(page.html.contains("UTC. The caller"), "{}", page.html);
     start(&mut caller, "use-passcode", "alice").await;
     caller.post(STEP, &[("passcode", &passcode)]).await;
     assert!(world.consensus.state().audit().any(|record| record.event == AuditEvent::PasscodeSpent));
@@ -142,6 +147,36 @@ async fn the_operator_is_told_that_a_number_has_expired() {
     let page = operator.get(&path).await;
     assert!(page.html.contains("Start again with a new number"), "{}", page.html);
     assert!(!page.headers.contains_key("refresh"));
+}
+
+#[tokio::test]
+async fn a_declined_call_warns_operators_for_a_day() {
+    let (world, key) = realm().await;
+    let mut operator = hilda(&world).await;
+    let (number, path) = create_number(&world, &mut operator).await;
+    let page = pass_method(&world, &key, &number).await.post(STEP, &[("decline-call", "on")]).await;
+    assert_eq!(page.status, StatusCode::OK);
+    assert!(page.html.contains("You have allowed nothing"), "{}", page.html);
+    let warning = "may be an impostor";
+    assert!(operator.get(&path).await.html.contains(warning));
+    assert!(find(&mut operator, "alice").await.html.contains(warning));
+    world.clock.forward(Span::hours(25));
+    assert!(!find(&mut hilda(&world).await, "alice").await.html.contains(warning));
+}
+
+#[tokio::test]
+async fn the_caller_reads_a_start_at_which_the_passcode_works() {
+    let (world, key) = realm().await;
+    edit_policy(&world, |policy| policy.safeguards.passcode_delay = Some(Span::hours(1)));
+    let mut operator = hilda(&world).await;
+    let (number, _) = create_number(&world, &mut operator).await;
+    let mut caller = confirm(&world, &key, &number).await;
+    // Ten seconds after a full minute.
+    world.clock.forward(Span(70_000 - world.clock.now().0 % 60_000));
+    let from = format_utc(world.clock.now().plus(Span::minutes(61)));
+    act(&mut operator, "/helpdesk/passcode", &named(&world, "alice", "2"), &[("length", "10")]).await;
+    let page = caller.get(STEP).await;
+    assert!(page.html.contains(&from) && !page.html.contains("Enter it again"), "{}", page.html);
 }
 
 #[tokio::test]

@@ -111,7 +111,7 @@ pub const IMPOSTOR_SETTINGS: &[Setting] = &[
     setting(
         "send_passcodes",
         "Email helpdesk passcodes instead of showing them",
-        "The passcode goes to an address that the password alone cannot change. A user without one gets no passcode.",
+        "The passcode goes to an address that the password alone cannot change once the user has a factor. A user without such an address gets no passcode.",
         SettingInput::Checkbox,
     ),
     setting(

@@ -3,6 +3,7 @@
 use crate::error::AppError;
 use crate::helpdesk::person_status::PersonStatus;
 use crate::locale::MessageKey;
+use crate::methods::passcodes;
 use crate::notify::{self, EmailDraft};
 use crate::ports::Ports;
 use crate::profiles::profile_store;
@@ -31,9 +32,10 @@ pub(super) async fn find_address(ports: &Ports, user: &PersonStatus) -> Result<E
     // Other directories show a user's rights only to that user.
     let is_read_only = read_back::is_in_microsoft_directory(&user.config, user_ref)
         && !directory.may_write_own_attribute(user_ref, None, IdentifyingAttribute::Mail).await?;
-    notify::email_address(&user.record)
-        .filter(|_| is_read_only)
-        .ok_or_else(|| AppError::new(ErrorCode::Forbidden).with_message(MessageKey("passcode-no-address")))
+    notify::email_address(&user.record).filter(|_| is_read_only).ok_or_else(|| AppError {
+        is_permanent: true,
+        ..AppError::new(ErrorCode::Forbidden).with_message(MessageKey("passcode-no-address"))
+    })
 }
 
 pub(super) fn compose(
@@ -45,9 +47,10 @@ pub(super) fn compose(
 ) -> Result<SealedEmail, AppError> {
     let now = ports.now();
     let from = user.policy.safeguards.passcode_delay.map_or(now, |delay| now.plus(delay));
+    let shown_from = if from > now { passcodes::round_up_start(from) } else { from };
     let values = notify::user_parameters(ports, &user.record, "")
         .with(EmailParameter::Code, &passcode.format_grouped())
-        .with_time(EmailParameter::ValidFrom, from)
+        .with_time(EmailParameter::ValidFrom, shown_from)
         .with_time(EmailParameter::Expires, from.plus(lifetime));
     let values = notify::objection_link::add(ports, Some(&user.policy), &user.record.user, values);
     let draft = EmailDraft { template: EmailTemplate::PasscodeDelivery, language: None, values: &values };

@@ -18,7 +18,7 @@ async fn a_program_needs_a_second_operator_too() {
     helpdesk
         .post("approvals", "", json!({ "session": first, "decide": decide }))
         .await
-        .problem(404, "PQ-NOT-FOUND");
+        .problem(403, "PQ-FORBIDDEN");
     helpdesk.sign_in("olga", "Olga-0ld-Secret").await.turn();
     let list = helpdesk.post("approvals", "", json!({ "session": helpdesk.session })).await.turn();
     assert_eq!(list["requests"][0]["tasks"], json!(["assign-passcode"]));
