@@ -622,6 +622,11 @@ class Recipes:
             raise Untrue("verifyCaller: nothing may be done for a verified caller")
         self.get("verifyCaller", [400], body={**who, "answers": {"answer-0": "wrong"}})
 
+    def reviewApprovals(self):
+        session, _ = self.desk("alice")
+        self.get("reviewApprovals", body={"session": session})
+        self.get("reviewApprovals", [404], body={"session": session, "decide": {"id": NOBODY, "decision": "approve"}})
+
     def doHelpdeskTask(self):
         who, once = self.verified(), {"Idempotency-Key": f"openapi-{os.getpid()}"}
         passcode = {**who, "task": "assign-passcode", "fields": {"length": 12}}

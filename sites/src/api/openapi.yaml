@@ -655,7 +655,7 @@ paths:
       tags: [helpdesk]
       summary: Lists other operators' requests for approval, and decides one.
       description: |
-        Without `decide` it changes nothing. A request that the operator may not decide, such as their own, is not found.
+        Without `decide` it changes nothing. The operator's own request gets 403. Any other that they may not decide is not found.
       security: [{token: [helpdesk]}]
       x-body-limit: 65536
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/ApprovalsRequest'}}}}
@@ -2960,7 +2960,7 @@ components:
         inside_only_tasks: {type: array, items: {enum: [forgot-password, unlock-account, manage-passwords, register, manage-profile, use-passcode, notifications, custom]}, title: 'Tasks that are closed outside'}
         verify_by_number: {type: boolean, title: 'Operators can verify a caller by a number', description: 'The caller enters it on the Self-Service site and passes one of their methods. This requires caller verification.'}
         approvers: {type: array, items: {enum: [staff, manager]}, title: 'Who approves a verification in another way', description: 'One approval is enough. If nobody is named, none is needed.'}
-        send_passcodes: {type: boolean, title: 'Email helpdesk passcodes instead of showing them', description: 'The passcode goes to an address that the password alone cannot change. A user without one gets no passcode.'}
+        send_passcodes: {type: boolean, title: 'Email helpdesk passcodes instead of showing them', description: 'The passcode goes to an address that the password alone cannot change once the user has a factor. A user without such an address gets no passcode.'}
         passcode_delay: {$ref: '#/components/schemas/Span', title: 'Delay of a helpdesk passcode', description: 'It works only after this time, so that the user can object. 1 minute to 72 hours, or 0 for no delay.'}
         objection_link: {type: boolean, title: 'Notices have the link “This was not me”', description: 'With it the user locks their self-service for a day and alerts the administrators.'}
         limit_links: {type: boolean, title: 'Limit links for a first password', description: 'An account gets at most three links a day, and its own mailbox is told of each.'}
@@ -4866,7 +4866,7 @@ components:
       additionalProperties: false
       required: [requests]
       properties:
-        requests: {type: array, items: {type: object, additionalProperties: false, required: [id, name, display_name, operator, reason, tasks, until], properties: {id: {$ref: '#/components/schemas/Id'}, name: {type: string}, display_name: {type: string}, operator: {type: string}, reason: {type: string}, tasks: {type: array, items: {$ref: '#/components/schemas/HelpdeskTask'}}, until: {$ref: '#/components/schemas/Time'}}}}
+        requests: {type: array, items: {type: object, additionalProperties: false, required: [id, name, display_name, operator, reason, tasks, until], properties: {id: {$ref: '#/components/schemas/Id'}, name: {type: string}, display_name: {type: string}, operator: {type: string}, reason: {type: string}, objection: {type: object, description: 'Present for seven days after the user has reported "This was not me".', required: [at, notified_at], properties: {at: {$ref: '#/components/schemas/Time'}, notified_at: {$ref: '#/components/schemas/Time'}}}, tasks: {type: array, items: {$ref: '#/components/schemas/HelpdeskTask'}}, until: {$ref: '#/components/schemas/Time'}}}}
     TaskAsked:
       type: object
       additionalProperties: false
@@ -4924,12 +4924,13 @@ components:
         objection:
           type: object
           description: Present for seven days after the user has reported "This was not me".
-          required: [at, notified_at, locked_until, credentials]
+          required: [at, notified_at, locked_until, credentials, has_spared_passcode]
           properties:
             at: {$ref: '#/components/schemas/Time'}
             notified_at: {$ref: '#/components/schemas/Time'}
             locked_until: {$ref: '#/components/schemas/TimeOrNone'}
-            credentials: {type: array, items: {$ref: '#/components/schemas/Id'}, description: Those added from an hour before the notice until the objection.}
+            credentials: {type: array, items: {$ref: '#/components/schemas/Id'}, description: Those added from an hour before the notice until the objection or with an earlier passcode.}
+            has_spared_passcode: {type: boolean, description: Whether a passcode from before the objection still works.}
         account: {type: object, additionalProperties: false, required: [locked, disabled, expired, must_change_password], properties: {locked: {type: boolean}, disabled: {type: boolean}, expired: {type: boolean}, must_change_password: {type: boolean}}}
         is_staff: {type: boolean, description: 'Whether the user is in a group of administrators or operators. Operators can then unlock self-service for them, and do nothing else. The same limit holds for a protected account.'}
         caller: {$ref: '#/components/schemas/CallerCheck'}

@@ -26,7 +26,8 @@ pub async fn list(ports: &Ports, staff: &StaffSession) -> Result<Vec<PendingAppr
         let Some(kind) = state.approver_kind(approval, &staff.actor()) else { continue };
         let Some(policy) = state.approval_policy(approval, kind) else { continue };
         if staff.site == Site::Admin || may_help(&member, is_realm_operator, policy).await? {
-            pending.push(PendingApproval::new(approval, ApprovalDetails::open(ports, approval)?));
+            let objection = state.objection(approval.request.subject, ports.now());
+            pending.push(PendingApproval::new(approval, ApprovalDetails::open(ports, approval)?, objection));
         }
     }
     Ok(pending)

@@ -150,7 +150,7 @@ async fn load_status(
     let has_answers = matches!(&stored, StoredProfile::Profile(registered) if registered.has_questions());
     let registrant =
         UserRegistration { subject, is_registered: has_answers || has_other_methods, has_answers };
-    let objection = ObjectionStatus::read(state, subject, &stored, now);
+    let objection = ObjectionStatus::read(state, subject, &stored, passcode.is_some(), now);
     let logon = directory.logon_state(&record.user, ExpectedState::default()).await?;
     let mut status = PersonStatus {
         may_change_password: directory.may_change_password(&record.user).await?,

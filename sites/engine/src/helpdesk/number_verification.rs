@@ -29,7 +29,11 @@ impl PersonStatus {
         let may_have_method = self.can_reset
             || !self.credentials.is_empty()
             || self.registration != PersonRegistration::NotRegistered;
-        is_needed && may_have_method && self.locked.is_none() && !self.call_tasks().is_empty()
+        is_needed
+            && may_have_method
+            && self.locked.is_none()
+            && !self.is_locked_by_objection()
+            && !self.call_tasks().is_empty()
     }
 
     /// The number to read out, until the caller has confirmed.

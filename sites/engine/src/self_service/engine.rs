@@ -108,7 +108,7 @@ impl SelfService for Engine {
         })
     }
 
-    async fn submit_objection(&self, visitor: &Visitor, form: FormData) -> Result<(), AppError> {
+    async fn submit_objection(&self, visitor: &Visitor, form: FormData) -> Result<bool, AppError> {
         let texts = self.page_texts(&form);
         self.check_csrf(visitor, &form).map_err(|error| error.localize(&texts))?;
         let work = Box::pin(super::objection::submit(&self.0.ports, visitor, &form));

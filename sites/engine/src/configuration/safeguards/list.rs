@@ -143,7 +143,7 @@ pub(super) const SAFEGUARDS: [Safeguard; 18] = [
     Safeguard {
         name: SEND_PASSCODES,
         title: "Helpdesk passcodes by email",
-        effect: "Operators do not see a passcode. It goes to an address that the password alone cannot change, and users without one get none.",
+        effect: "Operators do not see a passcode. It goes to an address that the password alone cannot change once the user has a factor, and users without one get none.",
         prerequisites: &[Prerequisite::MailServer],
         edit: SafeguardEdit::EachPolicy(|policy, _| policy.safeguards.send_passcodes = true),
     },
