@@ -107,14 +107,7 @@ async fn a_hundred_failures_turn_a_method_off_until_a_passcode_alike_for_an_unkn
         assert_eq!(reset_in(&mut own, APP, &code(&world, &key, 0)).await.heading(), NEW_PASSWORD);
     }
     world.clock.forward(Span::days(60));
-    world
-        .ports()
-        .commit(
-            passquorum_domain::state::audit::Actor::Realm,
-            passquorum_domain::state::command::Action::Sweep,
-        )
-        .await
-        .unwrap();
+    world.ports().commit(Actor::Realm, passquorum_domain::state::command::Action::Sweep).await.unwrap();
     assert_contains(&reset_in(&mut fresh(&world), APP, &code(&world, &key, 0)).await, OFF);
     assert_contains(&guess(&world, "nobody", 1).await, OFF);
     assert_contains(&find(&mut hilda(&world).await, "alice").await, "Using a passcode turns it on again");
