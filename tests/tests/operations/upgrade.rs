@@ -318,9 +318,10 @@ async fn a_realm_is_upgraded_under_load_and_a_node_can_go_back_until_the_level_r
     assert_eq!(raised, (2..=new_level).map(|level| json!({ "LevelRaised": level })).collect::<Vec<_>>());
 
     if new_level > OLD_LEVEL {
-        new_settings::check_results(&site, via, back).await;
         new_commands::check_results(&site, via, back).await;
         keeps_the_old_program_out(&mut site, back).await;
+        // Last, since the old program would refuse a backup for these settings before it looks at the level.
+        new_settings::check_results(&site, via, back).await;
     } else {
         site.change(back, &old).await;
         site.continues(&direct, &of_new).await;
