@@ -129,7 +129,11 @@ pub(super) async fn confirmation_page(
 ) -> Result<Option<StepForm>, AppError> {
     let Some(mut page) = confirm::show_if_needed(context).await? else { return Ok(None) };
     if may_keep(context, settings).await? {
-        page.buttons.push(StepButton::new(KEEP_BUTTON, context.texts().text("confirm-skip")));
+        let label = match current_address(context).await? {
+            Some(_) => context.texts().text("private-keep"),
+            None => context.texts().text("private-without"),
+        };
+        page.buttons.push(StepButton::new(KEEP_BUTTON, label));
     }
     Ok(Some(page))
 }
