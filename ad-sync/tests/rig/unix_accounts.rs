@@ -77,6 +77,15 @@ async fn the_check_names_what_breaks_a_filter() {
         let named = missing(&report).iter().chain(&report.warnings).any(|text| text.contains(cause));
         assert!(named && !report.is_complete(), "{cause}: {report:?}");
     }
+    for (users, is_warned) in [("", true), ("(uid=no-such-user)", false)] {
+        let directory = open(&LdapsSettings {
+            user_filter: users.parse().ok(),
+            disabled_filter: "(objectClass=*)".parse().ok(),
+            ..server.settings()
+        });
+        let warnings = rights(directory.as_ref(), "People").await.warnings;
+        assert_eq!(warnings.iter().any(|text| text.contains("every user counts")), is_warned, "{warnings:?}");
+    }
 }
 
 #[tokio::test]

@@ -3,6 +3,7 @@
 use crate::error::AppError;
 use crate::locale::text::{TASK_NOT_OFFERED, task_label};
 use crate::locale::{MessageKey, Texts};
+use crate::methods::calls;
 use crate::ports::Ports;
 use crate::visitor::step_form::Paragraph;
 use passquorum_domain::authentication::objection::Objection;
@@ -10,6 +11,7 @@ use passquorum_domain::config::RealmConfig;
 use passquorum_domain::directory::{UserRecord, UserRef};
 use passquorum_domain::policy::helpdesk::HelpdeskTask;
 use passquorum_domain::policy::safeguards::ApproverKind;
+use passquorum_domain::state::RealmState;
 use passquorum_domain::state::approval::{Approval, ApprovalChange};
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::Action;
@@ -74,10 +76,19 @@ pub struct PendingApproval {
     until: Timestamp,
     #[serde(skip_serializing_if = "Option::is_none")]
     objection: Option<ObjectionTimes>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    call_declined_at: Option<Timestamp>,
 }
 
 impl PendingApproval {
-    pub(crate) fn new(approval: &Approval, details: ApprovalDetails, objection: Option<Objection>) -> Self {
+    pub(crate) fn new(
+        approval: &Approval,
+        details: ApprovalDetails,
+        state: &RealmState,
+        now: Timestamp,
+    ) -> Self {
+        let subject = approval.request.subject;
+        let objection = state.objection(subject, now);
         Self {
             id: approval.request.id,
             display_name: details.display_name,
@@ -87,6 +98,7 @@ impl PendingApproval {
             tasks: approval.unused_tasks().collect(),
             until: approval.until,
             objection: objection.map(|Objection { at, notified_at, .. }| ObjectionTimes { at, notified_at }),
+            call_declined_at: calls::find_recent_decline(state, subject, now),
         }
     }
 
@@ -99,6 +111,9 @@ impl PendingApproval {
             Paragraph::with_emphasis(texts.text("approval-reason"), self.reason.clone()),
             texts.text("approval-warning").into(),
         ];
+        if let Some(at) = self.call_declined_at {
+            paragraphs.insert(1, texts.format(&MessageKey("call-impostor").with("at", at)).into());
+        }
         if let Some(ObjectionTimes { at, notified_at }) = self.objection {
             let warning = MessageKey("objection-summary").with("at", at).with("notice", notified_at);
             let items = vec![texts.format(&warning)];

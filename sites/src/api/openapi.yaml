@@ -609,6 +609,7 @@ paths:
       summary: Withdraws a user's unused passcode.
       description: |
         The caller need not be verified. The answer says whether there was a passcode.
+        A request for approval from before the user's objection ends too.
       security: [{token: [helpdesk]}]
       x-body-limit: 65536
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/AnswersAsked'}}}}
@@ -4630,7 +4631,7 @@ components:
       type: object
       additionalProperties: false
       required: [user, passcode, until]
-      properties: {user: {type: string}, passcode: {type: string}, until: {$ref: '#/components/schemas/Time'}}
+      properties: {user: {type: string}, passcode: {type: string}, until: {$ref: '#/components/schemas/Time'}, is_account_disabled: {type: boolean, description: Present if the account is disabled.}}
     MethodRemoval:
       description: Give either `id` or `all`.
       type: object
@@ -4866,7 +4867,7 @@ components:
       additionalProperties: false
       required: [requests]
       properties:
-        requests: {type: array, items: {type: object, additionalProperties: false, required: [id, name, display_name, operator, reason, tasks, until], properties: {id: {$ref: '#/components/schemas/Id'}, name: {type: string}, display_name: {type: string}, operator: {type: string}, reason: {type: string}, objection: {type: object, description: 'Present for seven days after the user has reported "This was not me".', required: [at, notified_at], properties: {at: {$ref: '#/components/schemas/Time'}, notified_at: {$ref: '#/components/schemas/Time'}}}, tasks: {type: array, items: {$ref: '#/components/schemas/HelpdeskTask'}}, until: {$ref: '#/components/schemas/Time'}}}}
+        requests: {type: array, items: {type: object, additionalProperties: false, required: [id, name, display_name, operator, reason, tasks, until], properties: {id: {$ref: '#/components/schemas/Id'}, name: {type: string}, display_name: {type: string}, operator: {type: string}, reason: {type: string}, call_declined_at: {$ref: '#/components/schemas/Time'}, objection: {type: object, description: 'Present for seven days after the user has reported "This was not me".', required: [at, notified_at], properties: {at: {$ref: '#/components/schemas/Time'}, notified_at: {$ref: '#/components/schemas/Time'}}}, tasks: {type: array, items: {$ref: '#/components/schemas/HelpdeskTask'}}, until: {$ref: '#/components/schemas/Time'}}}}
     TaskAsked:
       type: object
       additionalProperties: false
@@ -4924,13 +4925,14 @@ components:
         objection:
           type: object
           description: Present for seven days after the user has reported "This was not me".
-          required: [at, notified_at, locked_until, credentials, has_spared_passcode]
+          required: [at, notified_at, locked_until, credentials, has_spared_passcode, has_spared_approval]
           properties:
             at: {$ref: '#/components/schemas/Time'}
             notified_at: {$ref: '#/components/schemas/Time'}
             locked_until: {$ref: '#/components/schemas/TimeOrNone'}
             credentials: {type: array, items: {$ref: '#/components/schemas/Id'}, description: Those added from an hour before the notice until the objection or with an earlier passcode.}
             has_spared_passcode: {type: boolean, description: Whether a passcode from before the objection still works.}
+            has_spared_approval: {type: boolean, description: Whether a request for approval from before the objection is still valid.}
         account: {type: object, additionalProperties: false, required: [locked, disabled, expired, must_change_password], properties: {locked: {type: boolean}, disabled: {type: boolean}, expired: {type: boolean}, must_change_password: {type: boolean}}}
         is_staff: {type: boolean, description: 'Whether the user is in a group of administrators or operators. Operators can then unlock self-service for them, and do nothing else. The same limit holds for a protected account.'}
         caller: {$ref: '#/components/schemas/CallerCheck'}

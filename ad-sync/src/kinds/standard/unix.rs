@@ -88,7 +88,9 @@ pub(super) async fn warnings(
         }
     }
     if let Some(is_enabled) = &schema.custom_filters.enabled {
-        if !has_user(connection, base, is_enabled.clone()).await? {
+        if !has_user(connection, base, is_enabled.clone()).await?
+            && has_user(connection, base, String::new()).await?
+        {
             warnings.push("every user counts as disabled; correct --disabled-filter, or let the access account search its attributes".to_owned());
         }
     } else if has_user(connection, base, filter::equal("objectClass", "posixAccount")).await? {

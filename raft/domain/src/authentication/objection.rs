@@ -3,7 +3,7 @@
 //! The lock is no attempt counter, since visitors see those and the staff sites obey them.
 
 use super::email_code::SealedEmail;
-use crate::types::ids::KeyedHash;
+use crate::types::ids::{ApprovalId, KeyedHash};
 use crate::types::time::{Span, Timestamp};
 use serde::{Deserialize, Serialize};
 
@@ -31,6 +31,8 @@ pub struct Objection {
     pub(crate) disputed_until: Timestamp,
     /// Whether the user's passcode, if they have one, was issued before the objection.
     pub(crate) is_passcode_earlier: bool,
+    /// The request for approval that existed at the time of the objection.
+    pub(crate) earlier_approval: Option<ApprovalId>,
 }
 
 impl Objection {

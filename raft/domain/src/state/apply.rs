@@ -160,6 +160,7 @@ impl ApplyContext<'_> {
             Action::IssueLimitedLink(link) => self.issue_limited_link(*link),
             Action::WithdrawPasscode(subject) => {
                 self.withdraw_passcode(subject);
+                self.withdraw_spared_approval(subject);
                 Ok(CommandEffect::Done)
             }
             Action::RevokeProofs { subject, by: run } => {

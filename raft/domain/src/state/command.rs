@@ -370,7 +370,7 @@ pub enum Action {
         life: Span,
         password: PasswordDate,
     },
-    /// Drops a user's passcode, if they have one.
+    /// Drops a user's passcode, if they have one, and a request for approval from before their objection.
     WithdrawPasscode(KeyedHash),
     /// As [`Action::EndSession`], for a run that has reached its end. Its steps have their own audit records.
     FinishRun {

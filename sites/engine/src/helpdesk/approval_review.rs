@@ -26,8 +26,12 @@ pub async fn list(ports: &Ports, staff: &StaffSession) -> Result<Vec<PendingAppr
         let Some(kind) = state.approver_kind(approval, &staff.actor()) else { continue };
         let Some(policy) = state.approval_policy(approval, kind) else { continue };
         if staff.site == Site::Admin || may_help(&member, is_realm_operator, policy).await? {
-            let objection = state.objection(approval.request.subject, ports.now());
-            pending.push(PendingApproval::new(approval, ApprovalDetails::open(ports, approval)?, objection));
+            pending.push(PendingApproval::new(
+                approval,
+                ApprovalDetails::open(ports, approval)?,
+                &state,
+                ports.now(),
+            ));
         }
     }
     Ok(pending)

@@ -5,19 +5,16 @@ use super::operator::OperatorContext;
 use crate::error::AppError;
 use crate::locale::MessageKey;
 use crate::methods::calls::{self, CALL_ENDED, CallTerms};
-use passquorum_domain::authentication::call::CallEvent;
 use passquorum_domain::authentication::session::SessionId;
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::helpdesk::HelpdeskTask;
 use passquorum_domain::state::RealmState;
-use passquorum_domain::state::audit::AuditEvent;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::{KeyedHash, PolicyId};
 use passquorum_domain::types::sealed::KeyPurpose;
-use passquorum_domain::types::time::{Span, Timestamp};
+use passquorum_domain::types::time::Timestamp;
 
 pub(super) const ONLY_IN_BROWSER: MessageKey = MessageKey("call-in-browser");
-const DECLINE_WARNING_LIFETIME: Span = Span::hours(24);
 
 pub(super) enum CallStatus {
     /// The policy verifies no caller by a number.
@@ -70,16 +67,6 @@ impl CallStatus {
         };
         Err(AppError::new(ErrorCode::Forbidden).with_message(reason))
     }
-}
-
-pub(super) fn find_recent_decline(
-    state: &RealmState,
-    subject: KeyedHash,
-    now: Timestamp,
-) -> Option<Timestamp> {
-    let record =
-        state.audit_of(subject).find(|record| record.event == AuditEvent::Call(CallEvent::Declined))?;
-    (now < record.at.plus(DECLINE_WARNING_LIFETIME)).then_some(record.at)
 }
 
 pub(super) fn derive_binding(

@@ -12,7 +12,7 @@ use crate::connected_systems;
 use crate::error::AppError;
 use crate::first_password::NewAccount;
 use crate::locale::{MessageKey, text};
-use crate::methods::{credentials, passcodes};
+use crate::methods::{calls, credentials, passcodes};
 use crate::passwords::UserRules;
 use crate::passwords::age::PasswordDates;
 use crate::profiles::profile_store::StoredProfile;
@@ -196,7 +196,7 @@ async fn load_status(
         )?,
         objection,
         call: CallStatus::read(context, state, policy, subject)?,
-        call_declined_at: super::call_status::find_recent_decline(state, subject, now),
+        call_declined_at: calls::find_recent_decline(state, subject, now),
         passcode_refusal: None,
         approval: None,
         caller_methods: Vec::new(),

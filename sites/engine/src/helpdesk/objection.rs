@@ -19,6 +19,7 @@ pub struct ObjectionStatus {
     pub credentials: Vec<CredentialId>,
     /// Whether a passcode from before the objection still works.
     pub has_spared_passcode: bool,
+    pub has_spared_approval: bool,
     #[serde(skip)]
     is_lock_lifted: bool,
     #[serde(skip)]
@@ -71,6 +72,7 @@ impl ObjectionStatus {
             notified_at: objection.notified_at,
             locked_until: objection.lock_end(now),
             has_spared_passcode: has_valid_passcode && state.has_spared_passcode(subject, now),
+            has_spared_approval: state.has_spared_approval(subject, now),
             is_lock_lifted: objection.is_lock_lifted,
             credentials: disputed.map(|credential| credential.id).collect(),
             profile: DisputedProfile {
@@ -98,6 +100,7 @@ impl ObjectionStatus {
     pub fn is_resolved(&self) -> bool {
         self.is_lock_lifted
             && !self.has_spared_passcode
+            && !self.has_spared_approval
             && self.credentials.is_empty()
             && self.profile.is_empty()
     }

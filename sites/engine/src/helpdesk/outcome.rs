@@ -53,8 +53,13 @@ pub struct OneTimeSecrets {
 }
 
 impl TaskReport {
-    /// After a change of the account, adds why the user still cannot log on.
-    pub(super) fn with_obstacles(mut self, user: &PersonStatus, texts: &Texts) -> Self {
+    /// After a change of the account, or a passcode for a disabled one, adds why the user still cannot log on.
+    pub(super) fn with_obstacles(
+        mut self,
+        user: &PersonStatus,
+        has_new_passcode: bool,
+        texts: &Texts,
+    ) -> Self {
         let status = user.record.status;
         let obstacles = [
             (status.disabled, MessageKey("account-disabled")),
@@ -63,7 +68,8 @@ impl TaskReport {
         ];
         let names: Vec<_> =
             obstacles.iter().filter(|(holds, _)| *holds).map(|(_, name)| texts.text(name.0)).collect();
-        if self.secrets.is_confirmed.is_some() && !names.is_empty() {
+        if (self.secrets.is_confirmed.is_some() && !names.is_empty()) || (has_new_passcode && status.disabled)
+        {
             self.has_obstacle = true;
             let note = MessageKey("account-still-barred").with("reasons", names.join(", "));
             self.notice = Some(join_sentences(self.notice.take().into_iter().chain([note]), texts));

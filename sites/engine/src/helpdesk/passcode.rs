@@ -4,7 +4,7 @@
 mod delivery;
 
 use super::operator::OperatorContext;
-use super::outcome::{AssignedPasscode, HelpdeskOutcome, OneTimeSecrets, TaskReport};
+use super::outcome::{AssignedPasscode, HelpdeskOutcome, OneTimeSecrets, TaskReport, join_sentences};
 use super::person_status::PersonStatus;
 use super::tasks::TaskSubmission;
 use crate::error::AppError;
@@ -181,17 +181,23 @@ pub async fn withdraw(context: &OperatorContext, form: &FormData) -> HelpdeskOut
     if user.is_privileged() {
         return Err(AppError::new(ErrorCode::Forbidden).with_message(user.privileged_refusal()));
     }
-    let had_passcode = passcodes::withdraw(
-        &context.app.ports,
-        &context.staff.actor(),
-        user.subject,
-        &context.audit_note(&user),
-    )
-    .await?;
-    let notice = match (had_passcode, user.link_validity) {
-        (true, Some(_)) => MessageKey("link-withdrawn"),
-        (true, None) => MessageKey("passcode-withdrawn"),
-        (false, _) => MessageKey("passcode-none"),
+    let ports = &context.app.ports;
+    let actor = context.staff.actor();
+    let note = context.audit_note(&user);
+    let had_approval = user.objection.as_ref().is_some_and(|objection| objection.has_spared_approval);
+    let had_passcode = passcodes::withdraw(ports, &actor, user.subject, &note).await?;
+    // One command ends both, but it has been sent only if there was a passcode.
+    if had_approval && !had_passcode {
+        let detail = Some(ports.seal_detail(&note)?);
+        ports.commit_with_detail(actor, Action::WithdrawPasscode(user.subject), detail).await?;
+    }
+    let passcode_notice = match (had_passcode, user.link_validity) {
+        (true, Some(_)) => Some(MessageKey("link-withdrawn")),
+        (true, None) => Some(MessageKey("passcode-withdrawn")),
+        (false, _) => (!had_approval).then_some(MessageKey("passcode-none")),
     };
-    Ok((context.refresh_user(form, user).await, TaskReport::success(notice)))
+    let approval_notice = had_approval.then_some(MessageKey("approval-withdrawn"));
+    let notice =
+        join_sentences(passcode_notice.into_iter().chain(approval_notice).map(Message::from), &context.texts);
+    Ok((context.refresh_user(form, user).await, TaskReport { notice: Some(notice), ..TaskReport::default() }))
 }

@@ -135,7 +135,10 @@ pub async fn run_task(context: &OperatorContext, form: &FormData, task: Helpdesk
     } else {
         notice
     };
-    let report = TaskReport { notice: Some(notice), secrets, code, ..TaskReport::default() }
-        .with_obstacles(&user, &context.texts);
+    let report = TaskReport { notice: Some(notice), secrets, code, ..TaskReport::default() }.with_obstacles(
+        &user,
+        task == HelpdeskTask::AssignPasscode,
+        &context.texts,
+    );
     Ok((user, report))
 }

@@ -115,9 +115,13 @@ pub async fn run(context: &OperatorContext, form: &Arc<FormData>) -> HelpdeskOut
         Err(error) => return report_refusal(user, error),
     };
     let code = run.error.as_ref().map(|error| error.code);
+    let has_new_passcode = run
+        .steps
+        .iter()
+        .any(|step| step.task == HelpdeskTask::AssignPasscode && step.status == StepStatus::Done);
     let report = TaskReport { run: Some(run), secrets, code, ..TaskReport::default() };
     let Ok(user) = context.resolve_user(form).await else { return Ok((user, report)) };
-    let report = report.with_obstacles(&user, &context.texts);
+    let report = report.with_obstacles(&user, has_new_passcode, &context.texts);
     Ok((user, report))
 }
 

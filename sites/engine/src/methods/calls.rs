@@ -1,17 +1,22 @@
-//! The number of a call, and the sealed values that operator and caller share through the state.
+//! The number of a call, and what operator and caller share through the state.
 
 use crate::error::AppError;
 use crate::locale::MessageKey;
 use crate::ports::Ports;
+use passquorum_domain::authentication::call::CallEvent;
 use passquorum_domain::authentication::email_code::EmailCodeText;
 use passquorum_domain::policy::helpdesk::HelpdeskTask;
+use passquorum_domain::state::RealmState;
+use passquorum_domain::state::audit::AuditEvent;
 use passquorum_domain::types::ids::KeyedHash;
 use passquorum_domain::types::sealed::{KeyPurpose, Sealed};
+use passquorum_domain::types::time::{Span, Timestamp};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use zeroize::Zeroizing;
 
 const DIGITS: u8 = 6;
+const DECLINE_WARNING_LIFETIME: Span = Span::hours(24);
 pub const NUMBER_FIELD: &str = "number";
 pub(crate) const CALL_ENDED: MessageKey = MessageKey("call-ended");
 
@@ -21,6 +26,16 @@ pub(crate) struct CallTerms {
     pub(crate) operator_name: String,
     pub(crate) tasks: Vec<HelpdeskTask>,
     pub(crate) audit_note: String,
+}
+
+pub(crate) fn find_recent_decline(
+    state: &RealmState,
+    subject: KeyedHash,
+    now: Timestamp,
+) -> Option<Timestamp> {
+    let record =
+        state.audit_of(subject).find(|record| record.event == AuditEvent::Call(CallEvent::Declined))?;
+    (now < record.at.plus(DECLINE_WARNING_LIFETIME)).then_some(record.at)
 }
 
 pub(crate) fn generate_number(ports: &Ports) -> String {

@@ -197,6 +197,8 @@ pub struct UserPasscode {
     pub user: String,
     pub passcode: String,
     pub until: Timestamp,
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub is_account_disabled: bool,
 }
 
 /// Assigns a passcode that works for staff too. Fails if the user could use it neither in a workflow nor at their sign-in.
@@ -263,7 +265,12 @@ pub async fn assign_passcode(
         )
         .await;
     }
-    Ok(UserPasscode { user: name, passcode: passcode.text.format_grouped().to_string(), until })
+    Ok(UserPasscode {
+        user: name,
+        passcode: passcode.text.format_grouped().to_string(),
+        until,
+        is_account_disabled: record.status.disabled,
+    })
 }
 
 /// Withdraws a passcode, and returns the credentials that the user has. Fails if they have no passcode.

@@ -74,8 +74,7 @@ async fn list(context: &RunContext<'_>) -> Result<Vec<PendingApproval>, AppError
         let details = ApprovalDetails::open(ports, approval)?;
         let Some(manager) = approvals::find_manager(ports, &details.user).await? else { continue };
         if users::subject(ports, &manager.user)? == context.subject() {
-            let objection = state.objection(approval.request.subject, ports.now());
-            pending.push(PendingApproval::new(approval, details, objection));
+            pending.push(PendingApproval::new(approval, details, &state, ports.now()));
         }
     }
     Ok(pending)

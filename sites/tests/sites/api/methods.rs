@@ -189,3 +189,15 @@ async fn the_report_names_the_users_whose_recovery_codes_were_voided() {
     let users: Vec<_> = users.map(|user| json!([user["email"], user["other_methods"]])).collect();
     assert_eq!(users, [json!(["bob@corp.example", false])]);
 }
+
+#[tokio::test]
+async fn a_passcode_response_reports_a_disabled_account() {
+    let api = realm().await;
+    let passcode = Activity::AuthenticateWithPasscode(PasscodeAuthentication {});
+    api.world.set_steps(vec![passcode, Activity::RegisterMethods(RegisterMethods::with_defaults())]);
+    for is_disabled in [false, true] {
+        api.world.directory.edit("alice", |user| user.record.status.disabled = is_disabled);
+        let given = post(&api, "methods/passcode", json!({ "name": "alice" })).await.json();
+        assert_eq!(given["is_account_disabled"].as_bool(), is_disabled.then_some(true), "{given}");
+    }
+}

@@ -6,6 +6,7 @@ use super::by_method::{
 };
 use super::*;
 use passquorum_domain::authentication::call::Call;
+use passquorum_domain::policy::safeguards::ApproverKind;
 use passquorum_domain::ports::Clock as _;
 use passquorum_domain::state::command::Action;
 use passquorum_factors::totp::TotpKey;
@@ -162,6 +163,22 @@ async fn a_declined_call_warns_operators_for_a_day() {
     assert!(find(&mut operator, "alice").await.html.contains(warning));
     world.clock.forward(Span::hours(25));
     assert!(!find(&mut hilda(&world).await, "alice").await.html.contains(warning));
+}
+
+#[tokio::test]
+async fn a_declined_call_warns_approvers() {
+    let (world, key) = realm().await;
+    edit_policy(&world, |policy| {
+        policy.helpdesk.another_way = true;
+        policy.safeguards.approvers = [ApproverKind::Staff].into();
+    });
+    let mut operator = hilda(&world).await;
+    let (number, _) = create_number(&world, &mut operator).await;
+    pass_method(&world, &key, &number).await.post(STEP, &[("decline-call", "on")]).await;
+    let request = [("reason", "Called back on the desk phone"), ("task-ResetPassword", "on")];
+    send(&world, &mut operator, "alice", &request).await;
+    let page = crate::staff::administrator(&world).await.get("/admin/approvals").await;
+    assert!(page.html.contains("may be an impostor"), "{}", page.html);
 }
 
 #[tokio::test]

@@ -123,6 +123,55 @@ async fn a_spared_passcode_is_reported_and_approvers_see_the_objection() {
     assert!(admin.get("/admin/approvals").await.html.contains("may be the caller"));
 }
 
+async fn obtain_approval(world: &World, operator: &mut Browser) {
+    let request = [
+        ("reason", "Called back on the desk phone"),
+        ("task-AssignPasscode", "on"),
+        ("task-ResetPassword", "on"),
+    ];
+    send(world, operator, "alice", &request).await;
+    let id = world.consensus.state().approvals(world.clock.now()).next().unwrap().request.id.to_string();
+    let mut admin = crate::staff::administrator(world).await;
+    admin.get("/admin/approvals").await;
+    admin.submit("/admin/approvals", &[("id", &id), ("decision", "approve")]).await;
+}
+
+#[tokio::test]
+async fn a_withdrawal_ends_only_an_approval_from_before_the_objection() {
+    const WITHDRAW: &str = "/helpdesk/withdraw-passcode";
+    const WARNING: &str = "before the report is still valid";
+    for has_passcode in [false, true] {
+        let world = realm(HelpdeskPolicy { another_way: true, ..by_factors() });
+        add_app(&world, "alice").await;
+        edit_policy(&world, |policy| policy.safeguards.approvers = [ApproverKind::Staff].into());
+        world.directory.edit("olga", |user| user.groups.push(dn("CN=PQ Helpdesk,DC=example,DC=com")));
+        let alice = |once: &'static str| named(&world, "alice", once);
+        let options = [("length", "10"), ("hours", "1")];
+        let mut operator = hilda(&world).await;
+        obtain_approval(&world, &mut operator).await;
+        if has_passcode {
+            act(&mut operator, "/helpdesk/passcode", &alice("2"), &options).await;
+        }
+        object(&world).await;
+        assert!(is_verified(&mut operator, "alice").await);
+
+        let mut second = signed_in(&world, "n2", "olga", "Olga-0ld-Secret").await;
+        let page = find(&mut second, "alice").await;
+        assert!(page.html.contains(WARNING) && page.html.contains(WITHDRAW), "{}", page.html);
+        assert_eq!(page.html.contains(SPARED), has_passcode);
+        let page = act(&mut second, WITHDRAW, &alice("3"), &[]).await;
+        assert!(page.html.contains("approval is withdrawn") && !page.html.contains(WARNING), "{}", page.html);
+        let page = act(&mut operator, "/helpdesk/reset", &alice("4"), &[("how", "made")]).await;
+        assert_eq!(page.status, StatusCode::FORBIDDEN);
+
+        assert!(!is_verified(&mut operator, "alice").await);
+        obtain_approval(&world, &mut operator).await;
+        act(&mut operator, "/helpdesk/passcode", &alice("5"), &options).await;
+        assert!(act(&mut second, WITHDRAW, &alice("6"), &[]).await.html.contains("passcode is withdrawn"));
+        assert!(is_verified(&mut operator, "alice").await);
+    }
+}
+
 #[tokio::test]
 async fn altered_and_expired_links_lock_nobody() {
     let world = realm(all());
@@ -254,7 +303,7 @@ async fn a_disputed_method_verifies_no_caller() {
     object(&world).await;
     let page = find(&mut browser, "alice").await;
     assert_eq!(offers.map(|offer| page.html.contains(offer)), [false; 2]);
-    assert!(page.html.contains("neither a number nor a suspect method"), "{}", page.html);
+    assert_eq!(page.html.matches("neither a number nor a suspect method").count(), 1, "{}", page.html);
     send(&world, &mut browser, "alice", &[("run", &run), ("code", &next_code(&world, &key))]).await;
     assert!(!is_verified(&mut browser, "alice").await);
 }

@@ -137,3 +137,15 @@ async fn the_offered_tasks_follow_the_directory() {
     });
     assert_eq!(offers(find(&mut browser, "alice").await.html), [false, false, true]);
 }
+
+#[tokio::test]
+async fn a_passcode_for_a_disabled_account_comes_with_a_warning() {
+    for is_disabled in [false, true] {
+        let world = World::raised();
+        configure(&world, all());
+        world.directory.edit("alice", |user| user.record.status.disabled = is_disabled);
+        let fields = named(&world, "alice", "1");
+        let page = act(&mut hilda(&world).await, "/helpdesk/passcode", &fields, &[("length", "10")]).await;
+        assert_eq!(page.html.contains("still cannot log on: Disabled"), is_disabled, "{}", page.html);
+    }
+}

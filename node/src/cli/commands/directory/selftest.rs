@@ -62,12 +62,23 @@ pub(super) async fn run(args: SelftestArgs) -> Result<(), CliError> {
         format_summary(&results)
     })?;
     let Some(first) = results.iter().find(|result| result.outcome == SelfTestOutcome::Failed) else {
-        return Ok(());
+        return ensure_any_passed(&results);
     };
     Err(CliError::failed(format!(
         "the self-test failed, first at `{}`: {}\nIf the access account lacks a right in the OU, `passquorum directory check --ou` names it.",
         escape_controls(&first.check),
         escape_controls(&first.observed)
+    )))
+}
+
+fn ensure_any_passed(results: &[SelfTestResult]) -> Result<(), CliError> {
+    if count_outcome(results, SelfTestOutcome::Passed) > 0 {
+        return Ok(());
+    }
+    let reason = results.first().map_or("no check ran", |result| result.observed.as_str());
+    Err(CliError::failed(format!(
+        "the self-test tested nothing: {}\nAdd a writable server to the connection, or name one with --controller.",
+        escape_controls(reason)
     )))
 }
 
@@ -164,4 +175,24 @@ fn render_anonymized(results: &[SelfTestResult], is_complete: bool) -> String {
         "the test did not run to its end".to_owned()
     });
     join_escaped(&lines) + "\n"
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_selftest_that_skips_every_check_fails_with_the_reason() {
+        let skipped = SelfTestResult {
+            controller: "dc1".to_owned(),
+            check: "set-up".to_owned(),
+            outcome: SelfTestOutcome::Skipped,
+            expected: String::new(),
+            observed: "the controller is read-only".to_owned(),
+        };
+        let passed = SelfTestResult { outcome: SelfTestOutcome::Passed, ..skipped.clone() };
+        ensure_any_passed(&[skipped.clone(), passed]).unwrap();
+        let error = ensure_any_passed(&[skipped]).unwrap_err();
+        assert!(error.message.contains("tested nothing: the controller is read-only"), "{error:?}");
+    }
 }

@@ -51,6 +51,8 @@ async fn assign_passcode(PasscodeArgs { output, user, hours }: &PasscodeArgs) ->
     struct PasscodeResponse {
         user: String,
         passcode: String,
+        #[serde(default)]
+        is_account_disabled: bool,
     }
     let body = json!({ "name": user, "hours": hours });
     let response: Value =
@@ -58,7 +60,10 @@ async fn assign_passcode(PasscodeArgs { output, user, hours }: &PasscodeArgs) ->
     if output.json {
         return print_line(&response.to_string());
     }
-    let PasscodeResponse { user, passcode } = serde_json::from_value(response)?;
+    let PasscodeResponse { user, passcode, is_account_disabled } = serde_json::from_value(response)?;
+    if is_account_disabled {
+        eprint_line("warning: the account is disabled; the user cannot log on until it is enabled");
+    }
     eprint_line(&format!(
         "{} can use this once within {hours} h, under I Have a Passcode:",
         escape_controls(&user)

@@ -3,6 +3,7 @@
 use super::ApplyContext;
 use crate::authentication::credential::Credential;
 use crate::authentication::objection::{NewObjection, Objection};
+use crate::state::approval::{ApprovalEvent, ApprovalStatus};
 use crate::state::audit::AuditEvent;
 use crate::state::outcome::{CommandEffect, CommandOutcome, Rejection};
 use crate::state::{CellKey, RealmState};
@@ -34,6 +35,18 @@ impl RealmState {
         self.passcode(subject, now).is_some()
             && self.objection(subject, now).is_some_and(|objection| objection.is_passcode_earlier)
     }
+
+    /// Whether a request for approval from before the user's objection can still allow a task.
+    #[must_use]
+    pub fn has_spared_approval(&self, subject: KeyedHash, now: Timestamp) -> bool {
+        let earlier = self.objection(subject, now).and_then(|objection| objection.earlier_approval);
+        self.approvals.get(&subject).is_some_and(|approval| {
+            earlier == Some(approval.request.id)
+                && now < approval.until
+                && approval.status != ApprovalStatus::Denied
+                && approval.unused_tasks().next().is_some()
+        })
+    }
 }
 
 impl ApplyContext<'_> {
@@ -50,6 +63,7 @@ impl ApplyContext<'_> {
         // The node that wrote the notice may have a clock that is ahead.
         let at = self.at.max(notified_at);
         let notified_at = earlier.map_or(notified_at, |earlier| earlier.notified_at);
+        let earlier_approval = self.state.approvals.get(&subject).map(|approval| approval.request.id);
         let record = self.state.objections.entry(subject).or_default();
         record.latest = Some(Objection {
             at,
@@ -57,6 +71,7 @@ impl ApplyContext<'_> {
             is_lock_lifted: false,
             disputed_until: at.max(record.approved_task_until),
             is_passcode_earlier: true,
+            earlier_approval,
         });
         let has_approved_task = self.at < record.approved_task_until;
         self.touch(CellKey::Objection(subject));
@@ -73,6 +88,15 @@ impl ApplyContext<'_> {
         }
         self.queue_notices(subject, alerts);
         Ok(CommandEffect::Done)
+    }
+
+    /// The objection itself must not do this, or somebody who reads the mailbox could keep the user out.
+    pub(super) fn withdraw_spared_approval(&mut self, subject: KeyedHash) {
+        if self.state.has_spared_approval(subject, self.at) {
+            self.state.approvals.remove(&subject);
+            self.touch(CellKey::Approval(subject));
+            self.audit(AuditEvent::Approval(ApprovalEvent::Withdrawn), Some(subject));
+        }
     }
 
     fn has_approved_passcode(&self, subject: KeyedHash) -> bool {
