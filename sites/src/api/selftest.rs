@@ -40,12 +40,14 @@ struct SelfTestLine {
 struct StreamingListener {
     sender: mpsc::Sender<SelfTestLine>,
     is_ok: bool,
+    has_passed_check: bool,
 }
 
 #[async_trait]
 impl SelfTestListener for StreamingListener {
     async fn on_result(&mut self, result: SelfTestResult) -> bool {
         let has_failed = result.outcome == SelfTestOutcome::Failed;
+        self.has_passed_check |= result.outcome == SelfTestOutcome::Passed;
         // A client that does not read must not keep the test's users alive.
         let line = SelfTestLine { result: Some(result), done: false };
         let is_sent = self.sender.send_timeout(line, std::time::Duration::from_mins(1)).await.is_ok();
@@ -82,7 +84,7 @@ pub(super) async fn run_self_test(
     Ok(stream_ndjson(|sender| async move {
         let entropy = &*ports.entropy;
         let request = SelfTestRequest { ou, creator: account, password, controllers, profile_size, entropy };
-        let mut listener = StreamingListener { sender, is_ok: true };
+        let mut listener = StreamingListener { sender, is_ok: true, has_passed_check: false };
         let outcome = ports.directories.selftest(id, &request, &mut listener).await;
         if outcome.is_ok() && has_filters {
             let state = ports.consensus.local_state();
@@ -92,7 +94,8 @@ pub(super) async fn run_self_test(
                 listener.on_result(result).await;
             }
         }
-        let end_event = AuditEvent::SelfTestEnded { ok: outcome.is_ok() && listener.is_ok };
+        let end_event =
+            AuditEvent::SelfTestEnded { ok: outcome.is_ok() && listener.is_ok && listener.has_passed_check };
         ports.record_audit(caller.actor, end_event, None, &note).await?;
         outcome?;
         // If this fails, the client is gone.
