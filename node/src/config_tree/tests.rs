@@ -1,5 +1,7 @@
 //! What a tree promises: it reads back as it was written, tells no secret, and names what is wrong with it.
 
+mod reviews;
+
 use super::arbitrary;
 use super::*;
 use passquorum_domain::config::{

@@ -3,8 +3,10 @@
 
 use super::context::AdminContext;
 use super::form::confirm::{self, EditPreview};
-use super::form::edit::{EditOutcome, PageNotice, SubmittedEdit, redirect_saved};
+use super::form::edit::{EditOutcome, FAILED_TEST_REMARK, PageNotice, SubmittedEdit, redirect_saved};
 use super::form::fields::{EditStage, FormReader};
+use super::form::review::changes::ReviewedObject;
+use super::form::review::comparison::compare_configs;
 use crate::extract::CsrfCheckedForm;
 use crate::page_error::PageError;
 use crate::staff::deny_access;
@@ -13,8 +15,9 @@ use askama::Template;
 use axum::extract::Path;
 use axum::response::{IntoResponse, Redirect, Response};
 use http::StatusCode;
-use passquorum_domain::config::{ConfigChange, ConfigProblem, RealmConfig, summarize};
+use passquorum_domain::config::{ConfigChange, ConfigProblem, RealmConfig, UndoError};
 use passquorum_domain::state::RealmState;
+use passquorum_domain::state::audit::Actor;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::Revision;
 use passquorum_sites_engine::configuration::history::{
@@ -46,20 +49,50 @@ struct RevisionRow {
     at: String,
     author: String,
     note: String,
-    changes: String,
-    can_undo: bool,
+    summary: String,
+    /// One sentence for each change.
+    changes: Vec<String>,
 }
 
-impl From<RevisionSummary> for RevisionRow {
-    fn from(entry: RevisionSummary) -> Self {
+impl RevisionRow {
+    fn new(state: &RealmState, entry: &RevisionSummary) -> Self {
+        let stored = state.revision(entry.revision);
+        let versions = state.revision_before(entry.revision).zip(stored);
+        let objects = versions.map(|(before, after)| compare_configs(&before.config, &after.config));
+        let changes: Vec<_> = objects.iter().flatten().flat_map(ReviewedObject::sentences).collect();
+        let summary = match changes.as_slice() {
+            [] if objects.is_none() => "This is the oldest stored configuration.".to_owned(),
+            [] => "Nothing changed.".to_owned(),
+            [only] => format!("{only}."),
+            [first, _] => format!("{first}, with 1 other change."),
+            [first, others @ ..] => format!("{first}, with {} other changes.", others.len()),
+        };
+        let actor = stored.and_then(|stored| stored.origin.as_ref()).map(|origin| &origin.actor);
+        let comment = entry.comment();
         Self {
             revision: entry.revision,
             at: entry.at.map_or_else(|| "not known".to_owned(), text::format_utc),
-            author: entry.who.unwrap_or_else(|| "not known".to_owned()),
-            note: entry.note.unwrap_or_default(),
-            can_undo: entry.changes.as_ref().is_some_and(|changes| !changes.is_empty()),
-            changes: entry.changes.map_or_else(String::new, |changes| summarize(&changes)),
+            author: actor.map_or_else(|| "not known".to_owned(), |actor| author_name(state, actor, comment)),
+            note: comment.or(entry.note.as_deref()).unwrap_or_default().to_owned(),
+            summary,
+            changes,
         }
+    }
+}
+
+/// A revision has only a keyed hash of a person. The Admin site adds their name to the comment.
+fn author_name(state: &RealmState, actor: &Actor, comment: Option<&str>) -> String {
+    match actor {
+        Actor::Administrator(_) | Actor::Helpdesk(_) | Actor::User(_) => comment
+            .and_then(|comment| comment.trim_end_matches(FAILED_TEST_REMARK).rsplit_once(", by "))
+            .map_or("An administrator", |(_, name)| name)
+            .to_owned(),
+        Actor::ApiToken(id) => state
+            .api_token(*id)
+            .map_or_else(|| "An API token".to_owned(), |token| format!("API token {}", token.name)),
+        Actor::LocalOperator(node) => format!("Command line on node {node}"),
+        Actor::Anonymous => "The set-up".to_owned(),
+        Actor::Realm | Actor::JoinToken(_) => "The realm".to_owned(),
     }
 }
 
@@ -69,7 +102,7 @@ pub(super) async fn list_revisions(context: AdminContext) -> Result<Response, Pa
     let current = require_config(&state)?.revision;
     let mut entries = history::list_revisions(&context.app.ports, &state, None, MAX_ROWS);
     entries.retain(|entry| can_view(&context, &state, entry.revision));
-    let rows = entries.into_iter().map(RevisionRow::from).collect();
+    let rows = entries.iter().map(|entry| RevisionRow::new(&state, entry)).collect();
     let notice = PageNotice::after_save(context.saved_revision);
     let page = context.page_layout("History")?;
     let can_revert = context.rights.allows(Permission::Revert, None);
@@ -228,6 +261,13 @@ async fn render_undo_page(
         },
         Err(UndoRevisionError::Restore(error @ RestoreRevisionError::NotStored { .. })) => {
             return Err(error.into());
+        }
+        Err(UndoRevisionError::Conflict { cause: UndoError::ChangedSince(paths), .. }) => {
+            let reason = "A later revision changed the same settings. Undo that revision first, or change the settings on their page.";
+            (
+                RevertPrompt { error: Some(reason.to_owned()), problems: paths, ..prompt },
+                EditPreview::default(),
+            )
         }
         Err(error) => (prompt.with_error(&error, error.problems()), EditPreview::default()),
     };

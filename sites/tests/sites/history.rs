@@ -28,7 +28,8 @@ async fn the_history_names_who_changed_what_and_leads_back_only_after_a_look() {
     let list = browser.get("/admin/history").await;
     for text in [
         "General settings, by Rita Root",
-        "<code>general.organisation</code>",
+        "<td>Rita Root</td>",
+        "<summary>General settings: Name changed from Example Works to &#60;b&#62;Changed&#60;/b&#62;.</summary>",
         "Revision 1 is the current one",
     ] {
         assert!(list.html.contains(text), "{text} is missing in {}", list.html);
@@ -36,6 +37,7 @@ async fn the_history_names_who_changed_what_and_leads_back_only_after_a_look() {
     assert!(
         list.html.contains("href=\"/admin/history/0\"") && !list.html.contains("href=\"/admin/history/1\"")
     );
+    assert!(!list.html.contains("general.organisation"), "{}", list.html);
     let row = |revision: u64| list.html.find(&format!("<th scope=\"row\">{revision}</th>")).unwrap();
     assert!(row(1) < row(0), "the latest comes first");
     let look = browser.get("/admin/history/0").await;
@@ -118,7 +120,11 @@ async fn a_change_that_was_changed_again_is_not_taken_back_alone() {
     rename(&world, "One");
     rename(&world, "Two");
     let look = browser.get("/admin/history/1/undo").await;
-    assert!(look.html.contains("changed again since: general.organisation."), "{}", look.html);
+    assert!(
+        look.html.contains("Affected settings</summary><ul>\n<li>general.organisation</li>"),
+        "{}",
+        look.html
+    );
     assert!(!look.html.contains("Undo revision 1</button>"));
     let refused = browser.submit("/admin/history/1/undo", &[("revision", "2")]).await;
     assert_eq!(refused.status, StatusCode::CONFLICT);

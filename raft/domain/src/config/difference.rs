@@ -91,6 +91,17 @@ pub enum PathPart {
     },
 }
 
+impl FieldDifference {
+    /// The text that stands for a secret.
+    pub const SEALED: &str = "(sealed)";
+
+    /// The text for a value, without secrets. `field` is its path within its object.
+    #[must_use]
+    pub fn format_value(field: &str, value: &Value) -> String {
+        LeafContent::Value(value.clone()).display_value(field)
+    }
+}
+
 impl ObjectDifference {
     /// The full path of a field in the configuration.
     #[must_use]
@@ -244,7 +255,7 @@ impl LeafContent {
     fn display_value(&self, field: &str) -> String {
         match self {
             Self::Value(_) if SEALED_FIELDS.iter().any(|sealed| field.ends_with(sealed)) => {
-                "(sealed)".to_owned()
+                FieldDifference::SEALED.to_owned()
             }
             Self::Value(image) if field.ends_with("looks.logo") || field.ends_with("looks.dark_logo") => {
                 match Logo::deserialize(image) {

@@ -1,5 +1,5 @@
-//! What a change of the configuration means for users, for its review: who can no longer reset, which passwords get shorter, and which
-//! translations no longer fit.
+//! What a change of the configuration means for users, for its review: who can no longer reset, who is invited, which passwords get
+//! shorter, and which translations no longer fit.
 
 use super::attack_paths::review::moves_users;
 use crate::locale::Locales;
@@ -27,6 +27,7 @@ pub async fn describe(ports: &Ports, current: &RealmConfig, next: &RealmConfig) 
             describe_shorter_passwords(before, after)
                 .filter(|_| before.id == after.id || moves_users(current, before, next, after))
         }));
+        warnings.extend(next.policies.iter().find_map(|after| describe_invitations(before, after)));
     }
     if let [Ok(before), Ok(after)] = [current, next].map(serde_json::to_value) {
         collect_outdated_translations(&before, &after, &mut warnings);
@@ -63,9 +64,15 @@ async fn describe_lost_resets(ports: &Ports, current: &RealmConfig, next: &Realm
         .filter_map(|policy| policy.methods.as_ref())
         .any(|list| list.questions_until.is_some());
     let condition = if is_migrating { ", once questions have stopped working" } else { "" };
-    Some(format!(
-        "{lost} fewer {users} can reset their password with what they have registered{condition}: {after} instead of {before}."
-    ))
+    Some(format!("{lost} fewer {users} can reset their password with what they have registered{condition}."))
+}
+
+/// The form turns invitations on by itself when a policy stops offering questions.
+fn describe_invitations(before: &ManagementPolicy, after: &ManagementPolicy) -> Option<String> {
+    let is_turned_on = before.enforcement.registration.is_none() && after.enforcement.registration.is_some();
+    (before.id == after.id && is_turned_on).then(|| {
+        format!("This turns on invitations by email to the unregistered users of the policy {}.", after.name)
+    })
 }
 
 fn describe_shorter_passwords(before: &ManagementPolicy, after: &ManagementPolicy) -> Option<String> {

@@ -34,6 +34,14 @@ pub struct RevisionSummary {
     pub changes: Option<Vec<ObjectDifference>>,
 }
 
+impl RevisionSummary {
+    /// The note without the changed paths. None unless it ends with exactly those: a name could imitate their start.
+    pub fn comment(&self) -> Option<&str> {
+        let paths = format!("changes {}", summarize(self.changes.as_deref()?));
+        Some(self.note.as_deref()?.strip_suffix(paths.as_str())?.trim_end_matches("; "))
+    }
+}
+
 /// Up to `limit` revisions that are newer than `after`, the latest first.
 pub fn list_revisions(
     ports: &Ports,

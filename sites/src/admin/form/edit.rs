@@ -5,7 +5,7 @@
 use super::confirm::EditPreview;
 use super::fields::{EditStage, FormReader, SAVE_ANYWAY_FIELD, find_ineffective_inputs, refill};
 use super::inputs::{FormSection, InputControl, attach_problems, element_id};
-use super::review::ChangeReview;
+use super::review::{ChangeReview, labels};
 use super::{confirm, lockout_warnings};
 use crate::admin::context::AdminContext;
 use crate::page_error::PageError;
@@ -29,6 +29,7 @@ use passquorum_sites_engine::profiles::former_profiles;
 use passquorum_sites_engine::staff::sign_in;
 use std::sync::Arc;
 
+pub(crate) const FAILED_TEST_REMARK: &str = ", despite a failed test";
 pub(crate) const MERGED_MESSAGE: &str = "The configuration has changed since you opened the form. Those changes stay, because they do not conflict with yours.";
 
 pub(crate) fn outcome_from_error(error: EditError) -> Result<EditOutcome, AppError> {
@@ -361,8 +362,9 @@ impl AdminContext {
         if forbidden.is_empty() {
             return Ok(());
         }
-        let names = summarize(&forbidden);
-        let error = deny_access(&self.app, &self.staff, &format!("Change of {names}")).await;
+        let paths = summarize(&forbidden);
+        let names = labels::list_settings(&forbidden);
+        let error = deny_access(&self.app, &self.staff, &format!("Change of {paths}")).await;
         Err(match error.code {
             ErrorCode::Forbidden => error.with_message(format!(
                 "Nothing was changed: your role on this site does not let you change {names}."
@@ -467,7 +469,7 @@ impl AdminContext {
                 edit.notes.iter().cloned().chain(is_merged.then(|| MERGED_MESSAGE.to_owned())).collect();
             return Ok(EditOutcome::Unconfirmed(EditPreview { notes, ..preview }));
         }
-        let remark = if edit.saves_anyway { ", despite a failed test" } else { "" };
+        let remark = if edit.saves_anyway { FAILED_TEST_REMARK } else { "" };
         let note = format!("{note}, by {}{remark}", self.staff.display_name);
         validated
             .commit(ports, self.staff.actor(), &note)

@@ -59,16 +59,19 @@ async fn a_review_has_the_labels_of_the_form_and_says_who_loses_what() {
     let rows = rows(&page);
     for row in [
         "Policy “Everyone”",
-        "Lockout › Lockout duration | 15m | 1h",
-        "Methods › Offered methods: Authenticator app | No | Yes",
-        "Methods › Offered methods: Security questions | Yes | No",
+        "Lockout › Lockout duration | 15 min | 1 hour",
+        "Methods › Offered methods | Security questions | Authenticator app",
+        "Reminders › Invite users to register or to update their questions | No | Yes",
         "Password rules › Length › Minimum length | 10 | 8",
     ] {
         assert!(rows.contains(&row.to_owned()), "{row}: {rows:#?}");
     }
     assert!(!rows.iter().any(|row| row.contains(['[', '_'])), "{rows:#?}");
-    for words in ["2 fewer users can reset", "The minimum length in the policy Everyone falls from 10 to 8."]
-    {
+    for words in [
+        "2 fewer users can reset",
+        "This turns on invitations",
+        "The minimum length in the policy Everyone falls from 10 to 8.",
+    ] {
         assert!(page.html.contains(words), "{words}: {}", page.html);
     }
     let harmless = review(&world, &policy_path(&world), &[("length.min", "14")]).await.html;
@@ -88,7 +91,8 @@ async fn a_whole_policy_is_a_few_rows() {
         rows(&root.submit(&format!("{}/clone", policy_path(&world)), &[("revision", &revision)]).await);
     assert_eq!(rows[0], "Policy “Copy of Everyone” | added");
     assert!(
-        rows[1].starts_with("Workflows | not set | Forgot My Password, ") && rows.len() < 15,
+        rows.iter().any(|row| row.starts_with("Workflows | not set | Forgot My Password, "))
+            && rows.len() < 15,
         "{rows:#?}"
     );
 }

@@ -1,8 +1,6 @@
 //! Turns a path in the configuration into the labels of the forms.
 
-use super::{NO, YES};
-use passquorum_domain::config::{PathPart, RealmConfig};
-use passquorum_domain::policy::methods::ListedMethod;
+use passquorum_domain::config::{ObjectChange, ObjectDifference, PathPart};
 use passquorum_sites_engine::activity;
 use passquorum_sites_engine::configuration::settings::{self, Setting, SettingInput, to_json_fields};
 
@@ -10,13 +8,13 @@ use passquorum_sites_engine::configuration::settings::{self, Setting, SettingInp
 /// and the type of its settings in [`settings::ALL_SECTIONS`]. A member with the label `-` is left out of labels.
 pub const MEMBER_LABELS: &[(&str, &str, &str, &str)] = &[
     ("", "general", "General settings", "General"),
-    ("", "connections", "Domain", "Connection"),
+    ("", "connections", "Domains", "Connection"),
     ("", "endpoint", "-", ""),
     ("", "Ldaps", "-", "Ldaps"),
-    ("passwords", "policies", "Password policy", "PasswordPolicy"),
-    ("", "policies", "Policy", "Policy"),
-    ("", "workflows", "Workflow", ""),
-    ("", "activities", "-", ""),
+    ("passwords", "policies", "Password policies", "PasswordPolicy"),
+    ("", "policies", "Policies", "Policy"),
+    ("", "workflows", "Workflows", ""),
+    ("", "activities", "Steps", ""),
     ("", "connection", "Domain", ""),
     ("", "allowed_ous", "Allowed OUs", ""),
     ("", "denied_ous", "Denied OUs", ""),
@@ -36,7 +34,7 @@ pub const MEMBER_LABELS: &[(&str, &str, &str, &str)] = &[
     ("password_rules", "Dictionary", "", "DictionaryRule"),
     ("password_rules", "Properties", "Details of the user", "PropertiesRule"),
     ("", "passwords", "-", ""),
-    ("", "rules", "-", "PolicyRule"),
+    ("", "rules", "Rules", "PolicyRule"),
     ("", "rule", "-", ""),
     ("", "Dictionary", "", "WordRule"),
     ("", "Properties", "User properties", "AttributeRule"),
@@ -73,27 +71,59 @@ pub const MEMBER_LABELS: &[(&str, &str, &str, &str)] = &[
     ("", "history", "", "HistorySettings"),
     ("", "attempts", "", "AttemptSettings"),
     ("", "languages", "", "LanguageSettings"),
-    ("", "Factor", "-", ""),
+    ("", "Factor", "Method", ""),
+    ("", "privileged", "Privileged users", ""),
+    ("", "authorities", "Trusted CAs", ""),
+    ("", "These", "Selected questions", ""),
+    ("", "except", "Excluded groups", ""),
+    ("", "denied", "Denied groups", ""),
+    ("registration", "days", "Days of the reminders", ""),
+    ("password_expiry", "days", "Days before it expires", ""),
     ("", "around", "Script", ""),
 ];
 
+/// The label of a list, and that of one of its items.
+const ITEM_LABELS: [(&str, &str); 4] = [
+    ("Domains", "Domain"),
+    ("Policies", "Policy"),
+    ("Password policies", "Password policy"),
+    ("Workflows", "Workflow"),
+];
+const MAX_LISTED_SETTINGS: usize = 10;
+
 /// The labels along a path, and the last setting on it.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub(super) struct FieldLabel {
+    /// The labels that lead to the object.
+    headings: Vec<String>,
+    /// The labels within the object.
     parts: Vec<String>,
     settings: Vec<Setting>,
-    setting: Option<Setting>,
-    member: String,
-    /// Whether the path ends at an item of a list, whose value is its name.
-    is_item: bool,
+    pub(super) input: Option<SettingInput>,
+    pub(super) member: String,
+    /// The path within the object, without the keys of items.
+    pub(super) field: String,
 }
 
-pub(super) fn heading(object: &[PathPart]) -> String {
-    FieldLabel::default().follow_path(object).parts.join(" › ")
+/// Names the settings that differ, without their values.
+pub(crate) fn list_settings(differences: &[ObjectDifference]) -> String {
+    let mut names = Vec::new();
+    for object in differences {
+        let label = FieldLabel::default().follow_path(&object.path);
+        if object.change == ObjectChange::Changed {
+            names.extend(object.fields.iter().map(|field| label.follow_path(&field.path).text()));
+        } else {
+            names.push(label.text());
+        }
+    }
+    names.dedup();
+    let rest = if names.len() > MAX_LISTED_SETTINGS { " and more" } else { "" };
+    names.truncate(MAX_LISTED_SETTINGS);
+    names.join("; ") + rest
 }
 
 /// `allowed_groups` and `MailCode` as words.
-fn humanize(name: &str) -> String {
+pub(super) fn humanize(name: &str) -> String {
     let mut words = String::new();
     for character in name.chars() {
         match character {
@@ -117,42 +147,55 @@ pub fn schema_settings(schema: &str) -> Vec<Setting> {
 }
 
 impl FieldLabel {
-    /// Returns none for an id, which no form shows.
-    pub(super) fn for_field(object: &[PathPart], field: &[PathPart]) -> Option<Self> {
-        let parent = Self::default().follow_path(object);
-        let label = Self { parts: Vec::new(), ..parent }.follow_path(field);
-        (label.member != "id").then_some(label)
+    pub(super) fn text(&self) -> String {
+        if self.parts.is_empty() { humanize(&self.member) } else { self.parts.join(" › ") }
     }
 
-    fn follow_path(mut self, path: &[PathPart]) -> Self {
-        for (index, part) in path.iter().enumerate() {
-            match part {
-                PathPart::Member(name) => self.enter_member(name),
-                PathPart::Item { key, label } => {
-                    self.is_item = index + 1 == path.len();
-                    let is_named = key.parse::<usize>().is_err() && !self.is_value();
-                    if let Some(list) = self.parts.last_mut().filter(|_| is_named) {
-                        *list = format!("{list} “{label}”");
-                    } else if is_named {
-                        self.parts.push(format!("“{label}”"));
-                    }
-                }
+    pub(super) fn heading(&self) -> String {
+        [self.headings.as_slice(), self.parts.as_slice()].concat().join(" › ")
+    }
+
+    pub(super) fn last_part(&self) -> String {
+        self.parts.last().cloned().unwrap_or_else(|| humanize(&self.member))
+    }
+
+    fn follow_path(&self, path: &[PathPart]) -> Self {
+        path.iter().fold(self.clone(), |parent, part| match part {
+            PathPart::Member(names) => {
+                names.split('.').fold(parent, |parent, name| parent.enter_member(name))
             }
-        }
-        self
+            PathPart::Item { key, .. } if key.parse::<usize>().is_ok() => parent,
+            PathPart::Item { label, .. } => parent.enter_item(label),
+        })
     }
 
-    /// The last item of an object's path names that object. That of a field's path is a value.
-    fn is_value(&self) -> bool {
-        self.is_item && !["connections", "policies", "workflows"].contains(&self.member.as_str())
+    /// Starts below a heading. Only a policy or another item repeats its heading in those of its parts.
+    pub(super) fn enter_object(&self) -> Self {
+        let headings = Vec::from_iter(self.field.ends_with(']').then(|| self.heading()));
+        Self { headings, parts: Vec::new(), field: String::new(), ..self.clone() }
     }
 
-    fn enter_member(&mut self, name: &str) {
-        let parent = std::mem::replace(&mut self.member, name.to_owned());
+    pub(super) fn enter_item(&self, name: &str) -> Self {
+        let mut item = self.clone();
+        let list = item.parts.pop().unwrap_or_else(|| Self::default().enter_member(&self.member).text());
+        let kind =
+            ITEM_LABELS.iter().find(|(plural, _)| *plural == list).map_or(list.as_str(), |(_, kind)| *kind);
+        item.parts.push(format!("{kind} “{name}”"));
+        item.field.push_str("[]");
+        item
+    }
+
+    /// Enters an item that is named by its kind, such as a step or a rule.
+    pub(super) fn enter_variant(&self, kind: &str) -> Self {
+        Self { parts: self.enter_member(kind).parts, field: format!("{}[]", self.field), ..self.clone() }
+    }
+
+    pub(super) fn enter_member(&self, name: &str) -> Self {
+        let parent = self.member.as_str();
         let setting = self.settings.iter().find(|setting| setting.field == name).copied();
         let member = MEMBER_LABELS
             .iter()
-            .find(|(before, member, ..)| *member == name && ["", &parent].contains(before));
+            .find(|(before, member, ..)| *member == name && ["", parent].contains(before));
         let kinds = if parent == "activities" { activity::kinds().to_vec() } else { Vec::new() };
         let step = kinds.iter().find(|kind| to_json_fields(kind).contains_key(name));
         let label = match (step, setting, member) {
@@ -160,52 +203,29 @@ impl FieldLabel {
             (_, Some(setting), _) => setting.label.to_owned(),
             (.., Some((_, _, label, _))) if !label.is_empty() => (*label).to_owned(),
             // A translation is named by its language tag.
-            _ if ["names", "descriptions", "texts", "labels", "instructions"].contains(&parent.as_str()) => {
+            _ if ["names", "descriptions", "texts", "labels", "instructions", "options"]
+                .contains(&parent) =>
+            {
                 name.to_owned()
             }
             _ => humanize(name),
         };
-        self.parts.extend(Some(label).filter(|label| label != "-"));
-        self.settings = match (step, member) {
+        let mut parts = self.parts.clone();
+        if label != "-" && parts.last() != Some(&label) {
+            parts.push(label);
+        }
+        let settings = match (step, member) {
             (Some(step), _) => [activity::settings(step), &schema_settings(name)].concat(),
             (_, Some((.., schema))) => schema_settings(schema),
             _ => schema_settings(&format!("{name}Rule")),
         };
-        (self.setting, self.is_item) = (setting, name == "Factor");
-    }
-
-    /// The label and the value of a row. Each item of a list has a row that says whether it is there.
-    pub(super) fn format_row(&self, value: &str, config: &RealmConfig) -> (String, String) {
-        let options = match self.setting.map(|setting| setting.input) {
-            Some(SettingInput::Choice(options) | SettingInput::MultiChoice(options)) => options,
-            _ => &[],
-        };
-        let is_method = ["offered", "Factor", "factor", "caller_factors", "second_factors"]
-            .contains(&self.member.as_str());
-        let is_text = matches!(
-            self.setting.map(|setting| setting.input),
-            Some(SettingInput::Line | SettingInput::Paragraphs)
-        );
-        let domain = config
-            .connections
-            .iter()
-            .find(|item| self.member == "connection" && item.id.to_string() == value);
-        let display_value = match (options.iter().find(|option| option.value == value), domain, value.parse())
-        {
-            (Some(option), ..) => option.label.to_owned(),
-            (_, Some(domain), _) => domain.alias.clone(),
-            (.., Ok(ListedMethod::Factor(factor))) if is_method => config.general.factors.label(&factor),
-            (.., Ok(ListedMethod::Questions)) if is_method => "Security questions".to_owned(),
-            (.., Ok(ListedMethod::EmailCode)) if is_method => "Code by email".to_owned(),
-            _ if !is_text && ["true", "{}"].contains(&value) => YES.to_owned(),
-            _ if !is_text && value == "false" => NO.to_owned(),
-            _ => value.to_owned(),
-        };
-        let label = if self.parts.is_empty() { humanize(&self.member) } else { self.parts.join(" › ") };
-        if self.is_item {
-            (format!("{label}: {display_value}"), YES.to_owned())
-        } else {
-            (label, display_value)
+        Self {
+            headings: self.headings.clone(),
+            parts,
+            settings,
+            input: setting.map(|setting| setting.input),
+            member: name.to_owned(),
+            field: if self.field.is_empty() { name.to_owned() } else { format!("{}.{name}", self.field) },
         }
     }
 }
