@@ -23,7 +23,7 @@ pub(crate) const MANUAL_PAGES: &[ManualPage] = &[
     page!("clients", "/admin/directory"),
     page!("concepts"; "diagram-concepts.svg"),
     page!("configuration", "/admin/policies", "/admin/users", "/admin/general", "/admin/history"),
-    page!("connected-systems"),
+    page!("connected-systems", "/admin/passwords/systems"),
     page!("controllers"; "diagram-controller-rules.svg"),
     page!("daily-tasks", "/admin/tasks"),
     page!("data-centres"; "diagram-data-centres.svg"),
@@ -64,7 +64,7 @@ pub(crate) const MANUAL_PAGES: &[ManualPage] = &[
     page!("roles", "/admin/roles", "/admin/tokens"),
     page!("safeguards", "/admin/safeguards"),
     page!("siem", "/admin/webhooks"),
-    page!("staff-sign-in"),
+    page!("staff-sign-in", "/admin/factors/staff", "/admin/factors/passcode"),
     page!("workflows", "/admin/scripts"; "tour-designer.png"),
 ];
 

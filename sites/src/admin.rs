@@ -52,6 +52,7 @@ use passquorum_domain::state::audit::Site;
 use passquorum_sites_engine::app::App;
 use passquorum_sites_engine::configuration::setup::SETUP_PATH as SETUP;
 use passquorum_sites_engine::staff::permission::Permission;
+use passwords::system_list;
 use policy::{policy_list, questions, workflows};
 
 const BRANDING_PATH: &str = "/admin/looks";
@@ -81,13 +82,14 @@ const MENU_SECTIONS: &[MenuSection] = &[
     MenuSection {
         label: "Reporting",
         icon: Icon::CHART,
-        pages: &[(reports::PAGE_PATH, "Reports"), ("/admin/audit", "Audit"), ("/admin/history", "History")],
+        pages: &[(reports::PAGE_PATH, "Reports"), ("/admin/audit", "Audit")],
     },
     MenuSection {
         label: "Connections",
         icon: Icon::PLUG,
         pages: &[
             ("/admin/connections", "Domains"),
+            (passwords::SYSTEMS_PATH, "Connected systems"),
             ("/admin/mail", "Email"),
             ("/admin/webhooks", "Webhooks"),
             ("/admin/directory", "Legacy clients"),
@@ -96,7 +98,12 @@ const MENU_SECTIONS: &[MenuSection] = &[
     MenuSection {
         label: "Access",
         icon: Icon::SHIELD,
-        pages: &[("/admin/roles", "Roles"), (tokens::PAGE_PATH, "Tokens")],
+        pages: &[
+            ("/admin/roles", "Roles"),
+            (factors::STAFF_PATH, "Staff sign-in"),
+            (passcode::PAGE_PATH, "Passcode for staff"),
+            (tokens::PAGE_PATH, "Tokens"),
+        ],
     },
     MenuSection { label: "Cluster", icon: Icon::SERVERS, pages: &[(cluster::PAGE_PATH, "Cluster")] },
     MenuSection {
@@ -107,6 +114,7 @@ const MENU_SECTIONS: &[MenuSection] = &[
             (BRANDING_PATH, "Appearance"),
             (languages::PAGE_PATH, "Languages"),
             ("/admin/tasks", "Tasks"),
+            ("/admin/history", "History"),
         ],
     },
 ];
@@ -266,6 +274,8 @@ pub const ROUTES: &[StaffRoute] = &[
         routing::post(passwords::controllers::submit_form)
     })
     .require_permission(Permission::Administer),
+    StaffRoute::get(passwords::SYSTEMS_PATH, || routing::get(system_list::list_systems))
+        .require_permission(Permission::ViewSettings),
     StaffRoute::get("/admin/passwords/systems/{id}", || routing::get(passwords::systems::show_form))
         .require_permission(Permission::ViewSettings)
         .require_fresh_proof(),
@@ -277,7 +287,7 @@ pub const ROUTES: &[StaffRoute] = &[
     })
     .require_permission(Permission::Administer)
     .require_fresh_proof(),
-    StaffRoute::post("/admin/passwords/check-system", || routing::post(passwords::check_system))
+    StaffRoute::post("/admin/passwords/check-system", || routing::post(system_list::check_system))
         .require_permission(Permission::Administer),
     StaffRoute::get(safeguards::PAGE_PATH, || routing::get(safeguards::show_list))
         .require_permission(Permission::ViewSettings)

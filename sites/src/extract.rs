@@ -11,6 +11,7 @@ pub mod svg;
 pub mod tab;
 
 use crate::extract::computer::ComputerParams;
+use crate::extract::entry_point::EntryPoint;
 use crate::extract::path_prefix::PathPrefix;
 use crate::extract::tab::BrowserTab;
 use crate::page_error::PageError;
@@ -77,6 +78,18 @@ impl RequestContext {
     /// Like [`Self::translate`], for a text that has its own translations.
     pub(crate) fn localize(&self, text: &str, texts: &Translations) -> String {
         self.locale.texts.translate_custom(text, texts)
+    }
+
+    /// The title on the pages of a workflow with this translated name. Both built-in registrations have the title of their tile.
+    pub(crate) fn task_title(&self, name: String) -> String {
+        let texts = &self.locale.texts;
+        let is_registration =
+            ["usual-register", "usual-profile"].into_iter().any(|key| texts.text(key) == name);
+        if is_registration && !EntryPoint::from_path(&self.path).is_logon_screen() {
+            texts.text("home-methods")
+        } else {
+            name
+        }
     }
 
     /// The URL of this page, with only the query parameters for the controller and the task.

@@ -57,6 +57,8 @@ pub(crate) struct PageLayout {
     /// The other pages of that site.
     site_map: Option<&'static SiteMap>,
     shortcuts: Vec<ShortcutLink>,
+    /// The pages that the menu shows only while they are open.
+    unused_pages: Vec<&'static str>,
 }
 
 /// A language that the visitor may choose.
@@ -149,6 +151,7 @@ impl PageLayout {
             rights: AdminRights::default(),
             site_map: None,
             shortcuts: Vec::new(),
+            unused_pages: Vec::new(),
         }
     }
 
@@ -167,14 +170,24 @@ impl PageLayout {
         self
     }
 
+    pub(crate) fn with_unused_pages(self, unused_pages: Vec<&'static str>) -> Self {
+        Self { unused_pages, ..self }
+    }
+
     pub(crate) fn shortcut_groups(&self) -> Vec<&[ShortcutLink]> {
         self.shortcuts.chunk_by(|previous, next| previous.group == next.group).collect()
     }
 
     /// The sections of the menu, each with the pages that the user may open.
-    pub(crate) fn menu(&self) -> Vec<(&'static MenuSection, Vec<(&'static str, &'static str)>)> {
+    pub(crate) fn menu(
+        &self,
+        open_path: &str,
+    ) -> Vec<(&'static MenuSection, Vec<(&'static str, &'static str)>)> {
+        let is_listed = |path: &'static str| {
+            self.can_open(path) && (path == open_path || !self.unused_pages.contains(&path))
+        };
         let permitted_pages = |section: &'static MenuSection| {
-            (section, section.pages.iter().copied().filter(|(path, _)| self.can_open(path)).collect())
+            (section, section.pages.iter().copied().filter(|&(path, _)| is_listed(path)).collect())
         };
         self.site_map.into_iter().flat_map(|site_map| site_map.sections).map(permitted_pages).collect()
     }

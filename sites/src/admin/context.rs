@@ -12,6 +12,7 @@ use passquorum_domain::state::audit::Site;
 use passquorum_domain::state::outcome::Rejection;
 use passquorum_domain::types::ids::Revision;
 use passquorum_sites_engine::app::App;
+use passquorum_sites_engine::configuration::scripts::has_scripts_or_commands;
 use passquorum_sites_engine::error::AppError;
 use passquorum_sites_engine::staff::permission::AdminRights;
 use passquorum_sites_engine::visitor::FormData;
@@ -48,14 +49,22 @@ impl FromRequestParts<App> for AdminContext {
     }
 }
 
+fn unused_pages(config: &RealmConfig) -> Vec<&'static str> {
+    let script_runs = (!has_scripts_or_commands(config)).then_some("/admin/scripts");
+    let legacy_clients = config.general.mirror.is_none().then_some("/admin/directory");
+    script_runs.into_iter().chain(legacy_clients).collect()
+}
+
 impl AdminContext {
     /// The shell of a page.
     pub(super) fn page_layout(&self, title: impl Into<String>) -> Result<PageLayout, AppError> {
         let title: String = title.into();
-        let shortcuts = self.app.ports.local_config().map(|config| shortcuts::links(&config, &self.rights));
+        let config = self.app.ports.local_config();
+        let shortcuts = config.as_deref().map(|config| shortcuts::links(config, &self.rights));
         let page = PageLayout::new(&self.app, &self.request, Site::Admin, title)?;
         Ok(page
             .with_rights(self.rights.clone(), &super::SITE_MAP)
+            .with_unused_pages(config.as_deref().map(unused_pages).unwrap_or_default())
             .with_shortcuts(shortcuts.unwrap_or_default()))
     }
 

@@ -65,6 +65,8 @@ struct DesignerPage {
     is_unsaved: bool,
     dry_run_inputs: Vec<EditInput>,
     palette: Vec<(&'static str, Vec<ActivityDescriptor>)>,
+    /// The activities that ignore the policy's list of methods.
+    older_activities: Vec<ActivityDescriptor>,
     /// Custom activities of other workflows.
     shared_activities: Vec<SharedActivity>,
     items: Vec<ActivityRow>,
@@ -227,11 +229,13 @@ fn render_page(
         path: designer.path(),
         kind: kind_label(draft.kind),
         start_url: (draft.kind == WorkflowKind::Custom).then(|| format!("/self-service/start/{}", draft.id)),
-        section: FormSection::new("", "", general)
-            .with_advanced(|input| !["name", "description", "enabled"].contains(&input.name.as_str())),
+        section: FormSection::new("", "", general).with_advanced(|input| {
+            !["name", "description", "enabled", "hidden"].contains(&input.name.as_str())
+        }),
         is_unsaved: *draft != designer.workflow,
         dry_run_inputs,
-        palette: activity_palette(),
+        palette: activity_palette(&designer.policy),
+        older_activities: list_activities(|activity| is_superseded(activity, &designer.policy)),
         shared_activities: shared.list_copyable(origins),
         items,
         draft_problems,
@@ -239,13 +243,28 @@ fn render_page(
     render_with_status(state.status, &template)
 }
 
-/// The activities that can be added, grouped by purpose.
-fn activity_palette() -> Vec<(&'static str, Vec<ActivityDescriptor>)> {
-    let group = |title, filter: fn(&Activity) -> bool| {
-        (
-            title,
-            activity::kinds().iter().filter(|activity| filter(activity)).map(activity::descriptor).collect(),
+/// Whether the policy's list of methods does the job of this activity.
+fn is_superseded(activity: &Activity, policy: &ManagementPolicy) -> bool {
+    policy.methods.is_some()
+        && matches!(
+            activity,
+            Activity::AuthenticateWithQuestions(_)
+                | Activity::AuthenticateWithMailCode(_)
+                | Activity::AuthenticateWithFactor(_)
+                | Activity::AuthenticationMethods(_)
+                | Activity::RegisterMethods(_)
+                | Activity::EditProfile(_)
         )
+}
+
+fn list_activities(filter: impl Fn(&Activity) -> bool) -> Vec<ActivityDescriptor> {
+    activity::kinds().iter().filter(|activity| filter(activity)).map(activity::descriptor).collect()
+}
+
+/// The activities that can be added, grouped by purpose.
+fn activity_palette(policy: &ManagementPolicy) -> Vec<(&'static str, Vec<ActivityDescriptor>)> {
+    let group = |title, filter: fn(&Activity) -> bool| {
+        (title, list_activities(|activity| filter(activity) && !is_superseded(activity, policy)))
     };
     vec![
         group("Verify the user", Activity::authenticates),

@@ -1,4 +1,4 @@
-//! The page *Factors*: an overview of the settings for factors and for the sign-in of staff, and one form for each part.
+//! The page *Factors*: an overview of the settings for factors, and one form for each part. Staff sign-in is such a form.
 
 mod issuer;
 pub(super) mod passcode;
@@ -31,6 +31,7 @@ use serde::Serialize;
 use std::collections::BTreeMap;
 
 pub(super) const PAGE_PATH: &str = "/admin/factors";
+pub(super) const STAFF_PATH: &str = "/admin/factors/staff";
 
 /// The form for one part of the settings.
 trait FactorSettingsForm: Send + Sync {
@@ -165,7 +166,6 @@ struct FactorsPage<'s> {
     settings: &'s FactorSettings,
     /// The factors that policies can use.
     available: Vec<String>,
-    staff: Vec<String>,
     findings: Vec<Finding>,
     templates: [ProviderTemplate; ProviderTemplate::ALL.len()],
 }
@@ -179,7 +179,6 @@ pub(super) async fn show_overview(context: AdminContext) -> Result<Response, Pag
         notice: PageNotice::after_save(context.saved_revision),
         settings,
         available: settings.available_factors().iter().map(|factor| settings.label(factor)).collect(),
-        staff: staff::describe_sign_in(&config),
         findings: projections::factors::findings(&context.app.ports.consensus.local_state()),
         templates: ProviderTemplate::ALL,
     })
@@ -192,7 +191,7 @@ pub(super) async fn show_form(
 ) -> Result<Response, PageError> {
     let config = context.config().await?;
     let form = find_form(&config.general.factors, &form_id, uri.query())?;
-    form.editor(&config).show(&context, config.revision, PageNotice::None)
+    form.editor(&config).show(&context, config.revision, PageNotice::after_save(context.saved_revision))
 }
 
 fn build_change(config: &RealmConfig, factors: Box<FactorSettings>) -> ConfigChange {
@@ -228,7 +227,8 @@ pub(super) async fn save_form(
     let locate = |problems: Vec<ConfigProblem>| {
         problems.into_iter().map(|problem| reader.locate_problem(problem, &inputs)).collect()
     };
-    editor.save_and_redirect(PAGE_PATH, &context, &reader.fields, edit, locate).await
+    let menu_path = editor.menu_path;
+    editor.save_and_redirect(menu_path, &context, &reader.fields, edit, locate).await
 }
 
 /// Removes a provider or an issuer.

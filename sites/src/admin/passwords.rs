@@ -1,9 +1,9 @@
-//! The page *Passwords*: the password policies in their order, word lists, the domain controllers, connected systems, and
-//! the rules of one user.
+//! The page *Passwords*: the rules in their order, word lists, the domain controllers, and the rules of one user.
 
 pub(super) mod controllers;
 pub(super) mod policy;
 pub mod rule_form;
+pub(super) mod system_list;
 pub(super) mod systems;
 pub(super) mod word_lists;
 
@@ -23,20 +23,17 @@ use passquorum_domain::config::passwords::PasswordSettings;
 use passquorum_domain::config::{ConfigChange, GeneralSettings, RealmConfig};
 use passquorum_domain::directory::{DistinguishedName, LoginName};
 use passquorum_domain::policy::password_policy::{PasswordPolicy, PasswordScope, PolicyMode};
-use passquorum_domain::policy::workflow::Identifier;
 use passquorum_domain::projections::controllers::DomainControllers;
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::AuditEvent;
 use passquorum_domain::state::controllers::EnforcementStatus;
-use passquorum_sites_engine::configuration::connected_systems::{
-    check_connected_system, policies_using, target_name,
-};
 use passquorum_sites_engine::locale::{Message, text};
 use passquorum_sites_engine::passwords::explanation::{RulesExplanation, explain};
 use passquorum_sites_engine::passwords::rule_texts::describe_policy;
 use passquorum_sites_engine::visitor::FormData;
 
 pub(super) const PAGE_PATH: &str = "/admin/passwords";
+pub(super) const SYSTEMS_PATH: &str = "/admin/passwords/systems";
 
 #[derive(Template)]
 #[template(path = "admin/passwords.html")]
@@ -50,23 +47,6 @@ struct PasswordsPage {
     has_windows_domain: bool,
     controllers: Vec<DomainControllers>,
     rules_lookup: Option<RulesLookup>,
-    systems: Vec<SystemRow>,
-    system_lookup: Option<SystemLookup>,
-}
-
-struct SystemRow {
-    name: String,
-    label: String,
-    target: String,
-    policies: String,
-    is_checked: bool,
-}
-
-/// The system and the user that were checked, with the result.
-struct SystemLookup {
-    system: Identifier,
-    user: String,
-    result: Result<String, String>,
 }
 
 struct PasswordPolicyRow {
@@ -118,7 +98,7 @@ fn policy_rows(config: &RealmConfig, state: &RealmState) -> Vec<PasswordPolicyRo
         row(policy, policy::policy_path(policy.id), scope)
     });
     let embedded = config.policies.iter().map(|policy| {
-        let scope = vec![format!("Users whom the management policy {} serves", policy.name)];
+        let scope = vec![format!("Users of the policy {}", policy.name)];
         row(&policy.password_policy(), format!("/admin/policies/{}#f-length", policy.id), scope)
     });
     standalone.chain(embedded).collect()
@@ -138,19 +118,11 @@ async fn render_page(
     context: &AdminContext,
     status: StatusCode,
     rules_lookup: Option<RulesLookup>,
-    system_lookup: Option<SystemLookup>,
 ) -> Result<Response, PageError> {
     let state = context.app.ports.current_state().await?;
     let config = context.config().await?;
     let lists =
         config.general.passwords.word_lists.iter().map(|(name, words)| (name.clone(), words.iter().count()));
-    let systems = config.general.passwords.connected_systems.iter().map(|system| SystemRow {
-        name: system.name.to_string(),
-        label: system.label.clone(),
-        target: target_name(&config, system).to_owned(),
-        policies: policies_using(&config, &system.name).join(", "),
-        is_checked: system_lookup.as_ref().is_some_and(|system_lookup| system_lookup.system == system.name),
-    });
     let overview = PasswordsPage {
         page: context.page_layout("Passwords")?,
         menu_path: PAGE_PATH,
@@ -160,14 +132,12 @@ async fn render_page(
         lists: lists.collect(),
         controllers: DomainControllers::from_state(&state),
         rules_lookup,
-        systems: systems.collect(),
-        system_lookup,
     };
     render_with_status(status, &overview)
 }
 
 pub(super) async fn show_overview(context: AdminContext) -> Result<Response, PageError> {
-    render_page(&context, StatusCode::OK, None, None).await
+    render_page(&context, StatusCode::OK, None).await
 }
 
 /// Shows the rules of one user.
@@ -184,28 +154,8 @@ pub(super) async fn show_user_rules(
         &context,
         status,
         Some(RulesLookup { name: name.chars().take(LoginName::MAX_LEN).collect(), result }),
-        None,
     )
     .await
-}
-
-/// Checks a connected system, and the account of one user in it.
-pub(super) async fn check_system(
-    context: AdminContext,
-    CsrfCheckedForm(form): CsrfCheckedForm,
-) -> Result<Response, PageError> {
-    let config = context.config().await?;
-    let system = systems::find_system(&config, form.text("system").unwrap_or(""))?;
-    let user = form.text("user").unwrap_or("").trim();
-    let (status, result) = match (!user.is_empty()).then(|| LoginName::parse(user)).transpose() {
-        Ok(name) => {
-            (StatusCode::OK, check_connected_system(&context.app, &config, system, name.as_ref()).await?)
-        }
-        Err(error) => (StatusCode::UNPROCESSABLE_ENTITY, Err(format!("User name: {error}."))),
-    };
-    let user = user.chars().take(LoginName::MAX_LEN).collect();
-    render_page(&context, status, None, Some(SystemLookup { system: system.name.clone(), user, result }))
-        .await
 }
 
 /// Proposes to remove what `editor` edits.
@@ -219,11 +169,19 @@ async fn propose_removal(
     let edit = SubmittedEdit::new(&mut fields, change)?;
     let note = format!("Removed: {}", editor.title);
     match context.propose_edit(&edit, &note).await? {
-        EditOutcome::Saved(revision) => Ok(redirect_saved(PAGE_PATH, revision)),
+        EditOutcome::Saved(revision) => Ok(redirect_saved(editor.menu_path, revision)),
         EditOutcome::Back => editor.show(context, context.config().await?.revision, PageNotice::None),
         EditOutcome::Unconfirmed(preview) => {
             let action = format!("{}/remove", editor.action);
-            confirm::render_page(context, PAGE_PATH, &action, &note, edit.base, preview, fields.to_pairs())
+            confirm::render_page(
+                context,
+                editor.menu_path,
+                &action,
+                &note,
+                edit.base,
+                preview,
+                fields.to_pairs(),
+            )
         }
         EditOutcome::Invalid(_) | EditOutcome::Stale(_) => {
             let message = "The configuration changed in the meantime, so nothing was removed.".to_owned();

@@ -44,6 +44,9 @@ const FULL_FORM_FIELD: &str = "lockout.threshold";
 
 pub(super) fn edit_form(policy: &ManagementPolicy, config: &RealmConfig, app: &App) -> EditForm {
     let path = format!("{PAGE_PATH}/{}", policy.id);
+    let questions_link =
+        policy.uses_questions().then(|| (format!("{path}/questions"), "Edit the question list".to_owned()));
+    let workflows_link = (format!("{path}/workflows"), "Design the workflows".to_owned());
     EditForm {
         title: config
             .policy(policy.id)
@@ -55,10 +58,7 @@ pub(super) fn edit_form(policy: &ManagementPolicy, config: &RealmConfig, app: &A
             &TranslationLanguages::from_app(app),
             &MethodsContext::new(&app.ports, config),
         ),
-        related_links: vec![
-            (format!("{path}/questions"), "Edit the question list".to_owned()),
-            (format!("{path}/workflows"), "Design the workflows".to_owned()),
-        ],
+        related_links: questions_link.into_iter().chain([workflows_link]).collect(),
         buttons: vec![(format!("{path}/remove"), "Remove this policy", true)],
         action: path,
     }

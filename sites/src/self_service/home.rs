@@ -1,4 +1,4 @@
-//! The start page. It has three tiles: reset or unlock, change the password, and the user's methods. Workflows that administrators
+//! The start page. It has three tiles: reset the password, change it, and the user's methods. Workflows that administrators
 //! added get tiles too, and the other built-in ones are links below.
 
 use super::call;
@@ -14,7 +14,7 @@ use axum::extract::State;
 use axum::response::Response;
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::safeguards::Location;
-use passquorum_domain::policy::workflow::{Activity, Workflow, WorkflowKind};
+use passquorum_domain::policy::workflow::{Workflow, WorkflowKind};
 use passquorum_domain::state::audit::Site;
 use passquorum_domain::types::ids::WorkflowId;
 use passquorum_sites_engine::locale::MessageKey;
@@ -41,16 +41,13 @@ struct HomePage {
 }
 
 /// The title of a workflow's tile, unless an administrator has named the workflow.
-fn tile_title(workflow: &Workflow, has_locks: bool) -> Option<MessageKey> {
+fn tile_title(workflow: &Workflow) -> Option<MessageKey> {
     let defaults = Workflow::defaults(|| WorkflowId(uuid::Uuid::nil()));
     defaults.iter().find(|built_in| {
         (built_in.kind, &built_in.name, &built_in.names) == (workflow.kind, &workflow.name, &workflow.names)
     })?;
-    let unlocks = |step: &Activity| matches!(step, Activity::ResetPassword(reset) if reset.unlock);
     match workflow.kind {
-        WorkflowKind::ForgotPassword if has_locks && workflow.activities.iter().any(unlocks) => {
-            Some(MessageKey("home-reset"))
-        }
+        WorkflowKind::ForgotPassword => Some(MessageKey("home-reset")),
         WorkflowKind::ManagePasswords => Some(MessageKey("home-change")),
         WorkflowKind::Register | WorkflowKind::ManageProfile => Some(MessageKey("home-methods")),
         _ => None,
@@ -97,7 +94,7 @@ pub(super) async fn show_home(
         let (workflow, slug) = built_in.remove(index);
         let mut task = link(workflow, slug);
         // A logon screen keeps the words of the link that the user has just followed.
-        if let Some(title) = tile_title(workflow, has_locks).filter(|_| !page.is_logon_screen()) {
+        if let Some(title) = tile_title(workflow).filter(|_| !page.is_logon_screen()) {
             task.name = page.t(title.0);
         }
         tiles.push((icon, task));
@@ -107,7 +104,7 @@ pub(super) async fn show_home(
     };
     let is_duplicate = |workflow: &Workflow| {
         workflow.kind == WorkflowKind::ManageProfile
-            && tile_title(workflow, has_locks).is_some()
+            && tile_title(workflow).is_some()
             && policies().all(|policy| steps(policy, workflow.kind) == steps(policy, WorkflowKind::Register))
     };
     let other_tasks = built_in.into_iter().filter(|(workflow, _)| !is_duplicate(workflow));

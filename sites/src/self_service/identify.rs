@@ -94,7 +94,7 @@ async fn build_page(
     let (policy, workflow) = find_offering_policy(&config, task)?;
     let fields = IdentifyFields::from_config(&config, input.domain);
     let csrf = context.fetch_csrf_token(request).await?;
-    let title = request.localize(&workflow.name, &workflow.names);
+    let title = request.task_title(request.localize(&workflow.name, &workflow.names));
     Ok(IdentifyPage {
         page: PageLayout::with_token(&context.app, request, Site::SelfService, title, csrf),
         progress: progress_bar(

@@ -39,7 +39,7 @@ pub(crate) fn render_page(
     preview_bar: PreviewBar,
 ) -> Result<Response, PageError> {
     let plan = plan_steps(&workflow.activities);
-    let name = request.localize(&workflow.name, &workflow.names);
+    let name = request.task_title(request.localize(&workflow.name, &workflow.names));
     let texts = &request.locale.texts;
     let layout = |title: Message| {
         PageLayout::without_forms(app, request, Site::SelfService, title).with_preview(preview_bar)

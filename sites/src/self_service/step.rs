@@ -201,7 +201,7 @@ fn render_step(
     if !context.entry_point.offers(step.run.kind) {
         return Err(AppError::new(ErrorCode::SessionExpired).into());
     }
-    let name = request.translate(&step.run.name);
+    let name = request.task_title(request.translate(&step.run.name));
     let user_name = step.run.user_name.clone();
     let marker = step.run.marker.clone();
     let kind = step.run.kind;

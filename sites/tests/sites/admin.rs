@@ -5,6 +5,7 @@
 mod access_password;
 mod failed_tests;
 mod nodes;
+mod unused_parts;
 
 use crate::browser::Browser;
 use crate::fakes::{CONNECTION, Controller, POLICY, Quorum, World};

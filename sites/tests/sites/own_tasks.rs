@@ -81,6 +81,19 @@ async fn users_can_disable_only_optional_notifications() {
 }
 
 #[tokio::test]
+async fn both_registrations_have_the_title_of_their_tile_until_renamed() {
+    const TITLE: &str = "Set up password recovery";
+    let world = World::raised();
+    let mut browser = Browser::new(world.node("n1"));
+    assert_eq!(browser.get("/self-service/").await.html.matches(TITLE).count(), 1);
+    for task in ["register", "manage-profile"] {
+        assert_eq!(browser.get(&format!("/self-service/start/{task}")).await.heading(), TITLE);
+    }
+    change(&world, |policy| policy.workflows.iter_mut().for_each(|workflow| workflow.name.push_str(" now")));
+    assert_eq!(browser.get("/self-service/start/register").await.heading(), "Register now");
+}
+
+#[tokio::test]
 async fn current_profile_skips_the_edit_step() {
     let world = World::raised();
     let edit = Activity::EditProfile(EditProfile { only_when_out_of_date: true, hooks: None });

@@ -129,7 +129,7 @@ impl Designer {
         browser.keys(search, &format!("{DOWN}{ENTER}")).await.unwrap();
         browser.press("Save").await.unwrap();
         browser.wait_for_text("Lockout (error)").await.unwrap();
-        browser.wait_for_text("Wrong answers are counted").await.unwrap();
+        browser.wait_for_text("Failed attempts are counted").await.unwrap();
         browser.fill("Lockout duration", "2 hours").await.unwrap();
         browser.press("Save").await.unwrap();
         browser.wait_for_text("Denied groups: CN=SSPR-Helpdesk").await.unwrap();

@@ -46,6 +46,12 @@ pub fn disallowed_commands_warning(
     })
 }
 
+/// Whether any workflow of the realm has a script or a command.
+#[must_use]
+pub fn has_scripts_or_commands(config: &RealmConfig) -> bool {
+    !scripts(config).is_empty() || !commands(config).is_empty()
+}
+
 fn commands(config: &RealmConfig) -> BTreeSet<&Identifier> {
     let workflows = config.policies.iter().flat_map(|policy| &policy.workflows);
     let activity_commands = workflows.flat_map(|workflow| &workflow.activities).filter_map(Activity::command);

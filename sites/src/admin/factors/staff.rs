@@ -1,6 +1,6 @@
 //! The form for the sign-in of staff, and the warnings to an administrator who may lock themselves out.
 
-use super::{FactorFormReader, FactorSettingsForm, PAGE_PATH, edit_form};
+use super::{FactorFormReader, FactorSettingsForm, STAFF_PATH, edit_form};
 use crate::admin::form::edit::EditForm;
 use crate::admin::form::groups::{group_inputs, read_groups};
 use crate::admin::form::inputs::FormSection;
@@ -70,7 +70,7 @@ impl FactorSettingsForm for StaffSignInForm {
                 setting_inputs::inputs(FIELD_PREFIX, STAFF_LIMITS, staff),
             ),
         ];
-        edit_form("Staff sign-in", format!("{PAGE_PATH}/staff"), sections)
+        EditForm { menu_path: STAFF_PATH, ..edit_form("Staff sign-in", STAFF_PATH.to_owned(), sections) }
     }
 
     fn read(&self, reader: &mut FactorFormReader, config: &RealmConfig, next: &mut FactorSettings) {
@@ -96,23 +96,4 @@ impl FactorSettingsForm for StaffSignInForm {
             )
         };
     }
-}
-
-/// How staff sign in, in sentences for the overview.
-pub(super) fn describe_sign_in(config: &RealmConfig) -> Vec<String> {
-    let settings = &config.general.factors;
-    let staff = &settings.staff;
-    let password =
-        if staff.single_sign_on_only { "A password, only in the emergency groups" } else { "A password" };
-    let mut methods = vec![password.to_owned()];
-    methods.extend(staff.passkeys.then(|| "a passkey".to_owned()));
-    methods.extend(staff.issuers.iter().filter_map(|name| Some(settings.issuer(name)?.label.clone())));
-    let domains = kerberos_connections(staff).into_iter().filter_map(|id| config.connection(id));
-    methods.extend(domains.map(|connection| format!("Kerberos in {}", connection.alias)));
-    let second = match staff.second_factor_roles.len() {
-        0 => "No role needs a second factor.".to_owned(),
-        1 => "One role needs a second factor.".to_owned(),
-        count => format!("{count} roles need a second factor."),
-    };
-    vec![format!("{}.", methods.join("; ")), second]
 }

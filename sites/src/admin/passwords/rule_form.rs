@@ -122,6 +122,7 @@ pub fn sections(rules: &[PolicyRule], languages: &TranslationLanguages) -> Vec<F
             );
             inputs.push(input.append_hint("One per line, such as 16 = 365."));
         }
+        let basic_count = inputs.len();
         let can_choose = rule.rule.is_controller_enforceable();
         inputs.extend(setting_inputs::inputs(
             &prefix,
@@ -134,6 +135,11 @@ pub fn sections(rules: &[PolicyRule], languages: &TranslationLanguages) -> Vec<F
             settings::CUSTOM_TEXT.label,
             &rule.texts,
         ));
+        if !rule.sites_only && rule.text.is_empty() {
+            for input in inputs.iter_mut().skip(basic_count) {
+                input.is_advanced = true;
+            }
+        }
         let note = if can_choose {
             ""
         } else if matches!(rule.rule, Rule::Common(_)) {

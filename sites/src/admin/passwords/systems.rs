@@ -1,6 +1,6 @@
 //! The form of one connected system. Inputs are named by their paths below the system.
 
-use super::{PAGE_PATH, split_index};
+use super::{SYSTEMS_PATH, split_index};
 use crate::admin::context::AdminContext;
 use crate::admin::form::edit::{EditForm, PageNotice, SubmittedEdit};
 use crate::admin::form::fields::FormReader;
@@ -41,7 +41,7 @@ struct SystemForm {
 impl SystemForm {
     /// The form that the last part of a path stands for.
     fn from_segment(config: &RealmConfig, segment: &str) -> Result<Self, AppError> {
-        let action = format!("{PAGE_PATH}/systems/{segment}");
+        let action = format!("{SYSTEMS_PATH}/{segment}");
         let target = match segment {
             NEW_LDAP => {
                 let default_connection =
@@ -79,14 +79,15 @@ impl SystemForm {
             SystemTarget::Scim(scim) => FormSection::new("SCIM 2.0 service", "", scim_inputs(scim, *is_new)),
         };
         let sections = vec![FormSection::new("Connected system", note, inputs), target];
+        let form = EditForm {
+            menu_path: SYSTEMS_PATH,
+            ..super::edit_form("New connected system", action, sections)
+        };
         if *is_new {
-            return super::edit_form("New connected system", action, sections);
+            return form;
         }
         let buttons = vec![(format!("{action}/remove"), "Remove this connected system", true)];
-        EditForm {
-            buttons,
-            ..super::edit_form(format!("Connected system {}", system.name), action, sections)
-        }
+        EditForm { title: format!("Connected system {}", system.name), buttons, ..form }
     }
 
     fn read_system(
@@ -210,7 +211,7 @@ pub(in crate::admin) async fn submit_form(
     // It is not merged with later revisions: a mix of two versions could pair the URL of one with the token of the other.
     let edit = SubmittedEdit::new(&mut fields, connected_systems::put(&config, system, None))?;
     let locate = |problems: Vec<ConfigProblem>| problems.into_iter().map(locate_problem).collect();
-    form.edit_form(&config).save_and_redirect(PAGE_PATH, &context, &fields, edit, locate).await
+    form.edit_form(&config).save_and_redirect(SYSTEMS_PATH, &context, &fields, edit, locate).await
 }
 
 pub(in crate::admin) async fn delete_system(

@@ -6,6 +6,7 @@ use crate::admin::form::groups::{group_inputs, read_groups};
 use crate::admin::form::inputs::{EditInput, FormSection, InputControl};
 use crate::admin::form::{checkboxes, setting_inputs};
 use passquorum_domain::config::RealmConfig;
+use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::helpdesk::{CallerCheck, CallerVerification, HelpdeskPolicy};
 use passquorum_sites_engine::configuration::settings::helpdesk as settings;
 use uuid::Uuid;
@@ -16,6 +17,13 @@ const DENIED_GROUPS_FIELD: &str = "helpdesk.denied";
 const VERIFICATION_PREFIX: &str = "helpdesk.verification";
 const VERIFICATION_MODE_FIELD: &str = "helpdesk.verification.how";
 const CHARACTERS_FIELD: &str = "helpdesk.verification.characters";
+const QUESTION_FIELDS: [&str; 5] = [
+    "helpdesk.tasks.enforce-update",
+    "helpdesk.verification.from",
+    "helpdesk.verification.questions",
+    VERIFICATION_MODE_FIELD,
+    CHARACTERS_FIELD,
+];
 /// The number of characters that the form proposes.
 const DEFAULT_CHARACTER_COUNT: u32 = 3;
 const VERIFICATION_MODE_OPTIONS: [(&str, &str); 3] = [
@@ -45,7 +53,8 @@ fn caller_check_inputs(check: CallerCheck) -> [EditInput; 2] {
 }
 
 /// The sections with a policy's values: who works there, and what they may do.
-pub(crate) fn sections(helpdesk: &HelpdeskPolicy, config: &RealmConfig) -> [FormSection; 4] {
+pub(crate) fn sections(policy: &ManagementPolicy, config: &RealmConfig) -> Vec<FormSection> {
+    let helpdesk = &policy.helpdesk;
     let verification = helpdesk.verification.unwrap_or(CallerVerification::FORM_DEFAULT);
     let tasks = FormSection::new(
         "What the helpdesk may do",
@@ -71,18 +80,21 @@ pub(crate) fn sections(helpdesk: &HelpdeskPolicy, config: &RealmConfig) -> [Form
     ));
     inputs.extend(setting_inputs::inputs(FIELD_PREFIX, &[settings::MANUAL_VERIFICATION], helpdesk));
     let note = "Members of these groups may help the users of this policy only. Helpdesk operators under Roles may help the users of every policy.";
-    let groups = FormSection::new("Helpdesk", note, group_inputs(GROUPS_FIELD, config, &helpdesk.groups));
+    let groups = FormSection::new("Operators", note, group_inputs(GROUPS_FIELD, config, &helpdesk.groups));
     let note = "Members of these groups may not help the users of this policy, even if they may help all others. If a group in this list no longer exists in its domain, no operator of that domain may help these users.";
     let denied = FormSection::new(
         "Operators who may not help",
         note,
         group_inputs(DENIED_GROUPS_FIELD, config, &helpdesk.denied),
     );
-    [
+    let asks_questions = policy.uses_questions() || verification.questions > 0;
+    let is_unused = |input: &EditInput| !asks_questions && QUESTION_FIELDS.contains(&input.name.as_str());
+    let denied = if helpdesk.denied.is_empty() { denied.collapsible() } else { denied };
+    vec![
         groups.full_role_only(),
         denied.full_role_only(),
-        tasks,
-        FormSection::new("Caller verification", "", inputs).collapsible(),
+        tasks.with_advanced(is_unused),
+        FormSection::new("Caller verification", "", inputs).with_advanced(is_unused).collapsible(),
     ]
 }
 

@@ -131,7 +131,7 @@ pub fn inputs(rules: &[PasswordRule]) -> Vec<EditInput> {
 /// Whether an input belongs to a rule that few realms need and that this policy does not have.
 pub(crate) fn is_rare(input: &EditInput, rules: &[PasswordRule]) -> bool {
     let prefix = input.name.split('.').next().unwrap_or_default();
-    !["length", "complexity", "common", "breached"].contains(&prefix)
+    !["length", "complexity", "common", "breached", "dictionary"].contains(&prefix)
         && rules.iter().all(|rule| rule_prefix(rule) != prefix)
 }
 

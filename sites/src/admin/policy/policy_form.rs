@@ -69,42 +69,49 @@ pub fn sections(
     languages: &TranslationLanguages,
     methods: &MethodsContext,
 ) -> Vec<FormSection> {
-    let rules = FormSection::new(
-        "Password rules",
-        "They apply in addition to the password rules of the domain, unless a policy on the Passwords page applies to the user.",
-        password_form::inputs(&policy.password_rules),
-    );
-    let rules = rules.with_advanced(|input| password_form::is_rare(input, &policy.password_rules));
+    let rules = rules_section(policy, config);
     let email = FormSection::new(
         "Email",
         "Who gets an email when a task has ended. Without a mail server the service sends none.",
         setting_inputs::inputs("notices", settings::NOTIFICATION_SETTINGS, &policy.notices),
     );
     let questions = setting_inputs::inputs("qa", settings::QUESTION_SETTINGS, &policy.qa);
+    let questions = policy.uses_questions().then(|| FormSection::new("Security questions", "", questions));
     let lockout = FormSection::new(
         "Lockout",
-        "Wrong answers are counted across all nodes.",
+        "Failed attempts are counted across all nodes.",
         setting_inputs::inputs("lockout", LOCKOUT_SETTINGS, &policy.lockout),
     );
     let workflows = policy.workflows.iter().map(|workflow| {
         EditInput::checkbox(workflow_field(workflow), &workflow.name, &workflow.description, workflow.enabled)
     });
-    let [operators, denied, tasks, callers] = helpdesk_form::sections(&policy.helpdesk, config);
-    let mut helpdesk = vec![tasks, callers];
+    let mut helpdesk = helpdesk_form::sections(policy, config);
     helpdesk.extend(helpdesk_workflows::sections(&policy.helpdesk.workflows, languages));
     let tabs = [
         ("Users", scope_sections(policy, config)),
         ("Methods", methods_form::sections(policy, config, methods)),
         ("Password rules", std::iter::once(rules).chain(systems_section(policy, config)).collect()),
-        ("Questions", vec![FormSection::new("Security questions", "", questions)]),
+        ("Questions", questions.into_iter().collect()),
         ("Lockout", vec![lockout]),
         ("Workflows", vec![FormSection::new("Workflows", "What users can start.", workflows.collect())]),
         ("Helpdesk", helpdesk),
-        ("Operators", vec![operators, denied]),
         ("Emails", vec![email.full_role_only(), enforcement_form::section(&policy.enforcement, config)]),
     ];
     let tabs = tabs.into_iter();
     tabs.flat_map(|(tab, sections)| sections.into_iter().map(move |section| section.in_tab(tab))).collect()
+}
+
+fn rules_section(policy: &ManagementPolicy, config: &RealmConfig) -> FormSection {
+    let is_replaced = config.is_overridden(&policy.password_policy());
+    let note = if is_replaced {
+        "These rules apply to no user, because a password policy replaces them. Change that policy on the Passwords page."
+    } else if config.general.passwords.policies.is_empty() {
+        "They apply in addition to the password rules of the domain."
+    } else {
+        "They apply in addition to the password rules of the domain, unless a policy on the Passwords page applies to the user."
+    };
+    FormSection::new("Password rules", note, password_form::inputs(&policy.password_rules))
+        .with_advanced(|input| is_replaced || password_form::is_rare(input, &policy.password_rules))
 }
 
 fn system_field(name: &Identifier) -> String {
@@ -172,7 +179,6 @@ pub fn read_policy(
     };
     let workflows = current.workflows.iter().map(read_enabled).collect();
     let mut policy = ManagementPolicy {
-        qa: setting_inputs::read(fields, "qa", settings::QUESTION_SETTINGS, &current.qa),
         workflows,
         password_rules: password_form::read_rules(fields, &current.password_rules),
         lockout: setting_inputs::read(fields, "lockout", LOCKOUT_SETTINGS, &current.lockout),
@@ -182,6 +188,10 @@ pub fn read_policy(
         connected_systems: read_systems(fields, current, config),
         ..read_name_and_scope(fields, current, config)
     };
+    // The form of a policy without questions lacks their settings.
+    if !fields.fields_with_prefix("qa.").is_empty() {
+        policy.qa = setting_inputs::read(fields, "qa", settings::QUESTION_SETTINGS, &current.qa);
+    }
     methods_form::read_into(fields, current, config, &mut policy);
     policy
 }

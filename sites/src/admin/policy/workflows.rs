@@ -39,7 +39,8 @@ struct WorkflowRow {
     name: String,
     description: String,
     kind: &'static str,
-    enabled: bool,
+    /// Where users can start it. `None` if it is off.
+    offered: Option<&'static str>,
     is_custom: bool,
     overrides_methods: bool,
     steps: Vec<&'static str>,
@@ -66,7 +67,7 @@ impl WorkflowRow {
             name: workflow.name.clone(),
             description: workflow.description.clone(),
             kind: kind_label(workflow.kind),
-            enabled: workflow.enabled,
+            offered: workflow.enabled.then_some(if workflow.hidden { "By URL only" } else { "Yes" }),
             is_custom: workflow.kind == WorkflowKind::Custom,
             steps: workflow.activities.iter().map(activity::label).collect(),
         }

@@ -65,9 +65,7 @@ async fn the_start_page_offers_no_unlock_without_locks() {
         *world.directory.lacks_locks.lock().unwrap() = lacks_locks;
         let html = browser.get("/self-service/").await.html;
         assert!(html.contains("start/forgot-password"), "{html}");
-        for offer in ["start/unlock-account", "or unlock my account"] {
-            assert_eq!(html.contains(offer), !lacks_locks, "{offer}: {html}");
-        }
+        assert_eq!(html.contains("start/unlock-account"), !lacks_locks, "{html}");
     }
 }
 

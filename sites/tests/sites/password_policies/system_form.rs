@@ -35,7 +35,7 @@ async fn the_form_keeps_a_token_for_its_url_only_and_removes_a_system() {
     let mut browser = signed_in(&world, "root").await;
     assert_eq!(add_wiki(&mut browser).await, StatusCode::SEE_OTHER);
     assert_eq!(add_wiki(&mut browser).await, StatusCode::UNPROCESSABLE_ENTITY, "the name is taken");
-    assert!(browser.get("/admin/passwords").await.html.contains("No policy uses it"));
+    assert!(browser.get("/admin/passwords/systems").await.html.contains("No policy uses it"));
 
     let mut fields = fields_of(&browser.get(WIKI).await);
     set(&mut fields, "label", "Company wiki");
@@ -46,7 +46,7 @@ async fn the_form_keeps_a_token_for_its_url_only_and_removes_a_system() {
     assert!(page.html.contains("id=\"f-target-scim-token-problem\">no token is stored"), "{}", page.html);
 
     let page = send(&mut browser, &format!("{WIKI}/remove"), &fields).await;
-    assert!(location(&page).starts_with("/admin/passwords?saved"));
+    assert!(location(&page).starts_with("/admin/passwords/systems?saved"));
     assert_eq!(browser.get(WIKI).await.status, StatusCode::NOT_FOUND);
 }
 

@@ -36,12 +36,12 @@ const TASK_OPTIONS: &[SettingOption] = &[
     option_with_hint(
         "unlock-profile",
         "Unlock self-service",
-        "Removes the lock after too many wrong answers.",
+        "Removes the lock after too many failed attempts.",
     ),
     option_with_hint(
         "assign-passcode",
         "Assign a passcode",
-        "With a passcode the user can choose new security questions, and then a new password.",
+        "With a passcode the user can register again, and then choose a new password.",
     ),
     option_with_hint(
         "enforce-update",
@@ -83,7 +83,7 @@ const TASK_OPTIONS: &[SettingOption] = &[
 pub const VERIFICATION_REQUIRED: Setting = setting(
     "verification",
     "Operators must verify the caller first",
-    "The caller answers security questions or uses a factor. Operators then cannot help users who have not registered, unless you allow another way.",
+    "The caller uses a registered method. Operators then cannot help users who have not registered, unless you allow another way.",
     SettingInput::Custom,
 );
 

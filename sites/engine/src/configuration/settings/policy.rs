@@ -218,8 +218,8 @@ pub const QUESTION_SETTINGS: &[Setting] = &[
 /// Whom a policy invites and reminds.
 pub const REGISTRATION_REMINDER: Setting = setting(
     "registration",
-    "Invite users to register or to update their questions",
-    "Sends one invitation to each user who has not registered, or whose questions no longer meet the policy.",
+    "Invite users to register or to update their methods",
+    "Sends one invitation to each user who has not registered, or whose methods no longer meet the policy.",
     SettingInput::Custom,
 );
 pub const EXPIRY_REMINDER: Setting = setting(
