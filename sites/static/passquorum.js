@@ -64,10 +64,6 @@ for (const input of document.querySelectorAll("input[type=password]")) {
   if (!input.closest(".secret")) addReveal(input, false);
 }
 for (const item of document.querySelectorAll("[data-script-only]")) item.hidden = false;
-// Typing into a field selects the option that it belongs to.
-for (const input of document.querySelectorAll("[data-selects]")) {
-  input.addEventListener("input", () => document.getElementById(input.dataset.selects).click());
-}
 document.querySelector("[data-focus]")?.focus();
 
 // Prevent a second submit. Forms that download a file are exempt, since their page stays open.

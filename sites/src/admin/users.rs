@@ -1,9 +1,10 @@
 //! One user, for administrators: whether they can reset their password, and which policy applies and why. Only roles that may read
-//! the audit see the user's methods and history.
+//! the audit see the user's methods and history. Only the full role gets lists of users.
 
 use crate::admin::context::AdminContext;
 use crate::extract::CsrfCheckedForm;
 use crate::page_error::PageError;
+use crate::view::user_search::UserSearch;
 use crate::view::{PageLayout, render_with_status};
 use askama::Template;
 use axum::response::Response;
@@ -11,7 +12,8 @@ use http::StatusCode;
 use passquorum_domain::directory::LoginName;
 use passquorum_sites_engine::helpdesk::history::{self, HistorySubject, UserHistory};
 use passquorum_sites_engine::helpdesk::person_status::DEFAULT_HISTORY_ROWS;
-use passquorum_sites_engine::locale::{Message, text};
+use passquorum_sites_engine::helpdesk::search::{self, SearchDepth, SearchScope};
+use passquorum_sites_engine::locale::{MessageKey, text};
 use passquorum_sites_engine::methods::credentials::{self, CredentialSummary};
 use passquorum_sites_engine::profiles::explanation::{self, ExplainedDecision, PolicyExplanation};
 use passquorum_sites_engine::profiles::reset_verdict::ResetObstacle;
@@ -25,8 +27,8 @@ pub(super) const PAGE_PATH: &str = "/admin/users";
 struct AdminUserPage {
     page: PageLayout,
     menu_path: &'static str,
-    name: String,
-    result: Option<Result<PolicyExplanation, Message>>,
+    search: UserSearch,
+    explanation: Option<PolicyExplanation>,
     records: Option<(Vec<CredentialSummary>, UserHistory)>,
 }
 
@@ -44,27 +46,38 @@ fn remedy_link(
         }
         ResetObstacle::NotOffered => (policy_url("/workflows")?, "Turn on Forgot My Password"),
         ResetObstacle::NoNotification => ("/admin/mail".to_owned(), "Check the email settings"),
-        ResetObstacle::NotRegistered | ResetObstacle::TooFewMethods => {
-            ("/admin/factors/passcode".to_owned(), "Create a passcode")
-        }
-        ResetObstacle::Disabled | ResetObstacle::PasswordManaged | ResetObstacle::Locked => return None,
+        ResetObstacle::NotRegistered
+        | ResetObstacle::TooFewMethods
+        | ResetObstacle::Disabled
+        | ResetObstacle::PasswordManaged
+        | ResetObstacle::Locked => return None,
     })
 }
 
+fn needs_passcode(obstacle: Option<&ResetObstacle>) -> bool {
+    matches!(obstacle, Some(ResetObstacle::NotRegistered | ResetObstacle::TooFewMethods))
+}
+
 impl AdminUserPage {
-    fn empty(context: &AdminContext) -> Result<Self, PageError> {
+    fn new(context: &AdminContext, input: &str) -> Result<Self, PageError> {
+        let mut search = UserSearch::new(PAGE_PATH, input, None);
+        if !context.rights.is_full() {
+            search.label = "User name".into();
+            search.hint =
+                "Enter a full logon name or email address. Your role cannot search by other names.".into();
+        }
         Ok(Self {
-            page: context.page_layout("Users")?,
+            page: context.page_layout("Find a user")?,
             menu_path: PAGE_PATH,
-            name: String::new(),
-            result: None,
+            search,
+            explanation: None,
             records: None,
         })
     }
 }
 
 pub(super) async fn show_search(context: AdminContext) -> Result<Response, PageError> {
-    render_with_status(StatusCode::OK, &AdminUserPage::empty(&context)?)
+    render_with_status(StatusCode::OK, &AdminUserPage::new(&context, "")?)
 }
 
 pub(super) async fn delete_claim(
@@ -84,18 +97,17 @@ pub(super) async fn find_user(
 ) -> Result<Response, PageError> {
     let ports = &context.app.ports;
     let input = form.text("name").unwrap_or("").trim();
-    let mut page = AdminUserPage {
-        name: input.chars().take(LoginName::MAX_LEN).collect(),
-        ..AdminUserPage::empty(&context)?
-    };
-    let Ok(name) = LoginName::parse(input) else {
-        page.result = Some(Err(text::NAME_INVALID.into()));
-        return render_with_status(StatusCode::UNPROCESSABLE_ENTITY, &page);
-    };
-    let explanation = explanation::explain(ports, &name).await?;
-    if let PolicyExplanation::One { account, .. } = &explanation
-        && context.rights.allows(Permission::ViewAudit, None)
+    let depth = SearchDepth::from_form(&form);
+    let mut page = AdminUserPage::new(&context, input)?;
+    if depth == SearchDepth::QuickFirst
+        && let Ok(name) = LoginName::parse(input)
     {
+        page.explanation = Some(explanation::explain(ports, &name).await?);
+    }
+    let Some(PolicyExplanation::One { account, .. }) = &page.explanation else {
+        return render_matches(&context, page, depth).await;
+    };
+    if context.rights.allows(Permission::ViewAudit, None) {
         let subject = account.subject;
         let display_name = account.record.display_name.as_str();
         let events = history::load_for_user(
@@ -106,6 +118,34 @@ pub(super) async fn find_user(
         .await;
         page.records = Some((credentials::list(ports, &ports.consensus.local_state(), subject), events));
     }
-    page.result = Some(Ok(explanation));
+    render_with_status(StatusCode::OK, &page)
+}
+
+/// Answers an input that is not the logon name of exactly one user.
+async fn render_matches(
+    context: &AdminContext,
+    mut page: AdminUserPage,
+    depth: SearchDepth,
+) -> Result<Response, PageError> {
+    let may_list = context.rights.is_full();
+    let results = if may_list {
+        search::list_users(&context.app, &context.staff, SearchScope::AllUsers, &page.search.name, depth)
+            .await?
+    } else {
+        None
+    };
+    if let Some(results) = results {
+        page.search.set_results(results, |_| None);
+    } else if page.explanation.is_none() {
+        let reason = if may_list { MessageKey("find-invalid") } else { text::NAME_INVALID };
+        page.search.error = Some(reason.into());
+        return render_with_status(StatusCode::UNPROCESSABLE_ENTITY, &page);
+    }
+    if matches!(page.explanation, Some(PolicyExplanation::Several)) {
+        page.search.error =
+            Some("More than one user has this name. Use DOMAIN\\name or the user principal name.".into());
+    } else if page.search.users.is_empty() {
+        page.search.error = Some("No user in any domain has this name.".into());
+    }
     render_with_status(StatusCode::OK, &page)
 }

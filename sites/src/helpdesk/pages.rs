@@ -13,6 +13,7 @@ use http::header;
 use passquorum_domain::authentication::passcode::PasscodeText;
 use passquorum_domain::directory::UserRef;
 use passquorum_domain::policy::helpdesk::{HelpdeskTask, HelpdeskWorkflow, MustChangeMode};
+use passquorum_domain::policy::workflow::Factor;
 use passquorum_domain::ports::random_uuid;
 use passquorum_domain::state::audit::Site;
 use passquorum_domain::types::feature_level::FeatureLevel;
@@ -22,7 +23,7 @@ use passquorum_sites_engine::helpdesk::caller::CallerStatus;
 use passquorum_sites_engine::helpdesk::caller_dialogue::CallerPrompt;
 use passquorum_sites_engine::helpdesk::history::{self, HistorySubject, UserHistory};
 use passquorum_sites_engine::helpdesk::outcome::TaskReport;
-use passquorum_sites_engine::helpdesk::person_status::PersonStatus;
+use passquorum_sites_engine::helpdesk::person_status::{MethodOption, PersonStatus};
 use passquorum_sites_engine::helpdesk::workflow::{self, WorkflowOffer};
 use passquorum_sites_engine::helpdesk::{
     intake_form, manual_verification, passcode, person_status, prepared_task, question_verification, reset,
@@ -50,6 +51,13 @@ struct HelpdeskUserPage {
     /// The id of this page's forms. A repeated form does not make its change again.
     form_id: String,
     offline: OfflineFields,
+    submitted_task: Option<HelpdeskTask>,
+}
+
+struct TaskButton {
+    action: &'static str,
+    label: String,
+    is_suggested: bool,
 }
 
 #[derive(Template)]
@@ -72,14 +80,39 @@ impl HelpdeskUserPage {
         self.report.entered.iter().find(|(name, _)| *name == field).map_or("", |(_, value)| value)
     }
 
-    /// Whether a card below the verdict has the task's form.
-    fn is_secondary_task(&self, task: HelpdeskTask) -> bool {
-        self.user.offers(task) && !self.is_primary_task(task)
+    /// The offered tasks that let the user in again and need no input.
+    fn unlock_buttons(&self) -> Vec<TaskButton> {
+        [
+            (HelpdeskTask::EnableAccount, "enable"),
+            (HelpdeskTask::UnlockAccount, "unlock-account"),
+            (HelpdeskTask::UnlockProfile, "unlock"),
+        ]
+        .into_iter()
+        .filter(|(task, _)| self.user.offers(*task))
+        .map(|(task, action)| TaskButton {
+            action,
+            label: self.page.t(text::task_label(task).0),
+            is_suggested: self.user.suggested_task() == Some(task),
+        })
+        .collect()
     }
 
-    /// Whether the task's form stands beside the verdict.
-    fn is_primary_task(&self, task: HelpdeskTask) -> bool {
-        self.user.offers(task) && self.user.suggested_task() == Some(task)
+    /// Whether the task's form is unfolded: it was refused, or it is the likely next step.
+    fn is_open(&self, task: HelpdeskTask) -> bool {
+        if let Some(submitted) = self.submitted_task {
+            return submitted == task && !self.problems.is_empty();
+        }
+        let suggested = self.user.suggested_task().filter(|suggested| self.user.offers(*suggested));
+        self.report.run.is_none() && suggested.unwrap_or(HelpdeskTask::ResetPassword) == task
+    }
+
+    /// The built-in labels speak as the user: "my authenticator app".
+    fn method_label(&self, option: &MethodOption) -> String {
+        match option.method {
+            Factor::App => self.page.t("credential-app"),
+            Factor::RecoveryCode => self.page.t("credential-recovery-codes"),
+            _ => option.label.clone(),
+        }
     }
 
     fn primary_task_refusal(&self) -> Option<(MessageKey, Message)> {
@@ -152,6 +185,8 @@ pub(super) async fn verify_caller(
         return Ok(see_other(&format!("{HOME_PATH}call/{}", user_path::encode(&user.record.user)), None));
     }
     let Some(CallerPrompt { form, run }) = report.prompt.take() else {
+        // The page has its own line about a verified caller.
+        report.notice.take_if(|notice| *notice == Message::from(MessageKey("caller-verified")));
         return render_user_page(&context, user, report).await;
     };
     let back_url = reload_url(&context, &user);
@@ -189,6 +224,7 @@ pub(super) async fn submit_task(
         &context,
         user,
         report,
+        Some(task),
         offline.unwrap_or_default(),
         person_status::DEFAULT_HISTORY_ROWS,
     )
@@ -240,17 +276,19 @@ async fn render_user_page(
         context,
         user,
         report,
+        None,
         OfflineFields::default(),
         person_status::DEFAULT_HISTORY_ROWS,
     )
     .await
 }
 
-/// The same with what the operator typed about a computer, and with this many events.
+/// The same after a task, with what the operator typed about a computer, and with this many events.
 pub(super) async fn render_user_page_with(
     context: &OperatorRequest,
     user: PersonStatus,
     mut report: TaskReport,
+    submitted_task: Option<HelpdeskTask>,
     offline: OfflineFields,
     max_events: usize,
 ) -> Result<Response, PageError> {
@@ -271,8 +309,18 @@ pub(super) async fn render_user_page_with(
     let form_id = random_uuid(&*context.app.ports.entropy).to_string();
     let page = page.with_reload_url(reload_url(context, &user));
     let url = user_url(context, &user.record.user);
-    let template =
-        HelpdeskUserPage { page, report, problems, user, url, history, workflows, form_id, offline };
+    let template = HelpdeskUserPage {
+        page,
+        report,
+        problems,
+        user,
+        url,
+        history,
+        workflows,
+        form_id,
+        offline,
+        submitted_task,
+    };
     let mut response = render_with_status(status, &template)?;
     if let Some((cookie, sealed)) = proof {
         response.headers_mut().append(header::SET_COOKIE, cookies::set_sealed(cookie, sealed));

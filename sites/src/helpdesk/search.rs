@@ -5,6 +5,7 @@ use super::pages::{HOME_PATH, render_user_page_with, user_url};
 use crate::extract::CsrfCheckedForm;
 use crate::extract::computer::OfflineFields;
 use crate::page_error::PageError;
+use crate::view::user_search::UserSearch;
 use crate::view::{PageLayout, render_with_status};
 use askama::Template;
 use axum::extract::Path;
@@ -17,9 +18,9 @@ use passquorum_sites_engine::error::AppError;
 use passquorum_sites_engine::helpdesk::lookup::USER_NOT_FOUND;
 use passquorum_sites_engine::helpdesk::outcome::TaskReport;
 use passquorum_sites_engine::helpdesk::person_status::PersonStatus;
-use passquorum_sites_engine::helpdesk::search::{self, SearchDepth, SearchResult};
+use passquorum_sites_engine::helpdesk::search::{self, SearchDepth, SearchScope};
 use passquorum_sites_engine::helpdesk::{history, person_status, user_path};
-use passquorum_sites_engine::locale::MessageKey;
+use passquorum_sites_engine::locale::{Message, MessageKey};
 
 #[derive(Template)]
 #[template(path = "helpdesk/start.html")]
@@ -27,15 +28,7 @@ struct HelpdeskSearchPage {
     page: PageLayout,
     /// Whether operators approve requests under any policy.
     has_approvals: bool,
-    name: String,
-    /// Why the page shows no user.
-    empty_reason: Option<MessageKey>,
-    /// The users, each with the address of their page if there is one.
-    users: Vec<(SearchResult, Option<String>)>,
-    /// Why a matching user may be missing.
-    incomplete_reason: Option<MessageKey>,
-    /// The words that offer the full search.
-    full_search_label: Option<MessageKey>,
+    search: UserSearch,
 }
 
 impl HelpdeskSearchPage {
@@ -54,11 +47,7 @@ impl HelpdeskSearchPage {
                     .iter()
                     .any(|policy| policy.safeguards.approvers.contains(&ApproverKind::Staff))
             }),
-            name: name.to_owned(),
-            empty_reason,
-            users: Vec::new(),
-            incomplete_reason: None,
-            full_search_label: None,
+            search: UserSearch::new("/helpdesk/find", name, empty_reason.map(Message::from)),
         })
     }
 }
@@ -72,7 +61,7 @@ pub(super) async fn submit_search(
     context: OperatorRequest,
     CsrfCheckedForm(form): CsrfCheckedForm,
 ) -> Result<Response, PageError> {
-    let depth = if form.text("depth") == Some("full") { SearchDepth::Full } else { SearchDepth::QuickFirst };
+    let depth = SearchDepth::from_form(&form);
     let exact = match depth {
         SearchDepth::Full => None,
         SearchDepth::QuickFirst => match context.search(&form).await {
@@ -90,7 +79,9 @@ pub(super) async fn submit_search(
         return render_user(&context, user, max_events).await;
     }
     let input = form.text("name").unwrap_or("");
-    let Some(results) = search::list_users(&context, input, depth).await? else {
+    let Some(results) =
+        search::list_users(&context.app, &context.staff, SearchScope::Helpdesk, input, depth).await?
+    else {
         let page = HelpdeskSearchPage::new(&context, input, Some(MessageKey("find-invalid")))?;
         return render_with_status(StatusCode::UNPROCESSABLE_ENTITY, &page);
     };
@@ -99,16 +90,8 @@ pub(super) async fn submit_search(
     } else {
         (StatusCode::OK, None)
     };
-    let with_url = |result: SearchResult| {
-        let url = user_url(&context, &result.record.user);
-        (result, url)
-    };
-    let page = HelpdeskSearchPage {
-        users: results.users.into_iter().map(with_url).collect(),
-        incomplete_reason: results.incomplete.map(search::IncompleteReason::message_key),
-        full_search_label: results.full_search_label,
-        ..HelpdeskSearchPage::new(&context, input, empty_reason)?
-    };
+    let mut page = HelpdeskSearchPage::new(&context, input, empty_reason)?;
+    page.search.set_results(results, |user| user_url(&context, user));
     render_with_status(status, &page)
 }
 
@@ -130,5 +113,6 @@ async fn render_user(
     user: PersonStatus,
     max_events: usize,
 ) -> Result<Response, PageError> {
-    render_user_page_with(context, user, TaskReport::default(), OfflineFields::default(), max_events).await
+    render_user_page_with(context, user, TaskReport::default(), None, OfflineFields::default(), max_events)
+        .await
 }

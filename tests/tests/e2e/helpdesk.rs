@@ -81,6 +81,12 @@ async fn find_alice(browser: &Browser, site: &str) {
     browser.wait_for_text("Verify the caller").await.unwrap();
 }
 
+async fn assert_needs_no_scrolling(browser: &Browser, css: &str) {
+    let script = format!("return document.querySelector('{css}').getBoundingClientRect().bottom + scrollY");
+    let bottom = browser.execute(&script).await.unwrap().as_f64().unwrap();
+    assert!((1.0..=800.0).contains(&bottom), "{css} ends at {bottom}");
+}
+
 #[tokio::test]
 async fn an_operator_verifies_a_caller_and_helps_while_a_node_dies_between_the_steps() {
     let mut world = World::start().await;
@@ -114,7 +120,7 @@ async fn an_operator_verifies_a_caller_and_helps_while_a_node_dies_between_the_s
     look(&browser, "19-helpdesk-results").await;
     browser.press("Alice Test").await.unwrap();
     browser.wait_for_text("Verify the caller").await.unwrap();
-    let verdict = browser.texts("#verdict").await.unwrap().remove(0);
+    let verdict = browser.texts("#verdict, #actions").await.unwrap().concat();
     for words in [
         "Can reset with security questions",
         "Locked by the domain",
@@ -124,13 +130,14 @@ async fn an_operator_verifies_a_caller_and_helps_while_a_node_dies_between_the_s
     }
     let expiry = browser.texts(".pairs div:has(time) dt").await.unwrap();
     assert_eq!(expiry, ["Password last set", "Password expires"]);
+    assert_needs_no_scrolling(&browser, ".verification .actions button").await;
     picture(&browser, "20-helpdesk-verify").await;
     next_death(&mut world, &mut dead).await;
     let text = browser.text().await.unwrap();
     let prompt = QUESTIONS.iter().position(|question| text.contains(question)).unwrap();
     browser.fill(QUESTIONS[prompt], ANSWERS[prompt]).await.unwrap();
     browser.press("Verify").await.unwrap();
-    browser.wait_for_text("The caller is verified").await.unwrap();
+    browser.wait_for_text("You have verified the caller").await.unwrap();
     picture(&browser, "21-helpdesk-verified").await;
 
     next_death(&mut world, &mut dead).await;
@@ -142,6 +149,7 @@ async fn an_operator_verifies_a_caller_and_helps_while_a_node_dies_between_the_s
     browser.wait_for_text("must choose new questions at the next password reset").await.unwrap();
     next_death(&mut world, &mut dead).await;
     browser.click("#must-change").await.unwrap();
+    assert_needs_no_scrolling(&browser, "#actions [open] .actions button").await;
     browser.press("Set the new password").await.unwrap();
     browser.wait_for_text("The new password is set.").await.unwrap();
     let shown = browser.texts("code.passcode").await.unwrap();
@@ -172,7 +180,7 @@ async fn an_operator_verifies_a_caller_and_helps_while_a_node_dies_between_the_s
     browser.fill(&label, &typed).await.unwrap();
     next_death(&mut world, &mut dead).await;
     browser.press("Verify").await.unwrap();
-    browser.wait_for_text("The caller is verified").await.unwrap();
+    browser.wait_for_text("You have verified the caller").await.unwrap();
 
     verify_by(&mut world, &mut dead, json!("operator-sees")).await;
     find_alice(&browser, &site).await;
@@ -183,7 +191,7 @@ async fn an_operator_verifies_a_caller_and_helps_while_a_node_dies_between_the_s
     picture(&browser, "24-helpdesk-answers").await;
     next_death(&mut world, &mut dead).await;
     browser.press("The caller knows the answers").await.unwrap();
-    browser.wait_for_text("The caller is verified").await.unwrap();
+    browser.wait_for_text("You have verified the caller").await.unwrap();
 
     next_death(&mut world, &mut dead).await;
     browser.press("Open").await.unwrap();

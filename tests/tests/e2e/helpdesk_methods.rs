@@ -73,7 +73,7 @@ async fn an_operator_verifies_callers_by_an_app_and_in_another_way_and_removes_t
     browser.wait_for_text("Find a user").await.unwrap();
     find(&browser, &site, "alice").await;
     look(&browser, "28-helpdesk-ways").await;
-    browser.press("Type a code from my authenticator app").await.unwrap();
+    browser.press("Authenticator app").await.unwrap();
     browser.wait_for_text("Enter the code from your app").await.unwrap();
     browser.fill("Code from the app", "000000").await.unwrap();
     browser.press("Continue").await.unwrap();
@@ -84,7 +84,7 @@ async fn an_operator_verifies_callers_by_an_app_and_in_another_way_and_removes_t
     // The registration may have used up the present time step.
     browser.fill("Code from the app", &app_code(&key, 30)).await.unwrap();
     browser.press("Continue").await.unwrap();
-    browser.wait_for_text("The caller is verified").await.unwrap();
+    browser.wait_for_text("You have verified the caller").await.unwrap();
     look(&browser, "28-helpdesk-methods").await;
     next_death(&mut world, &mut dead).await;
     browser.click("#methods summary").await.unwrap();
@@ -111,7 +111,7 @@ async fn an_operator_verifies_callers_by_an_app_and_in_another_way_and_removes_t
         .await
         .unwrap();
     browser.press("I have verified the caller").await.unwrap();
-    browser.wait_for_text("The caller is verified").await.unwrap();
+    browser.wait_for_text("You have verified the caller").await.unwrap();
 
     browser.stop().await.unwrap();
     balancer.stop().await.unwrap();

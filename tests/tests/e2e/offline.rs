@@ -168,7 +168,7 @@ async fn a_user_far_from_the_network_resets_on_a_phone_and_logs_on_at_the_laptop
         [("revoke", "has revoked offline reset"), ("reinstate", "Response for the computer")]
     {
         world.realm.passquorum(3, &["computers", command, "lap1"]).await.unwrap();
-        helpdesk.wait_for_text("away from the network").await.unwrap();
+        helpdesk.wait_for_text("Reset the password").await.unwrap();
         helpdesk.click("#how-typed").await.unwrap();
         let typed = [
             ("#new", BY_OPERATOR),

@@ -120,8 +120,8 @@ async fn the_link_of_init_leads_to_the_first_reset_and_its_report_though_the_lea
     browser.wait_for_text("What a reset needs").await.unwrap();
     look(&browser, "policy-methods").await;
     browser.click("nav a[href='/admin/users']").await.unwrap();
-    browser.wait_for_text("See whether a user can reset").await.unwrap();
-    send(&browser, &[("User name", "alice")], "Can reset with a passkey").await;
+    browser.wait_for_text("Enter part of a name").await.unwrap();
+    send(&browser, &[("name", "alice")], "Can reset with a passkey").await;
     look(&browser, "admin-user").await;
     let explained = realm.passquorum(other, &["policy", "explain", "bob"]).await.unwrap();
     assert!(explained.trim_end().ends_with("Cannot reset: no method is registered yet"), "{explained}");

@@ -1,20 +1,21 @@
 //! The list of users who match a part of a name, email address, telephone number or department.
 //!
-//! Invariants: the list has only users whom the operator may help; the slow search runs only if the quick one lists nobody, or on request;
+//! Invariants: an operator's list has only users whom they may help; the slow search runs only if the quick one lists nobody, or on request;
 //! a slow domain with an address book is asked only on request;
 //! what an operator of single policies reads does not depend on other users, unless these crowd theirs out of the candidates.
 
 use super::lookup::may_help;
-use super::operator::OperatorContext;
 use super::person_status::logon_name;
-use crate::app::search_index;
 use crate::app::search_index::{SearchHit, SearchIndexCache};
+use crate::app::{App, search_index};
 use crate::error::AppError;
 use crate::locale::MessageKey;
 use crate::ports::Ports;
 use crate::staff::sign_in;
 use crate::users;
 use crate::users::roles::GroupMember;
+use crate::visitor::FormData;
+use crate::visitor::session::StaffSession;
 use futures::future::{join_all, try_join_all};
 use passquorum_domain::config::{DomainConnection, RealmConfig};
 use passquorum_domain::directory::{PersonQuery, UserRecord};
@@ -78,36 +79,64 @@ pub enum SearchDepth {
     Full,
 }
 
-/// Lists the users who match what the operator typed. Returns none if the text is no search.
+impl SearchDepth {
+    pub fn from_form(form: &FormData) -> Self {
+        if form.text("depth") == Some("full") { Self::Full } else { Self::QuickFirst }
+    }
+}
+
+/// Which users a list may contain.
+#[derive(Clone, Copy)]
+pub enum SearchScope {
+    /// Those whom the operator may help.
+    Helpdesk,
+    /// Also those whom no policy serves. Only for administrators with the full role.
+    AllUsers,
+}
+
+/// Lists the users who match the input. Returns none if the text is no search.
 pub async fn list_users(
-    context: &OperatorContext,
+    app: &App,
+    staff: &StaffSession,
+    scope: SearchScope,
     input: &str,
     depth: SearchDepth,
 ) -> Result<Option<SearchResults>, AppError> {
-    let ports = &context.app.ports;
+    let ports = &app.ports;
     let config = ports.current_config().await?;
     let (connections, text) = match input.trim().split_once('\\') {
         Some((domain, text)) => (users::resolve_domain(ports, &config, domain), text),
         None => (config.user_connections().collect(), input),
     };
     let Ok([quick, slow]) = PersonQuery::for_operator(text) else { return Ok(None) };
-    let Some(operator) = sign_in::find_session_member(ports, &config, &context.staff).await? else {
-        return Ok(Some(SearchResults::default()));
+    let operator = match scope {
+        SearchScope::AllUsers => None,
+        SearchScope::Helpdesk => {
+            let Some(member) = sign_in::find_session_member(ports, &config, staff).await? else {
+                return Ok(Some(SearchResults::default()));
+            };
+            Some(member)
+        }
     };
-    let note = format!("{:?}, by {}", text.trim(), context.staff.display_name);
-    ports.record_audit(context.staff.actor(), AuditEvent::PeopleSearched, None, &note).await?;
-    let is_realm_operator = operator.is_in(&config.helpdesk).await?;
-    let indexes = &context.app.search_indexes;
+    let note = format!("{:?}, by {}", text.trim(), staff.display_name);
+    ports.record_audit(staff.actor(), AuditEvent::PeopleSearched, None, &note).await?;
+    let sees_all_policies = match &operator {
+        Some(operator) => operator.is_in(&config.helpdesk).await?,
+        None => true,
+    };
+    let indexes = &app.search_indexes;
     let search = SearchContext {
         ports,
         indexes,
         config: &config,
         operator,
-        is_realm_operator,
+        sees_all_policies,
         failure: OnceLock::new(),
     };
-    let connections: Vec<_> =
-        connections.into_iter().filter(|connection| config.may_serve_users_of(connection)).collect();
+    let connections: Vec<_> = connections
+        .into_iter()
+        .filter(|connection| search.operator.is_none() || config.may_serve_users_of(connection))
+        .collect();
     let is_only_domain = connections.len() == 1;
     let results = search.search_all(connections, [quick, slow], depth).await?;
     match search.failure.into_inner() {
@@ -121,8 +150,9 @@ struct SearchContext<'s> {
     ports: &'s Ports,
     indexes: &'s SearchIndexCache,
     config: &'s RealmConfig,
-    operator: GroupMember,
-    is_realm_operator: bool,
+    /// None for an administrator.
+    operator: Option<GroupMember>,
+    sees_all_policies: bool,
     /// Why a domain was left out.
     failure: OnceLock<DirectoryError>,
 }
@@ -220,9 +250,14 @@ impl<'s> SearchContext<'s> {
         for chunk in candidates.chunks(CONCURRENT_LOOKUPS) {
             let lookups: Vec<_> = chunk.iter().map(|candidate| self.resolve_hit(candidate)).collect();
             for (policy, result) in try_join_all(lookups).await?.into_iter().flatten() {
+                let Some(operator) = &self.operator else {
+                    users.push(result);
+                    continue;
+                };
+                let Some(policy) = policy else { continue };
                 let is_allowed = match allowed.get(&policy.id) {
                     Some(is_allowed) => *is_allowed,
-                    None => may_help(&self.operator, self.is_realm_operator, policy).await?,
+                    None => may_help(operator, self.sees_all_policies, policy).await?,
                 };
                 allowed.insert(policy.id, is_allowed);
                 users.extend(is_allowed.then_some(result));
@@ -236,7 +271,7 @@ impl<'s> SearchContext<'s> {
                 });
             }
         }
-        let incomplete = if self.is_realm_operator {
+        let incomplete = if self.sees_all_policies {
             is_truncated.then_some(IncompleteReason::MoreResults)
         } else {
             Some(IncompleteReason::Undisclosed)
@@ -244,11 +279,11 @@ impl<'s> SearchContext<'s> {
         Ok(SearchResults { users, incomplete, full_search_label: None })
     }
 
-    /// The policy that serves an account, and the account as that policy sees it.
+    /// The policy that serves an account, if any, and the account as that policy sees it.
     async fn resolve_hit(
         &self,
         candidate: &SearchHit,
-    ) -> Result<Option<(&'s ManagementPolicy, SearchResult)>, DirectoryError> {
+    ) -> Result<Option<(Option<&'s ManagementPolicy>, SearchResult)>, DirectoryError> {
         // An address book proposes users of a domain that is down too.
         let read = users::find_by_ref(self.ports, self.config, &candidate.user).await;
         let Ok(Some(matches)) = read.map_err(|error| self.failure.set(error)) else { return Ok(None) };
@@ -257,10 +292,9 @@ impl<'s> SearchContext<'s> {
             Err(error) if error.reason == DirectoryErrorKind::NotFound => None,
             serving => serving?,
         };
-        Ok(serving.map(|(policy, matched)| {
-            let name = logon_name(self.config, &matched.record);
-            let department = candidate.department.clone();
-            (policy, SearchResult { name, department, record: (*matched.record).clone() })
-        }))
+        let (policy, matched) = serving.unzip();
+        let record = UserRecord::clone(&matched.unwrap_or(&matches.first).record);
+        let name = logon_name(self.config, &record);
+        Ok(Some((policy, SearchResult { name, department: candidate.department.clone(), record })))
     }
 }

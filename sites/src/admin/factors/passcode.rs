@@ -33,7 +33,8 @@ fn render_page(
 ) -> Result<Response, PageError> {
     let status =
         if matches!(result, Some(Err(_))) { StatusCode::UNPROCESSABLE_ENTITY } else { StatusCode::OK };
-    let page = context.page_layout("Passcode for staff")?;
+    let title = if matches!(result, Some(Ok(_))) { "Passcode" } else { "Passcode for staff" };
+    let page = context.page_layout(title)?;
     let name = name.chars().take(LoginName::MAX_LEN).collect();
     render_with_status(status, &PasscodePage { page, menu_path: "/admin/factors", name, result })
 }

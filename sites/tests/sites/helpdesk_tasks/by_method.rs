@@ -141,7 +141,7 @@ async fn an_app_code_verifies_a_caller_once_with_each_request_at_another_node() 
         browser.cookies.remove("__Host-pq-verified");
         browser.node = world.node(node);
         let page = send(&world, &mut browser, "alice", &[("run", &run), ("code", &code)]).await;
-        assert!(page.html.contains("The caller is verified."), "{}", page.html);
+        assert!(page.html.contains("You have verified the caller."), "{}", page.html);
     }
     let (record, note) = last_record(&world);
     assert!(matches!((record.event, record.actor), (AuditEvent::CallerVerified { .. }, Actor::Helpdesk(_))));
@@ -164,7 +164,11 @@ async fn a_recovery_code_verifies_a_caller_and_is_used_up() {
     let run = begin(&world, &mut browser, "bob", "recovery-code").await;
     let code = shown(&page, "codes").lines().next().unwrap();
     let page = send(&world, &mut browser, "bob", &[("run", &run), ("code", code)]).await;
-    assert!(page.html.contains("The caller is verified.") && page.html.contains("9 left"), "{}", page.html);
+    assert!(
+        page.html.contains("You have verified the caller.") && page.html.contains("9 left"),
+        "{}",
+        page.html
+    );
 }
 
 #[tokio::test]

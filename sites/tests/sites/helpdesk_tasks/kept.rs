@@ -61,7 +61,7 @@ async fn an_operator_who_sees_an_answer_is_in_the_audit_before_and_says_once_whe
     let fields = named(&world, "alice", "3");
     act(&mut browser, "/helpdesk/answers", &fields, &[]).await;
     let page = act(&mut browser, "/helpdesk/verify", &fields, &yes).await;
-    assert!(page.html.contains("The caller is verified"), "{}", page.html);
+    assert!(page.html.contains("You have verified the caller"), "{}", page.html);
     assert_eq!(world.consensus.state().counter(counter).unwrap().failures, 1, "the first one stands");
     let page = act(&mut browser, "/helpdesk/force-change", &named(&world, "alice", "2"), &[]).await;
     assert_eq!(page.status, StatusCode::OK, "{}", page.html);
@@ -112,7 +112,7 @@ async fn helpdesk_question_is_never_used_for_self_service() {
     assert_eq!(page.status, StatusCode::BAD_REQUEST, "{}", page.html);
     assert!(!page.html.contains("Lindenhof"));
     let page = act(&mut operator, "/helpdesk/verify", &fields, &[("answer-0", "LINDENHOF")]).await;
-    assert!(page.html.contains("The caller is verified"), "{}", page.html);
+    assert!(page.html.contains("You have verified the caller"), "{}", page.html);
 }
 
 #[tokio::test]
@@ -136,7 +136,7 @@ async fn partial_answer_check_hides_the_answer() {
     assert!(page.html.contains("You have 3 attempts left."), "the whole answer is not what was asked for");
     assert!(!page.html.contains(answer), "{}", page.html);
     let page = act(&mut browser, "/helpdesk/verify", &fields, &[("answer-0", &typed.to_uppercase())]).await;
-    assert!(page.html.contains("The caller is verified"), "{}", page.html);
+    assert!(page.html.contains("You have verified the caller"), "{}", page.html);
 }
 
 #[tokio::test]

@@ -41,7 +41,7 @@ async fn tasks_require_verification_per_operator_and_caller() {
     browser.node = world.node("n2");
     let page = act(&mut browser, "/helpdesk/verify", &named(&world, "alice", "1"), &right).await;
     assert!(
-        page.html.contains("The caller is verified") && page.html.contains("/helpdesk/reset"),
+        page.html.contains("You have verified the caller") && page.html.contains("/helpdesk/reset"),
         "{}",
         page.html
     );
@@ -115,7 +115,7 @@ async fn a_right_answer_to_an_operator_forgives_no_guess_at_the_others() {
         act(&mut browser, "/helpdesk/verify", &fields, &[("answer-0", "somewhere else")]).await;
     }
     let page = act(&mut browser, "/helpdesk/verify", &fields, &answers(&questions)).await;
-    assert!(page.html.contains("The caller is verified"), "{}", page.html);
+    assert!(page.html.contains("You have verified the caller"), "{}", page.html);
     let state = world.consensus.state();
     let right = state.audit().rev().find(|record| record.event == AuditEvent::AttemptSucceeded).unwrap();
     let counter = AttemptTarget::User(right.subject.unwrap());

@@ -14,6 +14,10 @@ fn verdict(page: &Page) -> &str {
     between(page, "id=\"verdict\"", "</section>")
 }
 
+fn actions(page: &Page) -> &str {
+    between(page, "id=\"actions\"", "</section>")
+}
+
 async fn look_up(browser: &mut Browser, name: &str) -> Page {
     browser.get("/admin/users").await;
     browser.submit("/admin/users", &[("name", name)]).await
@@ -75,26 +79,70 @@ async fn both_sites_give_the_verdict_that_a_reset_then_bears_out() {
 }
 
 #[tokio::test]
-async fn the_task_that_fits_stands_beside_the_verdict_or_the_reason_why_it_cannot() {
+async fn the_page_follows_the_call() {
+    let world = world(PolicyPreset::Standard);
+    add_app(&world, &mut alice(&world).await, 0).await;
+    let mut operator = hilda(&world).await;
+    assert!(find(&mut operator, "alice").await.html.contains(">Authenticator app</button>"));
+    let reason = [("reason", "Called back at her desk")];
+    let page = act(&mut operator, "/helpdesk/verify", &named(&world, "alice", "1"), &reason).await;
+    let parts =
+        ["id=\"verdict\"", "You have verified", " open><summary>Reset the password", "id=\"methods\""];
+    assert!(parts.map(|part| page.html.find(part).expect(part)).is_sorted(), "{}", page.html);
+    assert!(!page.html.contains("The caller is verified"));
+}
+
+#[tokio::test]
+async fn only_a_refused_task_stays_unfolded() {
+    let world = world(PolicyPreset::Standard);
+    edit_policy(&world, |policy| policy.helpdesk.verification = None);
+    let mut operator = hilda(&world).await;
+    let typed = [("how", "typed"), ("new", "Tide lamp cork 7"), ("confirm", "Tide lamp cork 8")];
+    let page = act(&mut operator, "/helpdesk/reset", &named(&world, "alice", "1"), &typed).await;
+    assert!(actions(&page).contains(" open><summary>Reset the password"), "{}", page.html);
+    let page = act(&mut operator, "/helpdesk/reset", &named(&world, "alice", "2"), &[("how", "made")]).await;
+    assert!(!actions(&page).contains(" open>"), "{}", page.html);
+}
+
+#[tokio::test]
+async fn only_the_full_role_lists_users_and_creates_passcodes() {
+    let world = world(PolicyPreset::Standard);
+    give(&world, "bob", AdminRole::ReadOnly);
+    for (mut browser, is_full) in
+        [(administrator(&world).await, true), (signed_in(&world, "bob").await, false)]
+    {
+        // No policy serves Olga.
+        for account in ["alice", "olga"] {
+            let display_name = world.directory.user(account).record.display_name;
+            let page = look_up(&mut browser, &display_name).await;
+            assert_eq!(page.html.contains(&format!("EXAMPLE\\{account}")), is_full, "{}", page.html);
+        }
+        let page = look_up(&mut browser, "alice").await;
+        assert_eq!(actions(&page).contains("name=\"name\" value=\"alice\""), is_full, "{}", page.html);
+    }
+}
+
+#[tokio::test]
+async fn the_actions_offer_the_suggested_task_or_explain_its_refusal() {
     let world = world(PolicyPreset::Standard);
     let mut helpdesk = hilda(&world).await;
     let page = find(&mut helpdesk, "alice").await;
     assert!(verdict(&page).contains("no method is registered yet"), "{}", verdict(&page));
-    assert!(verdict(&page).contains("Assign a passcode:</strong> Verify the caller first."));
+    assert!(actions(&page).contains("Assign a passcode:</strong> Verify the caller first."));
 
     world.directory.edit("alice", |user| user.record.status.locked = true);
     edit_policy(&world, |policy| policy.helpdesk.verification = None);
     let page = find(&mut helpdesk, "alice").await;
     assert!(
         verdict(&page).contains("Locked by the domain")
-            && verdict(&page).contains("/helpdesk/unlock-account")
+            && actions(&page).contains("/helpdesk/unlock-account")
     );
     assert_eq!(page.html.matches("/helpdesk/unlock-account").count(), 1);
     assert!(!page.html.contains("badge good"), "{}", page.html);
 
     edit_policy(&world, |policy| policy.helpdesk.tasks = [HelpdeskTask::AssignPasscode].into());
     let page = find(&mut helpdesk, "alice").await;
-    assert!(verdict(&page).contains("Unlock the account:</strong> The policy of this user does not allow"));
+    assert!(actions(&page).contains("Unlock the account:</strong> The policy of this user does not allow"));
     assert!(between(&page, "id=\"not-allowed\"", "</section>").contains("<li>Reset the password</li>"));
 }
 
