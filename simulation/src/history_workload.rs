@@ -150,6 +150,7 @@ impl HistoryWorkload {
         let all = HistoryFilter {
             from: Timestamp(0),
             until: Timestamp(u64::MAX),
+            after: None,
             events: Vec::new(),
             person: None,
         };

@@ -164,8 +164,13 @@ async fn read(store: &dyn HistoryStore, filter: HistoryFilter) -> Result<u64> {
 }
 
 async fn measure(store: &dyn HistoryStore, keys: &HistoryKeys) -> Result<()> {
-    let all =
-        || HistoryFilter { from: Timestamp(0), until: Timestamp(u64::MAX), events: Vec::new(), person: None };
+    let all = || HistoryFilter {
+        from: Timestamp(0),
+        until: Timestamp(u64::MAX),
+        after: None,
+        events: Vec::new(),
+        person: None,
+    };
     timed("read all", read(store, all())).await?;
     timed("read the last 30 days", read(store, HistoryFilter { from: END.minus(Span::days(30)), ..all() }))
         .await?;

@@ -50,6 +50,7 @@ pub fn history_messages(data: &[u8]) {
             let filter = HistoryFilter {
                 from: Timestamp(0),
                 until: Timestamp(u64::MAX),
+                after: None,
                 events: Vec::new(),
                 person: None,
             };

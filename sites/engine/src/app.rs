@@ -17,6 +17,7 @@ use domain_lockouts::DomainLockouts;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::types::language::Language;
 use passquorum_factors::oauth::AccessTokenCache;
+use passquorum_reports::DayCounter;
 use script_runs::ScriptRuns;
 use search_index::SearchIndexCache;
 use server_health::ServerHealth;
@@ -48,6 +49,7 @@ pub struct AppInner {
     locales: Arc<Mutex<(Weak<RealmConfig>, Locales)>>,
     /// Held while this node takes a census for a page.
     pub census: Arc<tokio::sync::Mutex<()>>,
+    pub day_counter: Arc<tokio::sync::Mutex<DayCounter>>,
 }
 
 impl Deref for App {
@@ -72,6 +74,7 @@ impl App {
             hasher,
             discoveries,
             provider_tokens: AccessTokenCache::default(),
+            day_counter: Arc::default(),
             visitor_addresses: VisitorAddresses::default(),
             script_runs,
             radius_health,

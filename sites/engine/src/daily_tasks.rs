@@ -9,10 +9,12 @@ mod leavers;
 mod overview;
 mod password_age;
 mod reminders;
+mod report_reminders;
 mod reports;
 mod statistics;
 
 pub use overview::{TaskOverview, request_run};
+pub use report_reminders::{remind_users, reminder_task};
 
 use crate::error::AppError;
 use crate::offline::management;
@@ -30,8 +32,9 @@ use passquorum_domain::state::daily_task::{
 };
 use passquorum_domain::types::document::JsonDocument;
 use passquorum_domain::types::error_code::ErrorCode;
+use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::{ConnectionId, KeyedHash};
-use reminders::{ReminderCandidate, ReminderOutcome};
+use reminders::{CandidateList, ReminderCandidate, ReminderOutcome};
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::sync::{Mutex, watch};
@@ -255,9 +258,13 @@ impl LeaderRun<'_> {
     /// Continues from the place of the run until all due users are handled or the spell is over.
     async fn send_reminders(&self, connection: ConnectionId, run: &TaskRun) -> Result<(), AppError> {
         let ports = &self.tasks.ports;
-        let candidates = reminders::list_candidates(ports, self.task, connection, run).await?;
+        let CandidateList { candidates, too_new } =
+            reminders::list_candidates(ports, self.task, connection, run).await?;
+        if too_new > 0 && run.too_new.is_none() && ports.has_level(FeatureLevel::NINTH) {
+            self.commit(TaskStep::Skip { run: self.run, too_new }).await?;
+        }
         let outcomes = candidates.into_iter().map(|candidate: ReminderCandidate| async move {
-            let outcome = reminders::check_user(ports, self.task, connection, &run.plan, &candidate).await;
+            let outcome = reminders::check_user(ports, self.task, connection, run, &candidate).await;
             (candidate.subject, outcome)
         });
         let mut outcomes = stream::iter(outcomes).buffered(CONCURRENT_USERS);

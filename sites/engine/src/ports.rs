@@ -72,6 +72,8 @@ pub struct SiteSettings {
     pub locales: Locales,
     /// Proxies whose `X-Forwarded-For` the node trusts.
     pub trusted_proxies: Vec<IpNetwork>,
+    /// Whether `site.certificate` is set.
+    pub has_site_certificate: bool,
     /// How many requests of one source are answered at the same time. All clients behind an untrusted proxy are one source.
     pub requests_per_source: usize,
     /// Where answers are hashed.
@@ -131,6 +133,7 @@ impl SiteSettings {
             node_name: node_name.into(),
             locales: Locales::built_in(),
             trusted_proxies: Vec::new(),
+            has_site_certificate: false,
             requests_per_source: 512,
             hashing: HashingMode::threads(),
             answer_cost: HashCost::STANDARD,

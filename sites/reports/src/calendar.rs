@@ -85,7 +85,8 @@ impl Calendar {
     }
 
     /// The first instant of a period, and the first after it.
-    pub(crate) fn bounds(self, period: DateRange) -> std::ops::Range<Timestamp> {
+    #[must_use]
+    pub fn bounds(self, period: DateRange) -> std::ops::Range<Timestamp> {
         let start = |day: Day| self.zone.to_utc(Timestamp(day.0.saturating_mul(MILLIS_PER_DAY)));
         start(period.first)..start(period.last.plus(1))
     }

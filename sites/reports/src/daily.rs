@@ -1,17 +1,29 @@
 //! The numbers of the dashboard. They name no user.
 
 use crate::calendar::{Calendar, DateRange, Day};
-use crate::scan::scan_completed;
-use passquorum_domain::ports::history::{History, HistoryEntry, HistoryError, HistoryFilter};
-use passquorum_domain::state::audit::Actor;
+use passquorum_domain::ports::history::{History, HistoryEntry, HistoryError, HistoryFilter, HistoryOffset};
 use passquorum_domain::state::audit::EventOutcome::{Failure, Success, Unknown};
+use passquorum_domain::state::audit::{Actor, ChainHash};
+use passquorum_domain::types::time::Timestamp;
 use std::collections::BTreeMap;
-use std::ops::ControlFlow;
+
+const PAGE_SIZE: usize = 5_000;
+const COUNTED_EVENTS: [&str; 7] = [
+    "password.reset",
+    "password.change",
+    "account.unlock",
+    "attempt.unlock",
+    "attempt.check",
+    "attempt.last",
+    "mail.send",
+];
 
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct DayCount {
     /// Passwords that were reset or changed.
     pub passwords: u64,
+    /// Whether a user reset their own password.
+    pub has_user_reset: bool,
     pub unlocks: u64,
     /// Wrong attempts, and changes that the directory refused or did not confirm.
     pub failures: u64,
@@ -21,7 +33,11 @@ pub struct DayCount {
 impl DayCount {
     fn add(&mut self, entry: &HistoryEntry) {
         match (entry.event.as_str(), entry.outcome) {
-            ("password.reset" | "password.change", Success) => self.passwords += 1,
+            ("password.reset" | "password.change", Success) => {
+                self.passwords += 1;
+                self.has_user_reset |=
+                    entry.event == "password.reset" && matches!(entry.actor, Actor::User(_));
+            }
             // A bulk task would dwarf what users and operators do.
             _ if matches!(entry.actor, Actor::Administrator(_)) => {}
             ("account.unlock" | "attempt.unlock", Success) => self.unlocks += 1,
@@ -32,28 +48,73 @@ impl DayCount {
     }
 }
 
-/// The numbers of each day of a period, also of days without any.
-pub async fn count_by_day(
-    history: &dyn History,
+/// Keeps the numbers between calls, so that each call reads only the entries that are new.
+#[derive(Default)]
+pub struct DayCounter(Option<CountCheckpoint>);
+
+struct CountCheckpoint {
     calendar: Calendar,
-    period: DateRange,
-) -> Result<BTreeMap<Day, DayCount>, HistoryError> {
-    let events = vec![
-        "password.reset",
-        "password.change",
-        "account.unlock",
-        "attempt.unlock",
-        "attempt.check",
-        "attempt.last",
-        "mail.send",
-    ];
-    let bounds = calendar.bounds(period);
-    let filter = HistoryFilter { from: bounds.start, until: bounds.end, events, person: None };
-    let mut days: BTreeMap<_, _> = period.days().map(|day| (day, DayCount::default())).collect();
-    let visit = |entry: &HistoryEntry| {
-        days.entry(calendar.day(entry.at)).or_default().add(entry);
-        ControlFlow::Continue(())
-    };
-    scan_completed(history, &filter, visit).await?;
-    Ok(days)
+    first_day: Day,
+    /// The place of the latest entry that was seen.
+    offset: HistoryOffset,
+    hash: ChainHash,
+    days: BTreeMap<Day, DayCount>,
+}
+
+impl DayCounter {
+    /// The numbers of each day of a period, also of days without any.
+    pub async fn count(
+        &mut self,
+        history: &dyn History,
+        calendar: Calendar,
+        period: DateRange,
+    ) -> Result<BTreeMap<Day, DayCount>, HistoryError> {
+        self.0 = self.next_checkpoint(history, calendar, period).await?;
+        let count = |day: Day| self.0.as_ref().and_then(|checkpoint| checkpoint.days.get(&day).copied());
+        Ok(period.days().map(|day| (day, count(day).unwrap_or_default())).collect())
+    }
+
+    async fn next_checkpoint(
+        &self,
+        history: &dyn History,
+        calendar: Calendar,
+        period: DateRange,
+    ) -> Result<Option<CountCheckpoint>, HistoryError> {
+        // The filter has no end, so that an entry from a clock that is ahead is counted when its day comes.
+        let mut filter = HistoryFilter {
+            from: calendar.bounds(period).start,
+            until: Timestamp(u64::MAX),
+            events: Vec::new(),
+            person: None,
+            after: None,
+        };
+        let Some((offset, latest)) = history.read_entries(&filter, None, 1).await?.pop() else {
+            return Ok(None);
+        };
+        let mut days = BTreeMap::new();
+        let previous =
+            self.0.as_ref().filter(|old| old.calendar == calendar && old.first_day <= period.first);
+        if let Some(previous) = previous {
+            // Places change when a store is filled again or another one is used.
+            let found = history.read_entries(&filter, Some(next_offset(previous.offset)), 1).await?.pop();
+            if found.is_some_and(|(offset, entry)| offset == previous.offset && entry.hash == previous.hash) {
+                filter.after = Some(previous.offset);
+                days = previous.days.clone().split_off(&period.first);
+            }
+        }
+        filter.events = COUNTED_EVENTS.to_vec();
+        let mut before = Some(next_offset(offset));
+        while before.is_some() {
+            let page = history.read_entries(&filter, before, PAGE_SIZE).await?;
+            for (_, entry) in &page {
+                days.entry(calendar.day(entry.at)).or_default().add(entry);
+            }
+            before = page.get(PAGE_SIZE - 1).map(|(offset, _)| *offset);
+        }
+        Ok(Some(CountCheckpoint { calendar, first_day: period.first, offset, hash: latest.hash, days }))
+    }
+}
+
+fn next_offset(offset: HistoryOffset) -> HistoryOffset {
+    HistoryOffset(offset.0.saturating_add(1))
 }

@@ -91,6 +91,7 @@ impl<'a> UserList<'a> {
         HistoryFilter {
             from: bounds.start,
             until: bounds.end,
+            after: None,
             events: events.to_vec(),
             person: self.query.person,
         }

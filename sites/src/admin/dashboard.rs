@@ -3,6 +3,7 @@
 mod advice;
 mod backups;
 mod chart;
+mod rollout;
 
 use super::cluster;
 use super::context::AdminContext;
@@ -14,13 +15,16 @@ use axum::response::Response;
 use chart::{ColumnChart, UserShare};
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::ports::history::HistoryError;
+use passquorum_domain::projections::findings::Severity;
 use passquorum_domain::state::daily_task::UserStatistics;
 use passquorum_domain::state::outcome::Rejection;
 use passquorum_reports::{Calendar, DateRange, Day, DayCount};
 use passquorum_sites_engine::configuration::notices;
 use passquorum_sites_engine::locale::Texts;
 use passquorum_sites_engine::methods::credentials;
+use rollout::RolloutChecklist;
 use std::collections::BTreeMap;
+use std::sync::Arc;
 use std::time::Duration;
 
 const CHART_DAYS: u16 = 30;
@@ -35,6 +39,8 @@ struct DashboardPage {
     /// The served users and the allowance, if there are more users than it covers.
     over_allowance: Option<(u64, u64)>,
     advice: Vec<DashboardAdvice>,
+    /// Only for the full role, which can take its steps.
+    checklist: Option<RolloutChecklist>,
     view: cluster::ClusterOverview,
     /// None for an administrator who may see only some policies.
     stats: Option<DashboardStats>,
@@ -61,6 +67,10 @@ struct UsageStats {
 }
 
 impl UsageStats {
+    fn is_empty(&self) -> bool {
+        self.charts.iter().all(|chart| chart.total() == 0)
+    }
+
     fn password_count(&self) -> u64 {
         self.days.values().map(|day| day.passwords).sum()
     }
@@ -91,21 +101,27 @@ pub(super) async fn show_dashboard(context: AdminContext) -> Result<Response, Pa
     let served = state.statistics().map(UserStatistics::served_users);
     let over_allowance =
         served.zip(config.general.reports.allowance).filter(|(served, allowance)| served > allowance);
-    render(&DashboardPage {
-        page,
-        menu_path: "/admin/",
-        over_allowance,
-        advice,
-        view: cluster::build_overview(&context),
-        stats,
-    })
+    let view = cluster::build_overview(&context);
+    let checklist = stats.as_ref().filter(|_| context.rights.is_full()).map(|stats| {
+        let has_user_reset =
+            stats.usage.as_ref().is_ok_and(|usage| usage.days.values().any(|day| day.has_user_reset));
+        let is_rolled_out = stats.users.as_ref().is_some_and(|users| users.registered.percent > 50);
+        let has_error = view.findings.iter().any(|(_, _, finding)| finding.severity == Severity::Bad);
+        let mut checklist = RolloutChecklist::new(&context.app, &state, config, has_user_reset);
+        checklist.is_open &= !is_rolled_out && !has_error;
+        checklist
+    });
+    render(&DashboardPage { page, menu_path: "/admin/", over_allowance, advice, checklist, view, stats })
 }
 
 async fn load_usage_stats(context: &AdminContext, config: &RealmConfig) -> Result<UsageStats, HistoryError> {
-    let history = &*context.app.ports.history;
+    let history = Arc::clone(&context.app.ports.history);
     let calendar = Calendar::from_config(config);
     let period = DateRange::ending_on(calendar.day(context.app.ports.now()), CHART_DAYS);
-    let days = passquorum_reports::count_by_day(history, calendar, period).await?;
+    let mut counter = Arc::clone(&context.app.day_counter).lock_owned().await;
+    // The task outlives a timeout, so that the next visit finds a long first count done.
+    let task = tokio::spawn(async move { counter.count(&*history, calendar, period).await });
+    let days = task.await.map_err(|error| HistoryError(error.to_string()))??;
     let chart = |title, number: fn(&DayCount) -> u64| {
         ColumnChart::new(title, days.iter().map(|(day, count)| (*day, number(count))).collect(), None)
     };

@@ -72,7 +72,10 @@ pub(super) async fn list_tasks(
 ) -> Result<Response, PageError> {
     let state = context.app.ports.current_state().await?;
     let config = context.config().await?;
-    let notice = match query.requested {
+    let notice = match query.requested.as_deref() {
+        Some("reminders") => {
+            PageNotice::Success("The emails are being sent. Reload this page to see the result.".to_owned())
+        }
         Some(_) => PageNotice::Success(
             "The task starts within a minute or two. If it is already running, it starts after that run."
                 .to_owned(),

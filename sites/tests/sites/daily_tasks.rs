@@ -4,6 +4,7 @@
 
 mod credentials;
 mod password_age;
+mod report_reminders;
 
 use crate::browser::register;
 use crate::fakes::{CONNECTION, Controller, Quorum, World};

@@ -1,9 +1,10 @@
 //! The first page of the Admin site: its numbers, its advice, and the allowance of users.
 
+use crate::browser::{ANSWERS, Browser, STEP, start};
 use crate::daily_tasks::leader;
 use crate::fakes::{Controller, Quorum, World};
 use crate::notify::enable_email;
-use crate::reports::{busy_day, configure};
+use crate::reports::{busy_day, configure, reset_at};
 use crate::roles::{realm, signed_in};
 use crate::staff::administrator;
 use passquorum_domain::config::{ConfigChange, RealmConfig};
@@ -150,4 +151,42 @@ async fn a_policy_administrator_sees_outages_but_no_settings() {
         page.contains("bind-refused") && !page.contains("mail-failing") && !page.contains("data 52e"),
         "{page}"
     );
+}
+
+fn is_ticked(page: &str, step: &str) -> bool {
+    assert!(page.contains(&format!("<strong>{step}</strong>")), "{page}");
+    page.contains(&format!("Done</span> <div><strong>{step}</strong>"))
+}
+
+#[tokio::test]
+async fn the_checklist_ticks_itself_off() {
+    let before = first_page(&World::raised()).await;
+    assert!(before.contains("<details open>") && !before.contains("class=\"charts\""), "{before}");
+    let world = busy_day().await;
+    enable_email(&world, NoticeRecipients::default());
+    configure(&world, |general| general.branding.phone = "4357".to_owned());
+    let after = first_page(&world).await;
+    for step in ["Email", "Helpdesk phone number", "Test user"] {
+        assert!(!is_ticked(&before, step) && is_ticked(&after, step), "{step}");
+    }
+    assert!(!is_ticked(&after, "Backups") && !is_ticked(&after, "Invitations"));
+}
+
+#[tokio::test]
+async fn the_dashboard_reads_each_entry_once_until_the_store_changes() {
+    let passwords = |count: u8| format!(">{count}</strong> in the last 30 days");
+    let world = busy_day().await;
+    let reset = reset_at(&world, world.ports().now(), "");
+    world.history.older.lock().unwrap().push(reset);
+    let mut root = administrator(&world).await;
+    assert!(root.get("/admin/").await.html.contains(&passwords(2)));
+    // A second reading of this entry would lower the count.
+    world.history.older.lock().unwrap()[0].event = "other".to_owned();
+    let mut alice = Browser::new(world.node("n1"));
+    start(&mut alice, "forgot-password", "alice").await;
+    alice.post(STEP, &ANSWERS).await;
+    alice.post(STEP, &[("new", "Marble-Lantern-8"), ("confirm", "Marble-Lantern-8")]).await;
+    assert!(root.get("/admin/").await.html.contains(&passwords(3)));
+    world.history.older.lock().unwrap().clear();
+    assert!(root.get("/admin/").await.html.contains(&passwords(2)));
 }

@@ -173,6 +173,7 @@ impl SqliteTables<'_> {
              AND (?5 = '[]' OR event IN (SELECT value FROM json_each(?5))) ORDER BY place DESC LIMIT ?7"
         );
         let events = serde_json::Value::from(filter.events.clone()).to_string();
+        let first = filter.after.map_or(first, |after| first.max(to_i64(after.0).saturating_add(1)));
         let last = last.min(before - 1);
         let person = filter.person.map(KeyedHash::to_hex);
         self.select_entries(&clauses, params![first, last, from, until, events, person, to_i64(limit)])

@@ -190,6 +190,7 @@ pub(super) async fn query_entries(
     let clauses = "WHERE place BETWEEN $1 AND $2 AND time >= $3 AND time < $4
         AND (cardinality($5::text[]) = 0 OR event = ANY($5))
         AND ($6::text IS NULL OR subject = $6 OR actor_id = $6) ORDER BY place DESC LIMIT $7";
+    let first = filter.after.map_or(first, |after| first.max(to_i64(after.0).saturating_add(1)));
     let last = last.min(before - 1);
     let person = filter.person.map(KeyedHash::to_hex);
     select_entries(

@@ -55,7 +55,13 @@ pub(crate) async fn append(store: &dyn HistoryStore, entries: Vec<HistoryEntry>)
 }
 
 fn everything() -> HistoryFilter {
-    HistoryFilter { from: Timestamp(0), until: Timestamp(u64::MAX), events: Vec::new(), person: None }
+    HistoryFilter {
+        from: Timestamp(0),
+        until: Timestamp(u64::MAX),
+        after: None,
+        events: Vec::new(),
+        person: None,
+    }
 }
 
 /// Oldest first, read in pages of four.
@@ -103,6 +109,8 @@ pub(crate) async fn run(bench: &impl Bench) {
 async fn entries_come_back_by_period_event_and_person(bench: &impl Bench) {
     let store = filled(bench, entries(1..=30)).await;
     assert_eq!(all(&*store).await, entries(1..=30));
+    let after = store.read(&everything(), None, 7).await.unwrap().last().map(|(offset, _)| *offset);
+    assert_eq!(selected(&*store, &HistoryFilter { after, ..everything() }).await, entries(25..=30));
     let period = HistoryFilter { from: at(6), until: at(19), ..everything() };
     assert_eq!(selected(&*store, &period).await, entries(6..=18));
     let resets = HistoryFilter { events: vec!["password.reset", "other"], ..period };

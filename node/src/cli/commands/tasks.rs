@@ -36,6 +36,7 @@ struct ListedTaskRun {
     failed: u64,
     #[serde(rename = "trouble")]
     error_code: Option<String>,
+    note: Option<String>,
 }
 
 #[derive(Deserialize)]
@@ -118,7 +119,8 @@ fn format_run(run: &ListedTaskRun) -> String {
         (None, Some(code)) => format!("waiting ({code}), started {}", utc::format(run.started_at)),
         (None, None) => format!("running since {}", utc::format(run.started_at)),
     };
-    format!("{status}: {people} users, {without_address} without an email address, {failed} failed")
+    let note = run.note.as_ref().map(|note| format!(". {}", escape_controls(note))).unwrap_or_default();
+    format!("{status}: {people} users, {without_address} without an email address, {failed} failed{note}")
 }
 
 async fn request_run(args: &RunTaskArgs) -> Result<(), CliError> {

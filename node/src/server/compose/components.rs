@@ -144,6 +144,7 @@ impl NodeComponents<'_> {
         settings.locales = self.locales.clone();
         settings.trusted_proxies = self.config.trusted_proxies.clone();
         settings.requests_per_source = self.config.site_connections.per_source;
+        settings.has_site_certificate = self.config.site_certificate.is_some();
         settings.manual = self.env.manual;
         settings
     }

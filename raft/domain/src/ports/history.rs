@@ -49,6 +49,8 @@ pub struct HistoryFilter {
     pub events: Vec<&'static str>,
     /// Only entries with this user as subject or actor.
     pub person: Option<KeyedHash>,
+    /// Only entries after this place. The store does not visit earlier ones.
+    pub after: Option<HistoryOffset>,
 }
 
 /// A user as the directory showed them at a census.

@@ -8,6 +8,10 @@
 //! it does no harm if another node believes that it leads. What the state holds for a task does not grow with the
 //! number of users.
 
+mod selection;
+
+pub use selection::ReminderSelection;
+
 use crate::authentication::credential::CredentialKind;
 use crate::config::RealmConfig;
 use crate::config::schedule::TaskKind;
@@ -159,6 +163,12 @@ pub struct TaskRun {
     #[serde(rename = "trouble")]
     pub last_error: Option<String>,
     pub ended_at: Option<Timestamp>,
+    /// The run writes to these users, whether they are due or not.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub selection: Option<ReminderSelection>,
+    /// How many accounts were younger than [`TaskPlan::MIN_ACCOUNT_AGE`], if any.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub too_new: Option<u64>,
 }
 
 impl TaskRun {
@@ -171,12 +181,14 @@ impl TaskRun {
             counted: TaskCount::default(),
             last_error: None,
             ended_at: None,
+            selection: None,
+            too_new: None,
         }
     }
 }
 
 /// What a run covers. It stays the same for the whole run, whichever node leads.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
 pub struct TaskPlan {
     /// Counts the runs of the task from 1.
     pub number: u64,
@@ -349,6 +361,10 @@ pub enum TaskStep {
         /// The result of the statistics task; `None` for other tasks.
         statistics: Option<JsonDocument<UserStatistics>>,
     },
+    /// A run for selected users starts; refused if the last run has not ended.
+    Remind(JsonDocument<ReminderSelection>),
+    /// The run leaves this many new accounts to a later one.
+    Skip { run: u64, too_new: u64 },
 }
 
 /// How a run advances.

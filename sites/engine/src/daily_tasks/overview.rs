@@ -8,7 +8,7 @@ use passquorum_domain::config::{DomainConnection, RealmConfig};
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::Action;
-use passquorum_domain::state::daily_task::{DailyTask, TaskCount, TaskStep};
+use passquorum_domain::state::daily_task::{DailyTask, TaskCount, TaskRun, TaskStep};
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::{ConnectionId, PolicyId};
 use passquorum_domain::types::time::Timestamp;
@@ -30,6 +30,9 @@ pub struct TaskView {
     /// Whether it needs a mail server.
     #[serde(skip)]
     pub sends_email: bool,
+    /// False if it is listed only for its last run.
+    #[serde(skip)]
+    pub is_configured: bool,
     /// The alias of its domain.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub domain: Option<String>,
@@ -54,6 +57,9 @@ pub struct RunView {
     /// The code of the error that stops the run now.
     #[serde(rename = "trouble", skip_serializing_if = "Option::is_none")]
     pub error_code: Option<String>,
+    /// Why the run skipped users or did nothing.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub note: Option<String>,
 }
 
 #[derive(Serialize)]
@@ -84,8 +90,8 @@ impl TaskOverview {
             .tasks()
             .map(|(task, _)| task)
             .filter(|task| task.connection().is_none_or(|id| alias(id).is_some()));
-        let tasks: BTreeSet<DailyTask> =
-            DailyTask::for_config(config).into_iter().chain(recorded_tasks).collect();
+        let configured = DailyTask::for_config(config);
+        let tasks: BTreeSet<DailyTask> = configured.iter().copied().chain(recorded_tasks).collect();
         let view = |task: DailyTask| {
             let record = state.task(task);
             let run = record.and_then(|record| record.run.as_ref()).map(|run| RunView {
@@ -94,12 +100,14 @@ impl TaskOverview {
                 ended_at: run.ended_at,
                 counts: run.counted,
                 error_code: run.last_error.clone(),
+                note: explain_run(task.kind(), run),
             });
             let is_requested = record.is_some_and(|record| record.requested_at.is_some());
             let sends_email = task.sends_email();
             let domain = task.connection().and_then(alias);
             let next = state.next_run(task, now);
-            TaskView { task: task.kind(), sends_email, domain, is_requested, next, run }
+            let is_configured = configured.contains(&task);
+            TaskView { task: task.kind(), sends_email, is_configured, domain, is_requested, next, run }
         };
         let statistics = state.statistics().map(|stats| StatisticsView {
             counted_at: stats.counted_at,
@@ -133,6 +141,35 @@ impl TaskOverview {
             statistics,
         }
     }
+}
+
+fn explain_run(kind: TaskKind, run: &TaskRun) -> Option<String> {
+    if let Some(count) = run.too_new {
+        return Some(format!("{count} skipped: too new. Accounts under an hour old wait for a later run."));
+    }
+    if run.ended_at.is_none() || run.counted.people > 0 {
+        return None;
+    }
+    let reason = match kind {
+        _ if run.counted.failed > 0 => "Some users could not be processed. Run passquorum doctor --check.",
+        _ if run.counted.without_address > 0 => {
+            "The users who were due have no email address in the directory."
+        }
+        _ if run.selection.is_some() => {
+            "The users of the report no longer need this email, are excluded from it or have turned it off."
+        }
+        TaskKind::Registration => {
+            "Nobody was due. Unregistered users are invited once, and reminded only on the days in their policy."
+        }
+        TaskKind::PasswordExpiry => {
+            "Nobody was due. Users are reminded only on the days in their policy, once for each."
+        }
+        TaskKind::Statistics => "No users were found. Check the connections and the scopes of the policies.",
+        TaskKind::Leavers => "No user who has left had anything to remove.",
+        TaskKind::PasswordAge => "No password had to be expired under an enforced maximum age.",
+        TaskKind::Reports => "The reports had no recipient or no mail server.",
+    };
+    Some(reason.to_owned())
 }
 
 /// Requests a run of the tasks with this name now, for one domain or for all. Returns the number of these tasks.

@@ -18,9 +18,7 @@ use passquorum_domain::email::{EmailTemplate, QueuedEmail};
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::enforcement::ReminderRule;
 use passquorum_domain::ports::{DirectoryError, DirectoryErrorKind, UserFilter};
-use passquorum_domain::state::daily_task::{
-    DailyTask, ProfileGap, ProfileNoticeKind, TaskEmail, TaskPlan, TaskRun,
-};
+use passquorum_domain::state::daily_task::{DailyTask, ProfileGap, ProfileNoticeKind, TaskEmail, TaskRun};
 use passquorum_domain::types::ids::{ConnectionId, KeyedHash};
 use passquorum_domain::types::time::Timestamp;
 
@@ -34,6 +32,12 @@ pub(super) struct ReminderCandidate {
     at: Timestamp,
     /// Whether a password policy can let the password expire too.
     can_age: bool,
+}
+
+pub(super) struct CandidateList {
+    pub(super) candidates: Vec<ReminderCandidate>,
+    /// The accounts that are left to a later run.
+    pub(super) too_new: u64,
 }
 
 /// The result of looking at one user.
@@ -63,23 +67,27 @@ pub(super) async fn list_candidates(
     task: DailyTask,
     connection: ConnectionId,
     run: &TaskRun,
-) -> Result<Vec<ReminderCandidate>, AppError> {
+) -> Result<CandidateList, AppError> {
     let config = ports.current_config().await?;
     let directory = ports.directories.open(connection).await?;
     let with_expiry = matches!(task, DailyTask::PasswordExpiry(_));
     let mut pages = directory.list_users(&UserFilter { with_expiry, ..UserFilter::default() }).await?;
     let mut candidates = Vec::new();
+    let mut too_new = 0;
     while let Some(page) = pages.next_page().await? {
-        for ListedUser { user, created, password_expires, password_set, .. } in page {
+        for ListedUser { user, dn, created, password_expires, password_set, .. } in page {
             // An account without a creation date counts as old.
             let at = if with_expiry { password_expires } else { Some(created.unwrap_or_default()) };
             let policy_expiries =
                 password_set.into_iter().flat_map(|set_at| age::possible_expiries(&config, set_at));
-            if !at.into_iter().chain(policy_expiries).any(|at| may_be_due(&config, task, &run.plan, at)) {
+            if !at.into_iter().chain(policy_expiries).any(|at| may_be_due(&config, task, run, at)) {
+                too_new += u64::from(!with_expiry && created > Some(run.plan.until));
                 continue;
             }
             let subject = users::subject(ports, &user)?;
-            if Some(subject) > run.cursor {
+            let is_selected =
+                run.selection.as_ref().is_none_or(|selection| selection.may_include(subject, &dn));
+            if is_selected && Some(subject) > run.cursor {
                 candidates.push(ReminderCandidate {
                     subject,
                     guid: user.guid,
@@ -92,11 +100,15 @@ pub(super) async fn list_candidates(
     candidates.sort_unstable_by_key(|candidate| candidate.subject);
     // A user who is moved while the list is read may be in it twice.
     candidates.dedup_by_key(|candidate| candidate.subject);
-    Ok(candidates)
+    Ok(CandidateList { candidates, too_new })
 }
 
 /// Whether any policy could send an email now to a user with this date.
-fn may_be_due(config: &RealmConfig, task: DailyTask, plan: &TaskPlan, at: Timestamp) -> bool {
+fn may_be_due(config: &RealmConfig, task: DailyTask, run: &TaskRun, at: Timestamp) -> bool {
+    if let Some(selection) = &run.selection {
+        return matches!(task, DailyTask::Registration(_)) || selection.expires.contains(&at);
+    }
+    let plan = &run.plan;
     config.policies.iter().any(|policy| {
         let Some(rule) = reminder_rule(task, policy) else { return false };
         match (task, plan.rounds.get(&policy.id)) {
@@ -114,10 +126,10 @@ pub(super) async fn check_user(
     ports: &Ports,
     task: DailyTask,
     connection: ConnectionId,
-    plan: &TaskPlan,
+    run: &TaskRun,
     candidate: &ReminderCandidate,
 ) -> Result<ReminderOutcome, AppError> {
-    match prepare_reminder(ports, task, connection, plan, candidate).await {
+    match prepare_reminder(ports, task, connection, run, candidate).await {
         Ok(outcome) => Ok(outcome),
         Err(ReminderError::User(error)) => {
             tracing::warn!(user = %candidate.guid, %error, "cannot check whether a user needs a reminder");
@@ -161,7 +173,7 @@ async fn prepare_reminder(
     ports: &Ports,
     task: DailyTask,
     connection: ConnectionId,
-    plan: &TaskPlan,
+    run: &TaskRun,
     candidate: &ReminderCandidate,
 ) -> Result<ReminderOutcome, ReminderError> {
     let Some(config) = ports.local_config() else { return Ok(ReminderOutcome::NotDue) };
@@ -184,8 +196,12 @@ async fn prepare_reminder(
     if record.user.connection != connection || status.disabled || status.expired {
         return Ok(ReminderOutcome::NotDue);
     }
-    let Some(rule) = reminder_rule(task, policy) else { return Ok(ReminderOutcome::NotDue) };
-    if is_excluded(rule, matched).await? {
+    let rule = reminder_rule(task, policy);
+    let is_covered = match &run.selection {
+        Some(selection) => selection.policy.is_none_or(|id| id == policy.id),
+        None => rule.is_some(),
+    };
+    if !is_covered || is_excluded(rule, matched).await? {
         return Ok(ReminderOutcome::NotDue);
     }
     let policy_expiry =
@@ -195,14 +211,16 @@ async fn prepare_reminder(
         end => end,
     };
     let expires_at = candidate.at.min(policy_expiry.unwrap_or(NEVER));
+    let is_expiry_due = || match &run.selection {
+        Some(selection) => selection.expires.contains(&expires_at),
+        None => rule.is_some_and(|rule| run.plan.is_expiry_reminder_due(rule, expires_at)),
+    };
     let template = match task {
-        DailyTask::PasswordExpiry(_)
-            if expires_at > ports.now() && plan.is_expiry_reminder_due(rule, expires_at) =>
-        {
+        DailyTask::PasswordExpiry(_) if expires_at > ports.now() && is_expiry_due() => {
             Some(EmailTemplate::PasswordExpiry)
         }
         DailyTask::Registration(_) => {
-            choose_registration_template(ports, plan, policy, rule, matched, candidate).await?
+            choose_registration_template(ports, run, policy, rule, matched, candidate).await?
         }
         DailyTask::PasswordExpiry(_)
         | DailyTask::Statistics
@@ -216,7 +234,7 @@ async fn prepare_reminder(
     }
     let Some(to) = notify::email_address(record) else { return Ok(ReminderOutcome::NoAddress) };
     let expires = (template == EmailTemplate::PasswordExpiry).then_some(expires_at);
-    let id = task.email_id(plan.number, candidate.subject);
+    let id = task.email_id(run.plan.number, candidate.subject);
     let language = notify::preferred_language(ports, matched).await?;
     let recipient = notify::EmailRecipient { record, address: to, language: language.as_ref() };
     let content = notify::compose_reminder(ports, settings, recipient, id, template, expires)?;
@@ -225,7 +243,8 @@ async fn prepare_reminder(
     Ok(ReminderOutcome::Due(TaskEmail { subject: candidate.subject, content, not_after }))
 }
 
-async fn is_excluded(rule: &ReminderRule, matched: &DirectoryMatch) -> Result<bool, DirectoryError> {
+async fn is_excluded(rule: Option<&ReminderRule>, matched: &DirectoryMatch) -> Result<bool, DirectoryError> {
+    let Some(rule) = rule else { return Ok(false) };
     let local_groups = rule.except.iter().filter(|group| group.connection == matched.record.user.connection);
     let groups: Vec<DistinguishedName> = local_groups.map(|group| group.group.clone()).collect();
     if groups.is_empty() {
@@ -241,13 +260,12 @@ async fn is_excluded(rule: &ReminderRule, matched: &DirectoryMatch) -> Result<bo
 /// Chooses the invitation or reminder for a user, if they still have to register or update and the time has come.
 async fn choose_registration_template(
     ports: &Ports,
-    plan: &TaskPlan,
+    run: &TaskRun,
     policy: &ManagementPolicy,
-    rule: &ReminderRule,
+    rule: Option<&ReminderRule>,
     matched: &DirectoryMatch,
     candidate: &ReminderCandidate,
 ) -> Result<Option<EmailTemplate>, DirectoryError> {
-    let Some(round) = plan.rounds.get(&policy.id) else { return Ok(None) };
     let user = &matched.record.user;
     let stored = profile_store::read(ports, &*matched.directory, user).await?;
     let state = ports.consensus.local_state();
@@ -275,7 +293,15 @@ async fn choose_registration_template(
     };
     // A change of the list of methods invites again.
     let schedule_gap = if policy.methods.is_some() { ProfileGap::Outdated } else { gap };
-    let notice_kind = plan.due_notice(rule, round.invites_at(schedule_gap, candidate.at));
+    let invited_at =
+        run.plan.rounds.get(&policy.id).map(|round| round.invites_at(schedule_gap, candidate.at));
+    let notice_kind = if run.selection.is_none() {
+        rule.zip(invited_at).and_then(|(rule, at)| run.plan.due_notice(rule, at))
+    } else if invited_at.is_some_and(|at| at <= run.plan.until) {
+        Some(ProfileNoticeKind::Reminder)
+    } else {
+        Some(ProfileNoticeKind::Invitation)
+    };
     Ok(notice_kind.map(|notice_kind| match (gap, notice_kind) {
         (ProfileGap::Missing, ProfileNoticeKind::Invitation) => EmailTemplate::RegistrationInvitation,
         (ProfileGap::Missing, ProfileNoticeKind::Reminder) => EmailTemplate::RegistrationReminder,

@@ -121,7 +121,8 @@ async fn read_older_entries(
     limit: usize,
 ) -> Option<Vec<HistoryEntry>> {
     let until = Timestamp(state.audit().next()?.at.0.saturating_add(1));
-    let filter = HistoryFilter { from: Timestamp(0), until, events: Vec::new(), person: Some(user) };
+    let filter =
+        HistoryFilter { from: Timestamp(0), until, events: Vec::new(), person: Some(user), after: None };
     // Most rows stand for two entries.
     let read = ports.history.read_entries(&filter, None, 3 * (limit + 1));
     let stored = tokio::time::timeout(HISTORY_TIMEOUT, read).await.ok()?.ok()?;

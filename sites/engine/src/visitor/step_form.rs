@@ -79,6 +79,31 @@ impl StepForm {
         })
     }
 
+    /// The devices on which a button adds the best first method: `any`, `phone` or `computer`. The style sheet tells them apart.
+    /// On a computer the app comes first, because a user who is locked out of it cannot reach a passkey that it stores.
+    pub fn recommended_on(&self, button: &str) -> Option<&'static str> {
+        let buttons = || self.fields().filter(|field| matches!(field.input, InputKind::Button { .. }));
+        if buttons().any(|field| field.name.starts_with("remove-")) {
+            return None;
+        }
+        let is_first_offered = |names: [&str; 3]| {
+            names.into_iter().find(|name| buttons().any(|field| field.name == *name)) == Some(button)
+        };
+        let on_phone = is_first_offered(["add-passkey", "add-app", "add-phone"]);
+        let on_computer = is_first_offered(["add-app", "add-passkey", "add-phone"]);
+        match (on_phone, on_computer) {
+            (true, true) => Some("any"),
+            (true, false) => Some("phone"),
+            (false, true) => Some("computer"),
+            (false, false) => None,
+        }
+    }
+
+    /// Whether the main button is among the fields.
+    pub fn has_recommendation(&self) -> bool {
+        self.fields().any(|field| self.recommended_on(&field.name).is_some())
+    }
+
     /// Whether a link leads on, so that no button submits the fields.
     pub fn has_link(&self) -> bool {
         self.fields().any(|field| matches!(field.input, InputKind::Link))

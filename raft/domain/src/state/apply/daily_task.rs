@@ -4,7 +4,8 @@ use super::ApplyContext;
 use crate::config::RealmConfig;
 use crate::state::audit::AuditEvent;
 use crate::state::daily_task::{
-    DailyTask, TaskAdvance, TaskCount, TaskEmail, TaskPlan, TaskRecord, TaskRun, TaskStep, UserStatistics,
+    DailyTask, ReminderSelection, TaskAdvance, TaskCount, TaskEmail, TaskPlan, TaskRecord, TaskRun, TaskStep,
+    UserStatistics,
 };
 use crate::state::outcome::{CommandEffect, CommandOutcome, Rejection};
 use crate::state::{CellKey, RealmState};
@@ -102,6 +103,12 @@ impl ApplyContext<'_> {
                 Ok(CommandEffect::Done)
             }
             TaskStep::End { run, counted: counts, statistics } => self.end_run(task, run, counts, statistics),
+            TaskStep::Remind(JsonDocument(selection)) => self.begin_selected_run(task, selection),
+            TaskStep::Skip { run, too_new } => {
+                let task_run = self.active_run(task, run)?;
+                self.put_run(task, TaskRun { too_new: Some(too_new), ..task_run });
+                Ok(CommandEffect::Done)
+            }
         }
     }
 
@@ -124,6 +131,19 @@ impl ApplyContext<'_> {
         }
         self.remove_orphaned_tasks();
         self.put_task(task, TaskRecord { requested_at: None, run: Some(TaskRun::new(plan, self.at)) });
+        Ok(CommandEffect::Done)
+    }
+
+    /// The run covers no time, so the next scheduled one continues where the last one ended.
+    fn begin_selected_run(&mut self, task: DailyTask, selection: ReminderSelection) -> CommandOutcome {
+        let last = self.state.tasks.get(&task).and_then(|record| record.run.as_ref());
+        if !task.sends_reminders() || last.is_some_and(|last| last.ended_at.is_none()) {
+            return Err(CONDITION_FAILED);
+        }
+        let last = last.map(|last| last.plan.clone()).unwrap_or_default();
+        let plan = TaskPlan { number: last.number.saturating_add(1), after: last.until, ..last };
+        self.put_run(task, TaskRun { selection: Some(selection), ..TaskRun::new(plan, self.at) });
+        self.audit(AuditEvent::DailyTaskAsked(task), None);
         Ok(CommandEffect::Done)
     }
 

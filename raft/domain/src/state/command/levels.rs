@@ -2,7 +2,7 @@
 
 use super::Action;
 use crate::authentication::exchange::ExchangeKind;
-use crate::state::daily_task::DailyTask;
+use crate::state::daily_task::{DailyTask, TaskStep};
 use crate::state::ticket::TicketKind;
 use crate::types::document::JsonDocument;
 use crate::types::feature_level::FeatureLevel;
@@ -22,6 +22,7 @@ impl Action {
             Self::SetSiteUrl { url, .. } => url.required_level(),
             Self::MoveWebhook { step, .. } => step.required_level(),
             Self::BulkTask { step, .. } => step.required_level(),
+            Self::DailyTask { step: TaskStep::Remind(_) | TaskStep::Skip { .. }, .. } => FeatureLevel::NINTH,
             Self::CreateApiToken(token) => {
                 token.scopes.iter().map(|scope| scope.required_level()).fold(FeatureLevel::START, Ord::max)
             }

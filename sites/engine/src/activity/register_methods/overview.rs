@@ -169,7 +169,8 @@ impl<'s> MethodOverview<'s> {
                 _ if self.is_registered(method) => texts.text("methods-registered"),
                 _ => texts.text("methods-none"),
             };
-            fields.push(StepField::new("", state, InputKind::Note));
+            let hints = vec![texts.text(explanation(method).0)];
+            fields.push(StepField { hints, ..StepField::new("", state, InputKind::Note) });
         }
         let (title, MessageKey(button)) = group_labels(method, self.is_registered(method));
         if may_change && self.has_room(method) {
@@ -202,6 +203,17 @@ fn group_labels(method: RegistrableMethod, is_registered: bool) -> (MessageKey, 
             (MessageKey("private-address"), MessageKey("change-private-address"))
         }
         (RegistrableMethod::Questions, _) => (MessageKey("methods-questions"), MessageKey("add-questions")),
+    }
+}
+
+fn explanation(method: RegistrableMethod) -> MessageKey {
+    match method {
+        RegistrableMethod::Passkey => MessageKey("methods-about-passkey"),
+        RegistrableMethod::App => MessageKey("methods-about-app"),
+        RegistrableMethod::Phone => MessageKey("methods-about-phone"),
+        RegistrableMethod::RecoveryCodes => MessageKey("methods-about-recovery-codes"),
+        RegistrableMethod::PrivateAddress => MessageKey("methods-about-private-address"),
+        RegistrableMethod::Questions => MessageKey("methods-about-questions"),
     }
 }
 

@@ -1,0 +1,72 @@
+//! Starts the runs that invite or remind the users of a report.
+
+use crate::error::AppError;
+use crate::ports::Ports;
+use passquorum_domain::config::ReportKind;
+use passquorum_domain::state::audit::Actor;
+use passquorum_domain::state::command::Action;
+use passquorum_domain::state::daily_task::{DailyTask, ReminderSelection, TaskRecord, TaskStep};
+use passquorum_domain::state::outcome::Rejection;
+use passquorum_domain::types::document::JsonDocument;
+use passquorum_domain::types::feature_level::FeatureLevel;
+use passquorum_domain::types::ids::ConnectionId;
+use passquorum_reports::{Calendar, ReportQuery};
+use std::collections::BTreeSet;
+
+/// The task that writes to the users of a report, if there is one.
+#[must_use]
+pub fn reminder_task(kind: ReportKind) -> Option<fn(ConnectionId) -> DailyTask> {
+    match kind {
+        ReportKind::MustRegister => Some(DailyTask::Registration),
+        ReportKind::ExpiringPasswords => Some(DailyTask::PasswordExpiry),
+        _ => None,
+    }
+}
+
+/// Starts a run in each domain of the report. The inner error tells the administrator why none was started.
+pub async fn remind_users(
+    ports: &Ports,
+    actor: &Actor,
+    query: &ReportQuery,
+) -> Result<Result<(), &'static str>, AppError> {
+    let state = ports.current_state().await?;
+    let config = state.config().ok_or(Rejection::NoRealm)?;
+    let Some(task_for) = reminder_task(query.kind) else {
+        return Ok(Err(
+            "This report has no reminders. Choose the one of users who must register, or of expiring passwords.",
+        ));
+    };
+    if state.level() < FeatureLevel::NINTH {
+        return Ok(Err("This needs feature level 9. Run passquorum upgrade finalise first."));
+    }
+    if config.general.email.is_none() {
+        return Ok(Err("There is no mail server. Add one under Connections, Email."));
+    }
+    let tasks: BTreeSet<DailyTask> = config
+        .policies
+        .iter()
+        .filter(|policy| query.policy.is_none_or(|id| id == policy.id))
+        .flat_map(|policy| &policy.scope)
+        .filter(|scope| query.connection.is_none_or(|id| id == scope.connection))
+        .map(|scope| task_for(scope.connection))
+        .collect();
+    if tasks.is_empty() {
+        return Ok(Err("No selected policy applies to this domain. Change the filters."));
+    }
+    if tasks.iter().any(|task| state.task(*task).and_then(TaskRecord::active_run).is_some()) {
+        return Ok(Err(
+            "An earlier run has not ended yet. See Settings, Tasks, and try again when it is done.",
+        ));
+    }
+    let selection = ReminderSelection {
+        policy: query.policy,
+        ou: query.ou.clone(),
+        user: query.person,
+        expires: Calendar::from_config(config).bounds(query.period),
+    };
+    for task in tasks {
+        let step = TaskStep::Remind(JsonDocument(selection.clone()));
+        ports.commit(actor.clone(), Action::DailyTask { task, step }).await?;
+    }
+    Ok(Ok(()))
+}

@@ -1,0 +1,136 @@
+//! The checklist from set-up to rollout. It stores nothing: each step is derived from the state and this node's settings.
+
+use http::Uri;
+use passquorum_domain::config::RealmConfig;
+use passquorum_domain::config::factors::StaffRole;
+use passquorum_domain::state::RealmState;
+use passquorum_domain::state::daily_task::DailyTask;
+use passquorum_sites_engine::app::App;
+use std::collections::BTreeSet;
+use std::net::IpAddr;
+
+pub(super) struct RolloutChecklist {
+    pub(super) steps: Vec<RolloutStep>,
+    pub(super) is_open: bool,
+}
+
+pub(super) struct RolloutStep {
+    pub(super) title: &'static str,
+    pub(super) is_done: bool,
+    pub(super) text: String,
+    /// The label and URL of each link.
+    pub(super) links: Vec<(&'static str, String)>,
+}
+
+impl RolloutStep {
+    fn new(title: &'static str, is_done: bool, text: impl Into<String>) -> Self {
+        Self { title, is_done, text: text.into(), links: Vec::new() }
+    }
+
+    fn with_link(mut self, label: &'static str, url: impl Into<String>) -> Self {
+        self.links.push((label, url.into()));
+        self
+    }
+}
+
+impl RolloutChecklist {
+    pub(super) fn new(app: &App, state: &RealmState, config: &RealmConfig, has_user_reset: bool) -> Self {
+        let has_certificate = app.settings.has_site_certificate || !app.settings.trusted_proxies.is_empty();
+        let backups = state.backup_status();
+        let steps = vec![
+            RolloutStep::new(
+                "Site certificate",
+                has_certificate,
+                "Browsers need a certificate that they trust, on the load balancer or on each node.",
+            )
+            .with_link(
+                "Install it",
+                "/admin/manual?on=install#5-set-up-the-load-balancer-and-the-certificate",
+            )
+            .with_link("Renew it", "/admin/manual?on=keys#renew-the-sites-certificate"),
+            RolloutStep::new(
+                "Email",
+                config.general.email.is_some(),
+                "Invitations and notices of a reset need a mail server.",
+            )
+            .with_link("Set up and test email", "/admin/mail"),
+            operators_step(config),
+            RolloutStep::new(
+                "Helpdesk phone number",
+                !config.general.branding.phone.is_empty(),
+                "Users who cannot reset need to know whom to call.",
+            )
+            .with_link("Enter the number", "/admin/looks#f-general-looks-phone"),
+            RolloutStep::new(
+                "Backups",
+                backups.check_current(app.ports.now()).is_ok(),
+                "Only a recent backup can restore the users’ apps and passkeys.",
+            )
+            .with_link("Set up backups", "#backups"),
+            RolloutStep::new(
+                "Test user",
+                has_user_reset,
+                "Register one user, and reset the password as that user.",
+            )
+            .with_link("Test with one user", "/admin/setup/finish#name"),
+            address_step(state),
+            invitations_step(state, config),
+        ];
+        Self { is_open: steps.iter().any(|step| !step.is_done), steps }
+    }
+
+    pub(super) fn done_count(&self) -> usize {
+        self.steps.iter().filter(|step| step.is_done).count()
+    }
+}
+
+fn operators_step(config: &RealmConfig) -> RolloutStep {
+    let has_group = !config.helpdesk.is_empty()
+        || config.policies.iter().any(|policy| !policy.helpdesk.groups.is_empty());
+    let domain =
+        config.user_connections().next().map(|connection| connection.id.to_string()).unwrap_or_default();
+    let mut step =
+        RolloutStep::new("Operators", has_group, "The members of a group work on the Helpdesk site.")
+            .with_link("Choose the group", format!("/admin/roles#f-helpdesk-{domain}"));
+    let staff = &config.general.factors.staff;
+    if !staff.first_factor_needs_passcode || !staff.second_factor_roles.contains(&StaffRole::Helpdesk) {
+        return step;
+    }
+    step.text.push_str(" Each of them needs a passcode from you for the first sign-in.");
+    step.with_link("Give an operator a passcode", "/admin/factors/passcode")
+}
+
+/// An email links to the node that wrote it, so these nodes must agree.
+fn address_step(state: &RealmState) -> RolloutStep {
+    let nodes = state.instances().filter(|node| node.is_active() && node.role.holds_keys());
+    let urls: BTreeSet<&str> = nodes.map(|node| node.site_url.trim_end_matches('/')).collect();
+    let is_done = urls.len() == 1 && urls.iter().copied().all(has_dns_name);
+    let advice = if is_done {
+        "Tell employees this address before you invite them."
+    } else {
+        "Give all nodes the same URL, with a DNS name that employees can reach."
+    };
+    let text = format!("Emails link to {}. {advice}", Vec::from_iter(urls).join(" or "));
+    RolloutStep::new("Address for employees", is_done, text).with_link("View the nodes’ URLs", "/admin/nodes")
+}
+
+fn has_dns_name(url: &str) -> bool {
+    let Ok(uri) = url.parse::<Uri>() else { return false };
+    uri.host().is_some_and(|host| host.contains('.') && host.parse::<IpAddr>().is_err())
+}
+
+fn invitations_step(state: &RealmState, config: &RealmConfig) -> RolloutStep {
+    let is_scheduled = config.general.email.is_some()
+        && config.policies.iter().any(|policy| policy.enforcement.registration.is_some());
+    let has_sent = state.tasks().any(|(task, record)| {
+        matches!(task, DailyTask::Registration(_))
+            && record.run.as_ref().is_some_and(|run| run.counted.people > 0)
+    });
+    let policy_url = match config.policies.as_slice() {
+        [policy] => format!("/admin/policies/{}#f-enforcement-registration", policy.id),
+        _ => "/admin/policies".to_owned(),
+    };
+    RolloutStep::new("Invitations", is_scheduled || has_sent, "Ask users by email to register.")
+        .with_link("Invite users now", "/admin/reports/show?report=must-register")
+        .with_link("Invite them automatically", policy_url)
+}
