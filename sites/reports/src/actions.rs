@@ -59,7 +59,8 @@ pub(crate) async fn list_audit_records(
     table.add_time_column("Time");
     table.add_columns(&["Event", "Result", "Action", "By", "User", "Detail", "Hash"]);
     let visit = |entry: &HistoryEntry| {
-        if users.query.has_user_filter() && users.selected_subject(entry).is_none() {
+        let is_other_user = users.query.has_user_filter() && users.selected_subject(entry).is_none();
+        if is_other_user || !users.query.words.matches(entry.note.as_deref()) {
             return ControlFlow::Continue(());
         }
         table.push_row(|| {
@@ -94,18 +95,20 @@ async fn list_actions(
     table.add_time_column("Time");
     table.add_columns(&["User", "Action", "Result", "By", "Detail"]);
     let visit = |entry: &HistoryEntry| match users.selected_subject(entry) {
-        Some(subject) if filter(entry) => table.push_row(|| {
-            let action = ReportCell::text(&entry.text);
-            let result = ReportCell::text(entry.outcome.name());
-            vec![
-                ReportCell::Time(entry.at),
-                users.name_cell(subject),
-                action,
-                result,
-                actor_cell(users, entry),
-                users.note_cell(entry),
-            ]
-        }),
+        Some(subject) if filter(entry) && users.query.words.matches(entry.note.as_deref()) => {
+            table.push_row(|| {
+                let action = ReportCell::text(&entry.text);
+                let result = ReportCell::text(entry.outcome.name());
+                vec![
+                    ReportCell::Time(entry.at),
+                    users.name_cell(subject),
+                    action,
+                    result,
+                    actor_cell(users, entry),
+                    users.note_cell(entry),
+                ]
+            })
+        }
         _ => ControlFlow::Continue(()),
     };
     scan_completed(history, &users.history_filter(events), visit).await

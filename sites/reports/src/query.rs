@@ -2,6 +2,7 @@
 
 use crate::action_filter::ActionFilter;
 use crate::calendar::{DateRange, Day};
+use crate::note_filter::NoteFilter;
 use passquorum_domain::config::{PeriodDirection, ReportKind};
 use passquorum_domain::directory::DistinguishedName;
 use passquorum_domain::types::ids::{ConnectionId, KeyedHash, PolicyId};
@@ -19,6 +20,7 @@ pub struct ReportQuery {
     /// Only this user, as the one whom an action concerns or as its operator.
     pub person: Option<KeyedHash>,
     pub action: Option<ActionFilter>,
+    pub words: NoteFilter,
 }
 
 /// The report's title, with its period if it has one.
@@ -38,7 +40,16 @@ impl ReportQuery {
             Some(PeriodDirection::Future) => DateRange::starting_on(day, days),
             Some(PeriodDirection::Past) | None => DateRange::ending_on(day, days),
         };
-        Self { kind, period, policy: None, connection: None, ou: None, person: None, action: None }
+        Self {
+            kind,
+            period,
+            policy: None,
+            connection: None,
+            ou: None,
+            person: None,
+            action: None,
+            words: NoteFilter::default(),
+        }
     }
 
     pub(crate) fn has_user_filter(&self) -> bool {

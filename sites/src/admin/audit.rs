@@ -13,7 +13,6 @@ use axum::extract::OriginalUri;
 use axum::response::{IntoResponse, Redirect, Response};
 use http::StatusCode;
 use jiff::civil::Date;
-use passquorum_domain::config::PersonalData;
 use passquorum_domain::directory::LoginName;
 use passquorum_domain::ports::history::HistoryEntry;
 use passquorum_domain::state::audit::{AuditRecord, FlatRecord, verify_chain};
@@ -21,6 +20,7 @@ use passquorum_domain::types::ids::KeyedHash;
 use passquorum_domain::types::time::Timestamp;
 use passquorum_domain::types::utc;
 use passquorum_domain::webhook::EventGroup;
+use passquorum_reports::NoteFilter;
 use passquorum_sites_engine::audit::audit_text;
 use passquorum_sites_engine::error::AppError;
 use passquorum_sites_engine::helpdesk::history::{
@@ -33,7 +33,7 @@ use passquorum_sites_engine::visitor::FormData;
 
 const PAGE_PATH: &str = "/admin/audit";
 /// Rows on a page.
-const MAX_ROWS: usize = 200;
+const MAX_ROWS: usize = 50;
 const EVENT_GROUPS: [(EventGroup, &str); 6] = [
     (EventGroup::Everything, "All events"),
     (EventGroup::Accounts, "Passwords, accounts and profiles"),
@@ -120,6 +120,8 @@ struct AuditFilter {
     group: Option<EventGroup>,
     /// Whether a record that only began something gets a row too.
     includes_started: bool,
+    /// Words that the details must contain.
+    words: String,
 }
 
 impl AuditFilter {
@@ -143,7 +145,16 @@ impl AuditFilter {
         let person_prefix = number("of", 16)?;
         let before = number("before", 10)?;
         let includes_started = param("each").is_some();
-        Ok(Self { person_prefix, before, from: date("from")?, to: date("to")?, group, includes_started })
+        let words = param("words").unwrap_or("").trim().to_owned();
+        Ok(Self {
+            person_prefix,
+            before,
+            from: date("from")?,
+            to: date("to")?,
+            group,
+            includes_started,
+            words,
+        })
     }
 
     fn matches(&self, record: &AuditRecord) -> bool {
@@ -152,6 +163,10 @@ impl AuditFilter {
             && self.from.is_none_or(|from| start_of_day(from) <= record.at)
             && self.to.and_then(|to| to.tomorrow().ok()).is_none_or(|next| record.at < start_of_day(next))
             && self.group.is_none_or(|group| record.event.group() == group)
+    }
+
+    fn encoded_words(&self) -> Option<String> {
+        (!self.words.is_empty()).then(|| form_urlencoded::byte_serialize(self.words.as_bytes()).collect())
     }
 
     fn person_hex(&self) -> Option<String> {
@@ -171,6 +186,7 @@ impl AuditFilter {
             self.to.map(|to| format!("to={to}&")),
             self.group.map(|group| format!("group={}&", group.name())),
             self.includes_started.then(|| "each=on&".to_owned()),
+            self.encoded_words().map(|words| format!("words={words}&")),
         ];
         format!("{PAGE_PATH}?{}before={seq}", filters.into_iter().flatten().collect::<String>())
     }
@@ -184,6 +200,7 @@ async fn render_page(
     let ports = &context.app.ports;
     let state = ports.consensus.local_state();
     let mut deduplicator = RecordDeduplicator::default();
+    let words = NoteFilter::new(&filter.words);
     // Records are joined before they are filtered, since a result may be on another page than its beginning.
     let mut records: Vec<FlatRecord<'_>> = state
         .audit()
@@ -193,6 +210,9 @@ async fn render_page(
             filter.includes_started || deduplicator.should_keep(flat.event, flat.outcome, flat.record.subject)
         })
         .filter(|flat| filter.matches(flat.record))
+        .filter(|flat| {
+            words.is_empty() || words.matches(audit_text::history_entry(&*ports.vault, flat).note.as_deref())
+        })
         .take(MAX_ROWS + 1)
         .collect();
     // The check covers all records that the page spans, also those without a row, and overlaps with its neighbours.
@@ -204,7 +224,7 @@ async fn render_page(
     let entries: Vec<HistoryEntry> =
         records.iter().map(|flat| audit_text::history_entry(&*ports.vault, flat)).collect();
     // The details beside them show names whatever the realm's setting is.
-    let names = OperatorNames::resolve(ports, &state, &Vec::from_iter(&entries), PersonalData::Shown).await;
+    let names = OperatorNames::resolve_logon_names(ports, &state, &Vec::from_iter(&entries)).await;
     let person = records
         .first()
         .zip(filter.person_prefix)

@@ -54,6 +54,10 @@ impl ReportPage {
         self.form.kind.direction().is_some()
     }
 
+    fn shows_notes(&self) -> bool {
+        reports::filters::shows_notes(self.form.kind, &self.config)
+    }
+
     fn has_error(&self, field: &str) -> bool {
         self.error.as_ref().is_some_and(|error| error.field == field)
     }

@@ -68,6 +68,42 @@ const SYNONYMS: [(&[&str], &[&str]); 15] = [
     (&["organization", "company"], &["organisation"]),
 ];
 
+/// Jobs whose usual name is on no form: label, place, link, and other words for it.
+const TOPICS: [[&str; 4]; 7] = [
+    ["Send the audit log to a SIEM or syslog server", "Webhooks", "/admin/webhooks", "logs splunk sentinel"],
+    ["Text messages (SMS) and calls", "Factors", "/admin/factors", "phone mobile gateway"],
+    ["MFA for staff", "Staff sign-in", "/admin/factors/staff", "2fa totp multi-factor two-factor"],
+    ["Single sign-on (SSO) for staff", "Staff sign-in", "/admin/factors/staff", "kerberos"],
+    ["Identity providers for SSO", "Factors", "/admin/factors", "single sign-on oidc openid entra"],
+    ["Renew the site's certificate", "Manual", "/admin/manual?on=keys", "certificates https tls ssl"],
+    ["Backup and restore", "Manual", "/admin/manual?on=backup", "backups back up disaster recovery"],
+];
+
+fn topic_rows(config: &RealmConfig) -> Vec<SettingRow> {
+    let mut rows = Vec::new();
+    for connection in &config.connections {
+        let link = format!("/admin/connections/{}#{}", connection.id, element_id("bind_password"));
+        rows.push(SettingRow::from_topic([
+            "Service account (access account)",
+            &connection.alias,
+            &link,
+            "bind user password",
+        ]));
+    }
+    for policy in &config.policies {
+        let link = format!("{}/{}#{}", policy::PAGE_PATH, policy.id, element_id("methods.offered.app"));
+        let label = "MFA for users: authenticator app (TOTP), passkey (FIDO2)";
+        rows.push(SettingRow::from_topic([
+            label,
+            &policy.name,
+            &link,
+            "2fa otp webauthn multi-factor two-factor",
+        ]));
+    }
+    rows.extend(TOPICS.map(SettingRow::from_topic));
+    rows
+}
+
 /// A text in small letters, with one space before, between and after its words.
 fn normalize(text: &str) -> String {
     let text = fold_accents(text);
@@ -84,6 +120,11 @@ fn expand_synonyms(word: &str) -> Vec<String> {
 }
 
 impl SettingRow {
+    fn from_topic(topic: [&str; 4]) -> Self {
+        let [label, form, link, name] = topic.map(str::to_owned);
+        Self { link, form, section: String::new(), label, hint: String::new(), name }
+    }
+
     /// How badly it fits, or `None` if a word is missing. Whole words come before parts of words. Among either, the
     /// label comes first, then the place of the setting, then its description.
     fn rank(&self, words: &[Vec<String>]) -> Option<usize> {
@@ -170,7 +211,12 @@ pub(super) async fn search_settings(
         let editors = edit_forms(&config, &context.app);
         let all = editors.into_iter().filter(|editor| page.can_open(&editor.action)).flat_map(setting_rows);
         let unused = config.policies.iter().flat_map(activity_rows).filter(|row| page.can_open(&row.link));
-        results = all.chain(unused).filter_map(|setting| Some((setting.rank(&words)?, setting))).collect();
+        let topics = topic_rows(&config).into_iter().filter(|row| page.can_open(&row.link));
+        results = topics
+            .chain(all)
+            .chain(unused)
+            .filter_map(|setting| Some((setting.rank(&words)?, setting)))
+            .collect();
         results.sort_by_key(|(rank, _)| *rank);
     }
     let omitted_count = results.len().saturating_sub(MAX_RESULTS);

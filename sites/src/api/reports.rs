@@ -30,6 +30,7 @@ struct ReportRequest {
     domain: Option<String>,
     unit: Option<String>,
     action: Option<String>,
+    words: Option<String>,
     name: Option<String>,
     file: Option<FileFormat>,
 }
@@ -50,7 +51,7 @@ pub(super) async fn run_report(
     Extension(caller): Extension<ApiCaller>,
     body: RawBody,
 ) -> Result<Response, ApiError> {
-    let ReportRequest { report, from, to, policy, domain, unit, action, name, file } = body.json()?;
+    let ReportRequest { report, from, to, policy, domain, unit, action, words, name, file } = body.json()?;
     let ports = &app.ports;
     let config = app.ports.current_config().await?;
     let bad_filter = |error: FilterError| ApiError::bad_input(error.field, error.message);
@@ -59,7 +60,7 @@ pub(super) async fn run_report(
     }
     let [from, to, policy, domain, ou, action] =
         [from, to, policy, domain, unit, action].map(Option::unwrap_or_default);
-    let filters = ReportFilters { from, to, policy, domain, ou, action };
+    let filters = ReportFilters { from, to, policy, domain, ou, action, words: words.unwrap_or_default() };
     let mut query = filters.to_query(report, &config, ports.now()).map_err(bad_filter)?;
     let census_warning = match census::refresh_with_timeout(&app, census::MAX_CENSUS_AGE).await {
         CensusStatus::Fresh => None,

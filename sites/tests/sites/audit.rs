@@ -59,7 +59,7 @@ async fn user_records_include_their_actions_on_others() {
 #[tokio::test]
 async fn earlier_records_are_a_page_further_until_the_first() {
     let world = World::new();
-    for _ in 0..250 {
+    for _ in 0..60 {
         let event = AuditEvent::NotServed(Site::SelfService);
         world.consensus.apply(Action::Record { event, subject: None }).unwrap();
     }
@@ -114,7 +114,7 @@ async fn a_wrong_answer_is_one_row_and_the_filters_narrow_by_day_and_group() {
 #[tokio::test]
 async fn earlier_records_keep_the_filter() {
     let world = World::new();
-    for _ in 0..201 {
+    for _ in 0..51 {
         let event = AuditEvent::NotServed(Site::SelfService);
         world.consensus.apply(Action::Record { event, subject: None }).unwrap();
     }

@@ -39,6 +39,7 @@ mod looks;
 mod mail_code;
 mod mail_texts;
 mod method_list;
+mod note_search;
 mod notify;
 mod offline;
 mod openid;

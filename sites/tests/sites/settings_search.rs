@@ -11,6 +11,7 @@ async fn setting_is_found_by_name_or_description() {
     for (query, link) in [
         ("certificate", "/admin/general#f-general-certificate-life".to_owned()),
         ("LOCKOUT+duration", format!("{policy}#f-lockout-duration")),
+        ("totp", format!("{policy}#f-methods-offered-app")),
         ("alias", format!("/admin/connections/{CONNECTION}#f-alias")),
         ("sender", "/admin/mail#f-general-mail-sender".to_owned()),
         ("must_change", format!("{policy}#f-helpdesk-must-change")),
@@ -47,6 +48,14 @@ async fn the_words_that_people_use_find_the_right_setting_first() {
     let mut browser = administrator(&world).await;
     let policy = format!("/admin/policies/{POLICY}");
     for (query, link) in [
+        ("service+account", format!("/admin/connections/{CONNECTION}#f-bind-password")),
+        ("SIEM", "/admin/webhooks".to_owned()),
+        ("SMS", "/admin/factors".to_owned()),
+        ("MFA", format!("{policy}#f-methods-offered-app")),
+        ("TOTP", format!("{policy}#f-methods-offered-app")),
+        ("SSO", "/admin/factors/staff".to_owned()),
+        ("certificate", "/admin/manual?on=keys".to_owned()),
+        ("backup", "/admin/manual?on=backup".to_owned()),
         ("smtp", "/admin/mail#f-general-mail-servers-0--host".to_owned()),
         ("email+sender", "/admin/mail#f-general-mail-sender".to_owned()),
         ("captcha", format!("{policy}/workflows")),

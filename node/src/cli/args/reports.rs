@@ -45,6 +45,9 @@ pub struct ReportArgs {
     /// Only this action, such as reset or unlock.
     #[arg(long)]
     pub action: Option<String>,
+    /// Only rows whose detail has all these words, such as a ticket number.
+    #[arg(long)]
+    pub words: Option<String>,
     /// Save the report in this file, whose name ends with .csv or .xlsx.
     #[arg(long, conflicts_with = "json")]
     pub file: Option<PathBuf>,

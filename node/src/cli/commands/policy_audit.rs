@@ -1,18 +1,20 @@
 //! `policy audit`: shows the ways into the accounts of each policy.
 
+use super::reports::align_columns;
 use super::{CliError, CliExitCode, data_dir, escape_controls, print_line};
 use crate::cli::args::PolicyAuditArgs;
 use crate::cli::client::LocalClient;
 use crate::host::env::SystemClock;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::ports::{Clock as _, ClusterStatus};
+use passquorum_sites_engine::configuration::attack_paths::table::{AttackRow, AttackTable};
 use passquorum_sites_engine::configuration::attack_paths::{AttackPath, AttackPathAnalysis, PolicyAudit};
 use serde_json::json;
 
 const STAFF_ADVICE: &str = ". For staff without a factor, other methods do not help, since the password alone registers one. Under [staff] in \
     factors.toml, list all their roles in second_factor_roles, choose second_factors, and set first_factor_needs_passcode = true";
 
-pub(super) async fn run(PolicyAuditArgs { output, check }: &PolicyAuditArgs) -> Result<(), CliError> {
+pub(super) async fn run(PolicyAuditArgs { output, check, steps }: &PolicyAuditArgs) -> Result<(), CliError> {
     let client = LocalClient::new(data_dir(&output.local.dir)?);
     let config: RealmConfig = client.get("/api/v1/config").await?;
     let ClusterStatus { level, .. } = client.get("/api/v1/status").await?;
@@ -23,15 +25,32 @@ pub(super) async fn run(PolicyAuditArgs { output, check }: &PolicyAuditArgs) -> 
     } else if audits.is_empty() {
         print_line("the realm has no policy")?;
     } else {
-        for audit in &audits {
-            print_line(&escape_controls(&audit.name))?;
-            audit
-                .describe()
-                .iter()
-                .try_for_each(|sentence| print_line(&format!("  {}", escape_controls(sentence))))?;
+        for policy in &config.policies {
+            print_line(&escape_controls(&policy.name))?;
+            for line in format_table(&analysis.table(policy), *steps) {
+                print_line(&format!("  {line}"))?;
+            }
         }
     }
     if *check { check_audits(&audits) } else { Ok(()) }
+}
+
+fn format_table(table: &AttackTable, shows_steps: bool) -> Vec<String> {
+    let cells = |row: &AttackRow| {
+        Vec::from([row.who, row.needs.as_str(), row.rating, row.remedy.as_str()].map(escape_controls))
+    };
+    let mut rows = vec![Vec::from(table.columns.map(str::to_owned))];
+    rows.extend(table.rows.iter().map(cells));
+    let mut aligned = align_columns(&rows).into_iter();
+    let mut lines = Vec::from_iter(aligned.next());
+    for (line, row) in aligned.zip(&table.rows) {
+        lines.push(line);
+        if shows_steps {
+            lines.extend(row.steps.iter().map(|step| format!("  - {}", escape_controls(step))));
+        }
+    }
+    lines.extend(table.notes.iter().map(|note| escape_controls(note)));
+    lines
 }
 
 /// Unknown settings are notices, which change no exit code.
@@ -104,6 +123,22 @@ mod tests {
                 assert_eq!(failure.message.contains(setting), is_named, "{}", failure.message);
             }
         }
+    }
+
+    #[test]
+    fn steps_are_printed_only_on_request() {
+        let row = AttackRow {
+            who: "Users",
+            needs: "answers".into(),
+            rating: "Weak",
+            is_weak: true,
+            remedy: "Factors".into(),
+            steps: vec!["reset".into()],
+        };
+        let table = AttackTable { columns: ["A", "B", "C", "D"], rows: vec![row], notes: Vec::new() };
+        let lines = ["A      B        C     D", "Users  answers  Weak  Factors", "  - reset"];
+        assert_eq!(format_table(&table, true), lines);
+        assert_eq!(format_table(&table, false), lines[..2]);
     }
 
     #[test]

@@ -44,11 +44,17 @@ pub(super) async fn run(command: ReportsCommand) -> Result<(), CliError> {
 }
 
 async fn run_report(args: ReportArgs) -> Result<(), CliError> {
-    let ReportArgs { output, report, from, to, policy, domain, ou, user, action, file } = args;
-    let request = json!({
+    let ReportArgs { output, report, from, to, policy, domain, ou, user, action, words, file } = args;
+    let mut request = json!({
         "report": report, "from": from, "to": to, "policy": policy, "domain": domain, "unit": ou, "name": user, "action": action,
         "file": file.as_deref().map(file_format).transpose()?,
     });
+    // A node below release 0.3 refuses the field.
+    if let Some(words) = words
+        && let Some(fields) = request.as_object_mut()
+    {
+        fields.insert("words".to_owned(), words.into());
+    }
     let mut download =
         LocalClient::new(data_dir(&output.local.dir)?).stream_post("/api/v1/reports/run", &request).await?;
     let mut body = Vec::new();
@@ -86,7 +92,7 @@ fn file_format(file: &Path) -> Result<&'static str, CliError> {
 }
 
 /// The rows in columns. A very long cell does not widen its column.
-fn align_columns(rows: &[Vec<String>]) -> Vec<String> {
+pub(super) fn align_columns(rows: &[Vec<String>]) -> Vec<String> {
     const MAX_WIDTH: usize = 48;
     let mut widths = vec![0; rows.first().map_or(0, Vec::len)];
     for row in rows {

@@ -5,8 +5,10 @@
 mod attack;
 mod classification;
 mod linked_accounts;
+mod remedies;
 pub mod review;
 mod routing;
+pub mod table;
 mod unknown;
 mod user_class;
 mod victim;
@@ -112,10 +114,10 @@ pub struct AccountKind {
 impl AccountKind {
     fn label(self) -> &'static str {
         match (self.staff, self.has_factor) {
-            (false, false) => "users without a factor",
-            (false, true) => "users with a factor",
-            (true, false) => "staff without a factor",
-            (true, true) => "staff with a factor",
+            (false, false) => "Users without a factor",
+            (false, true) => "Users with a factor",
+            (true, false) => "Staff without a factor",
+            (true, true) => "Staff with a factor",
         }
     }
 }
@@ -145,9 +147,13 @@ impl AttackPath {
     }
 
     fn describe(&self) -> String {
+        format!("{} ({})", self.describe_needs(), self.steps.join(", then "))
+    }
+
+    fn describe_needs(&self) -> String {
         let needs: Vec<_> = self.needs.iter().map(|asset| asset.label()).collect();
         let owner = self.through.as_ref().map(|policy| format!(" of a namesake in the policy {policy}"));
-        format!("{}{} ({})", needs.join(" and "), owner.unwrap_or_default(), self.steps.join(", then "))
+        format!("{}{}", needs.join(" and "), owner.unwrap_or_default())
     }
 }
 
@@ -184,21 +190,9 @@ impl PolicyAudit {
         self.accounts.iter().flat_map(|account| &account.paths).any(|path| path.weak)
     }
 
-    /// One sentence for each kind of account, then what the safeguards achieve, and what is unknown.
+    /// What the safeguards achieve, and what is unknown.
     #[must_use]
-    pub fn describe(&self) -> Vec<String> {
-        let sentence = |AccountAttackPaths { account, paths }: &AccountAttackPaths| {
-            let describe_path = |path: &AttackPath| {
-                if path.weak { format!("{}, which is weak", path.describe()) } else { path.describe() }
-            };
-            match paths.iter().map(describe_path).collect::<Vec<_>>().as_slice() {
-                [] if self.has_unknown() => {
-                    format!("For {}, it is unknown whether a way leads to a new password.", account.label())
-                }
-                [] => format!("For {}, no way leads to a new password.", account.label()),
-                paths => format!("For {}, an attacker needs {}.", account.label(), paths.join("; or ")),
-            }
-        };
+    pub fn notes(&self) -> Vec<String> {
         let unknown = (!self.unknown.is_empty()).then(|| {
             format!(
                 "Scripts and commands count as unknown. They may open or close ways in: {}.",
@@ -206,7 +200,7 @@ impl PolicyAudit {
             )
         });
         let settings = self.unknown_settings.iter().map(|clause| format!("It is unknown {clause}."));
-        self.accounts.iter().map(sentence).chain(self.conclusions()).chain(unknown).chain(settings).collect()
+        self.conclusions().into_iter().chain(unknown).chain(settings).collect()
     }
 
     /// What approvals and the rules by location achieve, if a way depends on them. Scripts could undo it.
@@ -240,6 +234,8 @@ pub struct AttackPathAnalysis<'c> {
     config: &'c RealmConfig,
     level: FeatureLevel,
     now: Timestamp,
+    /// The only assets to try, if not all.
+    assets: Option<Vec<AttackAsset>>,
     cache: BTreeMap<AttackPathQuery, Vec<AttackPath>>,
 }
 
@@ -254,7 +250,7 @@ struct AttackPathQuery {
 impl<'c> AttackPathAnalysis<'c> {
     #[must_use]
     pub fn new(config: &'c RealmConfig, level: FeatureLevel, now: Timestamp) -> Self {
-        Self { config, level, now, cache: BTreeMap::new() }
+        Self { config, level, now, assets: None, cache: BTreeMap::new() }
     }
 
     /// The ways into each kind of account that the policy may serve, and what is unknown.
@@ -332,6 +328,7 @@ impl<'c> AttackPathAnalysis<'c> {
 
     fn direct_paths(&mut self, policy: &ManagementPolicy, query: AttackPathQuery) -> Vec<AttackPath> {
         let Self { config, level, now, .. } = *self;
+        let assets = self.assets.clone().unwrap_or_else(|| AttackAsset::relevant_to(policy));
         let compute = || {
             let workflows = attack::plan_workflows(config, policy, level, now);
             let call_methods = config.any_one_method(policy, now).filter(|_| policy.verifies_by_number());
@@ -345,7 +342,7 @@ impl<'c> AttackPathAnalysis<'c> {
                 workflows: &workflows,
                 call_methods: call_methods.as_ref(),
             });
-            find_paths(&attacks.collect::<Vec<_>>(), &AttackAsset::relevant_to(policy), query)
+            find_paths(&attacks.collect::<Vec<_>>(), &assets, query)
         };
         self.cache.entry(query).or_insert_with(compute).clone()
     }

@@ -3,11 +3,11 @@
 use crate::error::AppError;
 use crate::ports::Ports;
 use crate::users::{self, UserMatch};
-use passquorum_domain::config::{RealmConfig, ReportKind};
+use passquorum_domain::config::{PersonalData, RealmConfig, ReportKind};
 use passquorum_domain::directory::{DistinguishedName, LoginName};
 use passquorum_domain::types::ids::KeyedHash;
 use passquorum_domain::types::time::Timestamp;
-use passquorum_reports::{ActionFilter, Calendar, Day, ReportQuery};
+use passquorum_reports::{ActionFilter, Calendar, Day, NoteFilter, ReportQuery};
 use std::fmt::Display;
 
 /// The length of a period that the reader leaves open.
@@ -25,6 +25,8 @@ pub struct ReportFilters {
     /// The distinguished name of an OU.
     pub ou: String,
     pub action: String,
+    /// Words that a note must contain.
+    pub words: String,
 }
 
 pub struct FilterError {
@@ -71,6 +73,11 @@ impl ReportFilters {
         if non_empty(&self.action).is_some() && !kind.has_actions() {
             return Err(FilterError::new("action", "Action", "this report has no filter by action"));
         }
+        let words = NoteFilter::new(&self.words);
+        if !words.is_empty() && !shows_notes(kind, config) {
+            let reason = "this report shows no details; choose a report of actions, and let Personal data under General show names";
+            return Err(FilterError::new("words", "Words", reason));
+        }
         let ou = non_empty(&self.ou).map(DistinguishedName::parse).transpose();
         let policies = config.policies.iter().map(|item| (item.name.as_str(), item.id.to_string(), item.id));
         let domains =
@@ -84,9 +91,17 @@ impl ReportFilters {
             action: find_option(&self.action, actions)
                 .map_err(|reason| FilterError::new("action", "Action", reason))?,
             ou: ou.map_err(|reason| FilterError::new("unit", "OU", reason))?,
+            words,
             ..query
         })
     }
+}
+
+/// Only notes that the reader sees may be searched: a match would reveal a masked name.
+#[must_use]
+pub fn shows_notes(kind: ReportKind, config: &RealmConfig) -> bool {
+    (kind.has_actions() || matches!(kind, ReportKind::Resets | ReportKind::Registrations))
+        && config.general.personal_data == PersonalData::Shown
 }
 
 fn non_empty(text: &str) -> Option<&str> {

@@ -196,6 +196,10 @@ async fn change_for_run(
 ) -> Result<TicketedChange, AppError> {
     let subject = context.subject();
     let account = context.require_user().ok().cloned();
+    let note = match kind {
+        TicketKind::Reset => format!("{}: {}", context.audit_note(), context.progress.name),
+        _ => context.audit_note(),
+    };
     Ok(TicketedChange {
         actor: Actor::User(subject),
         subject,
@@ -203,7 +207,7 @@ async fn change_for_run(
         standing: context.standing().await?,
         ticket: context.progress.ticket_id(&context.app.ports, purpose)?,
         kind,
-        note: context.audit_note(),
+        note,
         notification: None,
         run: Some(context.progress.session_id(&context.app.ports)?),
     })

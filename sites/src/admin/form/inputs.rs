@@ -6,6 +6,7 @@ use askama::filters::HtmlSafe;
 use passquorum_domain::config::{ConfigProblem, DomainConnection, RealmConfig};
 use passquorum_domain::ports::ObjectKind;
 use passquorum_domain::types::ids::ConnectionId;
+use passquorum_sites_engine::configuration::attack_paths::table::AttackTable;
 
 /// A group of inputs under one heading.
 pub struct FormSection {
@@ -25,6 +26,7 @@ pub struct FormSection {
     /// The tab that shows it. Empty if it is always shown.
     pub(crate) tab: &'static str,
     pub(crate) logos: Vec<LogoPreview>,
+    pub(crate) attack_table: Option<AttackTable>,
     /// Fingerprints of certificates, for the administrator to compare.
     pub(crate) fingerprints: Vec<String>,
 }
@@ -86,6 +88,7 @@ impl FormSection {
             is_note: false,
             tab: "",
             logos: Vec::new(),
+            attack_table: None,
             fingerprints: Vec::new(),
         }
     }
@@ -96,6 +99,10 @@ impl FormSection {
 
     pub(crate) fn with_key_input(self, key: String) -> Self {
         Self { key_input: Some(key), ..self }
+    }
+
+    pub(crate) fn with_attack_table(self, table: AttackTable) -> Self {
+        Self { attack_table: Some(table), ..self }
     }
 
     pub(crate) fn in_tab(self, tab: &'static str) -> Self {

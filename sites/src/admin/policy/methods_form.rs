@@ -92,11 +92,11 @@ pub(super) fn sections(
         EditInput { label: format!("{}: {}", PROTECTED_GROUPS.label, input.label), ..input }
             .append_hint(PROTECTED_GROUPS.hint)
     }));
-    let attack_paths = AttackPathAnalysis::new(config, context.level, context.now).audit(policy).describe();
+    let attack_paths = AttackPathAnalysis::new(config, context.level, context.now).table(policy);
     vec![
         FormSection::new(OFFERED_METHODS.label, methods_note(policy, context), offered),
         requirement.with_advanced(|input| input.name != METHOD_COUNT_FIELD && list.needs.is_default()),
-        FormSection::note("The weakest way in, as last saved", &attack_paths),
+        FormSection::note("The weakest way in, as last saved", &[]).with_attack_table(attack_paths),
         FormSection::new(
             "Privileged users",
             "",

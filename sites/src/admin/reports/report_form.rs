@@ -39,6 +39,7 @@ impl ReportForm {
                 domain: text("domain"),
                 ou: text("unit"),
                 action: text("action"),
+                words: text("words"),
             },
             name: text("name"),
             person: text("person"),
@@ -95,7 +96,7 @@ impl ReportForm {
     /// The address of a page of this report.
     pub(super) fn page_url(&self, page: usize) -> String {
         let page = if page == 0 { String::new() } else { page.to_string() };
-        let ReportFilters { from, to, policy, domain, ou, action } = &self.filters;
+        let ReportFilters { from, to, policy, domain, ou, action, words } = &self.filters;
         let fields = [
             ("report", self.kind.name()),
             ("from", from),
@@ -104,6 +105,7 @@ impl ReportForm {
             ("domain", domain),
             ("unit", ou),
             ("action", action),
+            ("words", words),
             ("person", &self.person),
             ("page", &page),
         ];

@@ -211,10 +211,7 @@ fn a_denied_group_does_not_keep_out_staff_by_claim() {
     factors.issuers[0].groups =
         vec![ClaimedGroup { value: "admins".into(), connection: CONNECTION, group: admins }];
     assert!(serves_staff(&config, POLICY));
-    assert_contains(
-        &audit(&config, POLICY).describe().concat(),
-        "It is unknown who is staff by a claim of IdP",
-    );
+    assert_contains(&audit(&config, POLICY).notes().concat(), "It is unknown who is staff by a claim of IdP");
 }
 
 #[test]
@@ -224,9 +221,18 @@ fn a_script_turns_no_way_into_unknown() {
     staff.second_factor_roles = StaffRole::ALL.into();
     staff.second_factors = vec![Factor::App];
     staff.first_factor_needs_passcode = true;
-    assert_contains(&audit(&config, POLICY).describe()[2], "no way");
+    let rating = |config: &RealmConfig| {
+        let table = AttackPathAnalysis::new(config, FeatureLevel::CURRENT, NOW).table(&config.policies[0]);
+        table
+            .rows
+            .iter()
+            .find(|row| row.who == "Staff without a factor" && row.steps.is_empty())
+            .unwrap()
+            .rating
+    };
+    assert_eq!(rating(&config), "Good");
     forgot(&mut config).activities = vec![by_password(), Activity::Custom(Box::default())];
-    assert_contains(&audit(&config, POLICY).describe()[2], "it is unknown whether");
+    assert_eq!(rating(&config), "Unknown");
 }
 
 #[test]

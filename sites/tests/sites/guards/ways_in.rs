@@ -33,6 +33,34 @@ fn audit(world: &World) -> PolicyAudit {
     AttackPathAnalysis::new(&config, level, world.clock.now()).audit(&config.policies[0])
 }
 
+/// Each row of the table, then its steps.
+fn rows(world: &World) -> Vec<String> {
+    let config = config(world);
+    let level = world.consensus.state().level();
+    let table = AttackPathAnalysis::new(&config, level, world.clock.now()).table(&config.policies[0]);
+    table
+        .rows
+        .iter()
+        .map(|row| [row.who, &row.needs, row.rating, &row.remedy, &row.steps.join(", ")].join(" | "))
+        .collect()
+}
+
+#[track_caller]
+fn assert_row(world: &World, text: &str) {
+    let rows = rows(world);
+    assert!(rows.iter().any(|row| row.contains(text)), "{rows:#?}");
+}
+
+#[tokio::test]
+async fn the_policy_page_has_the_table_with_folded_steps() {
+    let world = World::raised();
+    let path = format!("/admin/policies/{}", crate::fakes::POLICY);
+    let html = crate::staff::administrator(&world).await.get(&path).await.html;
+    for text in ["What closes it", "<details><summary>the answers</summary>", "full role are left out"] {
+        assert!(html.contains(text), "{text}: {html}");
+    }
+}
+
 fn apply(world: &World, preset: PolicyPreset) {
     edit_policy(world, |policy| preset.apply(policy, false));
 }
@@ -110,13 +138,12 @@ fn the_attacker_catches_each_planted_bug() {
 #[test]
 fn the_standard_preset_has_no_weak_way_once_staff_need_a_passcode_for_their_first_factor() {
     let world = realm();
-    assert!(
-        audit(&world).describe()[1]
-            .contains("needs the answers (reset in Forgot My Password), which is weak")
-    );
+    assert_row(&world, "Users with a factor | the answers | Weak | Safeguards: Factors instead of");
     apply(&world, PolicyPreset::Standard);
-    let of_staff = &audit(&world).describe()[2];
-    assert!(of_staff.starts_with("For staff without a factor, an attacker needs the password (register an app in Register, then create"), "{of_staff}");
+    assert_row(
+        &world,
+        "Staff without a factor | the password | Weak | Safeguards: A second factor for all staff | register an app in Register, create",
+    );
     assert!(audit(&world).has_weak_path());
     configure(&world, |factors| {
         (factors.staff.second_factor_roles, factors.staff.second_factors) =
@@ -124,11 +151,14 @@ fn the_standard_preset_has_no_weak_way_once_staff_need_a_passcode_for_their_firs
         factors.staff.first_factor_needs_passcode = true;
     });
     let expected = [
-        "For users without a factor, an attacker needs the password (register an app in Register, then reset in Forgot My Password); or one operator (reset at the helpdesk).",
-        "For users with a factor, an attacker needs the recovery codes (reset in Forgot My Password); or the device (reset in Forgot My Password); or one operator (reset at the helpdesk).",
-        "For staff without a factor, no way leads to a new password.",
+        "Users without a factor | the password | Fair | Safeguards: A deadline for registering by password | register an app in Register, reset in Forgot My Password",
+        "Users without a factor | one operator | Fair | Safeguards: A second person for another way | reset at the helpdesk",
+        "Users with a factor | the recovery codes | Fair | What a reset needs: one more method | reset in Forgot My Password",
+        "Users with a factor | the device | Fair | What a reset needs: one more method | reset in Forgot My Password",
+        "Users with a factor | one operator | Fair | Safeguards: A second person for another way | reset at the helpdesk",
+        "Staff without a factor | no way found | Good |  | ",
     ];
-    assert_eq!(audit(&world).describe()[..3], expected);
+    assert_eq!(rows(&world)[..6], expected);
     assert!(!audit(&world).has_weak_path());
     edit_policy(&world, |policy| {
         policy.helpdesk.tasks.remove(&HelpdeskTask::ResetPassword);
@@ -141,13 +171,9 @@ fn the_standard_preset_has_no_weak_way_once_staff_need_a_passcode_for_their_firs
             })),
         );
     });
-    let sentences = audit(&world).describe();
-    assert!(
-        sentences[1]
-            .contains("one operator (get a passcode at the helpdesk, then reset in I Have a Passcode)"),
-        "{sentences:?}"
-    );
-    assert!(sentences[4].ends_with("may open or close ways in: Unlock My Account."), "{sentences:?}");
+    assert_row(&world, "get a passcode at the helpdesk, reset in I Have a Passcode");
+    let sentences = audit(&world).notes();
+    assert!(sentences[0].ends_with("may open or close ways in: Unlock My Account."), "{sentences:?}");
 }
 
 #[tokio::test]
@@ -197,7 +223,7 @@ async fn the_audit_says_what_the_recommended_safeguards_achieve() {
     apply(&world, PolicyPreset::Standard);
     crate::identity::configure(&world, |config| configuration::recommend(config, world.clock.now()));
     let recommended = config(&world);
-    let text = audit(&world).describe().join("\n");
+    let text = audit(&world).notes().join("\n");
     assert!(text.contains(TWO_PEOPLE) && text.contains(NOT_OUTSIDE), "{text}");
     assert!(!audit(&world).has_weak_path(), "{text}");
 
@@ -205,7 +231,7 @@ async fn the_audit_says_what_the_recommended_safeguards_achieve() {
         policy.safeguards.approvers.clear();
         policy.safeguards.registration_inside_only = false;
     });
-    let text = audit(&world).describe().join("\n");
+    let text = audit(&world).notes().join("\n");
     assert!(!text.contains(TWO_PEOPLE) && !text.contains(NOT_OUTSIDE), "{text}");
     let weaker = warnings(&world.ports(), &recommended, &config(&world)).await.join("\n");
     assert!(weaker.contains("needs only one operator"), "{weaker}");

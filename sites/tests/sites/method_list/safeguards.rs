@@ -68,7 +68,7 @@ async fn rules_by_location_ask_for_inside_networks() {
             AttackPathAnalysis::new(&next, FeatureLevel::CURRENT, world.clock.now()).audit(&next.policies[0]);
         world.consensus.configure(ConfigChange::SetGeneral(next.general));
         let needs: Vec<_> = plan(&world).safeguards.into_iter().flat_map(|status| status.needs).collect();
-        for sentences in [review, audit.describe(), needs] {
+        for sentences in [review, audit.notes(), needs] {
             assert_eq!(sentences.concat().contains("set Inside networks"), is_advised, "{sentences:?}");
         }
     }

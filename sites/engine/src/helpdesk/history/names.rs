@@ -26,6 +26,26 @@ impl OperatorNames {
         for (operator, name) in entries.iter().filter_map(|entry| parse_operator(entry)) {
             names.entry(operator).or_insert_with(|| personal_data.display_name(name).into_owned());
         }
+        Self::add_logon_names(ports, state, entries, personal_data, names).await
+    }
+
+    /// Unmasked logon names, as reports have them, so that a person's name does not depend on which entries a page shows.
+    pub async fn resolve_logon_names(ports: &Ports, state: &RealmState, entries: &[&HistoryEntry]) -> Self {
+        let mut names =
+            Self::add_logon_names(ports, state, entries, PersonalData::Shown, BTreeMap::new()).await;
+        for (operator, name) in entries.iter().filter_map(|entry| parse_operator(entry)) {
+            names.0.entry(operator).or_insert_with(|| name.to_owned());
+        }
+        names
+    }
+
+    async fn add_logon_names(
+        ports: &Ports,
+        state: &RealmState,
+        entries: &[&HistoryEntry],
+        personal_data: PersonalData,
+        mut names: BTreeMap<KeyedHash, String>,
+    ) -> Self {
         let mut unnamed = BTreeSet::new();
         for entry in entries {
             unnamed.extend(Self::actor_subject(&entry.actor).into_iter().chain(entry.subject));

@@ -1,0 +1,76 @@
+//! Changes of the configuration that may close a way in. The analysis tries each, and names only one that does.
+
+use crate::configuration::safeguards::{NO_QUESTIONS, Safeguard};
+use crate::configuration::settings::policy::OFFERED_METHODS;
+use passquorum_domain::config::RealmConfig;
+use passquorum_domain::policy::ManagementPolicy;
+use passquorum_domain::policy::methods::ListedMethod;
+use passquorum_domain::policy::workflow::Factor;
+use passquorum_domain::types::time::Timestamp;
+
+/// Rules by location are not among them: they leave a way open inside.
+const SAFEGUARD_NAMES: [&str; 4] =
+    ["staff-second-factor", NO_QUESTIONS, "registration-deadline", "second-person"];
+
+#[derive(Clone, Copy)]
+pub(super) enum Remedy {
+    /// A last day that the configuration has already.
+    Deadline,
+    Safeguard(Safeguard),
+    NoEmailCode,
+    OneMoreMethod,
+    NoRecoveryCodes,
+    NoOtherVerification,
+}
+
+impl Remedy {
+    /// In the order of preference.
+    pub(super) fn all() -> impl Iterator<Item = Self> {
+        let find = |name: &str| Safeguard::ALL.into_iter().find(|safeguard| safeguard.name == name);
+        std::iter::once(Self::Deadline)
+            .chain(SAFEGUARD_NAMES.into_iter().filter_map(find).map(Self::Safeguard))
+            .chain([Self::NoEmailCode, Self::OneMoreMethod, Self::NoRecoveryCodes, Self::NoOtherVerification])
+    }
+
+    pub(super) fn label(self) -> String {
+        match self {
+            Self::Deadline => "The last day that is already set".to_owned(),
+            Self::Safeguard(safeguard) => format!("Safeguards: {}", safeguard.title),
+            Self::NoEmailCode => format!("{}: no code by email", OFFERED_METHODS.label),
+            Self::OneMoreMethod => "What a reset needs: one more method".to_owned(),
+            Self::NoRecoveryCodes => format!("{}: no recovery codes", OFFERED_METHODS.label),
+            Self::NoOtherVerification => "Helpdesk: no verification in another way".to_owned(),
+        }
+    }
+
+    /// Changes every policy, since a way may lead through a namesake in another one.
+    pub(super) fn apply(self, config: &RealmConfig, now: Timestamp) -> RealmConfig {
+        let mut next = config.clone();
+        if let Self::Safeguard(safeguard) = self {
+            safeguard.turn_on(&mut next, now);
+        }
+        for policy in &mut next.policies {
+            self.edit_policy(policy);
+        }
+        next
+    }
+
+    fn edit_policy(self, policy: &mut ManagementPolicy) {
+        let mut list = policy.closest_methods();
+        match self {
+            Self::Deadline | Self::Safeguard(_) => {}
+            Self::NoEmailCode => list.offered.retain(|method| *method != ListedMethod::EmailCode),
+            Self::OneMoreMethod => list.needs.methods = list.needs.methods.saturating_add(1),
+            Self::NoRecoveryCodes => {
+                list.offered.retain(|method| *method != ListedMethod::Factor(Factor::RecoveryCode));
+            }
+            Self::NoOtherVerification => policy.helpdesk.another_way = false,
+        }
+        // A list that nobody can pass would close every way, also the user's own.
+        let can_pass = list.offered.len() >= usize::from(list.needs.methods)
+            && list.factors().count() >= usize::from(list.needs.strong);
+        if can_pass && list != policy.closest_methods() {
+            policy.set_methods(list);
+        }
+    }
+}
