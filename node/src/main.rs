@@ -2,7 +2,6 @@
 
 mod manual;
 
-use clap::Parser;
 use passquorum_allocator as _;
 use passquorum_glibc as _;
 use passquorum_node::cli::args::Cli;
@@ -11,7 +10,7 @@ use std::process::ExitCode;
 
 fn main() -> ExitCode {
     passquorum_containment::abort_on_panic();
-    let cli = match Cli::try_parse() {
+    let cli = match Cli::from_arguments() {
         Ok(cli) => cli,
         Err(error) => {
             // If even this cannot be printed, nothing more can be done.

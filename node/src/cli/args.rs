@@ -9,6 +9,7 @@ mod connection;
 mod directory;
 mod drill;
 mod factors;
+mod help;
 mod history;
 mod keys;
 mod legacy;
@@ -17,6 +18,7 @@ mod manual;
 mod methods;
 mod node;
 mod offline;
+mod output_path;
 mod passwords;
 mod policy;
 mod profiles;
@@ -70,7 +72,7 @@ pub use upgrade::UpgradeCommand;
 pub use workflows::{ExportWorkflowsArgs, ImportWorkflowsArgs, WorkflowsCommand};
 
 use crate::config::{HostPort, SiteUrl, parse_span};
-use clap::{Args, Parser, Subcommand};
+use clap::{Args, CommandFactory as _, FromArgMatches as _, Parser, Subcommand};
 use passquorum_domain::state::instance::NodeRole;
 use passquorum_domain::state::placement::Zone;
 use passquorum_domain::state::token::ApiScope;
@@ -90,38 +92,47 @@ pub struct Cli {
     pub command: CliCommand,
 }
 
+impl Cli {
+    /// Parses the program's arguments. A request for help is an error too.
+    pub fn from_arguments() -> Result<Self, clap::Error> {
+        Self::from_arg_matches(&help::group_commands(Self::command()).try_get_matches()?)
+    }
+}
+
 /// The verbs.
 #[derive(Debug, Subcommand)]
 pub enum CliCommand {
-    /// Start three nodes and an embedded directory on this host, to try out everything.
+    /// Try everything on this host, with three nodes and an embedded directory.
     Demo(DemoArgs),
     /// Create a new realm with this host as its first node.
     Init(InitArgs),
     /// Join this host to a realm, with a token from `token create`.
     Join(JoinArgs),
-    /// Let this stopped node join again with a new token, as after a recovery. It keeps its settings; its old data moves aside.
+    /// Let this stopped node join again. It keeps its settings; its data moves aside.
     Rejoin(RejoinArgs),
     /// Run the node in the foreground until SIGTERM or SIGINT.
     Run(DataDirArgs),
-    /// Show the realm's nodes and leader as this node sees them, what is wrong and what to do.
+    /// Show whether users can reset, the nodes, what is wrong and what to do.
     #[command(
         after_help = "Exit codes: 0 the status is shown, 1 no node answers. With --check: 0 nothing is wrong, 1 \
                             there is a WARNING, 2 something is WRONG or the node does not answer, 3 unknown."
     )]
     Status(StatusArgs),
+    /// Show a user's policy and methods, and whether they can reset their password.
+    User(ExplainArgs),
     /// Create, list and revoke tokens for nodes and for the operators' API.
     #[command(subcommand)]
     Token(TokenCommand),
     /// List, promote and remove nodes; move leadership.
     #[command(subcommand)]
     Node(NodeCommand),
-    /// Show, rotate and retire the data key that the realm's secrets are encrypted with.
+    /// Show, rotate and retire the realm's data keys; replace its CA.
     #[command(subcommand)]
     Keys(KeysCommand),
-    /// Set up and test the mail servers, and show the emails that are waiting to be sent.
+    /// Set up and test the mail servers; show the emails that are waiting.
     #[command(subcommand)]
     Mail(MailCommand),
-    /// Enter the secrets of RADIUS servers, message providers and identity providers; print templates of providers.
+    /// Show RADIUS servers, message and identity providers; enter their secrets.
     #[command(subcommand)]
     Factors(FactorsCommand),
     /// Show the daily tasks and how many users have registered; run a task now.
@@ -130,28 +141,27 @@ pub enum CliCommand {
     /// Show a report or the audit log, or save it as a CSV or XLSX file.
     #[command(subcommand)]
     Reports(ReportsCommand),
-    /// Show, check and move the history that reports come from; erase a user from it.
+    /// Manage the records behind reports. For revisions, see `config history`.
     #[command(subcommand)]
     History(HistoryCommand),
     /// Show which release each node runs, and finish a rolling upgrade.
     #[command(subcommand)]
     Upgrade(UpgradeCommand),
-    /// Create a token for a node that replaces another one. The old node is removed once the new one votes.
+    /// Create a token for a new node; the old one is removed once the new one votes.
     Replace(ReplaceArgs),
     /// Show, export, compare, change and roll back the realm's configuration.
     #[command(subcommand)]
     Config(ConfigCommand),
-    /// Set up the connections to the users' domains.
+    /// Show and set up the connections to the users' domains.
     #[command(subcommand)]
     Connection(ConnectionCommand),
-    /// Change the access account of a domain connection and check its rights; manage what legacy clients read from the
-    /// directory.
+    /// Change and check the access account; manage what legacy clients read.
     #[command(subcommand)]
     Directory(DirectoryCommand),
     /// Move, remove and import the Q&A profiles of many users at once.
     #[command(subcommand)]
     Profiles(ProfilesCommand),
-    /// Show and remove a user's apps, passkeys and other methods, and name the users who have only questions.
+    /// Show and remove a user's apps, passkeys and other methods; assign a passcode.
     #[command(subcommand)]
     Methods(MethodsCommand),
     /// Build the file in which nodes look up breached passwords.
@@ -169,32 +179,32 @@ pub enum CliCommand {
     /// Show, rotate and retire the realm's keys for offline reset.
     #[command(subcommand)]
     Offline(OfflineCommand),
-    /// Add a policy, count the users of each policy, and explain which policy serves a user.
+    /// Show, add and audit policies; explain which one serves a user.
     #[command(subcommand)]
     Policy(PolicyCommand),
     /// Show which recommended safeguards are on, and turn the others on.
     Safeguards(SafeguardsArgs),
-    /// Copy workflows of a policy from one realm to another, in a signed file.
+    /// Show workflows, and copy them to another realm in a signed file.
     #[command(subcommand)]
     Workflows(WorkflowsCommand),
-    /// Set which groups may use the Admin and Helpdesk sites.
+    /// Show and set which groups may use the Admin and Helpdesk sites.
     #[command(subcommand)]
     Access(AccessCommand),
-    /// Back up the whole running realm, encrypted with a passphrase or a key; schedule or check backups; create a key.
+    /// Take, schedule, list and check encrypted backups of the running realm.
     Backup(BackupArgs),
     /// Create a new cluster from a backup, with this host as its first node.
     Restore(RestoreArgs),
-    /// Create a new cluster from this stopped node alone, after a majority of the voters is lost for good.
+    /// Create a new cluster from this stopped node, after a majority is lost for good.
     Recover(RecoverArgs),
-    /// Make the realm safe again after all voters went back to snapshots of their disks.
+    /// Make the realm safe again after all voters went back to disk snapshots.
     #[command(subcommand)]
     Rollback(RollbackCommand),
-    /// Rehearse a failure on a temporary cluster on this host, and measure how it recovers.
+    /// Rehearse a failure on a temporary cluster, and measure how it recovers.
     Drill(DrillArgs),
-    /// Find out why the Secure Password Extension at the logon screen does not reach the sites.
+    /// Find out why the logon screen's Secure Password Extension reaches no site.
     #[command(subcommand)]
     Spe(SpeCommand),
-    /// Explain an error code and what to do about it; with --check, look for what is wrong on this host.
+    /// Explain an error code; with --check, look for what is wrong on this host.
     Doctor(DoctorArgs),
     /// Print the script with which a shell completes these commands.
     Completion(CompletionArgs),
@@ -222,6 +232,16 @@ pub struct OutputArgs {
     /// Print one line of JSON.
     #[arg(long)]
     pub json: bool,
+}
+
+/// `show`, for one object of a list.
+#[derive(Debug, Clone, Args)]
+pub struct ObjectArgs {
+    /// Which node to ask, and the form of the answer.
+    #[command(flatten)]
+    pub output: OutputArgs,
+    /// Its name as `list` prints it, or its id.
+    pub name: String,
 }
 
 /// `demo`.
@@ -311,6 +331,8 @@ pub enum TokenCommand {
     Create(TokenArgs),
     /// List the tokens of both kinds: what they allow, who created them, when they expire and were last used.
     List(OutputArgs),
+    /// Show one token, without its secret.
+    Show(ObjectArgs),
     /// Revoke a token of either kind. A join token that a node has used stays in the list.
     Revoke(RevokeTokenArgs),
 }
@@ -368,6 +390,7 @@ pub enum ConfigCommand {
     /// Apply a tree of files, if the configuration was not changed since it was exported.
     Apply(ApplyArgs),
     /// List the stored revisions: number, time, author, changes and comment.
+    #[command(visible_alias = "list")]
     History(OutputArgs),
     /// Go back to an old revision; this creates a new revision with its contents.
     Rollback(RollbackArgs),
@@ -391,6 +414,7 @@ pub struct ExportArgs {
     #[command(flatten)]
     pub local: DataDirArgs,
     /// The JSON file to write. Its secrets are encrypted.
+    #[arg(value_parser = output_path::parser())]
     pub file: Option<PathBuf>,
     /// The folder for a tree of TOML files; a tree that is already there is replaced. It contains no secrets.
     #[arg(long, value_name = "TREE")]
@@ -457,7 +481,6 @@ fn parse_node_id(text: &str) -> Result<NodeId, String> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use clap::CommandFactory as _;
 
     #[test]
     fn the_grammar_is_sound() {

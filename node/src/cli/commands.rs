@@ -24,6 +24,7 @@ mod losses;
 mod mail;
 mod manual;
 mod node;
+mod objects;
 mod offline;
 mod open_file;
 mod ownership;
@@ -40,21 +41,25 @@ mod run;
 mod safeguards;
 mod script;
 mod secret_input;
+mod show;
 mod spe;
 mod status;
+mod table;
 mod tasks;
 mod token;
 mod upgrade;
+mod user;
 mod workflows;
 
 #[cfg(any(test, fuzzing))]
 pub(crate) use {demo::Mailbox, profiles::fuzzing};
 
-use crate::cli::args::{Cli, CliCommand, OutputArgs, PolicyCommand};
+use crate::cli::args::{Cli, CliCommand, ConnectionCommand, OutputArgs, PolicyCommand};
 use crate::cli::client::ClientError;
 use crate::host::data_dir::DataDir;
 use crate::server::compose::StartError;
 use crate::server::supervise::FatalNodeError;
+use objects::ObjectKind;
 use passquorum_domain::config::{DomainConnection, RealmConfig};
 use passquorum_domain::types::time::Timestamp;
 use passquorum_domain::types::utc;
@@ -162,6 +167,7 @@ async fn dispatch(cli: Cli, manual: &'static [ManualPage]) -> CliExitCode {
         CliCommand::Rejoin(args) => rejoin::run(&args).await,
         CliCommand::Run(args) => run::run(&args, manual).await,
         CliCommand::Status(args) => return report_exit(status::run(&args).await),
+        CliCommand::User(args) => user::run(&args).await,
         CliCommand::Token(command) => token::run(command).await,
         CliCommand::Node(command) => node::run(command).await,
         CliCommand::Keys(command) => keys::run(command).await,
@@ -173,7 +179,9 @@ async fn dispatch(cli: Cli, manual: &'static [ManualPage]) -> CliExitCode {
         CliCommand::Upgrade(command) => upgrade::run(command).await,
         CliCommand::Replace(args) => token::create_replacement_token(&args).await,
         CliCommand::Config(command) => return report_exit(config::run(command).await),
-        CliCommand::Connection(command) => connection::run(command).await,
+        CliCommand::Connection(ConnectionCommand::List(output)) => ObjectKind::Connection.list(&output).await,
+        CliCommand::Connection(ConnectionCommand::Show(args)) => ObjectKind::Connection.show(&args).await,
+        CliCommand::Connection(ConnectionCommand::Set(args)) => connection::run(*args).await,
         CliCommand::Directory(command) => directory::run(command).await,
         CliCommand::Profiles(command) => profiles::run(command).await,
         CliCommand::Methods(command) => profiles::methods::run(command).await,
@@ -182,6 +190,8 @@ async fn dispatch(cli: Cli, manual: &'static [ManualPage]) -> CliExitCode {
         CliCommand::ConnectedSystem(command) => return report_exit(connected_systems::run(command).await),
         CliCommand::Computers(command) => offline::run_computers(command).await,
         CliCommand::Offline(command) => offline::run(command).await,
+        CliCommand::Policy(PolicyCommand::List(output)) => ObjectKind::Policy.list(&output).await,
+        CliCommand::Policy(PolicyCommand::Show(args)) => ObjectKind::Policy.show(&args).await,
         CliCommand::Policy(PolicyCommand::Add(args)) => first_steps::add_policy(args).await,
         CliCommand::Policy(PolicyCommand::Audit(args)) => policy_audit::run(&args).await,
         CliCommand::Policy(PolicyCommand::Explain(args)) => explain::run(&args).await,

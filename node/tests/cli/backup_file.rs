@@ -83,7 +83,7 @@ async fn only_a_completed_file_with_the_newest_key_counts() {
     let recipient = succeed(&format!("backup keygen {root}/key")).out;
     let backup =
         |file: &str| enter(&format!("backup {file} --recipient {} --dir {dir}", recipient.trim())).code;
-    assert_eq!(backup("list"), 64);
+    assert_eq!(backup("status"), 64);
     assert_ne!(backup(&format!("{root}/key/no-folder")), 0);
     assert_current(&realm, false).await;
     until("a backup is taken", || async { (backup(&format!("{root}/one")) == 0).then_some(()) }).await;

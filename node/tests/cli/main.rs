@@ -27,6 +27,7 @@ mod keys;
 mod live_drill;
 mod manual;
 mod memory;
+mod objects;
 mod perimeter;
 mod realm_key;
 mod recovery;

@@ -1,11 +1,14 @@
 //! `access`: which groups may use the Admin and Helpdesk sites.
 
-use super::DataDirArgs;
+use super::{DataDirArgs, OutputArgs};
 use clap::{Args, Subcommand};
 
 /// `access`.
 #[derive(Debug, Subcommand)]
 pub enum AccessCommand {
+    /// List the groups of administrators and operators, with their roles.
+    #[command(visible_alias = "show")]
+    List(OutputArgs),
     /// Replace the groups whose members may use a site.
     Set(AccessArgs),
     /// Print a one-time link to the set-up in the browser, for a realm that has no administrators yet.

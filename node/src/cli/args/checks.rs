@@ -28,6 +28,9 @@ pub struct StatusArgs {
 )]
 pub struct DoctorArgs {
     /// The code to explain, such as PQ-NO-QUORUM; without it, every code is listed.
+    #[arg(conflicts_with_all = ["explain", "check", "json"])]
+    pub code: Option<String>,
+    /// The same as CODE.
     #[arg(long, value_name = "CODE")]
     pub explain: Option<String>,
     /// Check realm, clock, disk, certificates, directory, controllers, mail and backup from this host. Changes nothing and sends no email.

@@ -1,6 +1,6 @@
 //! The grammar of `connected-system`.
 
-use super::OutputArgs;
+use super::{ObjectArgs, OutputArgs};
 use clap::{Args, Subcommand};
 use passquorum_domain::policy::workflow::Identifier;
 use passquorum_domain::webhook::WebhookUrl;
@@ -15,6 +15,8 @@ pub enum ConnectedSystemCommand {
     Remove(SystemArgs),
     /// List the systems and the policies that use them.
     List(OutputArgs),
+    /// Show the settings of one system.
+    Show(ObjectArgs),
     /// Check that a system can be reached, and which account a user has there. Nothing is changed.
     Check(CheckSystemArgs),
 }

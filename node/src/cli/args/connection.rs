@@ -1,6 +1,6 @@
 //! The grammar of `connection`.
 
-use super::OutputArgs;
+use super::{ObjectArgs, OutputArgs};
 use clap::{Args, Subcommand};
 use passquorum_domain::directory::DirectoryKind;
 use std::path::PathBuf;
@@ -8,8 +8,12 @@ use std::path::PathBuf;
 /// `connection`.
 #[derive(Debug, Subcommand)]
 pub enum ConnectionCommand {
+    /// List the domain connections.
+    List(OutputArgs),
+    /// Show the settings of one connection.
+    Show(ObjectArgs),
     /// Add a domain connection, or change the one with this alias.
-    Set(ConnectionArgs),
+    Set(Box<ConnectionArgs>),
 }
 
 /// `connection set`. The access account's password is read from standard input, never from the command line.

@@ -148,6 +148,7 @@ fn parse_dn(text: &str) -> Result<DistinguishedName, String> {
 #[derive(Debug, Subcommand)]
 pub enum PointsCommand {
     /// List the service connection points of every domain: sites, age, and what to do with each.
+    #[command(visible_alias = "show")]
     List(OutputArgs),
     /// Remove one that does not belong to this realm, such as one of the old product.
     Remove(RemovePointArgs),

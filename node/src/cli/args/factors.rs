@@ -1,12 +1,16 @@
 //! The grammar of `factors`.
 
-use super::OutputArgs;
+use super::{ObjectArgs, OutputArgs};
 use clap::{Args, Subcommand};
 use std::path::PathBuf;
 
 /// `factors`.
 #[derive(Debug, Subcommand)]
 pub enum FactorsCommand {
+    /// List the RADIUS servers, message providers and identity providers.
+    List(OutputArgs),
+    /// Show the settings of one server or provider.
+    Show(ObjectArgs),
     /// Enter the secret of a RADIUS server, a message provider or an identity provider.
     SetSecret(SetSecretArgs),
     /// List the templates of message providers, or print one for factors.toml.

@@ -9,6 +9,7 @@ use std::path::PathBuf;
 #[derive(Debug, Subcommand)]
 pub enum HistoryCommand {
     /// Show what this node's embedded store and the realm's database hold.
+    #[command(visible_alias = "show")]
     Status(OutputArgs),
     /// Check that no entry was changed, added or removed. Ends with 1 if one was.
     Verify(OutputArgs),

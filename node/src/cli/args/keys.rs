@@ -8,6 +8,7 @@ use std::path::PathBuf;
 #[derive(Debug, Subcommand)]
 pub enum KeysCommand {
     /// Show the data keys and how many values in the realm's state each of them still encrypts.
+    #[command(visible_aliases = ["list", "show"])]
     Status(OutputArgs),
     /// Create a new data key, send it to the nodes that hold keys, and encrypt everything in the realm's state with it.
     Rotate(OutputArgs),

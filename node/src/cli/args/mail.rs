@@ -12,6 +12,7 @@ use std::path::PathBuf;
 #[derive(Debug, Subcommand)]
 pub enum MailCommand {
     /// Show the mail servers and the sender of emails.
+    #[command(visible_aliases = ["list", "show"])]
     Servers(OutputArgs),
     /// Set the mail servers. The password of an account is read from standard input.
     Set(Box<SetMailArgs>),

@@ -8,6 +8,7 @@ use uuid::Uuid;
 #[derive(Debug, Subcommand)]
 pub enum MethodsCommand {
     /// Show the apps, passkeys, phone number and recovery codes of a user.
+    #[command(visible_alias = "show")]
     List(ListMethodsArgs),
     /// Remove a lost method of a user, also of staff. After the last one they need a passcode to register again.
     Remove(RemoveMethodsArgs),

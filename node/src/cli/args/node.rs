@@ -1,6 +1,6 @@
 //! The grammar of `node` and `replace`.
 
-use super::{OutputArgs, parse_node_id, parse_role, parse_span};
+use super::{ObjectArgs, OutputArgs, parse_node_id, parse_role, parse_span};
 use crate::config::{HostPort, SiteUrl};
 use clap::{Args, Subcommand};
 use passquorum_domain::state::instance::NodeRole;
@@ -14,6 +14,8 @@ use std::str::FromStr;
 pub enum NodeCommand {
     /// List the nodes.
     List(OutputArgs),
+    /// Show one node.
+    Show(ObjectArgs),
     /// Let a node with the role voter vote, once it has caught up.
     Promote(NodeArgs),
     /// Make a site learner a voter, or a voter a site learner, while it runs.

@@ -1,6 +1,6 @@
 //! The grammar of `computers` and `offline`.
 
-use super::OutputArgs;
+use super::{ObjectArgs, OutputArgs};
 use clap::{Args, Subcommand};
 use passquorum_domain::directory::ComputerName;
 
@@ -9,6 +9,8 @@ use passquorum_domain::directory::ComputerName;
 pub enum ComputersCommand {
     /// List the enrolled computers: whether each would get a response, its client, when it was last seen, and its keys.
     List(OutputArgs),
+    /// Show one computer.
+    Show(ObjectArgs),
     /// Block offline reset for a computer, such as a stolen one, whatever keys it publishes.
     Revoke(ComputerArgs),
     /// Allow offline reset again for a revoked computer.
@@ -30,6 +32,7 @@ pub struct ComputerArgs {
 #[derive(Debug, Subcommand)]
 pub enum OfflineCommand {
     /// Show whether offline reset is on, and the realm's keys for it.
+    #[command(visible_aliases = ["list", "show"])]
     Status(OutputArgs),
     /// Create a new key. Each computer takes it when it next reaches the domain, and the older keys work until then.
     Rotate(OutputArgs),

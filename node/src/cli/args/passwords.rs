@@ -1,12 +1,16 @@
 //! The grammar of `passwords`.
 
-use super::{DataDirArgs, ExplainArgs, OutputArgs};
+use super::{DataDirArgs, ExplainArgs, ObjectArgs, OutputArgs};
 use clap::{Args, Subcommand};
 use std::path::PathBuf;
 
 /// `passwords`.
 #[derive(Debug, Subcommand)]
 pub enum PasswordsCommand {
+    /// List the password policies in their order.
+    List(OutputArgs),
+    /// Show the settings of one password policy.
+    Show(ObjectArgs),
     /// Show each password rule of a user, where it comes from, and which of two is stricter.
     Explain(ExplainArgs),
     /// Show how many members of a group would get which rules if a tree were applied. Nothing is changed.

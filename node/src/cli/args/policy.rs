@@ -1,12 +1,16 @@
 //! The grammar of `policy`.
 
-use super::{DataDirArgs, OutputArgs};
+use super::{DataDirArgs, ObjectArgs, OutputArgs};
 use clap::{Args, Subcommand};
 use passquorum_domain::policy::preset::PolicyPreset;
 
 /// `policy`.
 #[derive(Debug, Subcommand)]
 pub enum PolicyCommand {
+    /// List the policies in their order.
+    List(OutputArgs),
+    /// Show the settings of one policy.
+    Show(ObjectArgs),
     /// Add a policy. Without --preset it has security questions.
     Add(PolicyArgs),
     /// Count the users that each policy serves, and those of them who have registered.

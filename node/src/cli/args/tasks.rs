@@ -8,6 +8,7 @@ use serde::Serialize;
 #[derive(Debug, Subcommand)]
 pub enum TasksCommand {
     /// Show when each task ran, for how many users and with what result, and the last count of users.
+    #[command(visible_alias = "list")]
     Show(OutputArgs),
     /// Run a task now instead of waiting for its time.
     Run(RunTaskArgs),

@@ -7,6 +7,7 @@ use clap::Subcommand;
 #[derive(Debug, Subcommand)]
 pub enum UpgradeCommand {
     /// Show which release each node runs and which feature level it supports, and what is missing.
+    #[command(visible_alias = "show")]
     Status(OutputArgs),
     /// Raise the realm to the next feature level, once every node supports it. Nodes can then no longer run the
     /// previous release.

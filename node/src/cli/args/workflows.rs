@@ -1,6 +1,6 @@
 //! The grammar of `workflows`.
 
-use super::OutputArgs;
+use super::{ObjectArgs, OutputArgs};
 use clap::{Args, Subcommand};
 use passquorum_domain::ports::CaFingerprint;
 use std::path::PathBuf;
@@ -8,6 +8,10 @@ use std::path::PathBuf;
 /// `workflows`.
 #[derive(Debug, Subcommand)]
 pub enum WorkflowsCommand {
+    /// List the workflows of all policies.
+    List(OutputArgs),
+    /// Show the settings of one workflow, named as POLICY/WORKFLOW.
+    Show(ObjectArgs),
     /// Write workflows of a policy, with their custom activities and texts, to a file that this realm signs.
     Export(ExportWorkflowsArgs),
     /// Import such a file into a policy, after checking its signature.

@@ -7,7 +7,7 @@ mod schedule;
 
 use super::{CliError, CliExitCode, data_dir, eprint_line, open_file, print_line};
 use crate::background::backup::Backup;
-use crate::cli::args::{BackupArgs, BackupCommand, KeygenArgs, SealArgs, VerifyArgs};
+use crate::cli::args::{BackupArgs, BackupCommand, BackupScheduleCommand, KeygenArgs, SealArgs, VerifyArgs};
 use crate::cli::client::{ClientError, LocalClient};
 use crate::host::env::SystemEntropy;
 use crate::host::secret_file::{self, NewSecretFile};
@@ -23,21 +23,13 @@ use serde_json::{Value, json};
 use std::io::{BufReader, Write as _};
 use std::path::Path;
 
-/// Whoever types one of these means a command, and expects no file with all keys.
-const COMMAND_WORDS: [&str; 6] = ["list", "ls", "show", "status", "check", "restore"];
-
 pub(super) async fn run(args: BackupArgs) -> Result<(), CliError> {
     match args.command {
+        Some(BackupCommand::List(output)) => schedule::run(BackupScheduleCommand::Show(output)).await,
         Some(BackupCommand::Verify(args)) => verify(&args),
         Some(BackupCommand::Keygen(args)) => keygen(&args),
         Some(BackupCommand::Schedule(command)) => schedule::run(command).await,
         None => match &args.file {
-            Some(file) if file.to_str().is_some_and(|word| COMMAND_WORDS.contains(&word)) => {
-                let word = file.display();
-                Err(CliError::usage(format!(
-                    "backup has no command {word}; passquorum backup schedule show lists the last backups. For a file of that name, write ./{word}"
-                )))
-            }
             Some(file) => create_backup(&args, file).await,
             None => Err(CliError::usage("name a file")),
         },

@@ -1,6 +1,7 @@
 //! `connected-system`: sets up and checks the systems that get users' new passwords. A token is sent only over the
 //! node's local socket. The node seals it before it proposes the change.
 
+use super::objects::ObjectKind;
 use super::{
     CliError, CliExitCode, data_dir, escape_controls, input_file, print_line, print_response, print_warnings,
     secret_input,
@@ -22,6 +23,7 @@ use std::path::Path;
 
 pub(super) async fn run(command: ConnectedSystemCommand) -> Result<CliExitCode, CliError> {
     match command {
+        ConnectedSystemCommand::Show(args) => ObjectKind::ConnectedSystem.show(&args).await?,
         ConnectedSystemCommand::Set(args) => set(&args).await?,
         ConnectedSystemCommand::Remove(args) => {
             let (client, config) = fetch_config(&args.output).await?;

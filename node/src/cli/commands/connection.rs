@@ -4,7 +4,7 @@
 mod lookup;
 
 use super::{CliError, data_dir, doctor, eprint_line, first_steps, input_file, print_line, secret_input};
-use crate::cli::args::{ConnectionArgs, ConnectionCommand};
+use crate::cli::args::ConnectionArgs;
 use crate::cli::client::LocalClient;
 use crate::config::file;
 use crate::host::env::SystemEntropy;
@@ -22,7 +22,7 @@ use secrecy::{ExposeSecret as _, SecretString};
 use serde_json::{Value, json};
 use zeroize::Zeroizing;
 
-pub(super) async fn run(ConnectionCommand::Set(args): ConnectionCommand) -> Result<(), CliError> {
+pub(super) async fn run(args: ConnectionArgs) -> Result<(), CliError> {
     let ca_pem = input_file::read_ca_certificates(&args.authorities)?;
     validate_args(&args)?;
     let client = LocalClient::new(data_dir(&args.output.local.dir)?);

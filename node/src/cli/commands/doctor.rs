@@ -22,17 +22,17 @@ pub(super) async fn run(args: &DoctorArgs) -> Result<CliExitCode, CliError> {
 }
 
 fn explain(args: &DoctorArgs) -> Result<(), CliError> {
-    let Some(query) = &args.explain else {
+    let Some(query) = args.code.as_ref().or(args.explain.as_ref()) else {
         ErrorCode::ALL.iter().try_for_each(|code| print_line(&format!("{code}: {}", code.meaning())))?;
         eprint_line(
-            "\nWhat to do about a code: passquorum doctor --explain CODE. What is wrong with the realm now: passquorum status; with \
+            "\nWhat to do about a code: passquorum doctor CODE. What is wrong with the realm now: passquorum status; with \
              a domain: passquorum directory check --alias ALIAS",
         );
         return Ok(());
     };
     let found = ErrorCode::ALL.iter().find(|code| code.as_str().eq_ignore_ascii_case(query.trim()));
     let code = found.ok_or_else(|| {
-        CliError::usage(format!("there is no code {query}; `passquorum doctor` lists them all"))
+        CliError::usage(format!("there is no code {query}; `passquorum doctor` lists them all, and `passquorum doctor --check` checks this host"))
     })?;
     print_line(&format!("{code}\n{}\n{}", code.meaning(), code.remedy()))
 }

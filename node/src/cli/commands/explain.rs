@@ -42,6 +42,10 @@ pub(super) async fn run(args: &ExplainArgs) -> Result<(), CliError> {
     if output.json {
         return print_line(&response.to_string());
     }
+    print_explanation(response)
+}
+
+pub(super) fn print_explanation(response: Value) -> Result<(), CliError> {
     match serde_json::from_value(response)
         .map_err(|error| CliError::unavailable(format!("the node's answer cannot be read: {error}")))?
     {

@@ -1,6 +1,7 @@
 //! `factors`: enters the secrets that a tree of files cannot hold, and prints templates of providers. A secret is sent only
 //! over the node's local socket. The node seals it before it proposes the change.
 
+use super::objects::ObjectKind;
 use super::{CliError, data_dir, escape_controls, print_line, print_warnings, secret_input};
 use crate::cli::args::{FactorsCommand, SetSecretArgs};
 use crate::cli::client::LocalClient;
@@ -21,6 +22,8 @@ password or key with `passquorum factors set-secret provider:NAME --from factors
 
 pub(super) async fn run(command: FactorsCommand) -> Result<(), CliError> {
     match command {
+        FactorsCommand::List(output) => ObjectKind::FactorService.list(&output).await,
+        FactorsCommand::Show(args) => ObjectKind::FactorService.show(&args).await,
         FactorsCommand::SetSecret(args) => set_secret(&args).await,
         FactorsCommand::Templates { name: Some(name) } => print_line(render_template(&name)?.trim_end()),
         FactorsCommand::Templates { name: None } => print_line(

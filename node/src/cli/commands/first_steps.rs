@@ -1,6 +1,7 @@
 //! `policy add` and `access`: who may use the sites, which a new realm needs before an administrator can sign in to the Admin site.
 //! Everything else is done there. Other commands ask here which of these steps is next.
 
+use super::objects::ObjectKind;
 use super::{CliError, data_dir, eprint_line, escape_controls, find_connection, print_line};
 use crate::cli::args::{AccessArgs, AccessCommand, AdminRoleName, PolicyArgs, SiteRole};
 use crate::cli::client::LocalClient;
@@ -90,12 +91,17 @@ pub(super) async fn add_policy(args: PolicyArgs) -> Result<(), CliError> {
                 "Passkeys are left out, because they need a host name for the sites. Enter their address on the Factors page, then offer passkeys on the policy's Methods tab.",
             );
         }
+    } else {
+        eprint_line(
+            "Without --preset the policy uses security questions. --preset standard offers passkeys and apps.",
+        );
     }
     submit_change(&client, &config, default_policy::change_to_save(&config, policy, factors, false)).await
 }
 
 pub(super) async fn run_access(command: AccessCommand) -> Result<(), CliError> {
     match command {
+        AccessCommand::List(output) => ObjectKind::StaffGroup.list(&output).await,
         AccessCommand::Set(args) => set_access(args).await,
         AccessCommand::ForgetClaim { local, user } => {
             let client = LocalClient::new(data_dir(&local.dir)?);

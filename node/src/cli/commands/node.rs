@@ -40,6 +40,7 @@ struct NodeListEntry {
 pub(super) async fn run(command: NodeCommand) -> Result<(), CliError> {
     match command {
         NodeCommand::List(output) => list_nodes(&output).await,
+        NodeCommand::Show(args) => super::show::run(&args, "node", &["nodes"]).await,
         NodeCommand::Promote(args) => {
             let path = format!("/api/v1/nodes/{}/promote", args.node);
             change_node(&args, Method::POST, &path, Vec::new(), "promoted").await

@@ -31,6 +31,7 @@ pub(super) async fn run_computers(command: ComputersCommand) -> Result<(), CliEr
         ComputersCommand::List(output) => {
             print_response(&output, client(&output)?.get(COMPUTERS_PATH).await?, format_computers)
         }
+        ComputersCommand::Show(args) => super::show::run(&args, "computers", &["computers"]).await,
         ComputersCommand::Revoke(args) => set_revoked(&args, true).await,
         ComputersCommand::Reinstate(args) => set_revoked(&args, false).await,
     }

@@ -1,5 +1,6 @@
 //! `passwords`: explains the password rules, and shows and sets up their enforcement on domain controllers.
 
+use super::objects::ObjectKind;
 use super::{CliError, data_dir, escape_controls, find_connection, print_line, print_response};
 use crate::cli::args::{AgentSettingsArgs, ExplainArgs, OutputArgs, PasswordsCommand, WhatIfArgs};
 use crate::cli::client::LocalClient;
@@ -31,6 +32,8 @@ struct WhatIfResult {
 
 pub(super) async fn run(command: PasswordsCommand) -> Result<(), CliError> {
     match command {
+        PasswordsCommand::List(output) => ObjectKind::PasswordPolicy.list(&output).await,
+        PasswordsCommand::Show(args) => ObjectKind::PasswordPolicy.show(&args).await,
         PasswordsCommand::Explain(args) => explain(&args).await,
         PasswordsCommand::WhatIf(args) => what_if(&args).await,
         PasswordsCommand::Controllers(output) => list_controllers(&output).await,

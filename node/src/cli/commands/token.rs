@@ -1,16 +1,20 @@
 //! `token`: creates, lists and revokes tokens. `replace` also creates one.
 
 use super::first_steps::LOCAL_CONFIG_PATH;
+use super::table::format_table;
 use super::{CliError, data_dir, eprint_line, escape_controls, print_line};
 use crate::cli::args::{OutputArgs, ReplaceArgs, RevokeTokenArgs, TokenArgs, TokenCommand};
 use crate::cli::client::{ClientError, LocalClient};
+use crate::config::{NodeConfig, file};
 use http::Method;
 use passquorum_domain::config::RealmConfig;
+use passquorum_domain::state::instance::NodeRole;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::time::{Span, Timestamp};
 use passquorum_domain::types::utc;
 use serde::Deserialize;
 use serde_json::{Value, json};
+use std::io::IsTerminal as _;
 
 const JOIN_TOKEN_TTL: Span = Span::hours(24);
 
@@ -18,6 +22,7 @@ pub(super) async fn run(command: TokenCommand) -> Result<(), CliError> {
     match command {
         TokenCommand::Create(args) => create(&args).await,
         TokenCommand::List(output) => list(&output).await,
+        TokenCommand::Show(args) => super::show::run(&args, "token", &["api-tokens", "join-tokens"]).await,
         TokenCommand::Revoke(args) => revoke(&args).await,
     }
 }
@@ -25,6 +30,9 @@ pub(super) async fn run(command: TokenCommand) -> Result<(), CliError> {
 async fn create(args: &TokenArgs) -> Result<(), CliError> {
     let (path, body) = creation_request(args);
     create_and_print(&args.output, path, &body).await?;
+    if !args.api {
+        print_join_hint(&args.output, args.role);
+    }
     if args.api && args.life.is_none() {
         let client = LocalClient::new(data_dir(&args.output.local.dir)?);
         let config: Option<RealmConfig> = client.get(LOCAL_CONFIG_PATH).await.ok();
@@ -125,21 +133,6 @@ impl TokenEntryOrigin {
     }
 }
 
-/// Formats rows with each column as wide as its widest cell.
-fn format_table(rows: &[TokenTableRow]) -> String {
-    let mut widths = [0; 7];
-    for row in rows {
-        for (width, cell) in widths.iter_mut().zip(row) {
-            *width = cell.chars().count().max(*width);
-        }
-    }
-    let line = |row: &TokenTableRow| {
-        let cells = row.iter().zip(widths).map(|(cell, width)| format!("{cell:width$}"));
-        cells.collect::<Vec<_>>().join("  ").trim_end().to_owned()
-    };
-    rows.iter().map(line).collect::<Vec<_>>().join("\n")
-}
-
 async fn revoke(args: &RevokeTokenArgs) -> Result<(), CliError> {
     let client = LocalClient::new(data_dir(&args.local.dir)?);
     let delete = async |kind: &str| {
@@ -166,7 +159,33 @@ pub(super) async fn create_replacement_token(args: &ReplaceArgs) -> Result<(), C
             target.node
         ));
     }
+    print_join_hint(&target.output, None);
     Ok(())
+}
+
+/// Prints only at a terminal, since a script may read both output streams as the token.
+fn print_join_hint(output: &OutputArgs, role: Option<NodeRole>) {
+    if !output.json
+        && std::io::stdout().is_terminal()
+        && let Ok(data) = data_dir(&output.local.dir)
+        && let Ok(node) = file::load(&data)
+    {
+        eprint_line(&join_hint(node));
+        if role == Some(NodeRole::DmzLearner) {
+            eprint_line("From the DMZ, --server needs a tunnel to this node; see docs/nodes.md.");
+        }
+    }
+}
+
+fn join_hint(node: NodeConfig) -> String {
+    // The configured URL may be a load balancer's, and `join` must reach the node itself.
+    let server =
+        NodeConfig::new(node.data, node.name, node.cluster_address, node.site_address, None).site_url;
+    format!(
+        "\nRun this on the new host, with its NAME and HOST and the URL that browsers use. It asks for the token.\n    \
+         sudo -u passquorum passquorum join --token - --server {server} \
+         --name NAME --cluster-address HOST:7400 --site-address 0.0.0.0:8443 --site-url URL"
+    )
 }
 
 /// Requests a token and prints it.
@@ -199,6 +218,25 @@ fn creation_request(args: &TokenArgs) -> (&'static str, Value) {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::cli::args::Cli;
+    use crate::host::data_dir::DataDir;
+    use clap::Parser as _;
+    use std::path::Path;
+
+    #[test]
+    fn the_join_line_names_the_node_behind_a_load_balancer() {
+        let hint = join_hint(NodeConfig::new(
+            DataDir::new(Path::new("data")),
+            "n1".to_owned(),
+            "n1.corp.example:7400".parse().unwrap(),
+            "0.0.0.0:9443".parse().unwrap(),
+            Some("https://pw.corp.example".parse().unwrap()),
+        ));
+        assert!(hint.contains("--server https://n1.corp.example:9443 "), "{hint}");
+        let line = hint.split_once("sudo -u passquorum ").unwrap().1;
+        let line = line.replace("HOST", "n2.corp.example").replace("URL", "https://pw.corp.example");
+        Cli::try_parse_from(line.split(' ')).unwrap();
+    }
 
     #[test]
     fn a_list_has_its_columns_below_each_other_and_moves_no_cursor() {

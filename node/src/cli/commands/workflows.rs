@@ -2,6 +2,7 @@
 //! verifies. An import shows its changes like `config plan` and applies them like any other change.
 
 use super::config::format_differences;
+use super::objects::ObjectKind;
 use super::{
     CliError, CliExitCode, data_dir, eprint_line, escape_controls, input_file, print_line, print_warnings,
 };
@@ -18,6 +19,10 @@ use std::collections::BTreeSet;
 
 pub(super) async fn run(command: WorkflowsCommand) -> Result<CliExitCode, CliError> {
     match command {
+        WorkflowsCommand::List(output) => {
+            ObjectKind::Workflow.list(&output).await.map(|()| CliExitCode::Success)
+        }
+        WorkflowsCommand::Show(args) => ObjectKind::Workflow.show(&args).await.map(|()| CliExitCode::Success),
         WorkflowsCommand::Export(args) => export(&args).await.map(|()| CliExitCode::Success),
         WorkflowsCommand::Import(args) => import(&args).await,
     }

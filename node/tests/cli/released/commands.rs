@@ -80,7 +80,9 @@ fn offered() -> BTreeSet<String> {
             let flag = flags.split(' ').next().unwrap();
             offered.extend(notes(option).iter().map(|note| format!("{verb} {flag} {note}")));
         }
-        let inner = section(&help, "Commands:");
+        let headings = help.lines().filter(|line| line.ends_with(':') && !line.starts_with(' '));
+        let groups = headings.filter(|heading| !["Arguments:", "Options:"].contains(heading));
+        let inner: Vec<_> = groups.flat_map(|heading| section(&help, heading)).collect();
         verbs.extend(
             inner
                 .iter()

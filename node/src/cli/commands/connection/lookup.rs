@@ -42,7 +42,7 @@ mod tests {
         let rest = "--server ldaps://dc1 --base DC=a --authorities ca.pem --bind-name svc --alias";
         let words = "passquorum connection set".split(' ').chain(rest.split(' ')).chain([alias]);
         match Cli::try_parse_from(words.chain(more.iter().copied())).unwrap().command {
-            CliCommand::Connection(ConnectionCommand::Set(args)) => args,
+            CliCommand::Connection(ConnectionCommand::Set(args)) => *args,
             other => panic!("{other:?}"),
         }
     }

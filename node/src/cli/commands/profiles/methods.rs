@@ -120,6 +120,10 @@ async fn post_and_print_credentials(
     if output.json {
         return print_line(&response.to_string());
     }
+    print_credentials(response, outcome)
+}
+
+pub(in crate::cli::commands) fn print_credentials(response: Value, outcome: &str) -> Result<(), CliError> {
     let UserMethods { user, credentials } = serde_json::from_value(response)?;
     print_line(&format!("{}: {} {outcome}", escape_controls(&user), credentials.len()))?;
     for CredentialListEntry { id, kind, name, added, last_used, codes_left } in credentials {

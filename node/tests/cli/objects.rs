@@ -1,0 +1,77 @@
+//! The grouped help, `list`, `show` and `user`.
+
+use crate::program::{command, ran, run};
+use crate::realm::Realm;
+use clap::CommandFactory as _;
+use passquorum_node::cli::args::Cli;
+use serde_json::Value;
+
+#[test]
+fn the_help_has_each_command_in_one_group() {
+    let help = run(&["--help"]).out;
+    assert!(help.contains("\nHelp users:\n  user "), "{help}");
+    assert!(help.lines().all(|line| line.chars().count() <= 100), "{help}");
+    for verb in Cli::command().get_subcommands() {
+        let name = verb.get_name();
+        assert_eq!(help.matches(&format!("\n  {name} ")).count(), usize::from(!verb.is_hide_set()), "{name}");
+    }
+}
+
+#[test]
+fn each_kind_of_object_has_list_and_show() {
+    let without_list = ["breaches", "directory", "history", "profiles", "rollback", "spe", "upgrade"];
+    for verb in Cli::command().get_subcommands().filter(|verb| verb.has_subcommands()) {
+        let has_both = ["list", "show"].iter().all(|name| verb.find_subcommand(name).is_some());
+        assert_eq!(has_both, !without_list.contains(&verb.get_name()), "{verb}");
+    }
+}
+
+#[test]
+fn doctor_explains_a_code_without_the_flag() {
+    let short = run(&["doctor", "PQ-NO-QUORUM"]);
+    assert_eq!(short.code, 0);
+    assert_eq!(short.out, run(&["doctor", "--explain", "PQ-NO-QUORUM"]).out);
+    assert_eq!(run(&["doctor", "PQ-NO-QUORUM", "--check"]).code, 64);
+}
+
+#[test]
+fn a_command_word_is_not_taken_as_a_path() {
+    let folder = tempfile::tempdir().unwrap();
+    let enter = |line: &str| ran(command().current_dir(&folder).args(line.split(' ')).output().unwrap());
+    for line in ["backup --dir . status", "backup keygen list", "config export --dir . show", "manual help"] {
+        let result = enter(line);
+        assert!(result.code == 64 && result.err.contains("write ./"), "{line}: {result:?}");
+    }
+    assert_eq!(folder.path().read_dir().unwrap().count(), 0);
+    assert_eq!(enter("backup keygen ./list").code, 0);
+}
+
+#[tokio::test]
+async fn listed_objects_are_shown_by_name() {
+    let folder = tempfile::tempdir().unwrap();
+    let realm = Realm::start_with(folder.path(), &["--nodes", "1"]).await;
+    let dir = realm.data_dir(1);
+    let enter = |words: &[&str]| run(&[words, &["--dir", dir.as_str()]].concat());
+    for kind in ["connection", "policy", "workflows", "node", "token"] {
+        let list: Value = serde_json::from_str(&enter(&[kind, "list", "--json"]).out).unwrap();
+        let first = &list.get("api_tokens").unwrap_or(&list)[0];
+        let shown = enter(&[kind, "show", first["name"].as_str().unwrap(), "--json"]);
+        assert_eq!(serde_json::from_str::<Value>(&shown.out).unwrap()["name"], first["name"], "{kind}");
+        assert_eq!(enter(&[kind, "show", "missing"]).code, 64, "{kind}");
+    }
+    for (line, expected) in [
+        ("policy list", "Everyone  DEMO"),
+        ("policy show everyone", "[lockout]"),
+        ("access list", "  full  "),
+        ("access list", "  helpdesk  "),
+        ("factors list", "none yet"),
+        ("user alice", "1. Everyone"),
+        ("user alice", "DEMO\\alice: 0 registered"),
+    ] {
+        let result = enter(&line.split(' ').collect::<Vec<_>>());
+        assert!(result.code == 0 && result.out.contains(expected), "{line}: {result:?}");
+    }
+    assert_eq!(enter(&["user", "missing"]).code, 1);
+    let token = enter(&["token", "create", "--role", "voter"]);
+    assert!(token.out.lines().count() == 1 && token.err.is_empty(), "a script gets only the token");
+}
