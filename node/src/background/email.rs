@@ -240,10 +240,14 @@ impl EmailSender {
             tracing::error!(mail = %id, "cannot decrypt a mail in the queue");
             return self.defer(&attempt, EmailDeliveryError::Unsendable).await;
         };
-        match self
-            .send_with_failover(settings, &config.general.branding, &message, deadline, &mut attempt)
-            .await
-        {
+        let mut branding = config.general.branding.clone();
+        let policy = message.policy.and_then(|id| config.policy(id));
+        if let Some(logo) = policy.and_then(|policy| policy.email.logo.clone()) {
+            branding.logo = Some(logo.into());
+        }
+        let merged = policy.map(|policy| policy.email.merge_with(settings));
+        let settings = merged.as_ref().unwrap_or(settings);
+        match self.send_with_failover(settings, &branding, &message, deadline, &mut attempt).await {
             Ok(result) => self.record_result(id, result).await,
             Err(error) => {
                 let attempts = email.attempts.saturating_add(1);

@@ -236,6 +236,7 @@ fn policy() -> impl Strategy<Value = IndexedPolicy> {
                 methods: None,
                 safeguards: Default::default(),
                 first_password: Default::default(),
+                email: Default::default(),
                 connected_systems: Vec::new(),
             });
             (policy, scopes, groups)
@@ -305,6 +306,8 @@ fn base_config() -> impl Strategy<Value = RealmConfig> {
                 } else if policy.notices.user {
                     PolicyPreset::Strict.apply(&mut policy, false);
                     policy.first_password.enabled = true;
+                    policy.email.sender = "it@branch.example".parse().ok();
+                    policy.email.logo = Some(b"\xff\xd8\xff\xd9".to_vec().into());
                     policy.first_password.address = "https://pw.example.com".parse().ok();
                     policy.safeguards = Safeguards {
                         registration_inside_only: true,

@@ -3,7 +3,7 @@
 use passquorum_domain::authentication::lockout::LockoutSettings;
 use passquorum_domain::config::LdapsSettings;
 use passquorum_domain::directory::DistinguishedName;
-use passquorum_domain::email::NoticeRecipients;
+use passquorum_domain::email::{NoticeRecipients, PolicyEmail};
 use passquorum_domain::policy::enforcement::EnforcementRules;
 use passquorum_domain::policy::first_password::FirstPasswordSettings;
 use passquorum_domain::policy::helpdesk::HelpdeskPolicy;
@@ -122,6 +122,8 @@ pub(super) struct PolicyFile {
     pub(super) first_password: FirstPasswordSettings,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(super) connected_systems: Vec<Identifier>,
+    #[serde(rename = "mail", default, skip_serializing_if = "PolicyEmail::is_default")]
+    pub(super) email: PolicyEmail,
 }
 
 /// `policies/NAME/password.toml`.

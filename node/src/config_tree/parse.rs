@@ -409,6 +409,7 @@ impl<'a> TreeParser<'a> {
             methods: file.methods,
             safeguards: file.safeguards,
             first_password: file.first_password,
+            email: file.email,
             connected_systems: file.connected_systems,
         })
     }

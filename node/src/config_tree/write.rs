@@ -202,6 +202,7 @@ impl TreeWriter<'_> {
             methods: policy.methods.clone(),
             safeguards: policy.safeguards.clone(),
             first_password: policy.first_password.clone(),
+            email: policy.email.clone(),
             connected_systems: policy.connected_systems.clone(),
         };
         self.add_file(format!("{folder}/policy.toml"), POLICY_COMMENT, &notation::POLICY_NOTATION, &file)

@@ -261,6 +261,7 @@ impl RealmConfig {
         for (index, policy) in self.policies.iter().enumerate() {
             let path = format!("policies[{index}].first_password");
             validator.check_first_password(&path, &policy.first_password, &self.general.factors);
+            validator.check_policy_email(&format!("policies[{index}].mail"), &policy.email);
         }
         validator.check_max_failures(
             "general.attempts.staff_max_failures",

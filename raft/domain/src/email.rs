@@ -5,6 +5,7 @@
 
 mod address;
 mod outbox;
+mod policy_email;
 mod settings;
 mod template;
 mod texts;
@@ -14,6 +15,7 @@ pub use outbox::{
     DeliveryAttempts, EmailClaim, EmailDeliveryError, EmailMessage, EmailResult, EmailState, OutboxCount,
     QueuedEmail,
 };
+pub use policy_email::PolicyEmail;
 pub use settings::{
     EmailSettings, EmailText, NoticeRecipients, OauthClient, SmtpLogin, SmtpSecurity, SmtpServer,
 };

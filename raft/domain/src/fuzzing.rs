@@ -198,6 +198,7 @@ pub(crate) mod tests {
             methods: None,
             safeguards: Default::default(),
             first_password: Default::default(),
+            email: Default::default(),
             connected_systems: Vec::new(),
             workflows: Workflow::defaults(|| {
                 number += 1;

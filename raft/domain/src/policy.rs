@@ -33,7 +33,7 @@ use self::safeguards::Safeguards;
 use self::scope::UserScope;
 use self::workflow::{Activity, Identifier, NotificationEvent, Workflow, WorkflowKind};
 use crate::authentication::lockout::LockoutSettings;
-use crate::email::NoticeRecipients;
+use crate::email::{NoticeRecipients, PolicyEmail};
 use crate::types::document;
 use crate::types::feature_level::FeatureLevel;
 use crate::types::ids::{PolicyId, WorkflowId};
@@ -76,6 +76,13 @@ pub struct ManagementPolicy {
     /// The connected systems that get a new password too.
     #[serde(default, with = "document::only", skip_serializing_if = "Vec::is_empty")]
     pub connected_systems: Vec<Identifier>,
+    #[serde(
+        rename = "mail",
+        default,
+        with = "document::only",
+        skip_serializing_if = "PolicyEmail::is_default"
+    )]
+    pub email: PolicyEmail,
 }
 
 impl ManagementPolicy {
@@ -93,7 +100,7 @@ impl ManagementPolicy {
 
     /// The lowest feature level that allows this policy.
     pub(crate) fn required_level(&self) -> FeatureLevel {
-        if self.safeguards.needs_ninth_level() {
+        if self.safeguards.needs_ninth_level() || !self.email.is_default() {
             return FeatureLevel::NINTH;
         }
         let mut activities = self.workflows.iter().flat_map(|workflow| &workflow.activities);

@@ -66,6 +66,7 @@ fn config_with(rng: &mut SmallRng, policy: PolicyId) -> RealmConfig {
         methods: None,
         safeguards: Default::default(),
         first_password: Default::default(),
+        email: Default::default(),
         connected_systems: Vec::new(),
         workflows: Workflow::defaults(|| WorkflowId(uuid(rng))),
     };

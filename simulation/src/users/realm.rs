@@ -83,6 +83,7 @@ pub(super) fn add_to(mut config: RealmConfig, threshold: u32) -> Result<RealmCon
         methods: None,
         safeguards: Default::default(),
         first_password: Default::default(),
+        email: Default::default(),
         connected_systems: Vec::new(),
         workflows: Workflow::defaults(|| {
             number += 1;

@@ -3,13 +3,16 @@
 //! Invariants: an email is only about a user who proved who they are, their namesake, or one whom the helpdesk or a daily task selected,
 //! so that neither an email nor the time to queue it reveals who has an account; a task never fails because an email could not be written.
 
+mod language;
 pub mod objection_link;
 
+pub use language::preferred_language;
+
 use crate::error::AppError;
+use crate::locale::MessageKey;
 use crate::locale::email::render_email;
-use crate::locale::{Locales, MessageKey};
 use crate::ports::Ports;
-use crate::users::{self, DirectoryMatch};
+use crate::users;
 use passquorum_domain::authentication::email_code::{EmailCodeText, SealedEmail};
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::directory::{UserRecord, UserRef};
@@ -19,7 +22,6 @@ use passquorum_domain::email::{
 };
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::workflow::{NotificationEvent, WorkflowKind};
-use passquorum_domain::ports::DirectoryError;
 use passquorum_domain::ports::random_uuid;
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::Action;
@@ -243,8 +245,12 @@ impl PreparedNotification {
             && let Some(to_user) = to_user
             && let Some(to) = email_address(record)
         {
-            let draft =
-                EmailDraft { template: to_user, language: notification.language.as_ref(), values: &values };
+            let draft = EmailDraft {
+                template: to_user,
+                policy: Some(notification.policy),
+                language: notification.language.as_ref(),
+                values: &values,
+            };
             queue_or_log(ports, settings, actor(), to, Some(notification.subject), draft).await;
         }
         if notification.notices.user
@@ -253,6 +259,7 @@ impl PreparedNotification {
         {
             let draft = EmailDraft {
                 template: EmailTemplate::PrivateAddressChanged,
+                policy: Some(notification.policy),
                 language: notification.language.as_ref(),
                 values: &values,
             };
@@ -260,7 +267,8 @@ impl PreparedNotification {
         }
         if notification.notices.administrators {
             for to in &settings.administrators {
-                let draft = EmailDraft { template: to_administrators, language: None, values: &values };
+                let draft =
+                    EmailDraft { template: to_administrators, policy: None, language: None, values: &values };
                 queue_or_log(ports, settings, actor(), to.clone(), Some(notification.subject), draft).await;
             }
         }
@@ -293,7 +301,8 @@ pub(crate) async fn report_connected_reset(ports: &Ports, actor: Actor, owner: &
     let Some(to) = email_address(owner) else { return };
     let subject = users::subject(ports, &owner.user).ok();
     let values = objection_link::add(ports, None, &owner.user, user_parameters(ports, owner, task));
-    let draft = EmailDraft { template: EmailTemplate::PasswordReset, language: None, values: &values };
+    let draft =
+        EmailDraft { template: EmailTemplate::PasswordReset, policy: None, language: None, values: &values };
     queue_or_log(ports, settings, actor, to, subject, draft).await;
 }
 
@@ -315,6 +324,7 @@ pub fn receives_reminders(ports: &Ports, policy: &ManagementPolicy, subject: Key
 
 pub struct EmailRecipient<'a> {
     pub record: &'a UserRecord,
+    pub policy: PolicyId,
     pub address: EmailAddress,
     pub language: Option<&'a Language>,
 }
@@ -328,32 +338,12 @@ pub fn compose_reminder(
     template: EmailTemplate,
     expires: Option<Timestamp>,
 ) -> Result<Sealed, AppError> {
-    let EmailRecipient { record, address, language } = recipient;
+    let EmailRecipient { record, policy, address, language } = recipient;
     let values = expires
         .into_iter()
         .fold(user_parameters(ports, record, ""), |values, at| values.with_time(EmailParameter::Expires, at));
-    seal_email_with_id(id, ports, settings, address, EmailDraft { template, language, values: &values })
-}
-
-/// The best language with texts in a user's `preferredLanguage`, which is written like `Accept-Language` (RFC 2798, 2.7).
-pub async fn preferred_language(
-    ports: &Ports,
-    matched: &DirectoryMatch,
-) -> Result<Option<Language>, DirectoryError> {
-    let attributes = "preferredLanguage".parse().into_iter().collect();
-    let found =
-        matched.directory.read_attributes(&matched.record.user, &attributes).await?.into_values().next();
-    let languages = Language::parse_accept_language(&found.unwrap_or_default().replace('_', "-"));
-    let available = ports.local_config().filter(|_| languages.len() > 1).and_then(|config| {
-        let locales = Locales::built_in().for_realm(&config.general);
-        let has_custom_text = |language: Language| {
-            config.general.email.iter().flat_map(|email| &email.texts).any(|text| text.language == language)
-        };
-        languages.iter().find(|language| {
-            locales.nearest(language).is_some() || language.fallback_chain().any(has_custom_text)
-        })
-    });
-    Ok(available.or(languages.first()).cloned())
+    let draft = EmailDraft { template, policy: Some(policy), language, values: &values };
+    seal_email_with_id(id, ports, settings, address, draft)
 }
 
 /// Writes the email that brings a user's code to an address.
@@ -365,10 +355,10 @@ pub fn compose_code_email(
     task: &str,
     code: &EmailCodeText,
 ) -> Result<SealedEmail, AppError> {
-    let EmailRecipient { record, address, language } = recipient;
+    let EmailRecipient { record, policy, address, language } = recipient;
     let values = user_parameters(ports, record, task).with(EmailParameter::Code, code.expose());
-    let (id, content) =
-        seal_email(ports, settings, address, EmailDraft { template, language, values: &values })?;
+    let draft = EmailDraft { template, policy: Some(policy), language, values: &values };
+    let (id, content) = seal_email(ports, settings, address, draft)?;
     Ok(SealedEmail { id, content })
 }
 
@@ -379,7 +369,7 @@ pub fn compose_test_email(
     to: EmailAddress,
 ) -> Result<(EmailId, Action), AppError> {
     let values = common_parameters(ports);
-    let draft = EmailDraft { template: EmailTemplate::Test, language: None, values: &values };
+    let draft = EmailDraft { template: EmailTemplate::Test, policy: None, language: None, values: &values };
     compose(ports, settings, to, None, draft, TEST_EMAIL_TTL)
 }
 
@@ -421,6 +411,8 @@ pub(crate) fn user_parameters(ports: &Ports, record: &UserRecord, task: &str) ->
 #[derive(Clone, Copy)]
 pub(crate) struct EmailDraft<'a> {
     pub(crate) template: EmailTemplate,
+    /// The policy whose texts, sender and logo it gets.
+    pub(crate) policy: Option<PolicyId>,
     pub(crate) language: Option<&'a Language>,
     pub(crate) values: &'a EmailParameters,
 }
@@ -474,6 +466,9 @@ pub(crate) fn seal_email_with_id(
 ) -> Result<Sealed, AppError> {
     let written_at = ports.now();
     let config = ports.local_config().ok_or(Rejection::NoRealm)?;
+    let policy = draft.policy.and_then(|id| config.policy(id)).filter(|policy| !policy.email.is_default());
+    let merged = policy.map(|policy| policy.email.merge_with(settings));
+    let settings = merged.as_ref().unwrap_or(settings);
     let rendered = render_email(&config.general, settings, draft.template, draft.language, draft.values);
     let email = EmailMessage {
         to,
@@ -483,6 +478,7 @@ pub(crate) fn seal_email_with_id(
         subject: rendered.subject,
         text: rendered.text,
         html: rendered.html,
+        policy: policy.map(|policy| policy.id),
     };
     let plaintext = Zeroizing::new(serde_json::to_vec(&email).map_err(AppError::internal)?);
     Ok(ports.vault.seal(KeyPurpose::Mail, id.0.as_bytes(), &plaintext)?)

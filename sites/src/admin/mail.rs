@@ -1,6 +1,7 @@
 //! The realm's email settings: the servers, the sender, and a test email.
 
 pub(super) mod email_texts;
+pub(super) mod policy_email;
 pub(super) mod queue;
 mod test_email;
 

@@ -3,12 +3,14 @@
 
 #![expect(clippy::unwrap_used, reason = "what a test reads must be there")]
 
-use crate::browser::{Browser, Page};
-use crate::fakes::World;
-use crate::notify::enable_email;
-use crate::staff::{administrator, fields_of, location, save, send, set};
+use crate::browser::{Browser, Page, register};
+use crate::fakes::{POLICY, World};
+use crate::notify::{enable_email, letters};
+use crate::staff::{administrator, fields_of, location, save, send, set, upload};
 use http::StatusCode;
+use passquorum_domain::config::RealmConfig;
 use passquorum_domain::email::{EmailText, NoticeRecipients};
+use passquorum_domain::types::feature_level::FeatureLevel;
 
 const LIST: &str = "/admin/mail/texts";
 
@@ -56,6 +58,57 @@ async fn a_text_is_tried_saved_and_taken_away_again() {
     let removed = save(&mut browser, &format!("{path}/remove"), &[("revision", &revision)]).await;
     assert_eq!(removed.status, StatusCode::SEE_OTHER, "{}", removed.html);
     assert_eq!(texts(&world), Vec::new());
+}
+
+#[tokio::test]
+async fn a_policys_text_replaces_the_realms_for_its_users() {
+    let world = World::new();
+    enable_email(&world, NoticeRecipients { user: true, administrators: true });
+    let mut browser = administrator(&world).await;
+    typed(&mut browser, &format!("{LIST}/registered/en"), "From the group", "Hello", "save").await;
+    let list = format!("/admin/mail/policies/{POLICY}/texts");
+    let path = format!("{list}/registered/en");
+    assert!(browser.get(&list).await.html.contains(&path));
+    assert!(browser.get(&path).await.html.contains("From the group"));
+    typed(&mut browser, &path, "From the branch", "Hello", "save").await;
+    let page = typed(&mut browser, &format!("{list}/one-time-code/en"), "Code", "None", "save").await;
+    assert!(page.html.contains("must contain {code}"), "{}", page.html);
+
+    register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
+    let emails = letters(&world);
+    let sent_to = |address: &str| emails.iter().find(|email| email.to.as_str() == address).unwrap();
+    assert_eq!(sent_to("alice@corp.example").subject, "From the branch");
+    assert_eq!(sent_to("alice@corp.example").policy, Some(POLICY));
+    assert_eq!(sent_to("admin@corp.example").policy, None);
+
+    let revision = browser.get(&path).await.hidden("revision").unwrap();
+    save(&mut browser, &format!("{path}/remove"), &[("revision", &revision)]).await;
+    assert!(browser.get(&path).await.html.contains("From the group"));
+    assert_eq!(browser.get(&format!("{list}/test/en")).await.status, StatusCode::NOT_FOUND);
+}
+
+#[tokio::test]
+async fn a_policys_sender_and_logo_need_the_full_role_and_level_nine() {
+    let world = World::new();
+    enable_email(&world, NoticeRecipients::default());
+    let mut browser = administrator(&world).await;
+    let before = RealmConfig::clone(world.consensus.state().config().unwrap());
+    let path = format!("/admin/mail/policies/{POLICY}");
+    let mut fields = fields_of(&browser.get(&path).await);
+    let svg = b"<svg xmlns=\"http://www.w3.org/2000/svg\"/>".as_slice();
+    let page = upload(&mut browser, &path, &fields, ("mail.logo", "logo.svg", svg)).await;
+    assert!(page.html.contains("Logo in emails: emails cannot show an SVG"), "{}", page.html);
+    set(&mut fields, "mail.sender", "it@branch.example");
+    set(&mut fields, "mail.logo", "/9j/2Q==");
+    send(&mut browser, &path, &fields).await;
+
+    let after = RealmConfig::clone(world.consensus.state().config().unwrap());
+    let email = &after.policy(POLICY).unwrap().email;
+    assert_eq!(email.sender.as_ref().unwrap().as_str(), "it@branch.example");
+    assert_eq!(email.logo.as_ref().unwrap().as_bytes(), b"\xff\xd8\xff\xd9");
+    assert!(!before.forbidden_changes(&[POLICY].into(), &after).is_empty());
+    assert!(before.required_level() < FeatureLevel::NINTH);
+    assert_eq!(after.required_level(), FeatureLevel::NINTH);
 }
 
 #[tokio::test]

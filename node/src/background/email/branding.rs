@@ -88,6 +88,7 @@ mod tests {
             &EmailParameters::examples("Corp", "https://a.example"),
         );
         let email = EmailMessage {
+            policy: None,
             to: "alice@corp.example".parse().unwrap(),
             message_id: "1@corp.example".to_owned(),
             written_at: Timestamp(1_800_000_000_000),

@@ -24,6 +24,7 @@ pub(crate) async fn send_with_replies(replies: &[u8]) -> Result<(), SendOutcome>
         texts: Vec::new(),
     };
     let email = EmailMessage {
+        policy: None,
         to: "alice@corp.example".parse().expect("an address"),
         message_id: "1@corp.example".to_owned(),
         written_at: Timestamp(1_800_000_000_000),

@@ -7,9 +7,12 @@ use crate::host::fake_consensus::FakeConsensus;
 use crate::keys::bootstrap::RealmBootstrap;
 use crate::keys::node_keys::NewKeys;
 use passquorum_domain::email::{DeliveryAttempts, EmailState, SmtpSecurity};
+use passquorum_domain::policy::scope::UserScope;
 use passquorum_domain::ports::{LeaderRead, ReadError};
 use passquorum_domain::state::command::NewNode;
+use passquorum_domain::types::ids::{ConnectionId, PolicyId};
 use passquorum_domain::types::language::Language;
+use passquorum_sites_engine::configuration::default_policy;
 use std::collections::BTreeMap;
 use std::sync::Mutex;
 use std::sync::atomic::{AtomicU64, Ordering};
@@ -44,6 +47,8 @@ struct Servers {
     slow: Mutex<Vec<(&'static str, Duration, bool)>>,
     clock: Arc<Watch>,
     attempts: Mutex<Vec<(String, String)>>,
+    /// The sender of each attempt, and whether it had a logo.
+    senders: Mutex<Vec<(String, bool)>>,
 }
 
 #[async_trait]
@@ -52,12 +57,13 @@ impl EmailTransport for Servers {
         &self,
         server: &SmtpServer,
         _: Option<SmtpAccount<'_>>,
-        _: &EmailSettings,
-        _: &Branding,
+        settings: &EmailSettings,
+        branding: &Branding,
         email: &EmailMessage,
         data_sent: &DataSentFlag,
     ) -> SendOutcome {
         self.attempts.lock().unwrap().push((server.host.clone(), email.message_id.clone()));
+        self.senders.lock().unwrap().push((settings.sender.to_string(), branding.logo.is_some()));
         let slow = self.slow.lock().unwrap().iter().copied().find(|(host, ..)| *host == server.host);
         if let Some((_, after, has_mail)) = slow {
             if has_mail {
@@ -128,6 +134,10 @@ impl World {
     }
 
     async fn queue(&self, number: u128) -> EmailId {
+        self.queue_for_policy(number, None).await
+    }
+
+    async fn queue_for_policy(&self, number: u128, policy: Option<PolicyId>) -> EmailId {
         let id = EmailId(uuid::Uuid::from_u128(number));
         let email = EmailMessage {
             to: "alice@corp.example".parse().unwrap(),
@@ -137,6 +147,7 @@ impl World {
             subject: "subject".to_owned(),
             text: "text".to_owned(),
             html: "html".to_owned(),
+            policy,
         };
         let clear = serde_json::to_vec(&email).unwrap();
         let content = self.postman.keyring.seal(KeyPurpose::Mail, id.0.as_bytes(), &clear).unwrap();
@@ -192,6 +203,32 @@ async fn first_accepting_server_gets_the_email_once() {
     assert_eq!(world.attempted_hosts(), ["a", "b"]);
     world.attempt(id).await;
     assert_eq!(world.attempted_hosts().len(), 2, "a mail that is closed is not sent again");
+}
+
+#[tokio::test]
+async fn only_a_policys_emails_get_its_sender_and_logo() {
+    let world = World::with(&[("a", SendOutcome::Accepted)]).await;
+    let scope = UserScope {
+        connection: ConnectionId(uuid::Uuid::nil()),
+        allowed_groups: Vec::new(),
+        allowed_ous: Vec::new(),
+        denied_groups: Vec::new(),
+        denied_ous: Vec::new(),
+    };
+    let mut policy = default_policy::build("Branch", scope, &SystemEntropy);
+    policy.email.sender = "it@branch.example".parse().ok();
+    policy.email.logo = Some(b"\xff\xd8\xff\xd9".to_vec().into());
+    let own = world.queue_for_policy(1, Some(policy.id)).await;
+    let of_removed_policy = world.queue_for_policy(2, Some(PolicyId(uuid::Uuid::nil()))).await;
+    let state = world.cluster.local_state();
+    let mut config = RealmConfig::clone(state.config().unwrap());
+    config.policies.push(policy);
+    for id in [own, of_removed_policy] {
+        let permit = Arc::new(Semaphore::new(1)).acquire_owned().await.unwrap();
+        world.postman.attempt_delivery(TERM, state.email(id).unwrap(), &config, permit).await;
+    }
+    let expected = [("it@branch.example".to_owned(), true), ("realm@corp.example".to_owned(), false)];
+    assert_eq!(*world.servers.senders.lock().unwrap(), expected);
 }
 
 #[tokio::test]

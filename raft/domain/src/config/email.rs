@@ -1,7 +1,7 @@
 //! Checks the settings for email.
 
-use super::{ConfigValidator, LimitUnit, ValidationError};
-use crate::email::{EmailSettings, EmailText, SmtpSecurity, SmtpServer, check_template};
+use super::{ConfigValidator, LimitUnit, Logo, ValidationError};
+use crate::email::{EmailSettings, EmailText, PolicyEmail, SmtpSecurity, SmtpServer, check_template};
 use std::collections::BTreeSet;
 
 /// The most characters of an email's own text.
@@ -17,14 +17,28 @@ impl ConfigValidator {
         }
         self.check_text(&format!("{path}.sender_name"), &settings.sender_name, 1..=100);
         self.check_list_len(&format!("{path}.administrators"), settings.administrators.len());
-        if settings.texts.len() > 500 {
+        self.check_email_texts(path, &settings.texts);
+    }
+
+    pub(super) fn check_policy_email(&mut self, path: &str, email: &PolicyEmail) {
+        if let Some(name) = &email.sender_name {
+            self.check_text(&format!("{path}.sender_name"), name, 1..=100);
+        }
+        if let Some(error) = email.logo.clone().and_then(|image| Logo::from(image).detect_format().err()) {
+            self.add_error(format!("{path}.logo"), ValidationError::Logo(error));
+        }
+        self.check_email_texts(path, &email.texts);
+    }
+
+    fn check_email_texts(&mut self, path: &str, texts: &[EmailText]) {
+        if texts.len() > 500 {
             self.add_error(
                 format!("{path}.texts"),
                 ValidationError::OverLimit { max: 500, unit: LimitUnit::Texts },
             );
         }
         let mut seen = BTreeSet::new();
-        for (index, text) in settings.texts.iter().enumerate() {
+        for (index, text) in texts.iter().enumerate() {
             let path = format!("{path}.texts[{index}]");
             self.check_email_text(&path, text);
             if !seen.insert((text.template, &text.language)) {

@@ -72,6 +72,7 @@ impl ManagementPolicy {
             safeguards,
             first_password,
             connected_systems,
+            email,
         } = self;
         let workflows = if self.has_commands_of(next) { &next.workflows } else { &self.workflows };
         let reserved = |workflow: &Workflow| {
@@ -101,6 +102,7 @@ impl ManagementPolicy {
             safeguards: safeguards.clone(),
             first_password: first_password.clone(),
             connected_systems: connected_systems.clone(),
+            email: email.clone(),
             helpdesk: HelpdeskPolicy {
                 groups: groups.clone(),
                 denied: denied.clone(),
@@ -229,6 +231,7 @@ mod tests {
             methods: None,
             safeguards: Default::default(),
             first_password: Default::default(),
+            email: Default::default(),
             connected_systems: Vec::new(),
         }
     }

@@ -1,7 +1,7 @@
 //! Checks that apply only when an administrator saves: values that can never work. Values that are in force already
 //! pass, since a realm that was configured before these checks must stay editable.
 
-use super::{ConfigChange, ConfigProblem, DirectoryEndpoint, RealmConfig};
+use super::{ConfigChange, ConfigProblem, DirectoryEndpoint, ImageFormat, Logo, RealmConfig};
 use crate::config::connected_systems::SystemTarget;
 use crate::directory::{DistinguishedName, ServerEntry};
 use crate::policy::scope::{RoleScope, UserScope};
@@ -221,6 +221,16 @@ impl RealmConfig {
         for (field, logo) in [("logo", &branding.logo), ("dark_logo", &branding.dark_logo)] {
             if let Some((logo, reason)) = logo.as_ref().and_then(|logo| Some((logo, logo.find_defect()?))) {
                 add(format!("general.looks.{field}"), logo.hash(), reason.to_owned());
+            }
+        }
+        for (index, policy) in self.policies.iter().enumerate() {
+            let Some(logo) = policy.email.logo.clone().map(Logo::from) else { continue };
+            let defect = match logo.detect_format() {
+                Ok(ImageFormat::Svg) => Some("emails cannot show an SVG logo; use a PNG or a JPEG"),
+                _ => logo.find_defect(),
+            };
+            if let Some(reason) = defect {
+                add(format!("policies[{index}].mail.logo"), logo.hash(), reason.to_owned());
             }
         }
         for object in self.named_objects() {

@@ -7,7 +7,7 @@
 
 use super::address::EmailAddress;
 use crate::types::document;
-use crate::types::ids::{EmailId, KeyedHash};
+use crate::types::ids::{EmailId, KeyedHash, PolicyId};
 use crate::types::language::Language;
 use crate::types::sealed::Sealed;
 use crate::types::time::{Span, Timestamp};
@@ -27,6 +27,9 @@ pub struct EmailMessage {
     pub text: String,
     /// The body as HTML.
     pub html: String,
+    /// The policy whose sender and logo it gets, from feature level 9 on.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub policy: Option<PolicyId>,
 }
 
 /// An email in the outbox.

@@ -49,6 +49,7 @@ fn policy(helpdesk: HelpdeskPolicy) -> ManagementPolicy {
         methods: None,
         safeguards: Default::default(),
         first_password: Default::default(),
+        email: Default::default(),
         connected_systems: Vec::new(),
     }
 }

@@ -286,7 +286,12 @@ pub(super) async fn send_code(
     let email = match to {
         Some((record, address)) => {
             let language = context.progress.language.as_ref();
-            let recipient = notify::EmailRecipient { record, address: address.clone(), language };
+            let recipient = notify::EmailRecipient {
+                record,
+                policy: context.progress.policy,
+                address: address.clone(),
+                language,
+            };
             Some(notify::compose_code_email(
                 ports,
                 servers,

@@ -252,7 +252,10 @@ fn parse_private_address(
     })?;
     let work_address = notify::email_address(record);
     let sender = context.config().general.email.as_ref().map(|email| &email.sender);
-    if work_address.iter().chain(sender).any(|internal| internal.shares_domain(&address)) {
+    let policy_sender =
+        context.config().policy(context.progress.policy).and_then(|policy| policy.email.sender.as_ref());
+    if work_address.iter().chain(sender).chain(policy_sender).any(|internal| internal.shares_domain(&address))
+    {
         return Err(text::NOT_A_PRIVATE_ADDRESS);
     }
     Ok(address)

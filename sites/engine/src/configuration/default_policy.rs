@@ -28,6 +28,7 @@ pub fn build(name: &str, scope: UserScope, entropy: &dyn Entropy) -> ManagementP
         methods: None,
         safeguards: passquorum_domain::policy::safeguards::Safeguards::default(),
         first_password: Default::default(),
+        email: Default::default(),
         connected_systems: Vec::new(),
         password_rules: vec![
             PasswordRule::Length(LengthRule { min: 10, max: 128 }),

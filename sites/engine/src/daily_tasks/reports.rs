@@ -101,6 +101,7 @@ fn render_email(
     };
     let footer = table.warning().map_or_else(|| footer.clone(), |warning| format!("{warning} {footer}"));
     EmailMessage {
+        policy: None,
         to: to.clone(),
         message_id: format!("{}@{}", id.0.simple(), settings.sender.domain()),
         written_at: ports.now(),

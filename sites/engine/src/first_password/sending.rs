@@ -148,6 +148,7 @@ pub async fn send_link(
                 .with_time(EmailParameter::Expires, until);
             let draft = EmailDraft {
                 template: EmailTemplate::FirstPassword,
+                policy: Some(policy.id),
                 language: options.language.as_ref(),
                 values: &values,
             };

@@ -131,12 +131,16 @@ async fn compose_email(
 ) -> Result<Option<SealedEmail>, AppError> {
     let Some(settings) = &user.config.general.email else { return Ok(None) };
     let Some(to) = notify::email_address(&manager.record) else { return Ok(None) };
-    let language = notify::preferred_language(ports, manager).await?;
+    let language = notify::preferred_language(ports, manager, Some(&user.policy)).await?;
     let values = notify::user_parameters(ports, &user.record, "")
         .with(EmailParameter::Link, &notify::link_url(ports, &user.policy, MANAGER_PATH))
         .with_time(EmailParameter::Expires, ports.now().plus(Approval::PENDING_LIFETIME));
-    let draft =
-        EmailDraft { template: EmailTemplate::ApprovalRequest, language: language.as_ref(), values: &values };
+    let draft = EmailDraft {
+        template: EmailTemplate::ApprovalRequest,
+        policy: Some(user.policy.id),
+        language: language.as_ref(),
+        values: &values,
+    };
     let id = EmailId(random_uuid(&*ports.entropy));
     Ok(Some(SealedEmail { id, content: notify::seal_email_with_id(id, ports, settings, to, draft)? }))
 }

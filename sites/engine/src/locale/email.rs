@@ -1,9 +1,9 @@
 //! Chooses the text of an email: by language, and an administrator's before the program's.
 
 use super::Locales;
-use passquorum_domain::config::GeneralSettings;
+use passquorum_domain::config::{ConfigProblem, GeneralSettings, RealmConfig};
 use passquorum_domain::email::{
-    EmailParameter, EmailParameters, EmailSettings, EmailTemplate, EmailText, RenderedEmail,
+    EmailParameter, EmailParameters, EmailSettings, EmailTemplate, EmailText, PolicyEmail, RenderedEmail,
 };
 use passquorum_domain::types::language::Language;
 use passquorum_language::{PlainCatalogues, catalogues};
@@ -48,6 +48,23 @@ pub(super) fn defect(text: &EmailText) -> Option<String> {
     let placeholder = format!("{{{}}}", required.name());
     let is_present = text.body.contains(&placeholder) || text.subject.contains(&placeholder);
     (!is_present).then(|| format!("the text must contain {placeholder}, with ordinary braces"))
+}
+
+/// The texts of policies that would never be sent.
+pub(super) fn validate_policy_texts(config: &RealmConfig) -> Vec<ConfigProblem> {
+    let mut problems = Vec::new();
+    for (policy_index, policy) in config.policies.iter().enumerate() {
+        for (index, text) in policy.email.texts.iter().enumerate() {
+            let path = format!("policies[{policy_index}].mail.texts[{index}]");
+            if !PolicyEmail::applies_to(text.template) {
+                let message = "this email goes to administrators; change its text for the realm".to_owned();
+                problems.push(ConfigProblem { field: format!("{path}.template"), message });
+            }
+            problems
+                .extend(defect(text).map(|message| ConfigProblem { field: format!("{path}.body"), message }));
+        }
+    }
+    problems
 }
 
 /// The subject and body of an email in one language, with placeholders.

@@ -131,6 +131,7 @@ pub fn validate_changes(current: &RealmConfig, next: &RealmConfig) -> Vec<Config
             problems.extend(email::defect(text).map(|message| ConfigProblem { field, message }));
         }
     }
+    problems.extend(email::validate_policy_texts(next));
     let built_in = Locales::built_in().known_languages();
     for language in after.offered.difference(&before.offered) {
         if !built_in.contains(language) && !after.texts.contains_key(language) {

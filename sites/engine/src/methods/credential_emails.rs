@@ -56,14 +56,20 @@ pub(super) async fn compose(
     let values = user_parameters(ports, &record, task)
         .with(EmailParameter::Method, &texts.text(credentials::title(kind).0));
     let values = objection_link::add(ports, owner.policy, owner.user, values);
+    let policy = owner.policy.map(|policy| policy.id);
     let to_user = email_address(&record)
         .filter(|_| notices.user)
-        .map(|to| (to, EmailDraft { template: event, language: owner.language, values: &values }));
+        .map(|to| (to, EmailDraft { template: event, policy, language: owner.language, values: &values }));
     let administrators = settings.administrators.iter().filter(|_| notices.administrators);
     let to_administrators = administrators.map(|to| {
         (
             to.clone(),
-            EmailDraft { template: EmailTemplate::AdministratorDone, language: None, values: &values },
+            EmailDraft {
+                template: EmailTemplate::AdministratorDone,
+                policy: None,
+                language: None,
+                values: &values,
+            },
         )
     });
     let seal = |(to, draft): (EmailAddress, EmailDraft<'_>)| {
@@ -99,7 +105,7 @@ pub(crate) async fn compose_all_removed(
     let Some(to) = email_address(record).filter(|_| policy.is_none_or(|policy| policy.notices.user)) else {
         return Ok(None);
     };
-    let language = preferred_language(ports, &matches.first).await?;
+    let language = preferred_language(ports, &matches.first, policy).await?;
     let texts = Locales::built_in()
         .for_realm(&config.general)
         .first_available(language.iter().chain([&settings.language]));
@@ -108,8 +114,12 @@ pub(crate) async fn compose_all_removed(
         .with_time(EmailParameter::Time, removed_at);
     let values = objection_link::add(ports, policy, user, values);
     let id = EmailId::for_task(random_uuid(&*ports.entropy).into_bytes());
-    let draft =
-        EmailDraft { template: EmailTemplate::MethodRemoved, language: language.as_ref(), values: &values };
+    let draft = EmailDraft {
+        template: EmailTemplate::MethodRemoved,
+        policy: policy.map(|policy| policy.id),
+        language: language.as_ref(),
+        values: &values,
+    };
     let content = seal_email_with_id(id, ports, settings, to, draft)?;
     Ok(Some(SealedEmail { id, content }))
 }

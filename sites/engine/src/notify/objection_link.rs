@@ -90,8 +90,12 @@ pub(crate) fn compose_alerts(
         None => common_parameters(ports).with(EmailParameter::Account, &user.guid.to_string()),
     };
     let values = if spares_passcode { values.with(EmailParameter::SparedPasscode, "") } else { values };
-    let draft =
-        EmailDraft { template: EmailTemplate::AdministratorObjection, language: None, values: &values };
+    let draft = EmailDraft {
+        template: EmailTemplate::AdministratorObjection,
+        policy: None,
+        language: None,
+        values: &values,
+    };
     let seal = |to: &EmailAddress| {
         seal_email(ports, settings, to.clone(), draft).map(|(id, content)| SealedEmail { id, content })
     };

@@ -61,8 +61,13 @@ fn sections(branding: &Branding) -> Vec<FormSection> {
     ]
 }
 
-fn read_logo(fields: &mut FormReader, key: &str, current: Option<&Logo>) -> Option<Logo> {
-    let name = format!("{FIELD_PREFIX}.{key}");
+pub(crate) fn read_logo(
+    fields: &mut FormReader,
+    prefix: &str,
+    key: &str,
+    current: Option<&Logo>,
+) -> Option<Logo> {
+    let name = format!("{prefix}.{key}");
     let upload = fields.text(&name);
     if fields.is_checked(&format!("{name}.remove")) {
         if !upload.is_empty() {
@@ -90,8 +95,8 @@ fn read_logo(fields: &mut FormReader, key: &str, current: Option<&Logo>) -> Opti
 
 fn read_branding(fields: &mut FormReader, current: &Branding) -> Branding {
     Branding {
-        logo: read_logo(fields, "logo", current.logo.as_ref()),
-        dark_logo: read_logo(fields, "dark_logo", current.dark_logo.as_ref()),
+        logo: read_logo(fields, FIELD_PREFIX, "logo", current.logo.as_ref()),
+        dark_logo: read_logo(fields, FIELD_PREFIX, "dark_logo", current.dark_logo.as_ref()),
         accent: setting_inputs::read(fields, ACCENT_FIELD, settings::ACCENT_COLOURS, &current.accent),
         ..setting_inputs::read(fields, FIELD_PREFIX, settings::FOOTER_SETTINGS, current)
     }

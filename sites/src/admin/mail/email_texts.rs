@@ -2,6 +2,7 @@
 //! it with example values.
 
 use super::PAGE_PATH;
+use super::policy_email::{self, find_policy};
 use crate::admin::context::AdminContext;
 use crate::admin::form::confirm;
 use crate::admin::form::edit::{
@@ -18,16 +19,34 @@ use axum::extract::{OriginalUri, Path};
 use axum::response::Response;
 use http::StatusCode;
 use passquorum_domain::config::{ConfigChange, ConfigProblem, RealmConfig};
-use passquorum_domain::email::{EmailParameters, EmailSettings, EmailTemplate, EmailText, RenderedEmail};
+use passquorum_domain::email::{
+    EmailParameters, EmailSettings, EmailTemplate, EmailText, PolicyEmail, RenderedEmail,
+};
+use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::Revision;
 use passquorum_domain::types::language::Language;
 use passquorum_sites_engine::error::AppError;
 use passquorum_sites_engine::locale::email::{render_email, template_text};
 use passquorum_sites_engine::visitor::FormData;
+use serde::Deserialize;
 use std::collections::BTreeSet;
 
 const LIST_PATH: &str = "/admin/mail/texts";
+
+fn list_path(policy: Option<&ManagementPolicy>) -> String {
+    policy.map_or_else(|| LIST_PATH.to_owned(), |policy| format!("{}/texts", policy_email::page_path(policy)))
+}
+
+fn title_suffix(policy: Option<&ManagementPolicy>) -> String {
+    policy.map(|policy| format!(" of policy {}", policy.name)).unwrap_or_default()
+}
+
+/// The emails whose texts this policy, or else the realm, can change.
+fn templates(policy: Option<&ManagementPolicy>) -> Vec<EmailTemplate> {
+    let all = EmailTemplate::ALL.iter().copied();
+    all.filter(|template| policy.is_none() || PolicyEmail::applies_to(*template)).collect()
+}
 
 /// What an email is for.
 fn template_label(template: EmailTemplate) -> &'static str {
@@ -91,9 +110,12 @@ pub(crate) fn edit_form() -> EditForm {
 struct EmailTextListPage {
     page: PageLayout,
     menu_path: &'static str,
-    list_path: &'static str,
+    list_path: String,
     notice: PageNotice,
     sends_email: bool,
+    is_for_policy: bool,
+    /// The path and the name of each policy.
+    policies: Vec<(String, String)>,
     rows: Vec<EmailTextRow>,
 }
 
@@ -108,19 +130,22 @@ struct EmailTextRow {
 /// Lists every email in the languages of the pages and of custom texts, and the one in `?language=`.
 pub(crate) async fn list_texts(
     context: AdminContext,
+    id: Option<Path<String>>,
     OriginalUri(uri): OriginalUri,
 ) -> Result<Response, PageError> {
     let config = context.config().await?;
     let query = FormData::parse(uri.query().unwrap_or("").as_bytes())?;
     let settings = config.general.email.as_ref();
-    let custom_texts = || settings.iter().flat_map(|settings| &settings.texts);
+    let policy = id.map(|Path(id)| find_policy(&config, &id)).transpose()?;
+    let realm_texts = settings.map(|settings| settings.texts.as_slice()).unwrap_or_default();
+    let custom_texts = policy.map_or(realm_texts, |policy| policy.email.texts.as_slice());
     let mut languages: BTreeSet<Language> =
         context.app.locales().offered().map(|texts| texts.language().clone()).collect();
-    languages.extend(custom_texts().map(|text| text.language.clone()));
+    languages.extend(custom_texts.iter().chain(realm_texts).map(|text| text.language.clone()));
     languages.extend(query.text("language").and_then(|tag| tag.parse().ok()));
     let row = |template: &EmailTemplate| {
         let is_custom = |language: &Language| {
-            custom_texts().any(|text| text.template == *template && text.language == *language)
+            custom_texts.iter().any(|text| text.template == *template && text.language == *language)
         };
         EmailTextRow {
             id: element_id(template.name()),
@@ -130,12 +155,18 @@ pub(crate) async fn list_texts(
         }
     };
     render(&EmailTextListPage {
-        page: context.page_layout("Email texts")?,
+        page: context.page_layout(format!("Email texts{}", title_suffix(policy)))?,
         menu_path: PAGE_PATH,
-        list_path: LIST_PATH,
+        list_path: list_path(policy),
         notice: PageNotice::after_save(context.saved_revision),
         sends_email: settings.is_some(),
-        rows: EmailTemplate::ALL.iter().map(row).collect(),
+        is_for_policy: policy.is_some(),
+        policies: config
+            .policies
+            .iter()
+            .map(|policy| (policy_email::page_path(policy), policy.name.clone()))
+            .collect(),
+        rows: templates(policy).iter().map(row).collect(),
     })
 }
 
@@ -144,7 +175,7 @@ pub(crate) async fn list_texts(
 struct EmailTextPage {
     page: PageLayout,
     menu_path: &'static str,
-    list_path: &'static str,
+    list_path: String,
     path: String,
     notice: PageNotice,
     problems: Vec<(String, String)>,
@@ -154,59 +185,81 @@ struct EmailTextPage {
     /// The preview with example values. `None` while the text is invalid.
     example: Option<RenderedEmail>,
     is_custom: bool,
+    is_for_policy: bool,
+}
+
+/// The parameters in the URL of one text.
+#[derive(Deserialize)]
+pub(crate) struct EmailTextPath {
+    /// The policy, unless the text is the realm's.
+    id: Option<String>,
+    template: String,
+    language: String,
 }
 
 /// The template and language that a page is about, with the configuration.
 struct EmailTextContext {
     template: EmailTemplate,
     language: Language,
+    policy: Option<ManagementPolicy>,
     settings: EmailSettings,
     config: std::sync::Arc<RealmConfig>,
 }
 
 impl EmailTextContext {
-    async fn load(context: &AdminContext, template: &str, language: &str) -> Result<Self, AppError> {
+    async fn load(context: &AdminContext, path: &EmailTextPath) -> Result<Self, AppError> {
         let not_found = || AppError::new(ErrorCode::NotFound);
-        let template = EmailTemplate::ALL.iter().find(|candidate| candidate.name() == template).copied();
         let config = context.config().await?;
+        let policy = path.id.as_deref().map(|id| find_policy(&config, id)).transpose()?.cloned();
+        let template =
+            templates(policy.as_ref()).into_iter().find(|candidate| candidate.name() == path.template);
         let settings = config.general.email.as_deref().cloned().ok_or_else(not_found)?;
-        let language = language.parse().map_err(|_| not_found())?;
-        Ok(Self { template: template.ok_or_else(not_found)?, language, settings, config })
+        let language = path.language.parse().map_err(|_| not_found())?;
+        Ok(Self { template: template.ok_or_else(not_found)?, language, policy, settings, config })
     }
 
     fn path(&self) -> String {
-        format!("{LIST_PATH}/{}/{}", self.template.name(), self.language)
+        format!("{}/{}/{}", list_path(self.policy.as_ref()), self.template.name(), self.language)
     }
 
     fn matches(&self, text: &EmailText) -> bool {
         text.template == self.template && text.language == self.language
     }
 
+    /// The custom texts of the policy, or else of the realm.
+    fn texts(&self) -> &[EmailText] {
+        self.policy.as_ref().map_or(self.settings.texts.as_slice(), |policy| policy.email.texts.as_slice())
+    }
+
     fn is_custom(&self) -> bool {
-        self.settings.texts.iter().any(|text| self.matches(text))
+        self.texts().iter().any(|text| self.matches(text))
     }
 
-    /// The settings with this text, or with the built-in text for `None`.
-    fn settings_with_text(&self, text: Option<EmailText>) -> EmailSettings {
-        let mut settings = self.settings.clone();
-        let index = settings.texts.iter().position(|text| self.matches(text));
-        match (text, index.and_then(|index| settings.texts.get_mut(index))) {
+    /// The settings in which these texts take precedence over the realm's.
+    fn settings_with(&self, texts: Vec<EmailText>) -> EmailSettings {
+        PolicyEmail { texts, ..PolicyEmail::default() }.merge_with(&self.settings)
+    }
+
+    /// The change that stores this text, or removes the custom one for `None`.
+    fn config_change(&self, text: Option<EmailText>) -> ConfigChange {
+        let mut texts = self.texts().to_vec();
+        let index = texts.iter().position(|text| self.matches(text));
+        match (text, index.and_then(|index| texts.get_mut(index))) {
             (Some(text), Some(current)) => *current = text,
-            (Some(text), None) => settings.texts.push(text),
-            (None, _) => settings.texts.retain(|text| !self.matches(text)),
+            (Some(text), None) => texts.push(text),
+            (None, _) => texts.retain(|text| !self.matches(text)),
         }
-        settings
-    }
-
-    fn config_change(&self, settings: EmailSettings) -> ConfigChange {
+        if let Some(mut policy) = self.policy.clone() {
+            policy.email.texts = texts;
+            return ConfigChange::PutPolicy(Box::new(policy));
+        }
         let mut general = self.config.general.clone();
-        general.email = Some(Box::new(settings));
+        general.email = Some(Box::new(EmailSettings { texts, ..self.settings.clone() }));
         ConfigChange::SetGeneral(general)
     }
 
-    fn inputs(&self) -> Vec<EditInput> {
-        let (subject, body) =
-            template_text(&self.settings, self.template, &self.language).unwrap_or_default();
+    fn inputs(&self, settings: &EmailSettings) -> Vec<EditInput> {
+        let (subject, body) = template_text(settings, self.template, &self.language).unwrap_or_default();
         let placeholders: Vec<_> =
             self.template.parameters().iter().map(|parameter| format!("{{{}}}", parameter.name())).collect();
         let hint = format!(
@@ -236,7 +289,9 @@ fn render_page(
     revision: Revision,
     page_state: EmailTextPageState<'_>,
 ) -> Result<Response, PageError> {
-    let mut sections = vec![FormSection::new("", "", text_context.inputs())];
+    let policy = text_context.policy.as_ref();
+    let stored = text_context.settings_with(text_context.texts().to_vec());
+    let mut sections = vec![FormSection::new("", "", text_context.inputs(&stored))];
     if let Some((fields, _)) = &page_state.draft {
         refill(&mut sections, fields);
     }
@@ -245,7 +300,7 @@ fn render_page(
     let state = ports.consensus.local_state();
     let site = state.instance(ports.consensus.node_id()).map_or("", |node| node.site_url.as_str());
     let values = EmailParameters::examples(&ports.organisation(), site);
-    let settings = page_state.draft.as_ref().map_or(&text_context.settings, |(_, settings)| settings);
+    let settings = page_state.draft.as_ref().map_or(&stored, |(_, settings)| settings);
     // The preview is in the page's language, also if that is not offered yet.
     let mut general = text_context.config.general.clone();
     general.languages.offered.insert(text_context.language.clone());
@@ -255,12 +310,13 @@ fn render_page(
     let problem = |problem: &ConfigProblem| (element_id(&problem.field), problem.message.clone());
     let template = EmailTextPage {
         page: context.page_layout(format!(
-            "{} ({})",
+            "{} ({}){}",
             template_label(text_context.template),
-            text_context.language
+            text_context.language,
+            title_suffix(policy)
         ))?,
         menu_path: PAGE_PATH,
-        list_path: LIST_PATH,
+        list_path: list_path(policy),
         path: text_context.path(),
         notice: page_state.notice,
         problems: page_state.problems.iter().map(problem).collect(),
@@ -269,6 +325,7 @@ fn render_page(
         inputs: sections.into_iter().flat_map(|section| section.inputs).collect(),
         example,
         is_custom: text_context.is_custom(),
+        is_for_policy: policy.is_some(),
     };
     render_with_status(page_state.status, &template)
 }
@@ -276,9 +333,9 @@ fn render_page(
 /// The form of one text.
 pub(crate) async fn show_form(
     context: AdminContext,
-    Path((template, language)): Path<(String, String)>,
+    Path(path): Path<EmailTextPath>,
 ) -> Result<Response, PageError> {
-    let text_context = EmailTextContext::load(&context, &template, &language).await?;
+    let text_context = EmailTextContext::load(&context, &path).await?;
     let page_state = EmailTextPageState {
         notice: PageNotice::after_save(context.saved_revision),
         ..EmailTextPageState::default()
@@ -289,10 +346,10 @@ pub(crate) async fn show_form(
 /// Saves or previews a text.
 pub(crate) async fn submit_form(
     context: AdminContext,
-    Path((template, language)): Path<(String, String)>,
+    Path(path): Path<EmailTextPath>,
     CsrfCheckedForm(form): CsrfCheckedForm,
 ) -> Result<Response, PageError> {
-    let text_context = EmailTextContext::load(&context, &template, &language).await?;
+    let text_context = EmailTextContext::load(&context, &path).await?;
     let mut fields = FormReader::new(form);
     let text = EmailText {
         template: text_context.template,
@@ -300,8 +357,8 @@ pub(crate) async fn submit_form(
         subject: fields.text("subject"),
         body: fields.raw("body").replace("\r\n", "\n"),
     };
-    let settings = text_context.settings_with_text(Some(text));
-    let edit = SubmittedEdit::new(&mut fields, text_context.config_change(settings.clone()))?;
+    let settings = text_context.settings_with(vec![text.clone()]);
+    let edit = SubmittedEdit::new(&mut fields, text_context.config_change(Some(text)))?;
     if fields.raw("do") == "preview" {
         let problems =
             locate_problems(text_context.config.with_change(edit.change).err().unwrap_or_default());
@@ -315,16 +372,15 @@ pub(crate) async fn submit_form(
     propose_edit(&context, &text_context, edit, &fields, &text_context.path(), Some(settings)).await
 }
 
-/// Removes an administrator's text, so that the built-in text applies again.
+/// Removes an administrator's text, so that the realm's or the built-in one applies again.
 pub(crate) async fn delete_text(
     context: AdminContext,
-    Path((template, language)): Path<(String, String)>,
+    Path(path): Path<EmailTextPath>,
     CsrfCheckedForm(form): CsrfCheckedForm,
 ) -> Result<Response, PageError> {
-    let text_context = EmailTextContext::load(&context, &template, &language).await?;
+    let text_context = EmailTextContext::load(&context, &path).await?;
     let mut fields = FormReader::new(form);
-    let edit =
-        SubmittedEdit::new(&mut fields, text_context.config_change(text_context.settings_with_text(None)))?;
+    let edit = SubmittedEdit::new(&mut fields, text_context.config_change(None))?;
     let action = format!("{}/remove", text_context.path());
     propose_edit(&context, &text_context, edit, &fields, &action, None).await
 }
@@ -337,7 +393,9 @@ async fn propose_edit(
     action: &str,
     draft: Option<EmailSettings>,
 ) -> Result<Response, PageError> {
-    let note = format!("Text of the email {} ({})", text_context.template.name(), text_context.language);
+    let suffix = title_suffix(text_context.policy.as_ref());
+    let note =
+        format!("Text of the email {} ({}){suffix}", text_context.template.name(), text_context.language);
     let draft = draft.map(|settings| (fields, settings));
     let page_state = EmailTextPageState { draft, ..EmailTextPageState::default() };
     match context.propose_edit(&edit, &note).await? {

@@ -118,6 +118,7 @@ pub(crate) fn policy() -> ManagementPolicy {
         methods: None,
         safeguards: Default::default(),
         first_password: Default::default(),
+        email: Default::default(),
         connected_systems: Vec::new(),
         password_rules: vec![
             PasswordRule::Length(LengthRule { min: 8, max: 64 }),

@@ -29,6 +29,7 @@ fn settings(sender_name: &str) -> EmailSettings {
 
 fn test_email(subject: &str) -> EmailMessage {
     EmailMessage {
+        policy: None,
         to: "alice@corp.example".parse().unwrap(),
         message_id: "1@corp.example".to_owned(),
         written_at: Timestamp(1_800_000_000_000),

@@ -24,6 +24,29 @@ pub const EMAIL_SETTINGS: &[Setting] = &[
     ),
 ];
 
+pub const POLICY_EMAIL: &[Setting] = &[
+    setting(
+        "sender",
+        "Sender",
+        "Without it the sender of the realm applies. The mail servers must accept this address.",
+        SettingInput::OptionalLine,
+    ),
+    setting(
+        "sender_name",
+        "Sender's name",
+        "Without it the name in the email settings applies.",
+        SettingInput::OptionalLine,
+    ),
+    POLICY_LOGO,
+];
+
+pub const POLICY_LOGO: Setting = setting(
+    "logo",
+    "Logo in emails",
+    "PNG or JPEG, at most 200 KiB. Without it emails have the logo of the pages.",
+    SettingInput::Custom,
+);
+
 pub const SERVER_SETTINGS: &[Setting] = &[
     setting("host", "Host", "A host name or an IP address.", SettingInput::Line),
     setting("port", "Port", "Usually 25, 465 or 587.", SettingInput::Number),

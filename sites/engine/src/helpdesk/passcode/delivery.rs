@@ -53,7 +53,12 @@ pub(super) fn compose(
         .with_time(EmailParameter::ValidFrom, shown_from)
         .with_time(EmailParameter::Expires, from.plus(lifetime));
     let values = notify::objection_link::add(ports, Some(&user.policy), &user.record.user, values);
-    let draft = EmailDraft { template: EmailTemplate::PasscodeDelivery, language: None, values: &values };
+    let draft = EmailDraft {
+        template: EmailTemplate::PasscodeDelivery,
+        policy: Some(user.policy.id),
+        language: None,
+        values: &values,
+    };
     let id = EmailId(random_uuid(&*ports.entropy));
     Ok(SealedEmail { id, content: notify::seal_email_with_id(id, ports, email_settings(user)?, to, draft)? })
 }
