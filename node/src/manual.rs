@@ -63,6 +63,7 @@ pub(crate) const MANUAL_PAGES: &[ManualPage] = &[
     page!("role-changes"),
     page!("roles", "/admin/roles", "/admin/tokens"),
     page!("safeguards", "/admin/safeguards"),
+    page!("side-by-side"),
     page!("siem", "/admin/webhooks"),
     page!("staff-sign-in", "/admin/factors/staff", "/admin/factors/passcode"),
     page!("workflows", "/admin/scripts"; "tour-designer.png"),

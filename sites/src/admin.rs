@@ -47,7 +47,7 @@ use factors::{passcode, test_page};
 use form::lookup;
 use general::branding;
 use http::Method;
-use mail::email_texts;
+use mail::{email_texts, policy_email};
 use passquorum_domain::state::audit::Site;
 use passquorum_sites_engine::app::App;
 use passquorum_sites_engine::configuration::setup::SETUP_PATH as SETUP;
@@ -171,6 +171,9 @@ pub const ROUTES: &[StaffRoute] = &[
         .require_permission(Permission::ViewAudit),
     StaffRoute::post(reports::REPORT_PATH, || routing::post(reports::submit_report))
         .require_permission(Permission::ViewAudit),
+    StaffRoute::post(reports::REMIND_PATH, || routing::post(reports::submit_reminders))
+        .require_permission(Permission::Administer)
+        .require_fresh_proof(),
     StaffRoute::get(reports::settings::PAGE_PATH, || routing::get(reports::settings::show_form))
         .require_permission(Permission::ViewSettings),
     StaffRoute::post(reports::settings::PAGE_PATH, || routing::post(reports::settings::submit_form))
@@ -396,6 +399,24 @@ pub const ROUTES: &[StaffRoute] = &[
     StaffRoute::post("/admin/mail/texts/{template}/{language}", || routing::post(email_texts::submit_form))
         .require_permission(Permission::Administer),
     StaffRoute::post("/admin/mail/texts/{template}/{language}/remove", || {
+        routing::post(email_texts::delete_text)
+    })
+    .require_permission(Permission::Administer),
+    StaffRoute::get("/admin/mail/policies/{id}", || routing::get(policy_email::show_form))
+        .require_permission(Permission::ViewSettings),
+    StaffRoute::post("/admin/mail/policies/{id}", || routing::post(policy_email::submit_form))
+        .require_permission(Permission::Administer),
+    StaffRoute::get("/admin/mail/policies/{id}/texts", || routing::get(email_texts::list_texts))
+        .require_permission(Permission::ViewSettings),
+    StaffRoute::get("/admin/mail/policies/{id}/texts/{template}/{language}", || {
+        routing::get(email_texts::show_form)
+    })
+    .require_permission(Permission::ViewSettings),
+    StaffRoute::post("/admin/mail/policies/{id}/texts/{template}/{language}", || {
+        routing::post(email_texts::submit_form)
+    })
+    .require_permission(Permission::Administer),
+    StaffRoute::post("/admin/mail/policies/{id}/texts/{template}/{language}/remove", || {
         routing::post(email_texts::delete_text)
     })
     .require_permission(Permission::Administer),

@@ -7,6 +7,7 @@ mod input_attributes;
 pub(crate) mod issuer_link;
 pub(crate) mod navigation;
 pub(crate) mod qr_code;
+pub(crate) mod user_search;
 
 use crate::extract::entry_point::EntryPoint;
 use crate::extract::{RequestContext, cookies};

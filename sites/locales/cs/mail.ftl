@@ -222,7 +222,7 @@ registration-invitation =
 
     v samoobsluze si můžete sami nastavit nové heslo ke svému účtu { $account }, když ho zapomenete, a také si účet odemknout, a to kdykoli a bez telefonování.
 
-    Je třeba se jednou zaregistrovat: nastavit si způsob ověřování totožnosti. Zabere to několik minut. Otevřete tuto adresu a zvolte registraci:
+    Je třeba se jednou zaregistrovat: nastavit si způsob ověřování totožnosti. Zabere to několik minut. Otevřete tuto adresu a zvolte „Nastavit obnovení hesla“:
 
     { $site }
 
@@ -234,7 +234,7 @@ registration-reminder =
 
     pro svůj účet { $account } jste si ještě nenastavili způsob ověřování totožnosti. Bez toho si nemůžete sami nastavit nové heslo, když ho zapomenete.
 
-    Zabere to několik minut. Otevřete tuto adresu a zvolte registraci:
+    Zabere to několik minut. Otevřete tuto adresu a zvolte „Nastavit obnovení hesla“:
 
     { $site }
 

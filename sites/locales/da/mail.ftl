@@ -222,7 +222,7 @@ registration-invitation =
 
     Med selvbetjening kan du selv angive en ny adgangskode til din konto { $account }, når du har glemt den, og låse din konto op – når som helst og uden at ringe.
 
-    Du skal registrere dig én gang og vælge, hvordan du bekræfter din identitet. Det tager et par minutter. Åbn denne adresse, og vælg at registrere dig:
+    Du skal registrere dig én gang og vælge, hvordan du bekræfter din identitet. Det tager et par minutter. Åbn denne adresse, og vælg ”Konfigurer gendannelse af adgangskode”:
 
     { $site }
 
@@ -234,7 +234,7 @@ registration-reminder =
 
     Du har endnu ikke valgt, hvordan du bekræfter din identitet for din konto { $account }. Uden det kan du ikke selv angive en ny adgangskode, når du har glemt den.
 
-    Det tager et par minutter. Åbn denne adresse, og vælg at registrere dig:
+    Det tager et par minutter. Åbn denne adresse, og vælg ”Konfigurer gendannelse af adgangskode”:
 
     { $site }
 

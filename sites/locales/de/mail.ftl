@@ -222,7 +222,7 @@ registration-invitation =
 
     mit dem Self-Service können Sie für Ihr Konto { $account } selbst ein neues Kennwort setzen, wenn Sie es vergessen haben, und Ihr Konto selbst entsperren, jederzeit und ohne Anruf.
 
-    Dafür müssen Sie sich einmal registrieren: Legen Sie fest, wie Sie Ihre Identität bestätigen. Das dauert wenige Minuten. Öffnen Sie diese Adresse und wählen Sie die Registrierung:
+    Dafür müssen Sie sich einmal registrieren: Legen Sie fest, wie Sie Ihre Identität bestätigen. Das dauert wenige Minuten. Öffnen Sie diese Adresse und wählen Sie „Wiederherstellung des Kennworts einrichten“:
 
     { $site }
 
@@ -234,7 +234,7 @@ registration-reminder =
 
     Sie haben für Ihr Konto { $account } noch nicht festgelegt, wie Sie Ihre Identität bestätigen. Ohne das können Sie kein neues Kennwort setzen, wenn Sie Ihres vergessen haben.
 
-    Das dauert wenige Minuten. Öffnen Sie diese Adresse und wählen Sie die Registrierung:
+    Das dauert wenige Minuten. Öffnen Sie diese Adresse und wählen Sie „Wiederherstellung des Kennworts einrichten“:
 
     { $site }
 

@@ -224,7 +224,7 @@ registration-invitation =
 
     With self-service you can set a new password for your account { $account } yourself when you have forgotten it, and unlock your account, at any time and without a call.
 
-    You have to register once: set up how you verify your identity. It takes a few minutes. Open this address and choose to register:
+    You have to register once: set up how you verify your identity. It takes a few minutes. Open this address and choose "Set up password recovery":
 
     { $site }
 
@@ -236,7 +236,7 @@ registration-reminder =
 
     You have not set up how you verify your identity for your account { $account } yet. Without that you cannot set a new password yourself when you have forgotten it.
 
-    It takes a few minutes. Open this address and choose to register:
+    It takes a few minutes. Open this address and choose "Set up password recovery":
 
     { $site }
 

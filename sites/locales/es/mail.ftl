@@ -222,7 +222,7 @@ registration-invitation =
 
     Con el autoservicio puede establecer sin ayuda una nueva contraseña para su cuenta { $account } si la ha olvidado, y desbloquear su cuenta, en cualquier momento y sin llamar a nadie.
 
-    Tiene que registrarse una sola vez: configure cómo verificar su identidad. Le llevará unos minutos. Abra esta dirección y elija registrarse:
+    Tiene que registrarse una sola vez: configure cómo verificar su identidad. Le llevará unos minutos. Abra esta dirección y elija «Configurar la recuperación de contraseña»:
 
     { $site }
 
@@ -234,7 +234,7 @@ registration-reminder =
 
     Aún no ha configurado cómo verificar su identidad para su cuenta { $account }. Sin ello, no podrá establecer sin ayuda una nueva contraseña si la olvida.
 
-    Le llevará unos minutos. Abra esta dirección y elija registrarse:
+    Le llevará unos minutos. Abra esta dirección y elija «Configurar la recuperación de contraseña»:
 
     { $site }
 

@@ -222,7 +222,7 @@ registration-invitation =
 
     Avec le libre-service, vous pouvez définir vous-même un nouveau mot de passe pour votre compte { $account } si vous l’avez oublié, et déverrouiller votre compte, à tout moment et sans appeler personne.
 
-    Vous devez vous inscrire une seule fois : définissez comment confirmer votre identité. Cela prend quelques minutes. Ouvrez cette adresse et choisissez de vous inscrire :
+    Vous devez vous inscrire une seule fois : définissez comment confirmer votre identité. Cela prend quelques minutes. Ouvrez cette adresse et choisissez « Configurer la récupération du mot de passe » :
 
     { $site }
 
@@ -234,7 +234,7 @@ registration-reminder =
 
     Vous n’avez pas encore défini comment confirmer votre identité pour votre compte { $account }. Sans cela, vous ne pourrez pas définir vous-même un nouveau mot de passe en cas d’oubli.
 
-    Cela prend quelques minutes. Ouvrez cette adresse et choisissez de vous inscrire :
+    Cela prend quelques minutes. Ouvrez cette adresse et choisissez « Configurer la récupération du mot de passe » :
 
     { $site }
 

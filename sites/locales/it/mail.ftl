@@ -222,7 +222,7 @@ registration-invitation =
 
     con il self-service può impostare in autonomia una nuova password per il suo account { $account } se l’ha dimenticata, e sbloccare l’account, in qualsiasi momento e senza telefonare.
 
-    Deve registrarsi una sola volta: imposti come confermare la sua identità. Bastano pochi minuti. Apra questo indirizzo e scelga di registrarsi:
+    Deve registrarsi una sola volta: imposti come confermare la sua identità. Bastano pochi minuti. Apra questo indirizzo e scelga «Configura il recupero della password»:
 
     { $site }
 
@@ -234,7 +234,7 @@ registration-reminder =
 
     non ha ancora impostato come confermare la sua identità per l’account { $account }. Senza questo passaggio non potrà impostare in autonomia una nuova password se la dimentica.
 
-    Bastano pochi minuti. Apra questo indirizzo e scelga di registrarsi:
+    Bastano pochi minuti. Apra questo indirizzo e scelga «Configura il recupero della password»:
 
     { $site }
 

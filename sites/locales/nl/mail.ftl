@@ -222,7 +222,7 @@ registration-invitation =
 
     Met de selfservice kunt u zelf een nieuw wachtwoord voor uw account { $account } instellen wanneer u het bent vergeten, en uw account ontgrendelen, op elk moment en zonder te bellen.
 
-    U moet zich eenmalig registreren: stel in hoe u uw identiteit verifieert. Dit duurt enkele minuten. Open dit adres en kies voor registreren:
+    U moet zich eenmalig registreren: stel in hoe u uw identiteit verifieert. Dit duurt enkele minuten. Open dit adres en kies ‘Wachtwoordherstel instellen’:
 
     { $site }
 
@@ -234,7 +234,7 @@ registration-reminder =
 
     U hebt voor uw account { $account } nog niet ingesteld hoe u uw identiteit verifieert. Daardoor kunt u niet zelf een nieuw wachtwoord instellen wanneer u het bent vergeten.
 
-    Dit duurt enkele minuten. Open dit adres en kies voor registreren:
+    Dit duurt enkele minuten. Open dit adres en kies ‘Wachtwoordherstel instellen’:
 
     { $site }
 

@@ -222,7 +222,7 @@ registration-invitation =
 
     dzięki samoobsłudze możesz samodzielnie ustawić nowe hasło do swojego konta { $account }, gdy go zapomnisz, oraz odblokować konto – w dowolnej chwili i bez dzwonienia.
 
-    Musisz się jednorazowo zarejestrować: skonfigurować sposób weryfikacji tożsamości. Zajmie to kilka minut. Otwórz ten adres i wybierz rejestrację:
+    Musisz się jednorazowo zarejestrować: skonfigurować sposób weryfikacji tożsamości. Zajmie to kilka minut. Otwórz ten adres i wybierz „Skonfiguruj odzyskiwanie hasła”:
 
     { $site }
 
@@ -234,7 +234,7 @@ registration-reminder =
 
     nie masz jeszcze skonfigurowanego sposobu weryfikacji tożsamości dla konta { $account }. Bez tego nie możesz samodzielnie ustawić nowego hasła, gdy go zapomnisz.
 
-    Zajmie to kilka minut. Otwórz ten adres i wybierz rejestrację:
+    Zajmie to kilka minut. Otwórz ten adres i wybierz „Skonfiguruj odzyskiwanie hasła”:
 
     { $site }
 

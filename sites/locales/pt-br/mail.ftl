@@ -222,7 +222,7 @@ registration-invitation =
 
     Com o autoatendimento, você pode definir uma nova senha para sua conta { $account } quando esquecer a atual e desbloquear a conta, a qualquer hora e sem precisar ligar para ninguém.
 
-    Você precisa se cadastrar uma única vez: configure como confirmar sua identidade. Leva poucos minutos. Abra este endereço e escolha a opção de cadastro:
+    Você precisa se cadastrar uma única vez: configure como confirmar sua identidade. Leva poucos minutos. Abra este endereço e escolha “Configurar a recuperação de senha”:
 
     { $site }
 
@@ -234,7 +234,7 @@ registration-reminder =
 
     Você ainda não configurou como confirmar sua identidade para a conta { $account }. Sem isso, você não poderá definir uma nova senha por conta própria quando esquecer a atual.
 
-    Leva poucos minutos. Abra este endereço e escolha a opção de cadastro:
+    Leva poucos minutos. Abra este endereço e escolha “Configurar a recuperação de senha”:
 
     { $site }
 

@@ -222,7 +222,7 @@ registration-invitation =
 
     Com o self-service, pode definir autonomamente uma nova palavra-passe para a sua conta { $account }, quando se esquecer da atual, e desbloquear a conta, a qualquer hora e sem ter de telefonar.
 
-    Tem de se registar uma vez: configure a forma de confirmar a sua identidade. Demora poucos minutos. Abra este endereço e escolha a opção de registo:
+    Tem de se registar uma vez: configure a forma de confirmar a sua identidade. Demora poucos minutos. Abra este endereço e escolha «Configurar a recuperação da palavra-passe»:
 
     { $site }
 
@@ -234,7 +234,7 @@ registration-reminder =
 
     Ainda não configurou a forma de confirmar a sua identidade para a conta { $account }. Sem isso, não pode definir autonomamente uma nova palavra-passe quando se esquecer da atual.
 
-    Demora poucos minutos. Abra este endereço e escolha a opção de registo:
+    Demora poucos minutos. Abra este endereço e escolha «Configurar a recuperação da palavra-passe»:
 
     { $site }
 

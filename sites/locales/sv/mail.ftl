@@ -222,7 +222,7 @@ registration-invitation =
 
     Med självbetjäning kan du själv ange ett nytt lösenord för ditt konto { $account } när du har glömt det, och låsa upp ditt konto – när som helst och utan att ringa.
 
-    Du behöver registrera dig en gång och ställa in hur du verifierar din identitet. Det tar några minuter. Öppna den här adressen och välj att registrera dig:
+    Du behöver registrera dig en gång och ställa in hur du verifierar din identitet. Det tar några minuter. Öppna den här adressen och välj ”Konfigurera återställning av lösenord”:
 
     { $site }
 
@@ -234,7 +234,7 @@ registration-reminder =
 
     Du har ännu inte ställt in hur du verifierar din identitet för ditt konto { $account }. Utan det kan du inte själv ange ett nytt lösenord när du har glömt det.
 
-    Det tar några minuter. Öppna den här adressen och välj att registrera dig:
+    Det tar några minuter. Öppna den här adressen och välj ”Konfigurera återställning av lösenord”:
 
     { $site }
 

@@ -19,7 +19,7 @@ mod xlsx;
 
 pub use action_filter::ActionFilter;
 pub use calendar::{Calendar, DateRange, Day, ParseDayError};
-pub use daily::{DayCount, count_by_day};
+pub use daily::{DayCount, DayCounter};
 pub use note_filter::NoteFilter;
 pub use query::ReportQuery;
 pub use table::{ReportCell, ReportData, RowRange};

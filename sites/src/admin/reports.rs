@@ -15,6 +15,7 @@ use http::{StatusCode, header};
 use passquorum_domain::config::{PeriodDirection, RealmConfig, ReportKind};
 use passquorum_domain::types::time::Span;
 use passquorum_reports::{ActionFilter, ReportCell, ReportData, ReportQuery, RowRange};
+use passquorum_sites_engine::daily_tasks;
 use passquorum_sites_engine::error::AppError;
 use passquorum_sites_engine::profiles::census::{self, CensusStatus};
 use passquorum_sites_engine::reports::filters::FilterError;
@@ -25,6 +26,7 @@ use std::sync::Arc;
 
 pub(super) const PAGE_PATH: &str = "/admin/reports";
 pub(super) const REPORT_PATH: &str = "/admin/reports/show";
+pub(super) const REMIND_PATH: &str = "/admin/reports/remind";
 /// Rows on a page.
 const MAX_ROWS: usize = 200;
 
@@ -50,6 +52,10 @@ struct ReportPage {
 }
 
 impl ReportPage {
+    fn can_remind(&self) -> bool {
+        daily_tasks::reminder_task(self.form.kind).is_some() && self.page.can_post(REMIND_PATH)
+    }
+
     fn has_period(&self) -> bool {
         self.form.kind.direction().is_some()
     }
@@ -166,6 +172,26 @@ pub(super) async fn submit_report(
     let file = format.encode(table).await?;
     Ok(([(header::CONTENT_TYPE, format.media_type()), (header::CONTENT_DISPOSITION, &name)], file)
         .into_response())
+}
+
+/// Takes the URL of the report that was shown, so that filters which were only typed do not count.
+pub(super) async fn submit_reminders(
+    context: AdminContext,
+    CsrfCheckedForm(form_data): CsrfCheckedForm,
+) -> Result<Response, PageError> {
+    let config = context.config().await?;
+    let parameters = form_data.text("url").and_then(|url| url.split_once('?')).map_or("", |(_, rest)| rest);
+    let form = ReportForm::parse(&FormData::parse(parameters.as_bytes())?)?;
+    let result = match form.to_query(&context, &config) {
+        Ok(query) => daily_tasks::remind_users(&context.app.ports, &context.staff.actor(), &query)
+            .await?
+            .map_err(|reason| FilterError { field: "report", message: reason.to_owned() }),
+        Err(error) => Err(error),
+    };
+    match result {
+        Ok(()) => Ok(Redirect::to("/admin/tasks?asked=reminders").into_response()),
+        Err(error) => render_filter_error(&context, config, form, error),
+    }
 }
 
 async fn run_report(

@@ -171,6 +171,7 @@ fn edit_forms(config: &RealmConfig, app: &App) -> Vec<EditForm> {
     editors.extend(factors::edit_forms(config));
     for policy in &config.policies {
         editors.push(policy::edit_form(policy, config, app));
+        editors.extend(config.general.email.is_some().then(|| mail::policy_email::edit_form(policy)));
         editors.push(questions::edit_form(policy, languages));
         let workflows = policy.workflows.iter();
         editors.extend(workflows.map(|workflow| designer::edit_form(policy, workflow, config, languages)));

@@ -2907,6 +2907,7 @@ components:
         methods: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/MethodList'}]}
         safeguards: {$ref: '#/components/schemas/Safeguards'}
         first_password: {$ref: '#/components/schemas/FirstPasswordSettings'}
+        mail: {$ref: '#/components/schemas/PolicyMail'}
         connected_systems: {type: array, items: {$ref: '#/components/schemas/Identifier'}, title: 'Connected systems', description: 'After a reset or change, these systems get the same password.'}
     MethodList:
       description: What the activities AuthenticateWithPolicyMethods and RegisterPolicyMethods stand for. It needs feature level 8.
@@ -2979,7 +2980,7 @@ components:
       type: object
       additionalProperties: false
       properties:
-        registration: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/ReminderRule'}], title: 'Invite users to register or to update their questions', description: 'Sends one invitation to each user who has not registered, or whose questions no longer meet the policy.'}
+        registration: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/ReminderRule'}], title: 'Invite users to register or to update their methods', description: 'Sends one invitation to each user who has not registered, or whose methods no longer meet the policy.'}
         password_expiry: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/ReminderRule'}], title: 'Remind users to change their password', description: 'The password rules of the domain decide when a password expires. Fine-grained password policies count too.'}
     ReminderRule:
       type: object
@@ -2998,7 +2999,7 @@ components:
         tasks: {type: array, items: {$ref: '#/components/schemas/HelpdeskTask'}, description: 'What may be done one by one. Left out, unlock-profile, assign-passcode and enforce-update.', title: 'Individual tasks that operators may perform'}
         workflows: {type: array, maxItems: 20, items: {$ref: '#/components/schemas/HelpdeskWorkflow'}, description: What may be done in one go.}
         must_change: {enum: [always, operator-chooses], default: always, title: 'After an operator has set a password'}
-        verification: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/Verification'}], title: 'Operators must verify the caller first', description: 'The caller answers security questions or uses a factor. Operators then cannot help users who have not registered, unless you allow another way.'}
+        verification: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/Verification'}], title: 'Operators must verify the caller first', description: 'The caller uses a registered method. Operators then cannot help users who have not registered, unless you allow another way.'}
         caller_factors: {type: array, maxItems: 8, items: {$ref: '#/components/schemas/Factor'}, title: 'Factor that verifies a caller', description: 'The caller reads out a code or approves a notification. If none is chosen, the policy''s methods apply.'}
         another_way: {type: boolean, title: 'Operators may verify a caller in another way', description: 'They give a reason for the audit. The service cannot check it.'}
         offline: {type: boolean, title: 'Operators may reset passwords offline', description: 'With a new password they get a response for the caller''s computer. Name the groups of computers under General.'}
@@ -3958,6 +3959,14 @@ components:
         administrators: {type: array, items: {$ref: '#/components/schemas/MailAddress'}, title: 'Administrators', description: 'Notifications for administrators go to these addresses.'}
         language: {type: string, title: 'Language', description: 'The language of emails to users whose own language has no texts, such as en or de.'}
         texts: {type: array, items: {type: object, additionalProperties: false, required: [template, language, subject, body], properties: {template: {type: string}, language: {type: string}, subject: {type: string}, body: {type: string}}}}
+    PolicyMail:
+      type: object
+      additionalProperties: false
+      properties:
+        sender: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/MailAddress'}], title: 'Sender', description: 'Without it the sender of the realm applies. The mail servers must accept this address.'}
+        sender_name: {type: [string, 'null'], title: 'Sender''s name', description: 'Without it the name in the email settings applies.'}
+        logo: {oneOf: [{type: 'null'}, {type: string, contentEncoding: base64}], title: 'Logo in emails', description: 'PNG or JPEG, at most 200 KiB. Without it emails have the logo of the pages.'}
+        texts: {type: array, items: {type: object, additionalProperties: false, required: [template, language, subject, body], properties: {template: {type: string}, language: {type: string}, subject: {type: string}, body: {type: string}}}}
     MailServer:
       type: object
       additionalProperties: false
@@ -4378,6 +4387,7 @@ components:
         ended_at: {$ref: '#/components/schemas/TimeOrNone'}
         people: {type: integer, description: Who was written to or counted.}
         without_address: {type: integer}
+        note: {type: string, description: Why it skipped users or did nothing.}
         failed: {type: integer}
         trouble: {type: string, description: Why it cannot go on now.}
     UserStatistics:
@@ -4496,6 +4506,7 @@ components:
         domain: {type: [string, 'null'], description: The alias or the id of a domain connection.}
         unit: {type: [string, 'null'], description: The distinguished name of an OU.}
         action: {type: [string, 'null'], description: One of the actions that listReports names.}
+        words: {type: [string, 'null'], description: Words that the column Detail must all contain. Refused if the report has no such column or masks names.}
         name: {type: [string, 'null'], description: One user or operator.}
         file: {enum: [csv, xlsx, null], description: A file instead of JSON.}
     ReportTable:

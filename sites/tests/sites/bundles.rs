@@ -198,7 +198,7 @@ async fn an_administrator_of_a_policy_takes_them_into_that_one_and_no_command_wi
     assert_eq!(refused.status, StatusCode::FORBIDDEN);
     let page = bring(&mut olga, POLICY, &file(&[badge(Some(FakeExtensions::COMMAND))]), &trust()).await;
     assert_eq!(page.status, StatusCode::FORBIDDEN, "{}", page.html);
-    assert!(page.html.contains("policies[Everyone].workflows"), "{}", page.html);
+    assert!(page.html.contains("Policy “Everyone” › Workflow"), "{}", page.html);
 
     let page = bring(&mut olga, POLICY, &text, &trust()).await;
     let saved = send(&mut olga, &path(POLICY, "import"), &fields_of(&page)).await;

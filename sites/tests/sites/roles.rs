@@ -190,23 +190,23 @@ async fn an_administrator_of_a_policy_edits_it_and_is_refused_by_name_what_would
     let before = config(&world);
     set(&mut fields, "revision", &before.revision.to_string());
     for (field, value, named) in [
-        ("name", "Mine", "policies[Everyone].name"),
+        ("name", "Mine", "Policy “Everyone” › Name"),
         (
             &format!("scope.{CONNECTION}.allowed_ous"),
             "DC=example,DC=com",
-            "policies[Everyone].scope[0].allowed_ous",
+            "Policy “Everyone” › Users › Allowed OUs",
         ),
         (
             &format!("scope.{CONNECTION}.denied_groups"),
             "CN=x,DC=example",
-            "policies[Everyone].scope[0].denied_groups",
+            "Policy “Everyone” › Users › Denied groups",
         ),
         (
             &format!("helpdesk.groups.{CONNECTION}"),
             "CN=Me,DC=example",
-            "policies[Everyone].helpdesk.groups[CN=Me,DC=example]",
+            "Policy “Everyone” › Helpdesk › Groups “CN=Me,DC=example”",
         ),
-        ("notices.administrators", "on", "policies[Everyone].notices"),
+        ("notices.administrators", "on", "Policy “Everyone” › Notifications"),
     ] {
         for stage in ["", "confirmed"] {
             let mut forged = fields.clone();
@@ -251,7 +251,7 @@ async fn an_administrator_of_a_policy_takes_back_what_changed_it_and_nothing_els
     for path in [format!("/admin/history/{foreign}/undo"), format!("/admin/history/{own}/rollback")] {
         let page = olga.submit(&path, &based).await;
         assert_eq!(page.status, StatusCode::FORBIDDEN, "{path}");
-        assert!(page.html.contains("general.organisation"), "{path}: {}", page.html);
+        assert!(page.html.contains("General settings › Name"), "{path}: {}", page.html);
     }
     assert_eq!(config(&world), before);
     let page = olga.submit(&format!("/admin/history/{own}/undo"), &based).await;

@@ -102,7 +102,7 @@ async fn the_link_of_init_leads_to_the_first_reset_and_its_report_though_the_lea
     let key = browser.texts("#key").await.unwrap().remove(0);
     send(&browser, &[("Code from the app", &app_code(&key, 0))], "Test with one user").await;
     let audit = realm.passquorum(other, &["policy", "audit", "--check"]).await.unwrap();
-    assert!(audit.contains("For staff without a factor, no way leads to a new password."), "{audit}");
+    assert!(audit.contains("Staff without a factor  no way found"), "{audit}");
     assert!(audit.contains("From outside, the password alone opens no way."), "{audit}");
     assert!(audit.contains("only visitors of a DMZ node are outside"), "{audit}");
 

@@ -30,6 +30,9 @@ pub struct PolicyAuditArgs {
     /// Exit with 1 if a policy has a weak way in, or with 3 if it has none but scripts or commands could add one.
     #[arg(long)]
     pub check: bool,
+    /// Also print the attacker's steps below each row.
+    #[arg(long)]
+    pub steps: bool,
 }
 
 /// `policy users`.

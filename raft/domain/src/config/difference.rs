@@ -257,7 +257,11 @@ impl LeafContent {
             Self::Value(_) if SEALED_FIELDS.iter().any(|sealed| field.ends_with(sealed)) => {
                 FieldDifference::SEALED.to_owned()
             }
-            Self::Value(image) if field.ends_with("looks.logo") || field.ends_with("looks.dark_logo") => {
+            Self::Value(image)
+                if field.ends_with("mail.logo")
+                    || field.ends_with("looks.logo")
+                    || field.ends_with("looks.dark_logo") =>
+            {
                 match Logo::deserialize(image) {
                     Ok(logo) => format!("a picture of {} bytes ({:.8})", logo.as_bytes().len(), logo.hash()),
                     Err(_) => "no picture".to_owned(),

@@ -376,6 +376,7 @@ pub const ALL_SECTIONS: &[SettingsSection] = &[
     ),
     section("Accent", "Colours", "looks.toml, [accent]", &[general::ACCENT_COLOURS]),
     section("Mail", "Email", "mail.toml", &[email::EMAIL_SETTINGS]),
+    section("PolicyMail", "Emails of a policy", "policies/NAME/policy.toml, [mail]", &[email::POLICY_EMAIL]),
     section("MailServer", "Mail servers", "mail.toml, [[servers]]", &[email::SERVER_SETTINGS]),
     section(
         "MailLogin",

@@ -235,8 +235,9 @@ async fn prepare_reminder(
     let Some(to) = notify::email_address(record) else { return Ok(ReminderOutcome::NoAddress) };
     let expires = (template == EmailTemplate::PasswordExpiry).then_some(expires_at);
     let id = task.email_id(run.plan.number, candidate.subject);
-    let language = notify::preferred_language(ports, matched).await?;
-    let recipient = notify::EmailRecipient { record, address: to, language: language.as_ref() };
+    let language = notify::preferred_language(ports, matched, Some(policy)).await?;
+    let recipient =
+        notify::EmailRecipient { record, policy: policy.id, address: to, language: language.as_ref() };
     let content = notify::compose_reminder(ports, settings, recipient, id, template, expires)?;
     let latest = ports.now().plus(QueuedEmail::MAX_LIFETIME);
     let not_after = expires.map_or(latest, |expires| expires.min(latest));

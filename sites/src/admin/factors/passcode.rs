@@ -36,7 +36,7 @@ fn render_page(
     let title = if matches!(result, Some(Ok(_))) { "Passcode" } else { "Passcode for staff" };
     let page = context.page_layout(title)?;
     let name = name.chars().take(LoginName::MAX_LEN).collect();
-    render_with_status(status, &PasscodePage { page, menu_path: "/admin/factors", name, result })
+    render_with_status(status, &PasscodePage { page, menu_path: PAGE_PATH, name, result })
 }
 
 pub(crate) async fn show_form(context: AdminContext) -> Result<Response, PageError> {

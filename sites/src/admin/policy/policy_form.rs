@@ -37,6 +37,7 @@ pub fn new_policy(id: PolicyId, mut new_uuid: impl FnMut() -> Uuid) -> Managemen
         methods: None,
         safeguards: Safeguards::default(),
         first_password: Default::default(),
+        email: Default::default(),
         connected_systems: Vec::new(),
         password_rules: vec![
             PasswordRule::Length(DEFAULT_LENGTH),

@@ -77,6 +77,20 @@ pub(crate) async fn add_app(world: &World, account: &str) -> totp::TotpKey {
     key
 }
 
+#[tokio::test]
+async fn registration_recommends_a_method_until_the_user_has_one() {
+    let world = World::raised();
+    take_methods(&world, 1);
+    let mut browser = at_methods(&world, "alice").await;
+    let page = browser.get(STEP).await.html;
+    for text in ["Google Authenticator", "Recommended on this device", "class=\"quiet\">Done<"] {
+        assert!(page.contains(text), "{text} is missing in {page}");
+    }
+    let key = totp::TotpKey::parse(shown(&browser.post(STEP, &[("add-app", "on")]).await, "key")).unwrap();
+    let page = browser.post(STEP, &[("code", &next_code(&world, &key)), ("name", "Phone")]).await.html;
+    assert!(!page.contains("Recommended") && page.contains("type=\"submit\">Done<"), "{page}");
+}
+
 /// A realm in which alice has an app and nothing else, and an operator.
 async fn called(helpdesk: HelpdeskPolicy) -> (World, Browser, totp::TotpKey) {
     let world = World::raised();

@@ -25,6 +25,7 @@ async fn after_ten_minutes_no_form_of_these_sections_changes_anything() {
         let is_guarded = is_guarded || route.path.starts_with("/admin/passwords/systems/");
         let is_guarded = is_guarded || route.path == "/admin/users/forget-claim";
         let is_guarded = is_guarded || ["/admin/approvals", "/admin/safeguards"].contains(&route.path);
+        let is_guarded = is_guarded || route.path == "/admin/reports/remind";
         // A task that is about to do harm must stop at once.
         let is_guarded = is_guarded && route.path != "/admin/breach/{id}/stop";
         assert_eq!(route.needs_fresh_proof, is_guarded, "{}", route.path);

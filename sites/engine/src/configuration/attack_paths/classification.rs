@@ -101,7 +101,7 @@ classify! {
         modelled: id, scope, workflows, notices, helpdesk, methods, safeguards, first_password,
             connected_systems;
         guessing: qa, lockout, password_rules;
-        unrelated: name, enforcement;
+        unrelated: name, email, enforcement;
     }
     policy::scope::UserScope { modelled: connection, allowed_groups, allowed_ous, denied_groups, denied_ous; }
     policy::qa::QaPolicy {

@@ -47,6 +47,7 @@ pub const MEMBER_LABELS: &[(&str, &str, &str, &str)] = &[
     ("target", "ldap", "-", "LdapTarget"),
     ("target", "scim", "-", "ScimTarget"),
     ("", "mirror", "Legacy clients", "MirrorSettings"),
+    ("policies", "mail", "Email", "PolicyMail"),
     ("", "mail", "Email", "Mail"),
     ("mail", "servers", "Server", "MailServer"),
     ("", "login", "-", "MailLogin"),
