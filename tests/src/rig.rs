@@ -10,6 +10,7 @@ pub mod etcd;
 pub mod haproxy;
 pub mod https;
 pub mod laptop;
+pub mod layout;
 pub mod ldap;
 pub mod mail;
 pub mod openid;

@@ -8,6 +8,7 @@ use crate::helpdesk::next_death;
 use crate::journey::{balance, save_screenshot, screenshots, start_task};
 use passquorum_tests::rig::axe::{self, Rules};
 use passquorum_tests::rig::browser::{Browser, Colours, Scripts, Viewport};
+use passquorum_tests::rig::layout;
 use passquorum_tests::rig::mail::{SmtpServer, header, text};
 use passquorum_tests::rig::samba::{DOMAIN, seeded_password};
 use passquorum_tests::{ports, wait};
@@ -40,7 +41,6 @@ const REFUSED: &str = "return document.querySelector('main [role=alert]') !== nu
 /// The page that asks for answers.
 const QUESTIONS: usize = 6;
 const DIRECTION: &str = "return [document.documentElement.lang, document.documentElement.dir]";
-const WIDER: &str = "return document.documentElement.scrollWidth > document.documentElement.clientWidth";
 const LOOKS: [(Viewport, Colours, Rules, &str); 2] = [
     (Viewport::Phone, Colours::Dark, Rules::All, "phone-dark"),
     (Viewport::Desktop, Colours::Light, Rules::Colours, "desktop-light"),
@@ -198,7 +198,7 @@ impl Walk<'_> {
             save_screenshot(&self.browser, &format!("{name}-{look}")).await;
             let wrong = axe::violations(&self.browser, rules).await.unwrap();
             assert_eq!(wrong, Vec::<String>::new(), "{name} {look}");
-            assert_eq!(self.browser.execute(WIDER).await.unwrap(), Value::Bool(false), "{name} {look}");
+            assert_eq!(layout::faults(&self.browser).await.unwrap(), Vec::<String>::new(), "{name} {look}");
         }
     }
 

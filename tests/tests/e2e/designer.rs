@@ -8,6 +8,7 @@ use passquorum_tests::ports;
 use passquorum_tests::rig::axe::{self, Rules};
 use passquorum_tests::rig::browser::{Browser, Colours, Scripts, Viewport};
 use passquorum_tests::rig::cluster::{Account, Cluster};
+use passquorum_tests::rig::layout;
 
 /// A script that fires the events of a drag and drop. It drops at the top or the bottom edge of the target.
 const DRAG: &str = "
@@ -82,9 +83,7 @@ impl Designer {
             self.browser.prefer(colours).await.unwrap();
             save_screenshot(&self.browser, &format!("designer-{name}-{which}")).await;
             wrong.extend(axe::violations(&self.browser, rules).await.unwrap());
-            let wide = "const { scrollWidth, clientWidth } = document.documentElement; return scrollWidth - clientWidth";
-            let wide = self.browser.execute(wide).await.unwrap().as_i64().unwrap();
-            assert!(wide <= 0, "{name}, {which}: {wide} pixels too wide");
+            wrong.extend(layout::faults(&self.browser).await.unwrap());
         }
         self.browser.resize(Viewport::Desktop).await.unwrap();
         self.browser.prefer(Colours::Light).await.unwrap();

@@ -5,6 +5,7 @@ use passquorum_tests::ports;
 use passquorum_tests::rig::axe::{self, Rules};
 use passquorum_tests::rig::browser::{Browser, Scripts, Viewport};
 use passquorum_tests::rig::haproxy::HaProxy;
+use passquorum_tests::rig::layout;
 use passquorum_tests::rig::realm::QUESTIONS;
 use passquorum_tests::rig::samba::{BASE, Bind, seeded_password};
 use reqwest::StatusCode;
@@ -66,9 +67,14 @@ pub(crate) async fn picture(browser: &Browser, name: &str) {
     }
 }
 
-/// Checks the page with axe-core, and takes a screenshot.
+/// Checks the page with axe-core, measures its layout on a phone and a desktop, and takes a screenshot.
 pub(crate) async fn look(browser: &Browser, name: &str) {
-    let wrong = axe::violations(browser, Rules::All).await.unwrap();
+    let mut wrong = axe::violations(browser, Rules::All).await.unwrap();
+    for viewport in [Viewport::Phone, Viewport::Desktop] {
+        browser.resize(viewport).await.unwrap();
+        let faults = layout::faults(browser).await.unwrap();
+        wrong.extend(faults.iter().map(|fault| format!("{viewport:?}: {fault}")));
+    }
     assert!(wrong.is_empty(), "{name}: {wrong:?}");
     picture(browser, name).await;
 }
