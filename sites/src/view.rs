@@ -1,6 +1,7 @@
 //! From templates to responses: the shell that all pages share, field messages, and the page for a failure.
 
 pub mod branding;
+pub mod command_text;
 pub(crate) mod flash;
 mod fragments;
 mod input_attributes;

@@ -62,7 +62,7 @@ fn sections(config: &RealmConfig) -> Vec<FormSection> {
             setting_inputs::inputs(SOURCE_LIMIT_PREFIX, settings::LOCKOUT_SETTINGS, &general.source_limit),
         ).in_tab("Limits"),
         FormSection::new("Attempt counting", "", setting_inputs::inputs(ATTEMPTS_PREFIX, settings::ATTEMPT_SETTINGS, &general.attempts)).in_tab("Limits"),
-        section("Inside and outside", "The Methods tab of a policy says what its users can do outside.", settings::NETWORK_SETTINGS).in_tab("Limits"),
+        section("Inside and outside", "The Safeguards tab of a policy says what its users can do outside.", settings::NETWORK_SETTINGS).in_tab("Limits"),
         daily_tasks_section(general).in_tab("Daily tasks"),
         section("Nodes", "", settings::NODE_SETTINGS).in_tab("Nodes and logs"),
         section("Monitoring and logs", "Changes apply to every node at once.", settings::MONITORING_SETTINGS).in_tab("Nodes and logs"),

@@ -75,6 +75,8 @@ pub(super) fn edit_form(config: &RealmConfig, app: &App) -> EditForm {
         .known_languages()
         .into_iter()
         .filter(|language| locales.is_offered(language) || settings.texts.contains_key(language));
+    let links = editable
+        .map(|language| (format!("{PAGE_PATH}/{language}"), language_label(&locales.texts(&language))));
     EditForm {
         title: "Languages".to_owned(),
         menu_path: PAGE_PATH,
@@ -85,13 +87,10 @@ pub(super) fn edit_form(config: &RealmConfig, app: &App) -> EditForm {
                 note,
                 selectable_languages(config).into_iter().map(choice).collect(),
             ),
+            FormSection::note("Change the texts of a language", &[]).with_links(links.collect()),
             FormSection::new("Add a language", new_note, new_inputs),
         ],
-        related_links: editable
-            .map(|language| {
-                (format!("{PAGE_PATH}/{language}"), format!("Texts: {}", locales.texts(&language).name()))
-            })
-            .collect(),
+        related_links: Vec::new(),
         buttons: Vec::new(),
     }
 }

@@ -9,6 +9,7 @@ mod api_request;
 mod api_selftest;
 mod branding;
 mod cluster_diagram;
+mod command_text;
 mod common_passwords;
 mod computer;
 mod connection_form;

@@ -25,6 +25,8 @@ pub struct FormSection {
     pub(crate) is_note: bool,
     /// The tab that shows it. Empty if it is always shown.
     pub(crate) tab: &'static str,
+    /// The path and label of each link below the note.
+    pub(crate) links: Vec<(String, String)>,
     pub(crate) logos: Vec<LogoPreview>,
     pub(crate) attack_table: Option<AttackTable>,
     /// Fingerprints of certificates, for the administrator to compare.
@@ -87,6 +89,7 @@ impl FormSection {
             key_input: None,
             is_note: false,
             tab: "",
+            links: Vec::new(),
             logos: Vec::new(),
             attack_table: None,
             fingerprints: Vec::new(),
@@ -103,6 +106,10 @@ impl FormSection {
 
     pub(crate) fn with_attack_table(self, table: AttackTable) -> Self {
         Self { attack_table: Some(table), ..self }
+    }
+
+    pub(crate) fn with_links(self, links: Vec<(String, String)>) -> Self {
+        Self { links, ..self }
     }
 
     pub(crate) fn in_tab(self, tab: &'static str) -> Self {

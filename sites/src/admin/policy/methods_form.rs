@@ -1,4 +1,4 @@
-//! The tab *Methods* of a policy: its list of methods, its safeguards, and the ways in that result.
+//! The tabs *Methods* and *Safeguards* of a policy, and the ways in that result.
 
 use crate::admin::form::fields::FormReader;
 use crate::admin::form::groups::{group_inputs, read_groups};
@@ -85,13 +85,6 @@ pub(super) fn sections(
         "",
         setting_inputs::inputs(REQUIREMENT_PREFIX, REQUIREMENT_SETTINGS, &list.needs),
     );
-    let mut safeguards = setting_inputs::inputs("safeguards", SAFEGUARD_SETTINGS, &policy.safeguards);
-    let groups =
-        group_inputs(PROTECTED_GROUPS_FIELD, config, &policy.safeguards.protected_groups).into_iter();
-    safeguards.extend(groups.map(|input| {
-        EditInput { label: format!("{}: {}", PROTECTED_GROUPS.label, input.label), ..input }
-            .append_hint(PROTECTED_GROUPS.hint)
-    }));
     let attack_paths = AttackPathAnalysis::new(config, context.level, context.now).table(policy);
     vec![
         FormSection::new(OFFERED_METHODS.label, methods_note(policy, context), offered),
@@ -103,6 +96,18 @@ pub(super) fn sections(
             privileged_inputs(FIELD_PREFIX, list.privileged.as_ref(), config),
         )
         .collapsible(),
+    ]
+}
+
+pub(super) fn safeguard_sections(policy: &ManagementPolicy, config: &RealmConfig) -> Vec<FormSection> {
+    let mut safeguards = setting_inputs::inputs("safeguards", SAFEGUARD_SETTINGS, &policy.safeguards);
+    let groups =
+        group_inputs(PROTECTED_GROUPS_FIELD, config, &policy.safeguards.protected_groups).into_iter();
+    safeguards.extend(groups.map(|input| {
+        EditInput { label: format!("{}: {}", PROTECTED_GROUPS.label, input.label), ..input }
+            .append_hint(PROTECTED_GROUPS.hint)
+    }));
+    vec![
         FormSection::new("Safeguards", "", safeguards).full_role_only(),
         FormSection::new(
             "Guesses",
@@ -146,7 +151,7 @@ fn methods_note(policy: &ManagementPolicy, context: &MethodsContext) -> String {
     note
 }
 
-/// Reads [`sections`] into `next`. A policy without a list gets one only if the administrator has changed what the tab shows.
+/// Reads both tabs into `next`. A policy without a list gets one only if the administrator has changed what the tab shows.
 pub(super) fn read_into(
     fields: &mut FormReader,
     current: &ManagementPolicy,

@@ -91,6 +91,7 @@ pub fn sections(
     let tabs = [
         ("Users", scope_sections(policy, config)),
         ("Methods", methods_form::sections(policy, config, methods)),
+        ("Safeguards", methods_form::safeguard_sections(policy, config)),
         ("Password rules", std::iter::once(rules).chain(systems_section(policy, config)).collect()),
         ("Questions", questions.into_iter().collect()),
         ("Lockout", vec![lockout]),

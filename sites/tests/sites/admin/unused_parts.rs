@@ -15,6 +15,20 @@ fn apply_standard_preset(world: &World) {
 }
 
 #[tokio::test]
+async fn rarely_used_parts_follow_the_main_choice() {
+    let world = World::raised();
+    let mut browser = administrator(&world).await;
+    let policy_path = format!("/admin/policies/{POLICY}");
+    for (path, first, later) in [
+        ("/admin/languages", "general.languages.offered.de", "href=\"/admin/languages/en\""),
+        (policy_path.as_str(), "data-tab=\"Safeguards\"", "name=\"safeguards."),
+    ] {
+        let html = browser.get(path).await.html;
+        assert!(html.find(first).unwrap() < html.find(later).unwrap(), "{path}");
+    }
+}
+
+#[tokio::test]
 async fn the_menu_lists_an_unused_page_only_while_it_is_open() {
     let world = World::raised();
     let mut browser = administrator(&world).await;

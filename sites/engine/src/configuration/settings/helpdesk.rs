@@ -76,7 +76,7 @@ const TASK_OPTIONS: &[SettingOption] = &[
     option_with_hint(
         "send-first-password-link",
         "Send a link for a first password",
-        "Only for new accounts, and only if the Methods tab turns these links on. The operator chooses the address.",
+        "Only for new accounts, and only if the Safeguards tab turns these links on. The operator chooses the address.",
     ),
 ];
 

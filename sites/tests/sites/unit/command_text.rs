@@ -1,0 +1,27 @@
+//! Commands in the advice of the Admin site.
+
+use passquorum_sites::view::command_text::mark_commands;
+
+#[test]
+fn only_the_commands_of_a_sentence_are_set_as_code() {
+    for (text, html) in [
+        ("Grant what passquorum needs.", "Grant what passquorum needs."),
+        ("Run passquorum backup FILE on a voter.", "Run <code>passquorum backup FILE</code> on a voter."),
+        (
+            "Run `passquorum replace 2`. Then passquorum rejoin. Wait.",
+            "Run <code>passquorum replace 2</code>. Then <code>passquorum rejoin</code>. Wait.",
+        ),
+        (
+            "passquorum token create --role voter again",
+            "<code>passquorum token create <span class=\"option\">--role</span> voter</code> again",
+        ),
+    ] {
+        assert_eq!(mark_commands(text).to_string(), html);
+    }
+}
+
+#[test]
+fn markup_in_and_around_a_command_is_escaped() {
+    let html = mark_commands("<b> passquorum directory check --alias <b> --<b> or <b>").to_string();
+    assert!(html.contains("<code>") && !html.contains("<b>"), "{html}");
+}
