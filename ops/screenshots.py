@@ -184,8 +184,8 @@ def take_pictures(browser: Browser, passwords: dict[str, str]) -> None:
     browser.open("/admin/policies")
     browser.click('//main//tbody//th/a')
     browser.click('//main//a[contains(@href, "/workflows")]')
-    browser.click('//main//a[. = "Forgot My Password"]')
-    browser.find('//h1[contains(., "Forgot My Password")]')
+    browser.click('//main//a[. = "Forgot my password"]')
+    browser.find('//h1[contains(., "Forgot my password")]')
     browser.save("designer", height=1186)
 
 

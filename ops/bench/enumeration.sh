@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Can a stranger tell who exists? Forgot My Password for names of six kinds, judged by statistical tests.
+# Can a stranger tell who exists? Forgot my password for names of six kinds, judged by statistical tests.
 #
 #   ops/bench/enumeration.sh [--quick] [--methods [--standard | --migration]] [--keep FILE]   as root, for Samba
 #   ops/bench/enumeration.sh [--quick] --methods (--inside | --outside) [--call | --closed] [--keep FILE]

@@ -1,7 +1,7 @@
 # Sourced behind domain.sh: lets the crowd's policy offer every method, with FreeRADIUS and services.py behind them.
 
 need freeradius oathtool
-# In the order in which Forgot My Password offers them. The providers are far apart, since a name gets one message in 30 seconds.
+# In the order in which Forgot my password offers them. The providers are far apart, since a name gets one message in 30 seconds.
 methods=(provider:sms password app passkey recovery-code radius identity:eid provider:push)
 services=http://127.0.0.1:24620
 # Passkeys need a host name.

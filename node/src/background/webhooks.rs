@@ -89,7 +89,7 @@ impl WebhookTiming {
 enum WebhookSendError {
     #[error("its secret cannot be decrypted: {0}")]
     Secret(#[from] VaultError),
-    #[error("its certificate authorities cannot be used: {0}")]
+    #[error("its CA certificates cannot be used: {0}")]
     Trust(#[from] TrustError),
     #[error("{0}")]
     Send(#[from] SendError),

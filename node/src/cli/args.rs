@@ -115,7 +115,7 @@ pub enum CliCommand {
     /// Show whether users can reset, the nodes, what is wrong and what to do.
     #[command(
         after_help = "Exit codes: 0 the status is shown, 1 no node answers. With --check: 0 nothing is wrong, 1 \
-                            there is a WARNING, 2 something is WRONG or the node does not answer, 3 unknown."
+                            there is a WARNING, 2 there is an ERROR or the node does not answer, 3 unknown."
     )]
     Status(StatusArgs),
     /// Show a user's policy and methods, and whether they can reset their password.
@@ -158,7 +158,7 @@ pub enum CliCommand {
     /// Change and check the access account; manage what legacy clients read.
     #[command(subcommand)]
     Directory(DirectoryCommand),
-    /// Move, remove and import the Q&A profiles of many users at once.
+    /// Move, remove and import the profiles of many users at once.
     #[command(subcommand)]
     Profiles(ProfilesCommand),
     /// Show and remove a user's apps, passkeys and other methods; assign a passcode.
@@ -443,7 +443,7 @@ pub struct ApplyArgs {
     /// Which tree.
     #[command(flatten)]
     pub tree: TreeArgs,
-    /// The reason for the change, in one line, for the history and the audit.
+    /// The reason for the change, in one line, for the history and the audit log.
     #[arg(long)]
     pub comment: Option<String>,
     /// Apply the tree although the configuration was changed since the export, and undo those changes where the tree differs.
@@ -460,7 +460,7 @@ pub struct RollbackArgs {
     pub output: OutputArgs,
     /// The revision to go back to; `config history` lists them.
     pub revision: u64,
-    /// The reason for the change, in one line, for the history and the audit.
+    /// The reason for the change, in one line, for the history and the audit log.
     #[arg(long)]
     pub comment: Option<String>,
 }

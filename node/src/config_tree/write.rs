@@ -42,7 +42,7 @@ the realm; `passquorum connection set` enters another.";
 const POLICY_COMMENT: &str =
     "Which users this policy serves, which operators help them, and when wrong answers lock a user out.
 The list names the files below workflows/.";
-const QUESTIONS_COMMENT: &str = "The list of security questions, and the requirements for Q&A profiles.";
+const QUESTIONS_COMMENT: &str = "The list of security questions, and the requirements for profiles.";
 const PASSWORD_RULES_COMMENT: &str = "Password rules in addition to the domain's.";
 const WORKFLOW_COMMENT: &str = "A workflow: its activities in order.";
 

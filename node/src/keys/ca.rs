@@ -64,16 +64,16 @@ pub enum CaError {
         "{0} cannot be written into a certificate; use host:port with an ASCII host name or an IP address"
     )]
     BadName(String),
-    #[error("the realm authority cannot sign: {0}")]
+    #[error("the realm's CA cannot sign: {0}")]
     Signing(#[from] rcgen::Error),
-    #[error("the certificate of the realm's authority cannot be read")]
+    #[error("the certificate of the realm's CA cannot be read")]
     Damaged,
     /// The operator's certificate or key is not suitable for a realm's CA.
-    #[error("this cannot be the realm's authority: {0}")]
+    #[error("this cannot be the realm's CA: {0}")]
     Unsuitable(String),
     /// A DMZ node has a host name that is reserved for internal nodes.
     #[error(
-        "{0} is reserved for nodes in the internal network, and this node is in the perimeter; give its host another name"
+        "{0} is reserved for nodes in the internal network, and this node is in the DMZ; give its host another name"
     )]
     ReservedName(String),
     /// Clients that trust the CA refuse the certificates that it signs.
@@ -115,7 +115,7 @@ impl NewCa {
         let can_sign =
             parsed.key_usage().is_ok_and(|usage| usage.is_some_and(|usage| usage.value.key_cert_sign()));
         if !parsed.is_ca() || !can_sign {
-            return Err(unsuitable("the certificate is not one of an authority (CA:TRUE and keyCertSign)"));
+            return Err(unsuitable("the certificate is not that of a CA (CA:TRUE and keyCertSign)"));
         }
         // The parser's error could quote the key, so it is not passed on.
         let pair =

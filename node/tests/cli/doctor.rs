@@ -112,7 +112,7 @@ async fn doctor_guides_setup_and_reports_an_invalid_controller() {
         "connection set --alias CORP --server ldaps://{server} --base DC=a --bind-name svc@a --authorities {dir}/keys/authority.crt"
     );
     let set = run_with_input(&node.words(&line), "planted-Passw0rd");
-    assert!(set.code == 0 && set.err.contains("WRONG") && set.err.contains(&server), "{set:?}");
+    assert!(set.code == 0 && set.err.contains("ERROR") && set.err.contains(&server), "{set:?}");
     assert!(next().unwrap().contains("passquorum policy add --name Everyone --alias CORP"));
     let (code, report) = checked(dir);
     assert_eq!((code, verdicts(&report, "directory")), (2, vec!["wrong"]), "{report}");

@@ -96,7 +96,7 @@ async fn each_record_is_once_in_every_store_after_the_leader_died_and_after_an_e
     assert_eq!(server.sql("two", ABOUT_ALICE).unwrap(), "0");
     server.sql("two", "UPDATE passquorum_entries SET outcome = 'unknown' WHERE seq = 9").unwrap();
     let verified = run(&["history", "verify", "--dir", &dir]);
-    assert!(verified.code == 1 && verified.out.contains("WRONG: record 9 was changed"), "{verified:?}");
+    assert!(verified.code == 1 && verified.out.contains("ERROR: record 9 was changed"), "{verified:?}");
 
     server.stop().await.unwrap();
     realm.put(other, "without-the-database", "value").await;

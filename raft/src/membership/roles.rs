@@ -119,7 +119,7 @@ impl Member {
         // In an idle realm a dead node has no lag, and a vote for it could end the quorum.
         if !self.is_following(node).await {
             let reason = format!(
-                "node {node} does not answer or is behind; repeat this once `passquorum status` says that it keeps up"
+                "node {node} does not answer or is behind; repeat this once `passquorum status` says that it is in sync"
             );
             return Err(refusal_error(reason).into());
         }

@@ -27,6 +27,7 @@ use message::MessageBody;
 use passquorum_domain::config::GeneralSettings;
 use passquorum_domain::config::clock_zone::ClockZone;
 use passquorum_domain::config::languages::LanguageSettings;
+use passquorum_domain::policy::workflow::Workflow;
 use passquorum_domain::types::language::Language;
 use passquorum_domain::types::time::Timestamp;
 use passquorum_domain::types::translations::Translations;
@@ -125,7 +126,7 @@ pub struct LanguagePreferences<'r> {
 impl Locales {
     /// Whether a text of the configuration is one that the catalogues translate.
     pub fn is_built_in(text: &str) -> bool {
-        DEFAULT_KEYS_BY_TEXT.contains_key(text)
+        DEFAULT_KEYS_BY_TEXT.contains_key(Workflow::current_wording(text))
     }
 
     /// The languages that come with the program.
@@ -260,7 +261,9 @@ impl Texts {
 
     /// A text from the configuration. If it is one that a new realm begins with, it is translated.
     pub fn translate_default(&self, text: &str) -> String {
-        DEFAULT_KEYS_BY_TEXT.get(text).map_or_else(|| text.to_owned(), |key| self.text(key.0))
+        DEFAULT_KEYS_BY_TEXT
+            .get(Workflow::current_wording(text))
+            .map_or_else(|| text.to_owned(), |key| self.text(key.0))
     }
 
     /// The same for a text to which administrators may have added translations.

@@ -63,7 +63,7 @@ use passquorum_domain::directory::UserRef;
 use passquorum_domain::email::NoticeRecipients;
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::safeguards::Location;
-use passquorum_domain::policy::workflow::Activity;
+use passquorum_domain::policy::workflow::{Activity, Workflow};
 use passquorum_domain::ports::PasswordOwner;
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::outcome::Rejection;
@@ -368,7 +368,7 @@ impl<'a> RunContext<'a> {
 
     /// The task's name in a language.
     pub fn task_name(&self, language: Option<&Language>) -> &str {
-        self.run_config.task_name(self.progress, language)
+        Workflow::current_wording(self.run_config.task_name(self.progress, language))
     }
 
     /// Whether the user has passed a step that proves who they are.

@@ -20,7 +20,7 @@ pub struct PhoneNumber {
 /// Why a provider cannot contact a number. It does not contain the number.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 pub enum PhoneNumberError {
-    #[error("it is not a single telephone number")]
+    #[error("it is not a single phone number")]
     Malformed,
     #[error("its country has no number of this length that begins with these digits")]
     InvalidLength,

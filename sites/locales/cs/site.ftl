@@ -28,7 +28,7 @@ request = Požadavek
 
 home-title = Co chcete udělat?
 home-lead = Spravujte si své heslo a účet. Zabere to minutu nebo dvě.
-home-reset = Resetovat heslo
+home-reset = Zapomenuté heslo
 home-change = Změnit heslo
 home-methods = Nastavit obnovení hesla
 home-others = Další možnosti
@@ -203,8 +203,8 @@ rule-part = { $count ->
     [few] Žádná část delší než { $count } znaky, která se čte pozpátku stejně
    *[other] Žádná část delší než { $count } znaků, která se čte pozpátku stejně
 }
-rule-words = Neobsahuje běžné slovo
-rule-word = Není to běžné slovo
+rule-words = Neobsahuje zakázané slovo
+rule-word = Není to zakázané slovo
 rule-properties = Žádné údaje z vašeho účtu, například e‑mailová adresa
 rule-properties-of-user = Žádné údaje z účtu tohoto uživatele, například e‑mailová adresa
 rule-breached = Není známé z úniku dat. Zkontrolujeme to po odeslání formuláře.
@@ -405,14 +405,14 @@ password-part = { $most ->
     [few] Žádná část delší než { $most } znaky se nesmí číst pozpátku stejně.
    *[other] Žádná část delší než { $most } znaků se nesmí číst pozpátku stejně.
 }
-password-word = Zvolte heslo, které neobsahuje běžné slovo.
+password-word = Zvolte heslo, které neobsahuje zakázané slovo.
 password-properties = Vynechte údaje ze svého účtu, například e‑mailovou adresu.
 password-breaks-rule = Heslo nesplňuje toto pravidlo: { $rule }
 password-used-before = Toto heslo už bylo použito. Zvolte jiné.
 password-too-young = Heslo jste si změnili teprve nedávno, takže ho zatím nemůžete změnit. Pokud ho může znát někdo jiný, obraťte se na helpdesk.
 password-too-young-until = Heslo jste si změnili teprve nedávno. Znovu ho můžete změnit od { $at }. Pokud ho může znát někdo jiný, obraťte se na helpdesk.
 password-breached = Toto heslo je známé z úniku dat, takže ho mohou zkoušet i jiní. Zvolte jiné.
-password-common = Toto heslo je příliš běžné, a to i s číslicemi nebo symboly na konci. Zkuste několik nesouvisejících slov.
+password-common = Toto heslo je příliš běžné, a to i s číslicemi nebo symboly na konci. Zkuste několik nesouvisejících slov. Ostatní pravidla platí i nadále.
 
 title-no-quorum = Momentálně není k dispozici
 title-unknown-outcome = Výsledek neznáme
@@ -614,7 +614,7 @@ verdict-password-managed = Nemůže resetovat: účet má nastaveno „Uživatel
 verdict-staff = Nemůže resetovat: pracovníci správy a helpdesku ani chráněné účty nemohou používat zásadu, která má vlastní správce
 verdict-no-notification = Nemůže resetovat: zásada vyžaduje e‑mail o resetování, ale žádný nelze odeslat
 verdict-locked = Nemůže resetovat: samoobsluha je uzamčena
-verdict-not-registered = Nemůže resetovat: zatím není zaregistrována žádná metoda
+verdict-not-registered = Bez registrace do samoobsluhy
 verdict-inside-only = { $verdict } (jen v síti organizace)
 verdict-registration-ended = Nemůže resetovat: lhůta pro registraci skončila a uživatel potřebuje propustku
 verdict-needs-passcode = Nemůže resetovat: uživatel přišel o své metody a k nové registraci potřebuje propustku
@@ -758,7 +758,7 @@ did-refuse-profile = Bezpečnostní otázky byly odmítnuty: byly nahrazeny mimo
 did-choose-notifications = { $who }: výběr oznámení
 did-add-method = { $who }: registrace metody
 did-remove-method = { $who }: odebrání metody
-did-use-method = Byla použita metoda
+did-use-method = Totožnost ověřena
 did-get-response = { $who }: získání kódu odpovědi pro offline resetování
 did-get-no-response = { $who }: žádost o kód odpovědi pro offline resetování byla zamítnuta
 did-send-mail = Byl odeslán e‑mail
@@ -776,9 +776,9 @@ usual-forgot-by-methods = Ověřte svou totožnost a zvolte si nové heslo.
 usual-unlock = Odemknout účet
 usual-unlock-about = Odpovězte na své bezpečnostní otázky a odemkněte svůj účet. Heslo vám zůstane.
 usual-unlock-by-methods = Ověřte svou totožnost a odemkněte svůj účet. Vaše heslo se nezmění.
-usual-change = Spravovat hesla
+usual-change = Změnit heslo
 usual-change-about = Změňte si heslo, které ještě znáte.
-usual-register = Zaregistrovat se
+usual-register = Nastavit obnovení hesla
 usual-register-about = Zvolte si bezpečnostní otázky, abyste si později dokázali pomoci sami.
 usual-register-by-methods = Nastavte si způsob ověřování totožnosti, abyste si později dokázali pomoci sami.
 usual-profile = Spravovat profil

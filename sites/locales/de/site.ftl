@@ -36,7 +36,7 @@ request = Anfrage
 
 home-title = Was möchten Sie tun?
 home-lead = Verwalten Sie Ihr Kennwort und Ihr Konto selbst. Es dauert nur ein bis zwei Minuten.
-home-reset = Kennwort zurücksetzen
+home-reset = Kennwort vergessen
 home-change = Mein Kennwort ändern
 home-methods = Wiederherstellung des Kennworts einrichten
 home-others = Weitere Möglichkeiten
@@ -208,8 +208,8 @@ rule-part = { $count ->
     [one] Kein Teil aus mehr als einem Zeichen, der rückwärts gleich ist
    *[other] Kein Teil aus mehr als { $count } Zeichen, der rückwärts gleich ist
 }
-rule-words = Enthält kein gebräuchliches Wort
-rule-word = Kein gebräuchliches Wort
+rule-words = Enthält kein gesperrtes Wort
+rule-word = Kein gesperrtes Wort
 rule-properties = Keine Angaben aus Ihrem Konto, etwa Ihre Mailadresse
 rule-properties-of-user = Keine Angaben aus dem Konto dieses Benutzers, etwa die Mailadresse
 rule-breached = Nicht aus einem Datenleck bekannt. Das prüfen wir beim Absenden.
@@ -381,14 +381,14 @@ password-part = { $most ->
     [one] Kein Teil aus mehr als einem Zeichen darf rückwärts gleich sein.
    *[other] Kein Teil aus mehr als { $most } Zeichen darf rückwärts gleich sein.
 }
-password-word = Wählen Sie ein Kennwort ohne gebräuchliches Wort.
+password-word = Wählen Sie ein Kennwort ohne gesperrtes Wort.
 password-properties = Lassen Sie Angaben aus Ihrem Konto weg, etwa Ihre Mailadresse.
 password-breaks-rule = Das Kennwort erfüllt diese Regel nicht: { $rule }
 password-used-before = Dieses Kennwort wurde schon einmal verwendet. Wählen Sie ein anderes.
 password-too-young = Sie haben Ihr Kennwort erst vor Kurzem geändert und können es noch nicht wieder ändern. Falls es jemand kennen könnte, wenden Sie sich an Ihren Helpdesk.
 password-too-young-until = Sie haben Ihr Passwort erst vor Kurzem geändert. Sie können es ab { $at } wieder ändern. Wenn jemand anderes es kennen könnte, wenden Sie sich an Ihren Helpdesk.
 password-breached = Dieses Kennwort ist aus einem Datenleck bekannt, sodass andere es probieren könnten. Wählen Sie ein anderes.
-password-common = Dieses Kennwort ist zu verbreitet, auch mit Ziffern oder Sonderzeichen am Ende. Versuchen Sie mehrere Wörter ohne Zusammenhang.
+password-common = Dieses Kennwort ist zu verbreitet, auch mit Ziffern oder Sonderzeichen am Ende. Versuchen Sie mehrere Wörter ohne Zusammenhang. Die übrigen Regeln gelten weiterhin.
 
 ## Ein Fehler: die Überschrift, was geschehen ist, und was man tun kann
 
@@ -593,7 +593,7 @@ verdict-password-managed = Kann nicht zurücksetzen: Das Konto hat „Benutzer k
 verdict-staff = Kann nicht zurücksetzen: Administratoren, Helpdesk und geschützte Konten können keine Richtlinie mit eigenen Administratoren nutzen
 verdict-no-notification = Kann nicht zurücksetzen: Die Richtlinie verlangt eine Mail darüber, und es kann keine gesendet werden
 verdict-locked = Kann nicht zurücksetzen: Der Self-Service ist gesperrt
-verdict-not-registered = Kann nicht zurücksetzen: Es ist noch keine Methode registriert
+verdict-not-registered = Nicht für den Self-Service registriert
 verdict-inside-only = { $verdict } (nur im Netzwerk der Organisation)
 verdict-registration-ended = Kann nicht zurücksetzen: Die Registrierungsfrist ist abgelaufen, und der Benutzer braucht einen Passcode
 verdict-needs-passcode = Kann nicht zurücksetzen: Der Benutzer hat seine Methoden verloren und braucht einen Passcode, um sich erneut zu registrieren
@@ -734,7 +734,7 @@ did-refuse-profile = Die Sicherheitsfragen wurden abgelehnt: Sie wurden außerha
 did-choose-notifications = { $who } hat Benachrichtigungen gewählt
 did-add-method = { $who } hat eine Methode registriert
 did-remove-method = { $who } hat eine Methode entfernt
-did-use-method = Eine Methode wurde verwendet
+did-use-method = Identität bestätigt
 did-get-response = { $who } hat einen Antwortcode für einen Computer ohne Netz erhalten
 did-get-no-response = { $who } hat keinen Antwortcode für einen Computer ohne Netz erhalten
 did-send-mail = Eine Mail wurde gesendet
@@ -748,15 +748,15 @@ did-with-detail = { $what } ({ $detail })
 
 ## Womit ein neuer Realm beginnt, solange es niemand anders sagt
 
-usual-forgot = Mein Kennwort vergessen
+usual-forgot = Kennwort vergessen
 usual-forgot-about = Beantworten Sie Ihre Sicherheitsfragen und wählen Sie ein neues Kennwort.
 usual-forgot-by-methods = Bestätigen Sie Ihre Identität und wählen Sie ein neues Kennwort.
 usual-unlock = Mein Konto entsperren
 usual-unlock-about = Beantworten Sie Ihre Sicherheitsfragen und entsperren Sie Ihr Konto. Ihr Kennwort bleibt.
 usual-unlock-by-methods = Bestätigen Sie Ihre Identität und entsperren Sie Ihr Konto. Ihr Kennwort ändert sich nicht.
-usual-change = Meine Kennwörter verwalten
+usual-change = Mein Kennwort ändern
 usual-change-about = Ändern Sie ein Kennwort, das Sie noch wissen.
-usual-register = Registrieren
+usual-register = Wiederherstellung des Kennworts einrichten
 usual-register-about = Wählen Sie Sicherheitsfragen, damit Sie sich später selbst helfen können.
 usual-register-by-methods = Legen Sie fest, wie Sie Ihre Identität bestätigen, damit Sie sich später selbst helfen können.
 usual-profile = Mein Profil verwalten
@@ -868,15 +868,15 @@ done-title-methods = Ihre Methoden sind gespeichert
 done-methods = Sie können sie verwenden, wenn Sie Ihr Kennwort vergessen haben.
 
 ## RADIUS, Nachrichten und Telefonnummern
-radius-lead = Geben Sie Ihren Passcode ein. Falls Ihr Telefon um eine Bestätigung bittet, bestätigen Sie, während diese Seite wartet.
-radius-lead-caller = Fragen Sie die anrufende Person nach ihrem Passcode. Falls ihr Telefon um eine Bestätigung bittet, bestätigt sie, während diese Seite wartet.
+radius-lead = Geben Sie Ihren Tokencode ein. Falls Ihr Telefon um eine Bestätigung bittet, bestätigen Sie, während diese Seite wartet.
+radius-lead-caller = Fragen Sie die anrufende Person nach ihrem Tokencode. Falls ihr Telefon um eine Bestätigung bittet, bestätigt sie, während diese Seite wartet.
 # As in English
-radius-passcode = Passcode
+radius-passcode = Tokencode
 radius-challenge = Der Server braucht eine weitere Angabe.
 radius-challenge-caller = Der Server braucht eine weitere Angabe. Lesen Sie dies der anrufenden Person vor.
 radius-response = Antwort
 radius-wrong = Das wurde nicht angenommen.
-radius-too-long = Das ist länger als jeder Passcode.
+radius-too-long = Das ist länger als jeder Tokencode.
 radius-over = Diese Frage ist nicht mehr offen. Beginnen Sie noch einmal.
 radius-unanswered = Es kam keine Bestätigung rechtzeitig an. Sie können es erneut versuchen.
 radius-lead-push = Wir senden eine Anfrage an das Telefon. Bestätigen Sie sie dort.

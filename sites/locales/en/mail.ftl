@@ -205,7 +205,7 @@ administrator-failed-subject = Self-service: { $task }, failed for { $account }
 administrator-failed =
     "{ $task }" for { $user_name } ({ $account }) failed on { $time }: { $reason }.
 
-    See the audit on the Admin site for details.
+    See the audit log on the Admin site for details.
 
     { $organisation }
     { $site }
@@ -371,7 +371,7 @@ administrator-unknown-subject = We do not know the outcome: { $task } ({ $accoun
 administrator-unknown =
     We do not know whether "{ $task }" took effect for the account { $account } on { $time }.
 
-    See the audit on the Admin site for details.
+    See the audit log on the Admin site for details.
 
     { $organisation }
     { $site }

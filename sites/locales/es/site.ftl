@@ -26,7 +26,7 @@ request = Solicitud
 
 home-title = ¿Qué desea hacer?
 home-lead = Administre su contraseña y su cuenta. Solo le llevará uno o dos minutos.
-home-reset = Restablecer mi contraseña
+home-reset = He olvidado mi contraseña
 home-change = Cambiar mi contraseña
 home-methods = Configurar la recuperación de contraseña
 home-others = Otras opciones
@@ -190,8 +190,8 @@ rule-part = { $count ->
     [one] Ninguna parte de más de { $count } carácter que se lea igual al revés
    *[other] Ninguna parte de más de { $count } caracteres que se lea igual al revés
 }
-rule-words = No contiene ninguna palabra común
-rule-word = No es una palabra común
+rule-words = No contiene ninguna palabra prohibida
+rule-word = No es una palabra prohibida
 rule-properties = Ningún dato de su cuenta, como su dirección de correo
 rule-properties-of-user = Ningún dato de la cuenta de este usuario, como la dirección de correo
 rule-breached = No aparece en ninguna filtración de datos conocida. Lo comprobamos cuando envía el formulario.
@@ -368,14 +368,14 @@ password-part = { $most ->
     [one] Ninguna parte de más de { $most } carácter debe leerse igual al revés.
    *[other] Ninguna parte de más de { $most } caracteres debe leerse igual al revés.
 }
-password-word = Elija una contraseña sin palabras comunes.
+password-word = Elija una contraseña sin palabras prohibidas.
 password-properties = No incluya datos de su cuenta, como su dirección de correo.
 password-breaks-rule = La contraseña no cumple esta regla: { $rule }
 password-used-before = Esta contraseña ya se ha usado. Elija otra.
 password-too-young = Ha cambiado su contraseña hace poco, por lo que aún no puede cambiarla. Si es posible que otra persona la conozca, consulte al soporte técnico.
 password-too-young-until = Ha cambiado su contraseña hace poco. Podrá volver a cambiarla a partir del { $at }. Si es posible que otra persona la conozca, consulte al soporte técnico.
 password-breached = Esta contraseña aparece en una filtración de datos, por lo que otros podrían probarla. Elija otra.
-password-common = Esta contraseña es demasiado común, incluso con números o símbolos al final. Pruebe con varias palabras sin relación entre sí.
+password-common = Esta contraseña es demasiado común, incluso con números o símbolos al final. Pruebe con varias palabras sin relación entre sí. Las demás reglas siguen vigentes.
 
 title-no-quorum = No disponible en este momento
 title-unknown-outcome = No conocemos el resultado
@@ -574,7 +574,7 @@ verdict-password-managed = El usuario no puede restablecer: la cuenta tiene la o
 verdict-staff = El usuario no puede restablecer: el personal de administración o de soporte y las cuentas protegidas no pueden usar una directiva que tiene sus propios administradores
 verdict-no-notification = El usuario no puede restablecer: la directiva exige un correo sobre el restablecimiento y no se puede enviar ninguno
 verdict-locked = El usuario no puede restablecer: el autoservicio está bloqueado
-verdict-not-registered = El usuario no puede restablecer: aún no hay ningún método registrado
+verdict-not-registered = Sin registrar en el autoservicio
 verdict-inside-only = { $verdict } (solo en la red de la organización)
 verdict-registration-ended = El usuario no puede restablecer: el plazo de registro ha terminado y necesita un pase temporal
 verdict-needs-passcode = El usuario no puede restablecer: ha perdido sus métodos y necesita un pase temporal para volver a registrarse
@@ -716,7 +716,7 @@ did-refuse-profile = Se rechazaron las preguntas de seguridad: se habían reempl
 did-choose-notifications = { $who } eligió notificaciones
 did-add-method = { $who } registró un método
 did-remove-method = { $who } quitó un método
-did-use-method = Se usó un método
+did-use-method = Identidad verificada
 did-get-response = { $who } obtuvo un código de respuesta para un restablecimiento sin conexión
 did-get-no-response = { $who } pidió un código de respuesta para un restablecimiento sin conexión y se le denegó
 did-send-mail = Se envió un correo
@@ -734,9 +734,9 @@ usual-forgot-by-methods = Verifique su identidad y elija una nueva contraseña.
 usual-unlock = Desbloquear mi cuenta
 usual-unlock-about = Responda a sus preguntas de seguridad y desbloquee su cuenta. Su contraseña sigue siendo la misma.
 usual-unlock-by-methods = Verifique su identidad y desbloquee su cuenta. Su contraseña no cambiará.
-usual-change = Administrar mis contraseñas
+usual-change = Cambiar mi contraseña
 usual-change-about = Cambie una contraseña que aún recuerda.
-usual-register = Registrarme
+usual-register = Configurar la recuperación de contraseña
 usual-register-about = Elija preguntas de seguridad para poder recuperar el acceso sin ayuda más adelante.
 usual-register-by-methods = Configure cómo verificar su identidad para poder recuperar el acceso sin ayuda más adelante.
 usual-profile = Administrar mi perfil

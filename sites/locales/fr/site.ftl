@@ -27,7 +27,7 @@ request = Requête
 
 home-title = Que souhaitez-vous faire ?
 home-lead = Gérez vous-même votre mot de passe et votre compte. Cela prend une minute ou deux.
-home-reset = Réinitialiser mon mot de passe
+home-reset = J’ai oublié mon mot de passe
 home-change = Modifier mon mot de passe
 home-methods = Configurer la récupération du mot de passe
 home-others = Autres options
@@ -192,8 +192,8 @@ rule-part = { $count ->
     [one] Aucune partie de plus de { $count } caractère qui se lise de la même façon à l’envers
    *[other] Aucune partie de plus de { $count } caractères qui se lise de la même façon à l’envers
 }
-rule-words = Ne contient pas de mot courant
-rule-word = N’est pas un mot courant
+rule-words = Ne contient pas de mot interdit
+rule-word = N’est pas un mot interdit
 rule-properties = Aucune information de votre compte, comme votre adresse e‑mail
 rule-properties-of-user = Aucune information du compte de cet utilisateur, comme l’adresse e‑mail
 rule-breached = Ne figure dans aucune fuite de données connue. Nous le vérifions à l’envoi du formulaire.
@@ -370,14 +370,14 @@ password-part = { $most ->
     [one] Aucune partie de plus de { $most } caractère ne doit se lire de la même façon à l’envers.
    *[other] Aucune partie de plus de { $most } caractères ne doit se lire de la même façon à l’envers.
 }
-password-word = Choisissez un mot de passe sans mot courant.
+password-word = Choisissez un mot de passe sans mot interdit.
 password-properties = N’utilisez pas les informations de votre compte, comme votre adresse e‑mail.
 password-breaks-rule = Le mot de passe ne respecte pas cette règle : { $rule }
 password-used-before = Ce mot de passe a déjà été utilisé. Choisissez-en un autre.
 password-too-young = Vous avez modifié votre mot de passe récemment et ne pouvez donc pas encore le modifier. Si quelqu’un d’autre est susceptible de le connaître, contactez l’assistance.
 password-too-young-until = Vous avez modifié votre mot de passe récemment. Vous pourrez de nouveau le modifier à partir du { $at }. Si quelqu’un d’autre est susceptible de le connaître, contactez l’assistance.
 password-breached = Ce mot de passe figure dans une fuite de données : d’autres pourraient l’essayer. Choisissez-en un autre.
-password-common = Ce mot de passe est trop courant, même suivi de chiffres ou de symboles. Essayez plusieurs mots sans rapport entre eux.
+password-common = Ce mot de passe est trop courant, même suivi de chiffres ou de symboles. Essayez plusieurs mots sans rapport entre eux. Les autres règles s’appliquent toujours.
 
 title-no-quorum = Indisponible pour le moment
 title-unknown-outcome = Nous ne connaissons pas le résultat
@@ -576,7 +576,7 @@ verdict-password-managed = Ne peut pas réinitialiser : le compte a l’option 
 verdict-staff = Ne peut pas réinitialiser : le personnel d’administration ou d’assistance et les comptes protégés ne peuvent pas utiliser une stratégie qui a ses propres administrateurs
 verdict-no-notification = Ne peut pas réinitialiser : la stratégie exige un e‑mail signalant la réinitialisation, et aucun ne peut être envoyé
 verdict-locked = Ne peut pas réinitialiser : le libre-service est verrouillé
-verdict-not-registered = Ne peut pas réinitialiser : aucune méthode n’est encore enregistrée
+verdict-not-registered = Pas d’inscription au libre-service
 verdict-inside-only = { $verdict } (uniquement sur le réseau de l’organisation)
 verdict-registration-ended = Ne peut pas réinitialiser : la période d’inscription est terminée et l’utilisateur a besoin d’un laissez-passer
 verdict-needs-passcode = Ne peut pas réinitialiser : l’utilisateur a perdu ses méthodes et a besoin d’un laissez-passer pour s’inscrire à nouveau
@@ -718,7 +718,7 @@ did-refuse-profile = Les questions de sécurité ont été refusées : elles on
 did-choose-notifications = { $who } a choisi des notifications
 did-add-method = { $who } a enregistré une méthode
 did-remove-method = { $who } a supprimé une méthode
-did-use-method = Une méthode a été utilisée
+did-use-method = Identité vérifiée
 did-get-response = { $who } a obtenu un code de réponse pour une réinitialisation hors connexion
 did-get-no-response = { $who } s’est vu refuser un code de réponse pour une réinitialisation hors connexion
 did-send-mail = Un e‑mail a été envoyé
@@ -736,9 +736,9 @@ usual-forgot-by-methods = Confirmez votre identité et choisissez un nouveau mot
 usual-unlock = Déverrouiller mon compte
 usual-unlock-about = Répondez à vos questions de sécurité et déverrouillez votre compte. Votre mot de passe reste le même.
 usual-unlock-by-methods = Confirmez votre identité et déverrouillez votre compte. Votre mot de passe ne changera pas.
-usual-change = Gérer mes mots de passe
+usual-change = Modifier mon mot de passe
 usual-change-about = Modifiez un mot de passe que vous connaissez encore.
-usual-register = M’inscrire
+usual-register = Configurer la récupération du mot de passe
 usual-register-about = Choisissez des questions de sécurité pour pouvoir vous dépanner vous-même plus tard.
 usual-register-by-methods = Définissez comment confirmer votre identité pour pouvoir vous dépanner vous-même plus tard.
 usual-profile = Gérer mon profil

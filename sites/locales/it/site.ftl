@@ -26,7 +26,7 @@ request = Richiesta
 
 home-title = Che cosa desidera fare?
 home-lead = Gestisca in autonomia la sua password e il suo account. Bastano un paio di minuti.
-home-reset = Reimposta la password
+home-reset = Password dimenticata
 home-change = Cambia la password
 home-methods = Configura il recupero della password
 home-others = Altre opzioni
@@ -192,8 +192,8 @@ rule-part = { $count ->
     [one] Nessuna parte di più di { $count } carattere che si legga uguale al contrario
    *[other] Nessuna parte di più di { $count } caratteri che si legga uguale al contrario
 }
-rule-words = Non contiene parole comuni
-rule-word = Non è una parola comune
+rule-words = Non contiene parole vietate
+rule-word = Non è una parola vietata
 rule-properties = Nessun dato del suo account, come l’indirizzo e‑mail
 rule-properties-of-user = Nessun dato dell’account di questo utente, come l’indirizzo e‑mail
 rule-breached = Non compare in violazioni di dati note. Lo controlliamo all’invio del modulo.
@@ -370,14 +370,14 @@ password-part = { $most ->
     [one] Nessuna parte di più di { $most } carattere deve leggersi uguale al contrario.
    *[other] Nessuna parte di più di { $most } caratteri deve leggersi uguale al contrario.
 }
-password-word = Scelga una password senza parole comuni.
+password-word = Scelga una password senza parole vietate.
 password-properties = Non includa dati del suo account, come l’indirizzo e‑mail.
 password-breaks-rule = La password non rispetta questa regola: { $rule }
 password-used-before = Questa password è già stata usata. Ne scelga un’altra.
 password-too-young = Ha cambiato la password da poco, quindi non può ancora cambiarla. Se qualcun altro potrebbe conoscerla, si rivolga all’help desk.
 password-too-young-until = Ha cambiato la password da poco. Potrà cambiarla di nuovo dal giorno { $at }. Se qualcun altro potrebbe conoscerla, si rivolga all’help desk.
 password-breached = Questa password compare in una violazione di dati, quindi altri potrebbero provarla. Ne scelga un’altra.
-password-common = Questa password è troppo comune, anche con numeri o simboli alla fine. Provi con più parole non collegate tra loro.
+password-common = Questa password è troppo comune, anche con numeri o simboli alla fine. Provi con più parole non collegate tra loro. Le altre regole restano valide.
 
 title-no-quorum = Al momento non disponibile
 title-unknown-outcome = Non conosciamo l’esito
@@ -577,7 +577,7 @@ verdict-password-managed = L’utente non può reimpostare: l’account ha l’o
 verdict-staff = L’utente non può reimpostare: il personale di amministrazione o dell’help desk e gli account protetti non possono usare un criterio che ha amministratori propri
 verdict-no-notification = L’utente non può reimpostare: il criterio richiede un’e‑mail sulla reimpostazione e non è possibile inviarla
 verdict-locked = L’utente non può reimpostare: il self-service è bloccato
-verdict-not-registered = L’utente non può reimpostare: non è ancora registrato alcun metodo
+verdict-not-registered = Utente non registrato al self-service
 verdict-inside-only = { $verdict } (solo nella rete dell’organizzazione)
 verdict-registration-ended = L’utente non può reimpostare: il periodo di registrazione è terminato e serve un lasciapassare
 verdict-needs-passcode = L’utente non può reimpostare: ha perso i suoi metodi e ha bisogno di un lasciapassare per registrarsi di nuovo
@@ -720,7 +720,7 @@ did-refuse-profile = Le domande di sicurezza sono state rifiutate: erano state s
 did-choose-notifications = { $who } ha scelto le notifiche
 did-add-method = { $who } ha registrato un metodo
 did-remove-method = { $who } ha rimosso un metodo
-did-use-method = È stato usato un metodo
+did-use-method = Identità verificata
 did-get-response = { $who } ha ottenuto un codice di risposta per una reimpostazione offline
 did-get-no-response = { $who } ha chiesto un codice di risposta per una reimpostazione offline, che è stato negato
 did-send-mail = È stata inviata un’e‑mail
@@ -738,9 +738,9 @@ usual-forgot-by-methods = Confermi la sua identità e scelga una nuova password.
 usual-unlock = Sblocca il mio account
 usual-unlock-about = Risponda alle domande di sicurezza e sblocchi il suo account. La password resta la stessa.
 usual-unlock-by-methods = Confermi la sua identità e sblocchi il suo account. La password non cambierà.
-usual-change = Gestisci le mie password
+usual-change = Cambia la password
 usual-change-about = Cambi una password che ricorda ancora.
-usual-register = Registrazione
+usual-register = Configura il recupero della password
 usual-register-about = Scelga le domande di sicurezza, per poter fare da sé in futuro.
 usual-register-by-methods = Imposti come confermare la sua identità, per poter fare da sé in futuro.
 usual-profile = Gestisci il mio profilo

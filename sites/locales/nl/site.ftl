@@ -30,7 +30,7 @@ request = Verzoek
 
 home-title = Wat wilt u doen?
 home-lead = Beheer zelf uw wachtwoord en account. Het duurt maar een paar minuten.
-home-reset = Mijn wachtwoord opnieuw instellen
+home-reset = Wachtwoord vergeten
 home-change = Mijn wachtwoord wijzigen
 home-methods = Wachtwoordherstel instellen
 home-others = Andere opties
@@ -195,8 +195,8 @@ rule-part = { $count ->
     [one] Geen deel van meer dan { $count } teken dat achterstevoren hetzelfde is
    *[other] Geen deel van meer dan { $count } tekens dat achterstevoren hetzelfde is
 }
-rule-words = Bevat geen veelgebruikt woord
-rule-word = Is geen veelgebruikt woord
+rule-words = Bevat geen geblokkeerd woord
+rule-word = Is geen geblokkeerd woord
 rule-properties = Geen gegevens van uw account, zoals uw e‑mailadres
 rule-properties-of-user = Geen accountgegevens van deze gebruiker, zoals het e‑mailadres
 rule-breached = Niet bekend uit een datalek. We controleren dit wanneer u het formulier verzendt.
@@ -374,14 +374,14 @@ password-part = { $most ->
     [one] Geen enkel deel van meer dan { $most } teken mag achterstevoren hetzelfde zijn.
    *[other] Geen enkel deel van meer dan { $most } tekens mag achterstevoren hetzelfde zijn.
 }
-password-word = Kies een wachtwoord zonder veelgebruikt woord.
+password-word = Kies een wachtwoord zonder geblokkeerd woord.
 password-properties = Gebruik geen gegevens van uw account, zoals uw e‑mailadres.
 password-breaks-rule = Het wachtwoord voldoet niet aan deze regel: { $rule }
 password-used-before = Dit wachtwoord is al eerder gebruikt. Kies een ander wachtwoord.
 password-too-young = U hebt uw wachtwoord pas gewijzigd en kunt het daarom nog niet opnieuw wijzigen. Neem contact op met de helpdesk als iemand anders het mogelijk kent.
 password-too-young-until = U hebt uw wachtwoord pas gewijzigd. Vanaf { $at } kunt u het weer wijzigen. Neem contact op met de helpdesk als iemand anders het mogelijk kent.
 password-breached = Dit wachtwoord is bekend uit een datalek, dus anderen kunnen het proberen. Kies een ander wachtwoord.
-password-common = Dit wachtwoord wordt te veel gebruikt, ook met cijfers of symbolen erachter. Probeer een paar woorden die niets met elkaar te maken hebben.
+password-common = Dit wachtwoord wordt te veel gebruikt, ook met cijfers of symbolen erachter. Probeer een paar woorden die niets met elkaar te maken hebben. De overige regels blijven gelden.
 
 title-no-quorum = Momenteel niet beschikbaar
 title-unknown-outcome = We kennen het resultaat niet
@@ -582,7 +582,7 @@ verdict-password-managed = Kan niet opnieuw instellen: het account heeft de opti
 verdict-staff = Kan niet opnieuw instellen: beheerders, helpdeskmedewerkers en beschermde accounts kunnen geen beleid gebruiken dat eigen beheerders heeft
 verdict-no-notification = Kan niet opnieuw instellen: het beleid vereist daarover een e‑mail, en die kan niet worden verzonden
 verdict-locked = Kan niet opnieuw instellen: de selfservice is vergrendeld
-verdict-not-registered = Kan niet opnieuw instellen: er is nog geen methode geregistreerd
+verdict-not-registered = Niet geregistreerd voor de selfservice
 verdict-inside-only = { $verdict } (alleen in het netwerk van de organisatie)
 verdict-registration-ended = Kan niet opnieuw instellen: de registratieperiode is voorbij en de gebruiker heeft een toegangscode nodig
 verdict-needs-passcode = Kan niet opnieuw instellen: de gebruiker is de eigen methoden kwijt en heeft een toegangscode nodig om zich opnieuw te registreren
@@ -725,7 +725,7 @@ did-refuse-profile = De beveiligingsvragen zijn geweigerd: ze zijn buiten deze s
 did-choose-notifications = { $who } heeft meldingen gekozen
 did-add-method = { $who } heeft een methode geregistreerd
 did-remove-method = { $who } heeft een methode verwijderd
-did-use-method = Er is een methode gebruikt
+did-use-method = Identiteit geverifieerd
 did-get-response = { $who } heeft een antwoordcode voor offline opnieuw instellen gekregen
 did-get-no-response = { $who } kreeg geen antwoordcode voor offline opnieuw instellen: het verzoek is geweigerd
 did-send-mail = Er is een e‑mail verzonden
@@ -743,9 +743,9 @@ usual-forgot-by-methods = Verifieer uw identiteit en kies een nieuw wachtwoord.
 usual-unlock = Mijn account ontgrendelen
 usual-unlock-about = Beantwoord uw beveiligingsvragen en ontgrendel uw account. Uw wachtwoord blijft hetzelfde.
 usual-unlock-by-methods = Verifieer uw identiteit en ontgrendel uw account. Uw wachtwoord verandert niet.
-usual-change = Mijn wachtwoorden beheren
+usual-change = Mijn wachtwoord wijzigen
 usual-change-about = Wijzig een wachtwoord dat u nog weet.
-usual-register = Registreren
+usual-register = Wachtwoordherstel instellen
 usual-register-about = Kies beveiligingsvragen, zodat u later uzelf kunt helpen.
 usual-register-by-methods = Stel in hoe u uw identiteit verifieert, zodat u later uzelf kunt helpen.
 usual-profile = Mijn profiel beheren
@@ -860,15 +860,15 @@ add-questions = Vragen kiezen
 done-title-methods = Uw methoden zijn opgeslagen
 done-methods = U kunt ze gebruiken als u uw wachtwoord vergeet.
 
-radius-lead = Voer uw passcode in. Als uw telefoon om goedkeuring vraagt, geef die dan terwijl deze pagina wacht.
-radius-lead-caller = Vraag de beller om de passcode. Als de telefoon van de beller om goedkeuring vraagt, geeft de beller die terwijl deze pagina wacht.
+radius-lead = Voer uw tokencode in. Als uw telefoon om goedkeuring vraagt, geef die dan terwijl deze pagina wacht.
+radius-lead-caller = Vraag de beller om de tokencode. Als de telefoon van de beller om goedkeuring vraagt, geeft de beller die terwijl deze pagina wacht.
 # As in English
-radius-passcode = Passcode
+radius-passcode = Tokencode
 radius-challenge = Er is meer informatie nodig.
 radius-challenge-caller = Er is meer informatie nodig. Lees dit voor aan de beller.
 radius-response = Antwoord
 radius-wrong = Dit is niet geaccepteerd.
-radius-too-long = Dit is langer dan een passcode kan zijn.
+radius-too-long = Dit is langer dan een tokencode kan zijn.
 radius-over = Dit verzoek is verlopen. Begin opnieuw.
 radius-unanswered = Er is niet op tijd een goedkeuring ontvangen. U kunt het opnieuw proberen.
 radius-lead-push = We sturen een verzoek naar de telefoon. Keur het daar goed.

@@ -26,7 +26,7 @@ request = Żądanie
 
 home-title = Co chcesz zrobić?
 home-lead = Zarządzaj swoim hasłem i kontem. Zajmie to minutę lub dwie.
-home-reset = Zresetuj hasło
+home-reset = Nie pamiętam hasła
 home-change = Zmień hasło
 home-methods = Skonfiguruj odzyskiwanie hasła
 home-others = Inne opcje
@@ -201,8 +201,8 @@ rule-part = { $count ->
     [few] Bez fragmentów dłuższych niż { $count } znaki, które czytane wspak brzmią tak samo
    *[many] Bez fragmentów dłuższych niż { $count } znaków, które czytane wspak brzmią tak samo
 }
-rule-words = Nie zawiera popularnego słowa
-rule-word = Nie jest popularnym słowem
+rule-words = Nie zawiera zabronionego słowa
+rule-word = Nie jest zabronionym słowem
 rule-properties = Bez danych Twojego konta, takich jak adres e‑mail
 rule-properties-of-user = Bez danych konta tego użytkownika, takich jak adres e‑mail
 rule-breached = Nie jest znane z wycieku danych. Sprawdzimy to po wysłaniu formularza.
@@ -403,14 +403,14 @@ password-part = { $most ->
     [few] Żaden fragment dłuższy niż { $most } znaki nie może brzmieć tak samo czytany wspak.
    *[many] Żaden fragment dłuższy niż { $most } znaków nie może brzmieć tak samo czytany wspak.
 }
-password-word = Wybierz hasło, które nie zawiera popularnego słowa.
+password-word = Wybierz hasło, które nie zawiera zabronionego słowa.
 password-properties = Pomiń dane swojego konta, takie jak adres e‑mail.
 password-breaks-rule = Hasło nie spełnia tej reguły: { $rule }
 password-used-before = To hasło było już używane. Wybierz inne.
 password-too-young = Twoje hasło zostało niedawno zmienione, więc nie możesz go jeszcze zmienić. Jeśli może je znać ktoś inny, skontaktuj się z pomocą techniczną.
 password-too-young-until = Twoje hasło zostało niedawno zmienione. Możesz je zmienić ponownie od { $at }. Jeśli może je znać ktoś inny, skontaktuj się z pomocą techniczną.
 password-breached = To hasło jest znane z wycieku danych, więc inni mogą próbować go użyć. Wybierz inne.
-password-common = To hasło jest zbyt popularne, nawet z cyframi lub symbolami na końcu. Spróbuj użyć kilku niepowiązanych słów.
+password-common = To hasło jest zbyt popularne, nawet z cyframi lub symbolami na końcu. Spróbuj użyć kilku niepowiązanych słów. Pozostałe reguły nadal obowiązują.
 
 title-no-quorum = Chwilowo niedostępne
 title-unknown-outcome = Nie znamy wyniku
@@ -612,7 +612,7 @@ verdict-password-managed = Nie może zresetować: konto ma ustawienie „Użytko
 verdict-staff = Nie może zresetować: personel i konta chronione nie mogą korzystać z zasad, które mają własnych administratorów
 verdict-no-notification = Nie może zresetować: zasady wymagają wiadomości e‑mail o resetowaniu, a nie można jej wysłać
 verdict-locked = Nie może zresetować: samoobsługa jest zablokowana
-verdict-not-registered = Nie może zresetować: nie zarejestrowano jeszcze żadnej metody
+verdict-not-registered = Brak rejestracji w samoobsłudze
 verdict-inside-only = { $verdict } (tylko w sieci organizacji)
 verdict-registration-ended = Nie może zresetować: termin rejestracji minął i użytkownik potrzebuje przepustki
 verdict-needs-passcode = Nie może zresetować: użytkownik utracił swoje metody i potrzebuje przepustki, aby zarejestrować się ponownie
@@ -756,7 +756,7 @@ did-refuse-profile = Pytania zabezpieczające zostały odrzucone: zastąpiono je
 did-choose-notifications = { $who }: wybór powiadomień
 did-add-method = { $who }: zarejestrowanie metody
 did-remove-method = { $who }: usunięcie metody
-did-use-method = Użyto metody
+did-use-method = Tożsamość zweryfikowana
 did-get-response = { $who }: otrzymanie kodu odpowiedzi do resetowania offline
 did-get-no-response = { $who }: prośba o kod odpowiedzi do resetowania offline została odrzucona
 did-send-mail = Wysłano wiadomość e‑mail
@@ -774,9 +774,9 @@ usual-forgot-by-methods = Zweryfikuj swoją tożsamość i wybierz nowe hasło.
 usual-unlock = Odblokuj konto
 usual-unlock-about = Odpowiedz na pytania zabezpieczające i odblokuj swoje konto. Hasło pozostanie bez zmian.
 usual-unlock-by-methods = Zweryfikuj swoją tożsamość i odblokuj konto. Hasło się nie zmieni.
-usual-change = Zarządzaj hasłami
+usual-change = Zmień hasło
 usual-change-about = Zmień hasło, które nadal znasz.
-usual-register = Zarejestruj się
+usual-register = Skonfiguruj odzyskiwanie hasła
 usual-register-about = Wybierz pytania zabezpieczające, aby później móc poradzić sobie samodzielnie.
 usual-register-by-methods = Skonfiguruj sposób weryfikacji tożsamości, aby później móc poradzić sobie samodzielnie.
 usual-profile = Zarządzaj profilem

@@ -26,7 +26,7 @@ request = Solicitação
 
 home-title = O que você deseja fazer?
 home-lead = Gerencie sua senha e sua conta. Leva só um ou dois minutos.
-home-reset = Redefinir minha senha
+home-reset = Esqueci minha senha
 home-change = Alterar minha senha
 home-methods = Configurar a recuperação de senha
 home-others = Outras opções
@@ -190,8 +190,8 @@ rule-part = { $count ->
     [one] Nenhum trecho com mais de { $count } caractere que seja igual de trás para a frente
    *[other] Nenhum trecho com mais de { $count } caracteres que seja igual de trás para a frente
 }
-rule-words = Não contém uma palavra comum
-rule-word = Não é uma palavra comum
+rule-words = Não contém uma palavra proibida
+rule-word = Não é uma palavra proibida
 rule-properties = Nenhum dado da sua conta, como seu endereço de e‑mail
 rule-properties-of-user = Nenhum dado da conta deste usuário, como o endereço de e‑mail
 rule-breached = Não consta em vazamentos de dados. Verificamos isso quando você envia o formulário.
@@ -368,14 +368,14 @@ password-part = { $most ->
     [one] Nenhum trecho com mais de { $most } caractere pode ser igual de trás para a frente.
    *[other] Nenhum trecho com mais de { $most } caracteres pode ser igual de trás para a frente.
 }
-password-word = Escolha uma senha sem palavras comuns.
+password-word = Escolha uma senha sem palavras proibidas.
 password-properties = Não inclua dados da sua conta, como seu endereço de e‑mail.
 password-breaks-rule = A senha não atende a esta regra: { $rule }
 password-used-before = Esta senha já foi usada. Escolha outra.
 password-too-young = Você alterou sua senha há pouco tempo, por isso ainda não pode alterá-la. Se for possível que outra pessoa a conheça, fale com o suporte técnico.
 password-too-young-until = Você alterou sua senha há pouco tempo. Poderá alterá-la novamente a partir de { $at }. Se for possível que outra pessoa a conheça, fale com o suporte técnico.
 password-breached = Esta senha consta em um vazamento de dados, por isso outras pessoas podem tentar usá-la. Escolha outra.
-password-common = Esta senha é comum demais, mesmo com números ou símbolos no final. Experimente várias palavras sem relação entre si.
+password-common = Esta senha é comum demais, mesmo com números ou símbolos no final. Experimente várias palavras sem relação entre si. As outras regras continuam valendo.
 
 title-no-quorum = Indisponível no momento
 title-unknown-outcome = Não sabemos o resultado
@@ -575,7 +575,7 @@ verdict-password-managed = Não pode redefinir: a conta tem a opção “O usuá
 verdict-staff = Não pode redefinir: a equipe de administração e suporte e as contas protegidas não podem usar uma política que tenha administradores próprios
 verdict-no-notification = Não pode redefinir: a política exige um e‑mail sobre a redefinição, e não é possível enviá-lo
 verdict-locked = Não pode redefinir: o autoatendimento está bloqueado
-verdict-not-registered = Não pode redefinir: nenhum método foi cadastrado ainda
+verdict-not-registered = Sem cadastro no autoatendimento
 verdict-inside-only = { $verdict } (somente na rede da organização)
 verdict-registration-ended = Não pode redefinir: o prazo de cadastro terminou e o usuário precisa de um passe temporário
 verdict-needs-passcode = Não pode redefinir: o usuário perdeu seus métodos e precisa de um passe temporário para se cadastrar novamente
@@ -714,7 +714,7 @@ did-refuse-profile = As perguntas de segurança foram recusadas: elas foram subs
 did-choose-notifications = { $who } escolheu notificações
 did-add-method = { $who } cadastrou um método
 did-remove-method = { $who } removeu um método
-did-use-method = Um método foi usado
+did-use-method = Identidade verificada
 did-get-response = { $who } obteve um código de resposta para uma redefinição offline
 did-get-no-response = { $who } teve recusado um código de resposta para uma redefinição offline
 did-send-mail = Um e‑mail foi enviado
@@ -732,9 +732,9 @@ usual-forgot-by-methods = Confirme sua identidade e escolha uma nova senha.
 usual-unlock = Desbloquear minha conta
 usual-unlock-about = Responda às suas perguntas de segurança e desbloqueie sua conta. Sua senha continua a mesma.
 usual-unlock-by-methods = Confirme sua identidade e desbloqueie sua conta. Sua senha não será alterada.
-usual-change = Gerenciar minhas senhas
+usual-change = Alterar minha senha
 usual-change-about = Altere uma senha que você ainda sabe.
-usual-register = Cadastrar-me
+usual-register = Configurar a recuperação de senha
 usual-register-about = Escolha perguntas de segurança para poder resolver problemas por conta própria depois.
 usual-register-by-methods = Configure como confirmar sua identidade para poder resolver problemas por conta própria depois.
 usual-profile = Gerenciar meu perfil

@@ -27,7 +27,7 @@ request = Pedido
 
 home-title = O que pretende fazer?
 home-lead = Faça a gestão da sua palavra-passe e da sua conta. Demora um ou dois minutos.
-home-reset = Repor a minha palavra-passe
+home-reset = Esqueci-me da palavra-passe
 home-change = Alterar a minha palavra-passe
 home-methods = Configurar a recuperação da palavra-passe
 home-others = Outras opções
@@ -191,8 +191,8 @@ rule-part = { $count ->
     [one] Nenhuma parte com mais de { $count } caráter que se leia da mesma forma de trás para a frente
    *[other] Nenhuma parte com mais de { $count } carateres que se leia da mesma forma de trás para a frente
 }
-rule-words = Não contém uma palavra comum
-rule-word = Não é uma palavra comum
+rule-words = Não contém uma palavra proibida
+rule-word = Não é uma palavra proibida
 rule-properties = Nenhum dado da sua conta, como o endereço de e‑mail
 rule-properties-of-user = Nenhum dado da conta deste utilizador, como o endereço de e‑mail
 rule-breached = Não foi exposta numa fuga de dados. Verificamos isto quando submeter o formulário.
@@ -369,14 +369,14 @@ password-part = { $most ->
     [one] Nenhuma parte com mais de { $most } caráter se pode ler da mesma forma de trás para a frente.
    *[other] Nenhuma parte com mais de { $most } carateres se pode ler da mesma forma de trás para a frente.
 }
-password-word = Escolha uma palavra-passe sem palavras comuns.
+password-word = Escolha uma palavra-passe sem palavras proibidas.
 password-properties = Não inclua dados da sua conta, como o endereço de e‑mail.
 password-breaks-rule = A palavra-passe não cumpre esta regra: { $rule }
 password-used-before = Esta palavra-passe já foi utilizada. Escolha outra.
 password-too-young = Alterou a palavra-passe há pouco tempo, pelo que ainda não a pode alterar. Se for possível que outra pessoa a conheça, contacte o suporte técnico.
 password-too-young-until = Alterou a palavra-passe há pouco tempo. Pode voltar a alterá-la a partir de { $at }. Se for possível que outra pessoa a conheça, contacte o suporte técnico.
 password-breached = Esta palavra-passe foi exposta numa fuga de dados, pelo que outras pessoas a podem experimentar. Escolha outra.
-password-common = Esta palavra-passe é demasiado comum, mesmo com algarismos ou símbolos no fim. Experimente várias palavras sem relação entre si.
+password-common = Esta palavra-passe é demasiado comum, mesmo com algarismos ou símbolos no fim. Experimente várias palavras sem relação entre si. As restantes regras continuam a aplicar-se.
 
 title-no-quorum = Indisponível de momento
 title-unknown-outcome = Não sabemos o resultado
@@ -576,7 +576,7 @@ verdict-password-managed = O utilizador não pode repor: a conta tem a opção �
 verdict-staff = O utilizador não pode repor: o pessoal de administração e suporte e as contas protegidas não podem utilizar uma política com administradores próprios
 verdict-no-notification = O utilizador não pode repor: a política exige um e‑mail sobre a reposição e não é possível enviá-lo
 verdict-locked = O utilizador não pode repor: o self-service está bloqueado
-verdict-not-registered = O utilizador não pode repor: ainda não está registado nenhum método
+verdict-not-registered = Sem registo no self-service
 verdict-inside-only = { $verdict } (apenas na rede da organização)
 verdict-registration-ended = O utilizador não pode repor: o prazo de registo terminou e precisa de uma credencial temporária
 verdict-needs-passcode = O utilizador não pode repor: perdeu os seus métodos e precisa de uma credencial temporária para voltar a registar-se
@@ -715,7 +715,7 @@ did-refuse-profile = As perguntas de segurança foram recusadas: foram substitu�
 did-choose-notifications = { $who } escolheu notificações
 did-add-method = { $who } registou um método
 did-remove-method = { $who } removeu um método
-did-use-method = Foi utilizado um método
+did-use-method = Identidade verificada
 did-get-response = { $who } obteve um código de resposta para uma reposição offline
 did-get-no-response = { $who } viu recusado um código de resposta para uma reposição offline
 did-send-mail = Foi enviado um e‑mail
@@ -733,9 +733,9 @@ usual-forgot-by-methods = Confirme a sua identidade e escolha uma nova palavra-p
 usual-unlock = Desbloquear a minha conta
 usual-unlock-about = Responda às suas perguntas de segurança e desbloqueie a sua conta. A palavra-passe mantém-se.
 usual-unlock-by-methods = Confirme a sua identidade e desbloqueie a sua conta. A palavra-passe não será alterada.
-usual-change = Gerir as minhas palavras-passe
+usual-change = Alterar a minha palavra-passe
 usual-change-about = Altere uma palavra-passe de que ainda se lembra.
-usual-register = Registar-me
+usual-register = Configurar a recuperação da palavra-passe
 usual-register-about = Escolha perguntas de segurança para, mais tarde, não precisar de pedir ajuda.
 usual-register-by-methods = Configure a forma de confirmar a sua identidade para, mais tarde, não precisar de pedir ajuda.
 usual-profile = Gerir o meu perfil

@@ -74,7 +74,7 @@ struct AuditRow {
 
 fn build_row(flat: &FlatRecord<'_>, entry: &HistoryEntry, names: &OperatorNames) -> AuditRow {
     let actor_key = OperatorNames::actor_subject(&entry.actor);
-    let sealed = flat.record.detail.as_ref().map(|_| "(sealed)".to_owned());
+    let sealed = flat.record.detail.as_ref().map(|_| "(hidden)".to_owned());
     AuditRow {
         seq: entry.seq,
         at: text::format_utc(entry.at),

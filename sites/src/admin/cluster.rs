@@ -88,7 +88,7 @@ fn role_label(state: &RealmState, id: NodeId, raft_role: MemberRole) -> &'static
         (MemberRole::Voter, _) => "Voter",
         (MemberRole::Learner, Some(NodeRole::Voter)) => "Learner, to become a voter",
         (MemberRole::Learner, Some(NodeRole::SiteLearner)) => "Site learner",
-        (MemberRole::Learner, Some(NodeRole::DmzLearner)) => "DMZ learner",
+        (MemberRole::Learner, Some(NodeRole::DmzLearner)) => "DMZ node",
         (MemberRole::Learner, None) => "Learner",
     }
 }

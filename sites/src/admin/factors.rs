@@ -174,7 +174,7 @@ pub(super) async fn show_overview(context: AdminContext) -> Result<Response, Pag
     let config = context.config().await?;
     let settings = &*config.general.factors;
     render(&FactorsPage {
-        page: context.page_layout("Factors")?,
+        page: context.page_layout("Strong methods")?,
         menu_path: PAGE_PATH,
         notice: PageNotice::after_save(context.saved_revision),
         settings,

@@ -92,7 +92,7 @@ fn sections(config: &RealmConfig) -> Vec<FormSection> {
         "",
         false,
     ));
-    let note = "Without a server the service sends no email. Each policy decides who gets an email when a task ends.";
+    let note = "Without a server the realm sends no email. Each policy decides who gets an email when a workflow ends.";
     let mut sections =
         vec![FormSection::new("Email", note, inputs).with_advanced(|input| {
             input.name.ends_with(".language") || input.name.ends_with(".sender_name")
@@ -107,7 +107,7 @@ fn sections(config: &RealmConfig) -> Vec<FormSection> {
         };
         let section = FormSection::new(
             title,
-            "The service tries the servers in this order. Leave the host empty for no server.",
+            "The realm tries the servers in this order. Leave the host empty for no server.",
             server_inputs(index, servers.get(index)),
         )
         .with_key_input(format!("{}.host", server_path(index)))

@@ -53,7 +53,7 @@ fn role_sections(config: &RealmConfig) -> Vec<RoleSection> {
             "auditor",
             AdminRole::Auditor,
             "Auditors",
-            "They can view the audit, the history of the configuration and the cluster, but change nothing.",
+            "They can view the audit log, the history of the configuration and the cluster, but change nothing.",
         ),
         section(
             "responder",

@@ -71,10 +71,10 @@ const SYNONYMS: [(&[&str], &[&str]); 15] = [
 /// Jobs whose usual name is on no form: label, place, link, and other words for it.
 const TOPICS: [[&str; 4]; 7] = [
     ["Send the audit log to a SIEM or syslog server", "Webhooks", "/admin/webhooks", "logs splunk sentinel"],
-    ["Text messages (SMS) and calls", "Factors", "/admin/factors", "phone mobile gateway"],
+    ["Text messages (SMS) and calls", "Strong methods", "/admin/factors", "phone mobile gateway"],
     ["MFA for staff", "Staff sign-in", "/admin/factors/staff", "2fa totp multi-factor two-factor"],
     ["Single sign-on (SSO) for staff", "Staff sign-in", "/admin/factors/staff", "kerberos"],
-    ["Identity providers for SSO", "Factors", "/admin/factors", "single sign-on oidc openid entra"],
+    ["Identity providers for SSO", "Strong methods", "/admin/factors", "single sign-on oidc openid entra"],
     ["Renew the site's certificate", "Manual", "/admin/manual?on=keys", "certificates https tls ssl"],
     ["Backup and restore", "Manual", "/admin/manual?on=backup", "backups back up disaster recovery"],
 ];

@@ -35,7 +35,7 @@ pub(super) fn task_label(kind: TaskKind) -> &'static str {
         TaskKind::Statistics => "User count",
         TaskKind::Leavers => "Profiles of users who have left",
         TaskKind::PasswordAge => "Passwords that are too old",
-        TaskKind::Reports => "Reports by email",
+        TaskKind::Reports => "Scheduled reports",
     }
 }
 
@@ -85,7 +85,7 @@ pub(super) async fn list_tasks(
     let overview = TaskOverview::new(&state, &config, context.app.ports.now());
     let sends_email = config.general.email.is_some();
     render(&TasksPage {
-        page: context.page_layout("Tasks")?,
+        page: context.page_layout("Daily tasks")?,
         menu_path: PAGE_PATH,
         notice,
         overview,

@@ -40,15 +40,15 @@ const MAX_TTL_DAYS: u64 = 3650;
 
 /// The scopes that this page offers, with their descriptions.
 const SCOPE_OPTIONS: [(ApiScope, &str); 8] = [
-    (ApiScope::Read, "See the status, the configuration and the audit."),
+    (ApiScope::Read, "See the status, the configuration and the audit log."),
     (ApiScope::Labels, "Read and write labels."),
     (ApiScope::Config, "Change the configuration, including the administrators of the realm."),
     (
         ApiScope::Profiles,
         "Move, remove and import users' profiles. These contain the answers that can reset a password.",
     ),
-    (ApiScope::Workflows, "Run self-service tasks for users."),
-    (ApiScope::Helpdesk, "Run helpdesk tasks for operators who sign in through the API client."),
+    (ApiScope::Workflows, "Run self-service workflows for users."),
+    (ApiScope::Helpdesk, "Run helpdesk actions for operators who sign in through the API client."),
     (ApiScope::FirstPassword, "Send new employees a link for their first password, to any address."),
     (ApiScope::Reports, "Read reports, including the names of users and the audit log."),
 ];

@@ -44,7 +44,7 @@ fn remedy_link(
         ResetObstacle::NoPolicy | ResetObstacle::Staff => {
             ("/admin/policies".to_owned(), "Change which users a policy serves")
         }
-        ResetObstacle::NotOffered => (policy_url("/workflows")?, "Turn on Forgot My Password"),
+        ResetObstacle::NotOffered => (policy_url("/workflows")?, "Turn on Forgot my password"),
         ResetObstacle::NoNotification => ("/admin/mail".to_owned(), "Check the email settings"),
         ResetObstacle::NotRegistered
         | ResetObstacle::TooFewMethods

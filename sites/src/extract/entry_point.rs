@@ -10,7 +10,7 @@ pub(crate) enum EntryPoint {
     Browser,
     /// The small window of a logon screen. No link leads out of it.
     Logon,
-    /// The logon screen of a legacy client, which offers only *Forgot My Password*.
+    /// The logon screen of a legacy client, which offers only *Forgot my password*.
     LegacyLogon,
 }
 

@@ -79,7 +79,8 @@ pub(crate) async fn authorize_edit(
     if is_harmless || staff.is_fresh(&app.ports, current.general.factors.staff.fresh_for) {
         return Ok(());
     }
-    Err(deny_stale_proof(app, staff, "Change of roles, connections, factors or connected systems").await)
+    Err(deny_stale_proof(app, staff, "Change of roles, connections, strong methods or connected systems")
+        .await)
 }
 
 /// Records in the audit that an action lacked a fresh proof, and returns the failure to show.

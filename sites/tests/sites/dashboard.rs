@@ -67,7 +67,7 @@ async fn advice_goes_away_when_it_is_followed_and_a_failing_history_costs_only_i
 
 #[tokio::test]
 async fn beyond_the_allowance_every_administrator_is_warned_and_the_trend_has_one_count_a_day() {
-    const WARNING: &str = "The policies serve 4 users, and the allowance is 3. Nothing is blocked.";
+    const WARNING: &str = "The policies serve 4 users, and the user limit is 3. Nothing is blocked.";
     let world = realm();
     // All users are staff, so the policy without administrators of its own has to come first.
     let mut config = RealmConfig::clone(world.consensus.state().config().unwrap());
@@ -77,7 +77,7 @@ async fn beyond_the_allowance_every_administrator_is_warned_and_the_trend_has_on
     count_next_day(&world).await;
     let page = first_page(&world).await;
     assert!(
-        page.contains("of an allowance of 3") && !page.contains("Nothing is blocked"),
+        page.contains("of a limit of 3") && !page.contains("Nothing is blocked"),
         "two policies share them: {page}"
     );
     let staff = world.directory.user("bob").groups.first().unwrap().clone();

@@ -53,7 +53,7 @@ pub(crate) fn registering() -> World {
     world
 }
 
-/// A realm whose *Forgot My Password* asks for this factor, and Alice at the overview of her methods.
+/// A realm whose *Forgot my password* asks for this factor, and Alice at the overview of her methods.
 async fn asking(factor: Factor) -> (World, Browser) {
     let world = registering();
     world.set_steps(vec![Activity::AuthenticateWithFactor(FactorAuthentication { factor }), reset()]);

@@ -141,14 +141,14 @@ impl World {
         }
     }
 
-    /// A realm at the newest feature level, with these steps in *Forgot My Password*.
+    /// A realm at the newest feature level, with these steps in *Forgot my password*.
     pub(crate) fn with_steps(activities: Vec<Activity>) -> Self {
         let world = Self::raised();
         world.set_steps(activities);
         world
     }
 
-    /// Puts these steps into *Forgot My Password*.
+    /// Puts these steps into *Forgot my password*.
     pub(crate) fn set_steps(&self, activities: Vec<Activity>) {
         let mut policy = self.consensus.state().config().unwrap().policies[0].clone();
         let forgot =

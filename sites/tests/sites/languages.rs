@@ -55,7 +55,7 @@ async fn a_page_is_in_the_language_that_the_browser_likes_best_of_those_there_ar
     }
     // The default texts of a new realm are translated into every language.
     let page = accepting(&mut browser, HOME, "de").await;
-    assert!(page.html.contains("Kennwort zurücksetzen") && !page.html.contains("Forgot"), "{}", page.html);
+    assert!(page.html.contains("Kennwort vergessen") && !page.html.contains("Forgot"), "{}", page.html);
     let page = browser.get(HOME).await;
     assert_eq!((language(&page), page.heading()), (("en", "ltr"), "What would you like to do?"));
 }

@@ -75,7 +75,7 @@ async fn email_code_works_once_on_any_node() {
     assert_eq!(page.heading(), "Enter the code from your email");
     let code = codes(&world).remove(0);
     let letter = letters(&world).remove(0);
-    assert!(letter.to.as_str() == "alice@corp.example" && letter.subject.contains("Forgot My Password"));
+    assert!(letter.to.as_str() == "alice@corp.example" && letter.subject.contains("Forgot my password"));
 
     browser.node = world.node("n2");
     let page = browser.post(STEP, &[("code", "12 34")]).await;

@@ -46,7 +46,7 @@ async fn a_text_is_tried_saved_and_taken_away_again() {
 
     let page = typed(&mut browser, &path, "Changé : {account}", "{code}", "save").await;
     assert_eq!(page.status, StatusCode::UNPROCESSABLE_ENTITY);
-    assert!(page.html.contains("there is no {code} in this mail"), "{}", page.html);
+    assert!(page.html.contains("there is no {code} in this email"), "{}", page.html);
 
     let page = typed(&mut browser, &path, "Changé : {account}", body, "save").await;
     assert!(location(&page).starts_with(&path), "{}", page.html);

@@ -63,7 +63,7 @@ async fn the_front_page_needs_no_quorum() {
     world.consensus.set_quorum(Quorum::Lost);
     let page = Browser::new(world.node("n1")).get("/").await;
     assert_eq!(page.status, StatusCode::OK);
-    assert!(page.html.contains("Reset my password"));
+    assert!(page.html.contains("Forgot my password"));
 }
 
 #[tokio::test]

@@ -90,7 +90,7 @@ async fn both_registrations_have_the_title_of_their_tile_until_renamed() {
         assert_eq!(browser.get(&format!("/self-service/start/{task}")).await.heading(), TITLE);
     }
     change(&world, |policy| policy.workflows.iter_mut().for_each(|workflow| workflow.name.push_str(" now")));
-    assert_eq!(browser.get("/self-service/start/register").await.heading(), "Register now");
+    assert_eq!(browser.get("/self-service/start/register").await.heading(), "Set up password recovery now");
 }
 
 #[tokio::test]
@@ -134,11 +134,11 @@ async fn an_agreement_names_the_person_once_they_have_proved_who_they_are() {
     let mut browser = Browser::new(world.node("n1"));
     let page = start(&mut browser, "forgot-password", "EXAMPLE\\alice").await;
     let shown = |html: &str| html.split_once("<p>I, ").unwrap().1.split_once("</p>").unwrap().0.to_owned();
-    let before = "EXAMPLE\\alice (EXAMPLE\\alice), accept the &#60;rules&#62; of Example Works for Forgot My Password.";
+    let before = "EXAMPLE\\alice (EXAMPLE\\alice), accept the &#60;rules&#62; of Example Works for Forgot my password.";
     assert_eq!(shown(&page.html), before, "nothing that the visitor did not type");
     browser.post(STEP, &[("accept", "on")]).await;
     let page = browser.post(STEP, &[("password", "Alice-0ld-Secret")]).await;
-    let after = "Alice &#60;b&#62;Ames&#60;/b&#62; (alice), accept the &#60;rules&#62; of Example Works for Forgot My Password.";
+    let after = "Alice &#60;b&#62;Ames&#60;/b&#62; (alice), accept the &#60;rules&#62; of Example Works for Forgot my password.";
     assert_eq!(shown(&page.html), after);
 }
 

@@ -75,7 +75,7 @@ async fn a_page_tells_the_rules_and_a_password_that_breaks_one_is_not_sent_on() 
         r#"{"mirrored-ends":{"most":2"#,
         r#"{"palindrome-inside":{"most":5"#,
         r#"{"no-words":{"words":["alice""#,
-        "<li>Does not contain a common word</li>",
+        "<li>Contains no blocked word</li>",
         "<li>Not known from a data breach",
     ] {
         assert!(page.html.replace("&#34;", "\"").contains(expected), "{expected}: {}", page.html);
@@ -88,7 +88,7 @@ async fn a_page_tells_the_rules_and_a_password_that_breaks_one_is_not_sent_on() 
         ("zeb7-7bez", "does not read the same backwards"),
         ("zeb-Q7-bez", "Repeat at most 2 characters of the beginning"),
         ("x-abc8cba-Y7", "No part of more than 5 characters"),
-        ("my-qUARTerly-7", "without a common word"),
+        ("my-qUARTerly-7", "without a blocked word"),
         ("Zebra-ALICE-7", "Leave out your account details"),
         ("Tr0ub4dor&3", "known from a data breach"),
     ] {

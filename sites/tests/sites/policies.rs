@@ -45,7 +45,7 @@ async fn policies_are_moved_copied_and_explained() {
     let page = browser.post("/admin/policies/explain", &[("name", "alice")]).await;
     for text in [
         "<strong>Everyone</strong>",
-        "serves: member of CN=Staff",
+        "applies: member of CN=Staff",
         "Copy of Everyone: would also serve this user",
     ] {
         assert!(page.html.contains(text), "{text} is missing in {}", page.html);

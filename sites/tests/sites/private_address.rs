@@ -21,8 +21,8 @@ use passquorum_domain::types::time::Span;
 const OWN: &str = "ann@home.example";
 const AT_WORK: &str = "alice@corp.example";
 const PASSWORD: &str = "Alice-0ld-Secret";
-const MANAGE: &str = "Manage My Profile";
-const FORGOT: &str = "Forgot My Password";
+const MANAGE: &str = "Manage my profile";
+const FORGOT: &str = "Forgot my password";
 const SEND: [(&str, &str); 1] = [("send", "on")];
 const PASSED: &str = "Choose a new password";
 const CHANGED: &str = "Your private email address was changed";
@@ -35,7 +35,7 @@ fn by_code(to: CodeAddress) -> Activity {
     Activity::AuthenticateWithMailCode(EmailCodeAuthentication { to, ..EmailCodeAuthentication::default() })
 }
 
-/// A realm in which a code sent to `to` allows a reset, and *Manage My Profile* asks for an address.
+/// A realm in which a code sent to `to` allows a reset, and *Manage my profile* asks for an address.
 fn world(to: CodeAddress, address: RegisterPrivateAddress) -> World {
     let world = World::raised();
     enable_email(&world, NoticeRecipients { user: false, administrators: false });

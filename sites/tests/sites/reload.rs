@@ -237,7 +237,7 @@ async fn a_password_manager_finds_the_page_that_changes_a_password() {
         let sent = look(&mut browser, KNOWN).await;
         assert!(sent.status.is_redirection(), "{}", sent.status);
         assert_eq!(location(&sent), "/self-service/start/change-password");
-        assert_eq!(browser.get(KNOWN).await.heading(), "Manage My Passwords");
+        assert_eq!(browser.get(KNOWN).await.heading(), "Change my password");
         // Password managers request this URL to detect sites that answer every path with 200.
         let none = "/.well-known/resource-that-should-not-exist-whose-status-code-should-not-be-200";
         assert_eq!(browser.get(none).await.status, StatusCode::NOT_FOUND);

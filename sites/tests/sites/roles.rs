@@ -161,7 +161,7 @@ async fn no_page_leads_to_what_its_reader_may_not() {
         let forms = seen.iter().filter(|path| path.starts_with("POST")).count();
         match name {
             "alice" => assert_eq!(forms, 4, "two counts and two explanations: {seen:?}"),
-            "bob" => assert_eq!(forms, 2, "the search in the audit and the form of reports: {seen:?}"),
+            "bob" => assert_eq!(forms, 2, "the search in the audit log and the form of reports: {seen:?}"),
             "hilda" => assert_eq!(forms, 1, "the dry run: {seen:?}"),
             _ => assert!(forms > 8, "{seen:?}"),
         }

@@ -32,7 +32,7 @@ pub(crate) const NUMBER: &str = "+49 171 3920012";
 const FIRST: &str = "first.example.test:1812";
 const SECOND: &str = "second.example.test:1812";
 
-/// A realm whose *Forgot My Password* asks for this factor. Only alice has a number, which the fake directory holds in `mail`.
+/// A realm whose *Forgot my password* asks for this factor. Only alice has a number, which the fake directory holds in `mail`.
 fn world(factor: &str) -> (World, Arc<Played>) {
     let world = World::raised();
     let played = play(&world);

@@ -241,7 +241,7 @@ async fn the_last_step_says_how_far_the_test_user_has_come() {
     alice.post(STEP, &ANSWERS).await;
     alice.post(STEP, &[("new", "Correct-Horse-7"), ("confirm", "Correct-Horse-7")]).await;
     assert!(
-        root.submit("/admin/setup/finish", &[("name", "alice")]).await.html.contains("the service works")
+        root.submit("/admin/setup/finish", &[("name", "alice")]).await.html.contains("self-service works")
     );
 }
 

@@ -67,9 +67,11 @@ async fn the_first_policy_by_either_way_serves_and_decides_which_is_used() {
     // A user cannot choose the policy by how they write their name.
     for name in ["alice", "EXAMPLE\\alice", "other\\alice", "alice@example.com"] {
         let page = admin.post("/admin/policies/explain", &[("name", name)]).await;
-        for text in
-            ["<strong>Strict</strong>", "serves: member of CN=Strict", "Everyone: would also serve this user"]
-        {
+        for text in [
+            "<strong>Strict</strong>",
+            "applies: member of CN=Strict",
+            "Everyone: would also serve this user",
+        ] {
             assert!(page.html.contains(text), "{name}: {text} is missing in {}", page.html);
         }
         assert!(page.html.contains("OTHER"), "{name}: {}", page.html);
@@ -359,7 +361,7 @@ async fn conflicting_attribute_values_are_reported_before_saving() {
         let sent: Vec<_> = fields.iter().map(|(name, value)| (name.as_str(), value.as_str())).collect();
         let page = admin.submit(&path, &sent).await;
         assert!(page.html.contains("value=\"confirmed\""), "{}", page.html);
-        let expected = "have other data in carLicense. The service never overwrites it";
+        let expected = "have other data in carLicense. The realm never overwrites it";
         assert_eq!(page.html.contains(expected), is_reported, "{}", page.html);
     }
 }

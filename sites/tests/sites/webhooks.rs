@@ -52,7 +52,7 @@ async fn webhook_is_added_shown_edited_and_removed() {
     set(&mut fields, "general.webhooks[new].url", "https://siem.corp.example/in");
     set(&mut fields, "general.webhooks[new].secret", SECRET);
     let page = send(&mut browser, PATH, &fields).await;
-    assert!(page.html.contains("choose at least one sort of event"), "{}", page.html);
+    assert!(page.html.contains("select at least one event type"), "{}", page.html);
     assert!(page.html.contains("webhooks-new--events-everything-problem"), "{}", page.html);
     assert!(!page.html.contains(SECRET));
     set(&mut fields, "general.webhooks[new].events.nodes", "on");

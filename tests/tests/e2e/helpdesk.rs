@@ -198,14 +198,14 @@ async fn an_operator_verifies_a_caller_and_helps_while_a_node_dies_between_the_s
     browser.wait_for_text("Which ticket?").await.unwrap();
     look(&browser, "25-helpdesk-workflow").await;
     browser.fill("Ticket", "none").await.unwrap();
-    browser.press("Run all tasks").await.unwrap();
+    browser.press("Run all actions").await.unwrap();
     browser.wait_for_text(NO_TICKET).await.unwrap();
     assert!(world.domain.bind_works("alice", FORGOTTEN).await.unwrap(), "nothing is done without a ticket");
     look(&browser, "27-helpdesk-workflow-refused").await;
     next_death(&mut world, &mut dead).await;
     browser.fill("Ticket", "INC-4711").await.unwrap();
     browser.click("#must-change").await.unwrap();
-    browser.press("Run all tasks").await.unwrap();
+    browser.press("Run all actions").await.unwrap();
     browser.wait_for_text("The workflow is done").await.unwrap();
     let text = browser.text().await.unwrap();
     assert!(text.contains("There was nothing to do."), "the account was not locked: {text}");

@@ -57,7 +57,7 @@ async fn an_operator_verifies_callers_by_an_app_and_in_another_way_and_removes_t
                 "another_way": true,
             });
             let mut workflows = policy["workflows"].as_array_mut().unwrap().iter_mut();
-            let register = &mut workflows.find(|one| one["name"] == "Register").unwrap()["activities"];
+            let register = &mut workflows.find(|one| one["kind"] == "register").unwrap()["activities"];
             *register = json!([register[0], { "RegisterMethods": { "offered": ["app"], "least": 1 } }]);
         })
         .await;

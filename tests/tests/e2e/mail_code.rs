@@ -1,4 +1,4 @@
-//! *Forgot My Password* in Chromium, through HAProxy, on a real domain: a captcha, a choice of methods and a code by
+//! *Forgot my password* in Chromium, through HAProxy, on a real domain: a captcha, a choice of methods and a code by
 //! real email. A node dies between every two steps.
 
 use crate::World;
@@ -17,7 +17,7 @@ use std::time::Duration;
 const SOON: Duration = Duration::from_secs(60);
 const CHOICE: &str = "How do you want to prove who you are?";
 
-/// Configures *Forgot My Password* with a captcha, and a choice between questions and an email code.
+/// Configures *Forgot my password* with a captcha, and a choice between questions and an email code.
 async fn configure(world: &World, server: &SmtpServer) {
     let authorities = std::fs::read_to_string(server.ca_file()).unwrap();
     let port: u16 = server.address().rsplit(':').next().unwrap().parse().unwrap();

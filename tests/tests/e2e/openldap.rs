@@ -46,7 +46,7 @@ async fn the_set_up_detects_openldap_and_a_user_resets_there_though_the_leader_d
     browser.wait_for_text("Who may use self-service?").await.unwrap();
     send(&browser, &[("Users in these OUs", "People")], "has every right that it needs").await;
     browser.press("Continue").await.unwrap();
-    browser.wait_for_text("Who administers the service?").await.unwrap();
+    browser.wait_for_text("Who administers the realm?").await.unwrap();
     send(&browser, &[("Administrators group", "SSPR-Admins"), ("Your own logon name", "hugo")], "User name")
         .await;
     send(&browser, &[("User name", "hugo"), ("Password", &seeded_password("hugo"))], "Scan this QR code")

@@ -1,4 +1,4 @@
-//! *Forgot My Password* by FreeRADIUS and by a text message, in Chromium, through HAProxy, while nodes die. Then both services
+//! *Forgot my password* by FreeRADIUS and by a text message, in Chromium, through HAProxy, while nodes die. Then both services
 //! fail in several ways.
 
 use crate::World;
@@ -174,7 +174,7 @@ async fn radius_fails(browser: &Browser, site: &str, name: &str, cause: &str) {
     };
     let administrator = async {
         try_factor(browser, site, "radius", name).await;
-        browser.fill("Passcode", &passcode).await.unwrap();
+        browser.fill("Token code", &passcode).await.unwrap();
         browser.press("Continue").await.unwrap();
         browser.wait_for_text(cause).await.unwrap();
     };
@@ -197,8 +197,8 @@ async fn users_reset_by_radius_and_by_a_text_message_while_nodes_die_and_no_fail
     let browser = Browser::start(&screenshots(), Viewport::Desktop, Scripts::Allowed).await.unwrap();
 
     choose(&browser, &site, "alice", 0).await;
-    enter(&browser, "Enter your passcode", ("Passcode", "pin-of-bob")).await;
-    enter(&browser, "You have 4 attempts left.", ("Passcode", "pin-of-alice")).await;
+    enter(&browser, "Enter your token code", ("Token code", "pin-of-bob")).await;
+    enter(&browser, "You have 4 attempts left.", ("Token code", "pin-of-alice")).await;
     browser.wait_for_text("Enter the code from your token").await.unwrap();
     look(&browser, "70-radius-challenge").await;
     next_death(&mut world, &mut dead).await;

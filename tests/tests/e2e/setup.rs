@@ -94,7 +94,7 @@ async fn the_link_of_init_leads_to_the_first_reset_and_its_report_though_the_lea
     look(&browser, "setup-users").await;
     send(&browser, &[("Users in these OUs", "People")], "has every right that it needs").await;
     browser.press("Continue").await.unwrap();
-    browser.wait_for_text("Who administers the service?").await.unwrap();
+    browser.wait_for_text("Who administers the realm?").await.unwrap();
     send(&browser, &[("Administrators group", "SSPR-Admins"), ("Your own logon name", "ada")], "User name")
         .await;
     send(&browser, &[("User name", "ada"), ("Password", &seeded_password("ada"))], "Scan this QR code").await;
@@ -102,7 +102,7 @@ async fn the_link_of_init_leads_to_the_first_reset_and_its_report_though_the_lea
     let key = browser.texts("#key").await.unwrap().remove(0);
     send(&browser, &[("Code from the app", &app_code(&key, 0))], "Test with one user").await;
     let audit = realm.passquorum(other, &["policy", "audit", "--check"]).await.unwrap();
-    assert!(audit.contains("Staff without a factor  no way found"), "{audit}");
+    assert!(audit.contains("Staff without a strong method  no way found"), "{audit}");
     assert!(audit.contains("From outside, the password alone opens no way."), "{audit}");
     assert!(audit.contains("only visitors of a DMZ node are outside"), "{audit}");
 
@@ -112,7 +112,7 @@ async fn the_link_of_init_leads_to_the_first_reset_and_its_report_though_the_lea
     register_and_reset(&browser, named).await;
     assert!(domain.bind_works("alice", FORGOTTEN).await.unwrap());
     browser.open(&format!("{site}/admin/setup/finish")).await.unwrap();
-    send(&browser, &[("Logon name of the test user", "alice")], "the service works").await;
+    send(&browser, &[("Logon name of the test user", "alice")], "self-service works").await;
     look(&browser, "setup-finish").await;
     browser.open(&format!("{site}/admin/")).await.unwrap();
     browser.press("Shortcuts").await.unwrap();
@@ -124,7 +124,7 @@ async fn the_link_of_init_leads_to_the_first_reset_and_its_report_though_the_lea
     send(&browser, &[("name", "alice")], "Can reset with a passkey").await;
     look(&browser, "admin-user").await;
     let explained = realm.passquorum(other, &["policy", "explain", "bob"]).await.unwrap();
-    assert!(explained.trim_end().ends_with("Cannot reset: no method is registered yet"), "{explained}");
+    assert!(explained.trim_end().ends_with("Not registered for self-service"), "{explained}");
     browser.open(&format!("{site}/admin/manual?on=backup")).await.unwrap();
     browser.wait_for_text("All pages of the manual").await.unwrap();
 

@@ -26,7 +26,7 @@ pub(crate) const ROWS: &[Row] = &[
         rig: Rig::Demo,
         quick: false,
         code: "provider-failing",
-        remedy: "page Factors",
+        remedy: "page Strong methods",
         ask: &[1, 2],
         resets_work: true,
         cause: |world| Box::pin(set_provider(world, "https")),

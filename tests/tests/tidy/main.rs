@@ -12,4 +12,5 @@ mod modules;
 mod names;
 mod runbooks;
 mod suites;
+mod words;
 mod workspace;

@@ -371,7 +371,7 @@ fn starttls_parameters(server: &SmtpServer) -> Result<TlsParameters, String> {
         // Only the configured CAs are trusted.
         builder = builder.certificate_store(CertificateStore::None);
         let unreadable =
-            |error: &dyn std::fmt::Display| format!("its certificate authorities cannot be read: {error}");
+            |error: &dyn std::fmt::Display| format!("its CA certificates cannot be read: {error}");
         let plain =
             passquorum_text::normalize_ca_pem(&server.authorities).map_err(|error| unreadable(&error))?;
         let certificate = Certificate::from_pem(plain.as_bytes()).map_err(|error| unreadable(&error))?;

@@ -63,7 +63,7 @@ pub enum AdminRoleName {
     Full,
     /// See the configuration and the cluster.
     ReadOnly,
-    /// See the audit, the history and the cluster.
+    /// See the audit log, the history and the cluster.
     Auditor,
     /// Edit the policies that are named.
     PolicyAdministrator,

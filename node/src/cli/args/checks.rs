@@ -23,8 +23,7 @@ pub struct StatusArgs {
 /// `doctor`.
 #[derive(Debug, Clone, Args)]
 #[command(
-    after_help = "Exit codes: 0 done. With --check: 0 nothing is wrong, 1 there is a WARNING, 2 something is \
-                        WRONG, 3 something is UNKNOWN."
+    after_help = "Exit codes: 0 done. With --check: 0 nothing is wrong, 1 there is a WARNING, 2 there is an ERROR, 3 something is UNKNOWN."
 )]
 pub struct DoctorArgs {
     /// The code to explain, such as PQ-NO-QUORUM; without it, every code is listed.

@@ -67,7 +67,7 @@ pub struct ConnectionArgs {
     /// The absolute path of a PEM file on each node, with a TLS client certificate and its key; '' for none [default: no change]
     #[arg(long, value_name = "PATH")]
     pub client_certificate: Option<String>,
-    /// The user attribute that stores the encrypted Q&A profile [default: no change; for a new connection, comment, or
+    /// The user attribute that stores the encrypted profile [default: no change; for a new connection, comment, or
     /// carLicense on OpenLDAP and 389]
     #[arg(long)]
     pub profile_attribute: Option<String>,

@@ -85,7 +85,7 @@ pub struct DelegateArgs {
     /// An OU whose users the realm serves; can be repeated.
     #[arg(long, value_name = "DN", value_parser = parse_dn, required = true)]
     pub ou: Vec<DistinguishedName>,
-    /// The attribute that stores Q&A profiles. For openldap and 389 the default is carLicense.
+    /// The attribute that stores profiles. For openldap and 389 the default is carLicense.
     #[arg(long, default_value = "comment", value_parser = parse_attribute)]
     #[arg(default_value_if("form", "openldap", DirectoryKind::Openldap.default_profile_attribute()))]
     #[arg(default_value_if("form", "389", DirectoryKind::Ds389.default_profile_attribute()))]

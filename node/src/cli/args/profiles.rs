@@ -7,11 +7,11 @@ use std::path::PathBuf;
 /// `profiles`. Each task can be interrupted and run again; it then continues with the remaining profiles.
 #[derive(Debug, Subcommand)]
 pub enum ProfilesCommand {
-    /// Move Q&A profiles to the connection's current attribute, and encrypt them with the current data key.
+    /// Move profiles to the connection's current attribute, and encrypt them with the current data key.
     Migrate(MigrateArgs),
-    /// Remove users' Q&A profiles and methods, so that they have to register again.
+    /// Remove users' profiles and methods, so that they have to register again.
     Unregister(UnregisterArgs),
-    /// Import Q&A profiles from a table of answers, as if each user had registered.
+    /// Import profiles from a table of answers, as if each user had registered.
     Import(ImportProfilesArgs),
 }
 

@@ -11,7 +11,7 @@ use std::path::PathBuf;
 pub enum ReportsCommand {
     /// List the reports, and the actions that some of them can select.
     List(OutputArgs),
-    /// Print a report, or save it as a file. The audit records that it was read.
+    /// Print a report, or save it as a file. The audit log records that it was read.
     Show(Box<ReportArgs>),
 }
 

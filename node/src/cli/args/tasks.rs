@@ -38,7 +38,7 @@ pub enum TaskName {
     PasswordExpiry,
     /// Count the users.
     Statistics,
-    /// Remove the Q&A profiles of users who have left.
+    /// Remove the profiles of users who have left.
     Leavers,
     /// Make users change passwords that are too old for their password policy.
     PasswordAge,

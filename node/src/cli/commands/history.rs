@@ -72,7 +72,7 @@ fn format_store(
     [format!("{kind}: {location}")]
         .into_iter()
         .chain(extent_line)
-        .chain(problem.map(|reason| format!("  WRONG: {reason}")))
+        .chain(problem.map(|reason| format!("  ERROR: {reason}")))
 }
 
 fn format_finding(&ChainFinding { kind, seq }: &ChainFinding) -> String {
@@ -82,8 +82,8 @@ fn format_finding(&ChainFinding { kind, seq }: &ChainFinding) -> String {
         ChainFindingKind::Fork => {
             format!("  the realm was restored or recovered, and went on with record {seq}")
         }
-        ChainFindingKind::Gap => format!("  WRONG: entries are missing before record {seq}"),
-        ChainFindingKind::Changed => format!("  WRONG: record {seq} was changed or added"),
+        ChainFindingKind::Gap => format!("  ERROR: entries are missing before record {seq}"),
+        ChainFindingKind::Changed => format!("  ERROR: record {seq} was changed or added"),
     }
 }
 

@@ -129,7 +129,7 @@ fn render_result(result: &SafeguardsResponse) -> Vec<String> {
     if let Some(AdministratorPasscode { user, passcode, until }) = &result.passcode {
         lines.push(format!("passcode of {user}: {passcode}"));
         lines.push(format!(
-            "sign in to the Admin site before {}, enter it, and register a factor",
+            "sign in to the Admin site before {}, enter it, and register a strong method",
             utc::format(*until)
         ));
     }

@@ -255,7 +255,7 @@ mod tests {
         let status =
             node_status(&json!([]), &json!({ "verdict": "Users cannot reset", "findings": [finding] }));
         let text = render(&status);
-        let expected = "\nWRONG: Refused. [bind-refused]\n    Affects node 2. No resets.\n    Diagnostic: data\\n52e\n    Enter it.";
+        let expected = "\nERROR: Refused. [bind-refused]\n    Affects node 2. No resets.\n    Diagnostic: data\\n52e\n    Enter it.";
         assert!(text.starts_with("Users cannot reset\nleader 1") && text.ends_with(expected), "{text}");
         assert_eq!(check_exit_code(&status.findings).code(), 2);
     }

@@ -41,7 +41,7 @@ pub struct DomainAccess {
 }
 
 #[derive(Debug, thiserror::Error)]
-#[error("the authorities cannot be used: {0}")]
+#[error("the CA certificates cannot be used: {0}")]
 pub struct DiagnosisCaError(String);
 
 /// Runs all steps and returns the report.

@@ -100,7 +100,7 @@ faults! {
     NodeMissing = "node-missing", "Start the node, and check its address in the load balancer. If the node is gone for good, run passquorum node remove.";
     Uneven = "uneven", "Check each address in the load balancer: one of them is not a node of this realm, or cannot serve.";
     Stranger = "stranger", "Delete the service connection point or correct the URL. Another program answers at this address.";
-    TaskMissing = "task-missing", "Enable Forgot My Password in a management policy.";
+    TaskMissing = "task-missing", "Enable Forgot my password in a policy.";
 }
 
 impl Fault {
@@ -223,7 +223,7 @@ impl fmt::Display for DiagnosisStep {
         let verdict = match self.verdict {
             StepVerdict::Good => "ok",
             StepVerdict::Doubtful => "doubtful",
-            StepVerdict::Wrong => "WRONG",
+            StepVerdict::Wrong => "ERROR",
             StepVerdict::Skipped => "skipped",
         };
         write!(f, "{verdict:<8}  {:<11}  ", self.stage)?;

@@ -165,14 +165,14 @@ async fn check_page(
         PageKind::Unavailable(fault, detail) => report.fail(DiagnosisStage::Page, subject, fault, detail),
         PageKind::Other(detail) => report.fail(DiagnosisStage::Page, subject, Fault::Stranger, detail),
         PageKind::Passquorum { offers_reset: false, node } => {
-            let detail = format!("the page of node {node} does not offer Forgot My Password");
+            let detail = format!("the page of node {node} does not offer Forgot my password");
             report.fail(DiagnosisStage::Page, subject, Fault::TaskMissing, detail);
         }
         PageKind::Passquorum { offers_reset: true, node } => {
             report.pass(
                 DiagnosisStage::Page,
                 subject,
-                format!("the page of node {node} offers Forgot My Password"),
+                format!("the page of node {node} offers Forgot my password"),
             );
             probe_balancer(page, page_url, route, nodes, client, report).await;
             report.url = Some(url);

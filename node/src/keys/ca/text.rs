@@ -34,7 +34,7 @@ pub fn signer_of(certificate: &CertificateDer<'_>) -> Result<BundleSigner, CaErr
     let (_, parsed) = X509Certificate::from_der(certificate).map_err(|_| CaError::Damaged)?;
     let name = parsed.subject().iter_common_name().find_map(|name| name.as_str().ok());
     let fingerprint = CaFingerprint(Sha256::digest(certificate).into());
-    Ok(BundleSigner { name: name.unwrap_or("an authority without a name").to_owned(), fingerprint })
+    Ok(BundleSigner { name: name.unwrap_or("a CA without a name").to_owned(), fingerprint })
 }
 
 /// [`signer_of`] a PEM certificate.

@@ -130,7 +130,7 @@ fn readiness_finding(code: FindingCode, cluster: &ClusterStatus) -> Option<Findi
         ),
         FindingCode::KeysUnavailable => (
             format!("{label} does not have the realm's keys."),
-            "It gets them from the leader. If this lasts while it keeps up, read its log, and replace it with passquorum replace.",
+            "It gets them from the leader. If this lasts while it is in sync, read its log, and replace it with passquorum replace.",
         ),
         FindingCode::NotWelcomed => (
             format!("{label} waits for a majority of the voters to confirm its data."),

@@ -7,7 +7,7 @@ use crate::policy::workflow::{Activity, AuthenticationMethod, AuthenticationMeth
 use crate::types::time::Timestamp;
 
 impl RealmConfig {
-    /// The methods of the policy's *Forgot My Password*, of which any one is enough. The password is never among them.
+    /// The methods of the policy's *Forgot my password*, of which any one is enough. The password is never among them.
     #[must_use]
     pub fn any_one_method(&self, policy: &ManagementPolicy, now: Timestamp) -> Option<AuthenticationMethods> {
         let workflow = policy.workflow(WorkflowKind::ForgotPassword)?;

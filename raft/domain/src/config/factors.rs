@@ -210,10 +210,10 @@ impl FactorSettings {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
 #[serde(rename_all = "kebab-case")]
 pub enum FactorConfigError {
-    #[error("{0} is not set up; add it on the page Factors, or in factors.toml")]
+    #[error("{0} is not set up; add it on the page Strong methods, or in factors.toml")]
     NotSetUp(Factor),
     #[error(
-        "{0} needs the address at which browsers reach the sites; enter it on the page Factors, or in factors.toml"
+        "{0} needs the address at which browsers reach the sites; enter it on the page Strong methods, or in factors.toml"
     )]
     NoSite(Factor),
     #[error("browsers allow passkeys only for host names; give the sites a name instead of an IP address")]
@@ -221,7 +221,7 @@ pub enum FactorConfigError {
     #[error("every site must be in the domain of passkeys; name a domain that they have in common")]
     OutsidePasskeyDomain,
     #[error(
-        "no provider sends to registered telephone numbers; add one on the page Factors, or in factors.toml"
+        "no provider sends to registered phone numbers; add one on the page Strong methods, or in factors.toml"
     )]
     NoPhoneProvider,
     #[error("another one has this name")]
@@ -235,7 +235,7 @@ pub enum FactorConfigError {
     #[error(transparent)]
     Staff(StaffConfigError),
     #[error(
-        "{0} only signs staff in; to use it as a factor, require a strong sign-in there on the page Factors"
+        "{0} only signs staff in; to use it as a strong method, require a strong sign-in there on the page Strong methods"
     )]
     SignInOnly(Factor),
 }

@@ -80,7 +80,7 @@ impl ReportKind {
             }
             Self::Registrations => "Who saved a profile, and who added or removed a method.",
             Self::UserActions => {
-                "Everything that happened to users or to one user: attempts, resets, emails and helpdesk tasks."
+                "Everything that happened to users or to one user: attempts, resets, emails and helpdesk actions."
             }
             Self::HelpdeskActions => "What operators did, and for whom.",
             Self::Operators => "How many resets, unlocks and passcodes each operator handled.",

@@ -12,7 +12,7 @@ pub enum UndoError {
     #[error("changed again since: {}", .0.join(", "))]
     ChangedSince(Vec<String>),
     /// Later changes depend on it.
-    #[error("what came after it cannot be without it: {0}")]
+    #[error("later changes depend on it: {0}")]
     StillRequired(String),
 }
 

@@ -163,10 +163,10 @@ pub enum ValidationError {
     #[error("name the attribute that held profiles before this one, or none")]
     FormerAttribute,
     /// No certificate of a CA.
-    #[error("give at least one PEM certificate of an authority")]
+    #[error("give at least one PEM certificate of a CA")]
     NoAuthority,
     /// An optional list of CAs is neither empty nor PEM.
-    #[error("give PEM certificates of authorities, or leave it empty")]
+    #[error("give PEM certificates of CAs, or leave it empty")]
     NotAnAuthority,
     /// No domain controller.
     #[error("name at least one domain controller, as ldaps://host")]
@@ -199,9 +199,7 @@ pub enum ValidationError {
     )]
     OpenQuote,
     /// A password under a key that was removed.
-    #[error(
-        "it is sealed under a key that the realm does not have, or not any more; enter the password anew"
-    )]
+    #[error("it is encrypted with a key that the realm does not have; enter the password again")]
     LostKey,
 
     /// A workflow's list of activities is invalid.
@@ -211,7 +209,7 @@ pub enum ValidationError {
     #[error("the policy has this workflow already")]
     RepeatedWorkflow,
     /// A code by email without a mail server.
-    #[error("a code goes by mail, but no mail server is configured; do that first")]
+    #[error("a code goes by email, but no mail server is configured; do that first")]
     NoMailServer,
     /// A custom activity is invalid.
     #[error(transparent)]
@@ -246,7 +244,7 @@ pub enum ValidationError {
     #[error("a question is to be asked twice")]
     RepeatedQuestion,
     /// Questions that no profile has.
-    #[error("nobody registers questions of these sorts under this policy")]
+    #[error("nobody registers questions of these kinds under this policy")]
     #[serde(rename = "nobody-registers")]
     QuestionsNeverRegistered,
     /// More optional questions than there are.
@@ -257,7 +255,7 @@ pub enum ValidationError {
     NoQuestion,
 
     /// The bounds on a password's length are invalid.
-    #[error("use a least length from 1 and a greatest up to 256")]
+    #[error("use a minimum length from 1 and a maximum up to 256")]
     PasswordLength,
     /// A rule that refuses nothing.
     #[error("give at least one bound: without one the rule refuses nothing")]
@@ -292,13 +290,13 @@ pub enum ValidationError {
     #[error("a password is never sent in clear; use starttls or tls, or no account")]
     PasswordInClear,
     /// Two texts for one email.
-    #[error("there is another text for this mail in this language")]
+    #[error("there is another text for this email in this language")]
     RepeatedText,
     /// An email text has an unknown parameter or an unmatched brace.
     #[error(transparent)]
     Template(EmailTemplateError),
     /// A webhook that selects no events.
-    #[error("choose at least one sort of event, or everything")]
+    #[error("select at least one event type")]
     NoEvent,
 
     /// A password expiry rule names no day.
@@ -342,7 +340,7 @@ pub enum ValidationError {
         "computers find the realm's key in its service connection points: name a storage container for legacy clients first"
     )]
     OfflineWithoutMirror,
-    #[error("name at least one recipient, or mail no report")]
+    #[error("name at least one recipient, or select no report")]
     ReportsWithoutRecipient,
     #[error(
         "the native format does not go to syslog and holds no names or notes; choose flat, ocsf-1.8 or cef"
@@ -379,7 +377,7 @@ pub enum ValidationError {
     #[error("this connection only gets passwords, and no user comes from it; name another one")]
     ConnectionWithoutUsers,
     #[error(
-        "there is no connected system {0}; add it on the page Passwords, or with passquorum connected-system set"
+        "there is no connected system {0}; add it on the page Connected systems, or with passquorum connected-system set"
     )]
     UnknownSystem(String),
     #[error("this connected system is named before")]

@@ -259,7 +259,7 @@ impl EmailParameters {
         Self::default()
             .with(EmailParameter::UserName, "Alice Example")
             .with(EmailParameter::Account, "alice")
-            .with(EmailParameter::Task, "Forgot My Password")
+            .with(EmailParameter::Task, "Forgot my password")
             .with_time(EmailParameter::Time, Timestamp(1_795_647_600_000))
             .with(EmailParameter::Organisation, organisation)
             .with(EmailParameter::Site, site)
@@ -280,7 +280,7 @@ fn is_control_or_break(c: char) -> bool {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
 pub enum EmailTemplateError {
     /// A parameter that is unknown, or not available in this email.
-    #[error("there is no {{{found}}} in this mail; it has {known}")]
+    #[error("there is no {{{found}}} in this email; it has {known}")]
     Unknown {
         /// The parameter in the text.
         found: String,

@@ -39,7 +39,7 @@ mod tests {
             |text| check_template(EmailTemplate::Test, text).map_err(|problem| problem.to_string());
         assert_eq!(check_text("{time} {site}"), Ok(()));
         assert!(
-            check_text("{code}").unwrap_err().starts_with("there is no {code} in this mail; it has {time}")
+            check_text("{code}").unwrap_err().starts_with("there is no {code} in this email; it has {time}")
         );
         assert!(check_text("{user_nam").unwrap_err().starts_with("a brace"));
         assert!(check_text("}").unwrap_err().starts_with("a brace"));

@@ -133,7 +133,7 @@ impl MethodList {
 }
 
 impl ManagementPolicy {
-    /// Its list, or else the one that comes closest to its *Forgot My Password*.
+    /// Its list, or else the one that comes closest to its *Forgot my password*.
     #[must_use]
     pub fn closest_methods(&self) -> MethodList {
         let forgot = self.workflows.iter().filter(|workflow| workflow.kind == WorkflowKind::ForgotPassword);

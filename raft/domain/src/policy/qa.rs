@@ -257,7 +257,7 @@ pub enum QaProfileError {
     #[error("Answer {} is the same as another one.", index + 1)]
     SameAnswer { index: usize },
     /// The question contains the answer.
-    #[error("Answer {} stands in its question.", index + 1)]
+    #[error("Answer {} is part of its question.", index + 1)]
     AnswerInQuestion { index: usize },
 }
 

@@ -115,7 +115,7 @@ pub enum WorkflowConfigError {
     Custom(usize, CustomActivityError),
     /// The additions around a built-in activity have neither script nor command, or the script is too long.
     #[error(
-        "what stands around activity {0} needs a command, or a script of at most {max} characters",
+        "the hook of activity {0} needs a command, or a script of at most {max} characters",
         max = CustomActivity::MAX_SCRIPT_LEN
     )]
     #[serde(rename = "Around")]

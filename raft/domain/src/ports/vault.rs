@@ -11,7 +11,7 @@ pub enum VaultError {
     #[error("this node does not hold the realm key")]
     NoKey,
     /// The value was changed, belongs elsewhere, or was sealed under another key.
-    #[error("a sealed value does not open: it was changed, or belongs to something else")]
+    #[error("a value cannot be decrypted: it was changed, or belongs to something else")]
     DoesNotOpen,
 }
 

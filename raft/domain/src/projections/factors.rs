@@ -20,7 +20,7 @@ pub fn outdated_provider_finding(provider: &MessageProvider) -> Option<Finding> 
         Finding::new(
             FindingCode::WeakFactor,
             format!("The provider {} {}.", provider.name, provider.known_problem()?),
-            "On the Factors page, give it the settings of today's template: passquorum factors templates",
+            "On the Strong methods page, give it the settings of today's template: passquorum factors templates",
         )
         .with_severity(Severity::Note)
         .about(format!("provider {}", provider.name)),
@@ -34,7 +34,7 @@ fn failing_open_finding(server: &HostPort) -> Finding {
             "The RADIUS server {server} is failing open: it accepted a user who does not exist. No proof passes there."
         ),
         "Make it reject unknown users, also while its own services are down: failmode=secure for Duo's proxy, \
-         REQUIRE_USER_MATCH for NPS. Then pass Try a factor on the Factors page.",
+         REQUIRE_USER_MATCH for NPS. Then pass Try a method on the Strong methods page.",
     )
     .with_severity(Severity::Bad)
     .about(server.to_string())
@@ -46,10 +46,10 @@ pub fn unassured_issuer_finding(issuer: &OidcIssuer) -> Finding {
     Finding::new(
         FindingCode::WeakFactor,
         format!(
-            "The identity provider {} counts as a factor, but the domain password alone may sign users in there.",
+            "The identity provider {} counts as a strong method, but the domain password alone may sign users in there.",
             issuer.name
         ),
-        "On the Factors page, require values of acr, amr or acrs, or state that it is independent of the domain password.",
+        "On the Strong methods page, require values of acr, amr or acrs, or state that it is independent of the domain password.",
     )
     .with_severity(Severity::Note)
     .about(format!("issuer {}", issuer.name))

@@ -53,7 +53,7 @@ impl MemberHealth {
         match self {
             Self::Leader => "leads",
             Self::LeaderWithoutQuorum => "no majority",
-            Self::InSync => "keeps up",
+            Self::InSync => "in sync",
             Self::Lagging(_) => "behind",
             Self::Unresponsive => "does not answer",
             Self::Unknown => "not known",
@@ -223,7 +223,10 @@ fn fault_tolerance_finding(status: &ClusterStatus) -> Option<Finding> {
     }
     let message = match count {
         1 => "There is only one voter. If it fails, the realm stops.".to_owned(),
-        even if even % 2 == 0 => format!("{even} voters tolerate no more failures than {} voters.", even - 1),
+        2 => "With two voters, one failure stops the realm.".to_owned(),
+        even if even % 2 == 0 => {
+            format!("With {even} voters, {} failures stop the realm, as with {} voters.", even / 2, even - 1)
+        }
         _ => return None,
     };
     let is_pending_voter = |member: &&MemberStatus| {
@@ -244,7 +247,7 @@ fn fault_tolerance_finding(status: &ClusterStatus) -> Option<Finding> {
         }
         1 => "Let two more nodes join: passquorum token create --role voter",
         even if even % 2 == 0 => "Let one more node join: passquorum token create --role voter",
-        _ => "Enough nodes have joined: each gets its vote once it runs and keeps up.",
+        _ => "Enough nodes have joined: each gets its vote once it runs and is in sync.",
     };
     Some(Finding::new(FindingCode::VoterCount, message, remedy))
 }

@@ -9,7 +9,7 @@ use std::fmt;
 pub struct DrillName(String);
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
-#[error("use 1 to {} small letters, digits and hyphens for the name of a drill", DrillName::MAX_LEN)]
+#[error("use 1 to {} lowercase letters, digits and hyphens for the name of a drill", DrillName::MAX_LEN)]
 pub struct ParseDrillNameError;
 
 impl DrillName {

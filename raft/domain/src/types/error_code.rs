@@ -138,7 +138,7 @@ codes! {
     TooManyKeys = "PQ-TOO-MANY-KEYS", "The realm cannot store any more old data keys, so no new key was created.",
         "Encrypt the profiles with the current key: passquorum profiles migrate. Then retire old keys with passquorum keys retire N.";
     ServiceFailed = "PQ-SERVICE-FAILED", "A RADIUS server, message provider or identity provider returned an invalid response, so the user was not verified. Or a connected system did not take a new password.",
-        "Test the service on the Factors page of the Admin site, or the system on the page Connected systems. The node's log has the cause under the request id.";
+        "Test the service on the Strong methods page of the Admin site, or the system on the page Connected systems. The node's log has the cause under the request id.";
     OfflineKeys = "PQ-OFFLINE-KEYS", "The realm's keys for offline reset cannot be changed in this way now; nothing was changed.",
         "Look at passquorum offline status. The newest key stays, and a realm keeps at most eight.";
     HistoryUnavailable = "PQ-HISTORY-UNAVAILABLE", "The history store cannot be used now. The realm goes on, and its latest records are on the Audit page.",

@@ -83,9 +83,9 @@ finding_codes! {
     NodeCertificateExpired, "node-certificate-expired", Warning, NODE_IMPACT;
     CaRotation, "ca-rotation", Note, NO_IMPACT;
     MirrorFailing, "mirror-failing", Warning, "Legacy clients keep outdated settings.";
-    PointsFailing, "points-failing", Warning, "Sign-in screens may not find the site.";
+    PointsFailing, "points-failing", Warning, "Logon screens may not find the site.";
     ControllerRules, "controller-rules", Warning, "Other password rules may apply when users change a password in Windows.";
-    WeakFactor, "weak-factor", Warning, "This factor may fail for users, or protect them less than it should.";
+    WeakFactor, "weak-factor", Warning, "This method may fail for users, or protect them less than it should.";
     Expiring, "expiring", Note, "Users notice nothing before that date.";
     UnusableText, "unusable-text", Note, "Users get the built-in text instead.";
     IdlePolicy, "idle-policy", Note, "The users for whom the policy is meant may not be served.";
@@ -116,7 +116,7 @@ finding_codes! {
     HistoryDamaged, "history-damaged", Warning, "Users notice nothing. Reports may be wrong.";
     SnapshotRewritten, "snapshot-rewritten", Note, NO_IMPACT;
     MailFailing, "mail-failing", Warning, "Users get no codes and no notifications by email.";
-    ProviderFailing, "provider-failing", Warning, "Users cannot use the factors of this provider.";
+    ProviderFailing, "provider-failing", Warning, "Users cannot use the methods of this provider.";
     ConnectedSystemFailing, "connected-system-failing", Warning, "New passwords do not reach this system.";
     BackupFailing, "backup-failing", Warning, NO_IMPACT;
     BackupOld, "backup-old", Warning, NO_IMPACT;

@@ -1,4 +1,4 @@
-//! *Authenticate with Q&A profile*. The attempt is committed as counted before the profile is read. Then every answer
+//! *Authenticate with security questions*. The attempt is committed as counted before the profile is read. Then every answer
 //! is checked, even after a wrong one. Users without a profile and unknown names get decoy questions that fit the
 //! policy. Their answers cost the same hashing and always fail.
 
@@ -32,7 +32,7 @@ const MAX_ANSWERS: usize = 100;
 #[async_trait]
 impl ActivityHandler for QuestionAuthentication {
     fn label(&self) -> &'static str {
-        "Authenticate with Q&A profile"
+        "Authenticate with security questions"
     }
 
     fn key(&self) -> &'static str {
@@ -271,7 +271,7 @@ pub(super) async fn load_profile(context: &RunContext<'_>) -> Result<StoredProfi
     match directory.read_profile(user).await {
         Ok(value) => Ok(profile_store::open(&context.app.ports, user, &value)),
         Err(error) if means_no_profile(&error) => {
-            tracing::warn!(subject = %context.subject(), %error, "cannot read a user's Q&A profile");
+            tracing::warn!(subject = %context.subject(), %error, "cannot read a user's profile");
             Ok(StoredProfile::Foreign)
         }
         Err(error) => Err(error.into()),
@@ -285,7 +285,7 @@ pub(super) async fn audit_rewritten_profile(context: &RunContext<'_>) {
     let subject = Some(context.subject());
     let record = Action::Record { event, subject };
     if let Err(error) = context.app.ports.commit(Actor::Anonymous, record).await {
-        tracing::warn!(failure = %error, "could not add a Q&A profile that was changed outside passquorum to the audit");
+        tracing::warn!(failure = %error, "could not add a profile that was changed outside passquorum to the audit");
     }
 }
 

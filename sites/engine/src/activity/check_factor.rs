@@ -15,7 +15,7 @@ use passquorum_domain::policy::workflow::{FactorAuthentication, MethodStrength};
 #[async_trait]
 impl ActivityHandler for FactorAuthentication {
     fn label(&self) -> &'static str {
-        "Authenticate with a factor"
+        "Authenticate with a strong method"
     }
 
     fn key(&self) -> &'static str {
@@ -23,14 +23,14 @@ impl ActivityHandler for FactorAuthentication {
     }
 
     fn description(&self) -> &'static str {
-        "Asks for an authenticator app, a passkey, a recovery code, RADIUS, a message provider or an outside identity."
+        "Asks for an authenticator app, a passkey, a recovery code, RADIUS, a message provider or an identity provider."
     }
 
     fn settings(&self) -> &'static [Setting] {
         const {
             &[setting(
                 "factor",
-                "Factor",
+                "Strong method",
                 "app, passkey, recovery-code, radius, provider:NAME or identity:NAME.",
                 SettingInput::Line,
             )]
@@ -63,10 +63,10 @@ impl ActivityHandler for FactorAuthentication {
 
     async fn obstacle(&self, context: &RunContext<'_>) -> Result<Option<&'static str>, AppError> {
         let Ok(method) = method_for(&self.factor, &context.config().general.factors) else {
-            return Ok(Some("This factor is not set up."));
+            return Ok(Some("This method is not set up."));
         };
         let is_registered = method.is_registered(context.identity_claim(&self.factor).owner()).await?;
-        Ok((!is_registered).then_some("The user has not registered this factor."))
+        Ok((!is_registered).then_some("The user has not registered this method."))
     }
 }
 

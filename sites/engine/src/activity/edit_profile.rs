@@ -1,4 +1,4 @@
-//! *Edit Q&A profile*: mandatory questions, a choice of optional ones, and questions that the user writes. The page
+//! *Edit security questions*: mandatory questions, a choice of optional ones, and questions that the user writes. The page
 //! shows all errors at once, field by field, and never shows answers again. A private email address stays.
 
 use super::{ActivityHandler, PreviewContext, confirm, hooks};
@@ -30,7 +30,7 @@ use serde::{Deserialize, Serialize};
 #[async_trait]
 impl ActivityHandler for EditProfile {
     fn label(&self) -> &'static str {
-        "Edit Q&A profile"
+        "Edit security questions"
     }
 
     fn key(&self) -> &'static str {

@@ -31,7 +31,11 @@ use passquorum_domain::policy::workflow::{
 };
 
 const METHOD_OPTIONS: &[SettingOption] = &[
-    option_with_hint("passkey", "Passkeys", "They need the address of the sites, on the Factors page."),
+    option_with_hint(
+        "passkey",
+        "Passkeys",
+        "They need the address of the sites, on the Strong methods page.",
+    ),
     option("app", "Authenticator apps"),
     option_with_hint("phone", "A phone number", "It needs a provider that sends to registered numbers."),
     option("recovery-codes", "Recovery codes"),

@@ -30,12 +30,12 @@ const NOTIFICATION_OPTIONS: &[SettingOption] = &[
         "Users can turn off: Security questions or private address chosen or changed",
         SECURITY_ALERT_HINT,
     ),
-    option("other", "Users can turn off: Other finished tasks"),
-    option("failure", "Users can turn off: Failed tasks"),
+    option("other", "Users can turn off: Other finished workflows"),
+    option("failure", "Users can turn off: Failed workflows"),
     option("reminders", "Users can turn off: Invitations and reminders"),
     option_with_hint(
         "helpdesk",
-        "Users can turn off: Tasks done by the helpdesk",
+        "Users can turn off: Helpdesk actions",
         "Without this email a user may not notice that the helpdesk did something for the account.",
     ),
 ];

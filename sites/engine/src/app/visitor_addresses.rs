@@ -29,7 +29,7 @@ impl VisitorAddresses {
         let mut findings = Vec::new();
         if count >= MIN_TASKS && !config.general.inside_networks.is_empty() {
             let message = format!(
-                "The last {MIN_TASKS} tasks on this node all came from {address}. If that is a load balancer, the node cannot tell inside from outside."
+                "The last {MIN_TASKS} workflows on this node all came from {address}. If that is a load balancer, the node cannot tell inside from outside."
             );
             let remedy = "Let the balancer report each visitor's address, and name it in site.trusted_proxies, as docs/proxies.md describes.";
             let node = ports.consensus.status().node;

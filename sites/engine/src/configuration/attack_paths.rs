@@ -114,10 +114,10 @@ pub struct AccountKind {
 impl AccountKind {
     fn label(self) -> &'static str {
         match (self.staff, self.has_factor) {
-            (false, false) => "Users without a factor",
-            (false, true) => "Users with a factor",
-            (true, false) => "Staff without a factor",
-            (true, true) => "Staff with a factor",
+            (false, false) => "Users without a strong method",
+            (false, true) => "Users with a strong method",
+            (true, false) => "Staff without a strong method",
+            (true, true) => "Staff with a strong method",
         }
     }
 }
@@ -215,7 +215,7 @@ impl PolicyAudit {
         let mut sentences = Vec::new();
         if matters(AttackAsset::SecondPerson) && registered.all(|entry| entry.paths.iter().all(is_guarded)) {
             sentences.push(
-                "Every way into an account with a factor needs the user's own method or two people."
+                "Every way into an account with a strong method needs the user's own method or two people."
                     .to_owned(),
             );
         }

@@ -49,7 +49,7 @@ pub async fn describe_missing(
         Err(_) => "the domain took too long to answer".to_owned(),
     };
     vec![format!(
-        "The service could not check whether the groups and OUs exist in {}: {cause}.",
+        "The realm could not check whether the groups and OUs exist in {}: {cause}.",
         connection.alias
     )]
 }

@@ -200,7 +200,7 @@ fn describe_delegated(policy: &ManagementPolicy) -> Finding {
             "The policy {} has administrators of its own, so it serves no staff. Staff in its scope may be left without a policy.",
             policy.name
         ),
-        "Name the groups of staff in a policy that requires a factor and has no administrators of its own. To check a user, run passquorum policy explain USER.",
+        "Name the groups of staff in a policy that requires a strong method and has no administrators of its own. To check a user, run passquorum policy explain USER.",
     )
     .about(format!("policy {}", policy.name))
 }

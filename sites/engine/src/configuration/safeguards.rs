@@ -175,9 +175,11 @@ impl Prerequisite {
                 "Add an administrator's address to the email settings.",
             ),
             Self::Passcodes => {
-                in_each_policy(ManagementPolicy::accepts_passcodes, "Turn on the workflow I Have a Passcode")
+                in_each_policy(ManagementPolicy::accepts_passcodes, "Turn on the workflow I have a passcode")
             }
-            Self::Factors => in_each_policy(|policy| policy.factors().next().is_some(), "Offer a factor"),
+            Self::Factors => {
+                in_each_policy(|policy| policy.factors().next().is_some(), "Offer a strong method")
+            }
             Self::TwoMethods => in_each_policy(
                 |policy| policy.methods.as_ref().is_some_and(|list| list.offered.len() > 1),
                 "List at least two methods",
@@ -185,7 +187,7 @@ impl Prerequisite {
             Self::AdministratorAccess => unless(
                 context.keeps_administrator
                     || config.general.factors.staff.second_factor_roles.contains(&StaffRole::Full),
-                "Make sure that an administrator can still sign in: register a factor and use the Admin site, or run passquorum safeguards --apply --administrator USER.",
+                "Make sure that an administrator can still sign in: register a strong method and use the Admin site, or run passquorum safeguards --apply --administrator USER.",
             ),
         }
     }

@@ -20,7 +20,7 @@ pub async fn check_syntax(ports: &Ports, current: &RealmConfig, change: &ConfigC
         if let Err(error) = ports.extensions.check_script(script).await {
             let message = match error {
                 ExtensionError::Script(script_error) => script_error.to_string(),
-                other => format!("the service could not check the script; try again: {other}"),
+                other => format!("the realm could not check the script; try again: {other}"),
             };
             problems.push(ConfigProblem { field, message });
         }

@@ -92,11 +92,12 @@ impl<'a> OutsideService<'a> {
         let (code, place) = match self {
             Self::Mail(_) => (FindingCode::MailFailing, "Email, or with passquorum mail set"),
             Self::Provider(_) | Self::Issuer(_) | Self::Radius(_) => {
-                (FindingCode::ProviderFailing, "Factors, or in factors.toml")
+                (FindingCode::ProviderFailing, "Strong methods, or in factors.toml")
             }
-            Self::System(_) => {
-                (FindingCode::ConnectedSystemFailing, "Passwords, or with passquorum connected-system set")
-            }
+            Self::System(_) => (
+                FindingCode::ConnectedSystemFailing,
+                "Connected systems, or with passquorum connected-system set",
+            ),
         };
         let action = if failure.is_password_refused {
             "Check the account there, and enter its password again"

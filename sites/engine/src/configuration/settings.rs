@@ -151,7 +151,7 @@ pub const ALL_SECTIONS: &[SettingsSection] = &[
     ),
     section(
         "Notices",
-        "Email about tasks",
+        "Email about workflows",
         "policies/NAME/policy.toml, [notices]",
         &[policy::NOTIFICATION_SETTINGS],
     ),

@@ -55,7 +55,7 @@ pub async fn remind_users(
     }
     if tasks.iter().any(|task| state.task(*task).and_then(TaskRecord::active_run).is_some()) {
         return Ok(Err(
-            "An earlier run has not ended yet. See Settings, Tasks, and try again when it is done.",
+            "An earlier run has not ended yet. See Settings, Daily tasks, and try again when it is done.",
         ));
     }
     let selection = ReminderSelection {

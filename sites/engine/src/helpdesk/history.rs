@@ -12,7 +12,7 @@ use crate::audit::audit_text;
 use crate::ports::Ports;
 use passquorum_domain::ports::history::{HistoryEntry, HistoryFilter};
 use passquorum_domain::state::RealmState;
-use passquorum_domain::state::audit::{AuditEvent, EventOutcome, FlatRecord};
+use passquorum_domain::state::audit::{Actor, AuditEvent, EventOutcome, FlatRecord};
 use passquorum_domain::types::ids::KeyedHash;
 use passquorum_domain::types::time::Timestamp;
 use std::collections::{BTreeMap, BTreeSet};
@@ -97,6 +97,16 @@ pub async fn load_for_user(ports: &Ports, user: HistorySubject<'_>, limit: usize
     }
     let has_earlier = events.len() > limit && limit < MAX_HISTORY_ROWS;
     events.truncate(limit);
+    // The use of a method names it, so the successful attempt that follows needs no row, unless it names an operator.
+    let after_use: BTreeSet<_> = events
+        .iter()
+        .filter(|(entry, _)| entry.event == "method.use")
+        .map(|(entry, _)| entry.seq + 1)
+        .collect();
+    events.retain(|(entry, _)| {
+        let is_success = entry.event == "attempt.check" && entry.outcome == EventOutcome::Success;
+        !is_success || !after_use.contains(&entry.seq) || matches!(entry.actor, Actor::Helpdesk(_))
+    });
     let entries: Vec<&HistoryEntry> = events.iter().map(|(entry, _)| entry).collect();
     let mut names = OperatorNames::resolve(ports, &state, &entries, ports.personal_data()).await;
     // The heading of the page shows this name in any case.

@@ -110,7 +110,7 @@ impl<'a> IdentityClaim<'a> {
         }
         // The proof is used up, so the user could not try again. Their next proof sets the mark.
         if let Err(error) = ports.commit(self.actor(), Action::MarkHadFactor(self.subject)).await {
-            tracing::warn!(failure = %error, "could not record that a user has passed an outside factor");
+            tracing::warn!(failure = %error, "could not record that a user has passed an outside method");
         }
     }
 

@@ -108,7 +108,7 @@ fn describe_decision(decision: &ScopeDecision, serves: bool, missing: &[MissingG
         return format!("excluded, although the user is {part}. {}", describe_missing(group));
     }
     match decision {
-        ScopeDecision::Allowed(part) if serves => format!("serves: {part}"),
+        ScopeDecision::Allowed(part) if serves => format!("applies: {part}"),
         ScopeDecision::Allowed(part) => {
             format!("would also serve this user ({part}), but an earlier policy already does")
         }
@@ -132,7 +132,7 @@ fn describe_skip(reason: SkipReason, is_unknown: bool) -> &'static str {
             "passed over: it has administrators of its own, so it serves no staff and no protected account"
         }
         SkipReason::RequiresNoFactor => {
-            "passed over: after a policy with administrators of its own, only one that requires a factor serves this user"
+            "passed over: after a policy with administrators of its own, only one that requires a strong method serves this user"
         }
         SkipReason::AccessAccount => "passed over: no policy serves an access account",
     }

@@ -66,7 +66,7 @@ pub async fn check_connection(
             Ok(count) => format!("at least {count} profiles are still in {attribute}: {remedy}"),
             Err(error) => {
                 format!(
-                    "the service could not check whether {attribute} still contains profiles ({error}): try again later"
+                    "the realm could not check whether {attribute} still contains profiles ({error}): try again later"
                 )
             }
         };
@@ -92,12 +92,12 @@ pub async fn attribute_conflicts(ports: &Ports, current: &RealmConfig, next: &Re
         match count_first_page(ports, before, &filter).await {
             Ok(0) => {}
             Ok(count) => warnings.push(format!(
-                "At least {count} users of {} have other data in {attribute}. The service never overwrites it. These users cannot register until an administrator removes that data.",
+                "At least {count} users of {} have other data in {attribute}. The realm never overwrites it. These users cannot register until an administrator removes that data.",
                 after.alias
             )),
             Err(error) if corrects_kind(before.kind(), after.kind(), error.reason) => {}
             Err(error) => warnings.push(format!(
-                "The service could not check whether users of {} have other data in {attribute}, which would keep them from registering: {error}.",
+                "The realm could not check whether users of {} have other data in {attribute}, which would keep them from registering: {error}.",
                 after.alias
             )),
         }

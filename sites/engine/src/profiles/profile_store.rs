@@ -177,10 +177,10 @@ pub fn open(ports: &Ports, user: &UserRef, current: &DirectoryProfile) -> Stored
     });
     match stored {
         StoredProfile::Foreign => {
-            tracing::warn!(%guid, "cannot decrypt a Q&A profile: it belongs to another realm or key, or was changed");
+            tracing::warn!(%guid, "cannot decrypt a profile: it belongs to another realm or key, or was changed");
         }
         StoredProfile::Rewritten(_) => {
-            tracing::warn!(%guid, "a Q&A profile is not the one that passquorum wrote last: something else changed the attribute");
+            tracing::warn!(%guid, "a profile is not the one that passquorum wrote last: something else changed the attribute");
         }
         StoredProfile::Empty | StoredProfile::Profile(_) => {}
     }

@@ -1,4 +1,4 @@
-//! Whether a user can pass their policy's *Forgot My Password*.
+//! Whether a user can pass their policy's *Forgot my password*.
 //!
 //! Counts do not ask the directory about each user. They assume a mailbox, the outside factors and the needs of ordinary users.
 

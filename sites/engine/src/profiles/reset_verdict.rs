@@ -59,7 +59,7 @@ impl From<ResetObstacle> for ResetVerdict {
 }
 
 impl ResetVerdict {
-    /// Checks what *Forgot My Password* checks, apart from scripts. What the user cannot change by registering comes first.
+    /// Checks what *Forgot my password* checks, apart from scripts. What the user cannot change by registering comes first.
     pub async fn evaluate(
         ports: &Ports,
         state: &RealmState,

@@ -234,11 +234,11 @@ pub async fn assign_passcode(
             "This user's policy has administrators of its own, and cannot serve them while a group of administrators is missing. Run passquorum status to see which.",
         ),
         None if assessment.skip_reason().is_some() => Some(
-            "Staff and protected accounts cannot register in a policy that has administrators of its own. Let a policy that requires a factor serve this user.",
+            "Staff and protected accounts cannot register in a policy that has administrators of its own. Let a policy that requires a strong method serve this user.",
         ),
-        None => Some("No policy serves this user. Add them to one that has the workflow I Have a Passcode."),
+        None => Some("No policy serves this user. Add them to one that has the workflow I have a passcode."),
         Some((policy, _)) if !policy.accepts_passcodes() => {
-            Some("No workflow of this user's policy takes a passcode. Turn on I Have a Passcode there.")
+            Some("No workflow of this user's policy takes a passcode. Turn on I have a passcode there.")
         }
         Some(_) => None,
     };

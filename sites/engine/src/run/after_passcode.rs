@@ -1,5 +1,5 @@
 //! Adds steps to workflows that take a passcode. A user with a passcode of the helpdesk has usually forgotten their password. So
-//! after they have registered they can set a new password, without starting *Forgot My Password* and proving themselves again.
+//! after they have registered they can set a new password, without starting *Forgot my password* and proving themselves again.
 //!
 //! Invariant: the added password step is one that the user could reach with their new answers alone, or with the policy's list of methods.
 

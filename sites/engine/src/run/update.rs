@@ -44,7 +44,7 @@ async fn read_profile(context: &RunContext<'_>) -> Option<RegisteredProfile> {
     let stored = match context.open_directory(user).await {
         Ok(directory) => directory.read_profile(user).await,
         Err(error) => {
-            tracing::warn!(failure = %error, "cannot check whether a user has to update their Q&A profile");
+            tracing::warn!(failure = %error, "cannot check whether a user has to update their profile");
             return None;
         }
     };
@@ -54,7 +54,7 @@ async fn read_profile(context: &RunContext<'_>) -> Option<RegisteredProfile> {
             StoredProfile::Empty | StoredProfile::Rewritten(_) | StoredProfile::Foreign => None,
         },
         Err(error) => {
-            tracing::warn!(%error, "cannot check whether a user has to update their Q&A profile");
+            tracing::warn!(%error, "cannot check whether a user has to update their profile");
             None
         }
     }

@@ -72,7 +72,7 @@ pub(super) fn sections(config: &RealmConfig) -> Vec<FormSection> {
             "At most 30 days. The helpdesk can unlock single users.",
             "1 day",
         ),
-        EditInput::line("reason", "Reason", "For the audit, such as the number of the incident.", ""),
+        EditInput::line("reason", "Reason", "For the audit log, such as the number of the incident.", ""),
     ];
     vec![FormSection::new("Who", "", user_inputs), FormSection::new("What", "", measure_inputs)]
 }

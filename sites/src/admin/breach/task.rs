@@ -106,7 +106,7 @@ pub(super) fn task_url(id: BulkTaskId) -> String {
 
 fn find_task<'s>(state: &'s RealmState, id: &str) -> Result<(BulkTaskId, &'s BulkTask), AppError> {
     let found = id.parse().ok().and_then(|id| Some((id, state.bulk_task(id)?)));
-    let message = "This task does not exist. Tasks are deleted after a week; the audit and the history keep what it did.";
+    let message = "This task does not exist. Tasks are deleted after a week; the audit log and the history keep what it did.";
     found.ok_or_else(|| AppError::new(ErrorCode::NotFound).with_message(message))
 }
 

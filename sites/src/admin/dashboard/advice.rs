@@ -21,7 +21,7 @@ pub(super) fn collect(state: &RealmState, config: &RealmConfig, now: Timestamp) 
         add("A bulk task is awaiting approval.".to_owned(), "View the task", "/admin/breach");
     }
     for finding in projections::factors::findings(state) {
-        add(finding.what, "View the factors", "/admin/factors");
+        add(finding.what, "View the methods", "/admin/factors");
     }
     if let Some(error) =
         state.outbox().filter(|email| email.content().is_some()).find_map(|email| email.tries.last_error)

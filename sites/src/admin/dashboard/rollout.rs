@@ -51,7 +51,7 @@ impl RolloutChecklist {
             RolloutStep::new(
                 "Email",
                 config.general.email.is_some(),
-                "Invitations and notices of a reset need a mail server.",
+                "Invitations and notifications of a reset need a mail server.",
             )
             .with_link("Set up and test email", "/admin/mail"),
             operators_step(config),

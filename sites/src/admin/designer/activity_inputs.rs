@@ -39,7 +39,7 @@ pub fn inputs(
         }
         Activity::Custom(activity) => custom_activity::inputs(prefix, activity, languages),
         Activity::AcceptAgreement(agreement) => {
-            const TEXT_HINT: &str = "At most 20000 characters. An empty line starts a new paragraph. The service fills in #USER_ACCOUNT_NAME#, #USER_DISPLAY_NAME#, #WORKFLOW_NAME# and #ORGANISATION_NAME#.";
+            const TEXT_HINT: &str = "At most 20000 characters. An empty line starts a new paragraph. The realm fills in #USER_ACCOUNT_NAME#, #USER_DISPLAY_NAME#, #WORKFLOW_NAME# and #ORGANISATION_NAME#.";
             let label = "Text to accept";
             let mut inputs =
                 vec![EditInput::text(format!("{prefix}.text"), label, TEXT_HINT, &agreement.text)];

@@ -21,8 +21,8 @@ const EMAIL_CODE_OPTION: &str = "mail-code";
 
 pub(super) fn factor_input(prefix: &str, factor: &Factor, config: &RealmConfig) -> EditInput {
     let options = checkboxes::factor_options(&config.general.factors, [factor]);
-    let hint = "You can set up more on the Factors page.";
-    EditInput::choice(format!("{prefix}.factor"), "Factor", hint, &factor.to_string(), &options)
+    let hint = "You can set up more on the Strong methods page.";
+    EditInput::choice(format!("{prefix}.factor"), "Strong method", hint, &factor.to_string(), &options)
 }
 
 fn email_code_settings() -> &'static [Setting] {

@@ -20,7 +20,8 @@ const FIELD_PREFIX: &str = "provider";
 const START_HINT: &str = "It sends the message, places the call or pushes the notification. Leave the address empty if users read the code from a token. Requests may also contain %CODE%, %REQUESTID%, and %NUMBER%: two digits that the page shows too.";
 const POLL_HINT: &str =
     "It asks whether the user has approved. Leave the address empty if users type a code.";
-const CHECK_HINT: &str = "It checks a code that the provider generated. Leave the address empty if this service generates the code.";
+const CHECK_HINT: &str =
+    "It checks a code that the provider generated. Leave the address empty if this realm generates the code.";
 
 pub(super) struct ProviderForm {
     provider: MessageProvider,

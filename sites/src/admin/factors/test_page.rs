@@ -96,7 +96,7 @@ async fn start_test(
     let factor = offered.find(|factor| form.text(FACTOR_FIELD) == Some(&factor.to_string()));
     let mut problems = FieldErrors::default();
     match (factor, LoginName::parse(form.text(NAME_FIELD).unwrap_or("").trim())) {
-        (None, _) => problems.add(FACTOR_FIELD, "Choose one of the factors."),
+        (None, _) => problems.add(FACTOR_FIELD, "Choose one of the methods."),
         (_, Err(_)) => problems.add(NAME_FIELD, text::NAME_INVALID),
         (Some(factor), Ok(name)) => match FactorTest::begin(tester, factor, &name).await? {
             Some(test) => return render_dialogue(context, tester, &test, problems).await,
@@ -134,7 +134,7 @@ fn render_start(
     };
     let options: Vec<_> =
         FactorTest::testable_factors(&config.general.factors).into_iter().map(choice).collect();
-    let form = StepForm::new("", "Choose a factor and a user".to_owned(), &Texts::english());
+    let form = StepForm::new("", "Choose a method and a user".to_owned(), &Texts::english());
     let Some(first) = options.first() else {
         let form = form
             .with_text("The realm has no RADIUS server and no provider. Add one first.".to_owned().into());
@@ -143,7 +143,11 @@ fn render_start(
     let value = submitted.text(FACTOR_FIELD).unwrap_or(&first.value).to_owned();
     let factor = StepField {
         value,
-        ..StepField::new(FACTOR_FIELD, "Factor".to_owned(), InputKind::Choice { options, is_open: true })
+        ..StepField::new(
+            FACTOR_FIELD,
+            "Strong method".to_owned(),
+            InputKind::Choice { options, is_open: true },
+        )
     };
     let name = StepField::text_input(NAME_FIELD, "User name".to_owned(), TextInputKind::Words)
         .with_length(None, 256);
@@ -160,7 +164,7 @@ fn render_page(
     success_message: Option<String>,
 ) -> Result<Response, PageError> {
     let status = form_status(&problems);
-    let page = context.page_layout("Try a factor")?;
+    let page = context.page_layout("Try a method")?;
     render_with_status(
         status,
         &FactorTestPage { page, menu_path: "/admin/factors", success_message, sealed_test, form, problems },

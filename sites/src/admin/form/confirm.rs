@@ -75,7 +75,7 @@ pub(crate) fn restore_secrets(ports: &Ports, browser: BrowserId, form: FormData)
     }
     let mut fields = FormReader::new(form);
     for name in expired {
-        fields.add_problem(&name, "enter it again: the service keeps it for only 15 minutes");
+        fields.add_problem(&name, "enter it again: the realm keeps it for only 15 minutes");
     }
     fields
 }

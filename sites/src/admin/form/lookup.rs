@@ -161,7 +161,7 @@ pub(crate) async fn find_unique(
         Ok::<_, DirectoryError>(found)
     };
     let failed =
-        |error| format!("the service could not look for {name} ({error}); enter its distinguished name");
+        |error| format!("the realm could not look for {name} ({error}); enter its distinguished name");
     let join_names = |found: &[DistinguishedName]| {
         found.iter().map(DistinguishedName::as_str).collect::<Vec<_>>().join("; ")
     };

@@ -29,7 +29,7 @@ pub(crate) fn sections(general: &GeneralSettings) -> [FormSection; 3] {
     [
         FormSection::new(
             "Personal data",
-            "Operators always see the name of the user that they help. The audit always records names.",
+            "Operators always see the name of the user that they help. The audit log always records names.",
             setting_inputs::inputs("general", settings::PERSONAL_DATA, general),
         ),
         FormSection::new(

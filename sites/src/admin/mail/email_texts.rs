@@ -56,8 +56,8 @@ fn template_label(template: EmailTemplate) -> &'static str {
         EmailTemplate::AccountUnlocked => "Account unlocked (to the user)",
         EmailTemplate::Registered => "Registration completed (to the user)",
         EmailTemplate::ProfileChanged => "Security questions changed (to the user)",
-        EmailTemplate::TaskDone => "Other task completed (to the user)",
-        EmailTemplate::TaskFailed => "Task failed (to the user)",
+        EmailTemplate::TaskDone => "Other workflow completed (to the user)",
+        EmailTemplate::TaskFailed => "Workflow failed (to the user)",
         EmailTemplate::LockLifted => "Self-service unlocked by the helpdesk (to the user)",
         EmailTemplate::HelpdeskReset => "Password reset by the helpdesk (to the user)",
         EmailTemplate::HelpdeskUnlocked => "Account unlocked by the helpdesk (to the user)",
@@ -67,9 +67,9 @@ fn template_label(template: EmailTemplate) -> &'static str {
         EmailTemplate::PasscodeDelivery => "Passcode (to the user)",
         EmailTemplate::PasscodeAssigned => "Passcode assigned (to the user)",
         EmailTemplate::OneTimeCode => "Verification code (to the user)",
-        EmailTemplate::AdministratorDone => "Task completed (to administrators)",
+        EmailTemplate::AdministratorDone => "Workflow completed (to administrators)",
         EmailTemplate::AdministratorObjection => "This was not me (to administrators)",
-        EmailTemplate::AdministratorFailed => "Task failed (to administrators)",
+        EmailTemplate::AdministratorFailed => "Workflow failed (to administrators)",
         EmailTemplate::Test => "Test email (to administrators)",
         EmailTemplate::RegistrationInvitation => "Invitation to register (to the user)",
         EmailTemplate::RegistrationReminder => "Reminder to register (to the user)",
@@ -263,7 +263,7 @@ impl EmailTextContext {
         let placeholders: Vec<_> =
             self.template.parameters().iter().map(|parameter| format!("{{{}}}", parameter.name())).collect();
         let hint = format!(
-            "At most 4000 characters. The service fills in these placeholders: {}.",
+            "At most 4000 characters. The realm fills in these placeholders: {}.",
             placeholders.join(", ")
         );
         vec![

@@ -78,7 +78,7 @@ pub(in crate::admin) async fn show_queue(
     let now = context.app.ports.now();
     let notice = match query.retried {
         Some(_) => {
-            PageNotice::Success("The service sends the email now. The audit shows the result.".to_owned())
+            PageNotice::Success("The realm sends the email now. The audit log shows the result.".to_owned())
         }
         None => PageNotice::None,
     };

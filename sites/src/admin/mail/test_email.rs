@@ -23,12 +23,10 @@ fn delivery_result(email: &QueuedEmail) -> Option<Result<String, String>> {
         EmailState::Closed { result: EmailResult::Refused { code }, .. } => Some(Err(format!(
             "The server refused the email with the SMTP code {code}. Check the sender, the address and the account."
         ))),
-        EmailState::Closed { .. } => Some(Err("The email was not sent. The audit says why.".to_owned())),
+        EmailState::Closed { .. } => Some(Err("The email was not sent. The audit log says why.".to_owned())),
         EmailState::Waiting { .. } => {
             let error = email.tries.last_error?;
-            Some(Err(format!(
-                "Not sent: {error}. Check the server's settings. The service tries again later."
-            )))
+            Some(Err(format!("Not sent: {error}. Check the server's settings. The realm tries again later.")))
         }
     }
 }

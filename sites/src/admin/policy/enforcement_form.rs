@@ -48,7 +48,7 @@ pub(crate) fn section(rules: &EnforcementRules, config: &RealmConfig) -> FormSec
         rules.password_expiry.as_ref(),
         config,
     ));
-    let note = "The service sends these emails once a day, or on the days in the general settings, to the addresses in the directory. Without a mail server it sends none.";
+    let note = "The realm sends these emails once a day, or on the days in the general settings, to the addresses in the directory. Without a mail server it sends none.";
     FormSection::new("Invitations and reminders", note, inputs)
 }
 

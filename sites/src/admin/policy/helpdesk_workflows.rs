@@ -11,9 +11,9 @@ use passquorum_domain::types::ids::WorkflowId;
 use passquorum_domain::types::translations::Translations;
 use uuid::Uuid;
 
-const WORKFLOW_NOTE: &str = "An operator runs these tasks in one step. The workflow stops at the first task that fails. It may contain tasks that are not allowed above.";
+const WORKFLOW_NOTE: &str = "An operator runs these actions in one step. The workflow stops at the first action that fails. It may contain actions that are not allowed above.";
 
-const INITIAL_FORM_NOTE: &str = "The operator fills in the form before the first task. Your script and command then check it, as in a custom activity. Save first: the settings of the form then appear below. The script finds the operator's logon name in run.values.operator. The audit records the value of a field named note, or the note that the script sets.";
+const INITIAL_FORM_NOTE: &str = "The operator fills in the form before the first action. Your script and command then check it, as in a custom activity. Save first: the settings of the form then appear below. The script finds the operator's logon name in run.values.operator. The audit log records the value of a field named note, or the note that the script sets.";
 
 fn field_name(index: usize, name: &str) -> String {
     format!("helpdesk.workflows[{index}].{name}")
@@ -56,10 +56,10 @@ fn inputs(
         EditInput::line(
             field_name(index, "name"),
             "Name",
-            "Leave name and tasks empty for no workflow.",
+            "Leave name and actions empty for no workflow.",
             text(|w| &w.name),
         ),
-        EditInput::lines(field_name(index, "tasks"), "Tasks", &hint, tasks),
+        EditInput::lines(field_name(index, "tasks"), "Actions", &hint, tasks),
         EditInput::checkbox(
             field_name(index, "enabled"),
             "Offered to operators",
@@ -107,7 +107,7 @@ pub(crate) fn read_workflows(
         let parse_task = |line: &str| {
             let mut all_tasks = HelpdeskTask::ALL.into_iter();
             let found = all_tasks.find(|task| task.to_string().eq_ignore_ascii_case(line));
-            found.ok_or_else(|| "is not one of these tasks".to_owned())
+            found.ok_or_else(|| "is not one of these actions".to_owned())
         };
         let tasks = TaskOrder::try_from(fields.parse_lines_with(&field, parse_task));
         let tasks = tasks.map_err(|problem| fields.add_problem(&field, &problem.to_string())).ok();

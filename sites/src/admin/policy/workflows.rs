@@ -48,13 +48,13 @@ struct WorkflowRow {
 
 pub(crate) fn kind_label(kind: WorkflowKind) -> &'static str {
     match kind {
-        WorkflowKind::Register => "Register",
-        WorkflowKind::ManageProfile => "Manage My Profile",
-        WorkflowKind::ForgotPassword => "Forgot My Password",
-        WorkflowKind::ManagePasswords => "Manage My Passwords",
-        WorkflowKind::UnlockAccount => "Unlock My Account",
-        WorkflowKind::UsePasscode => "I Have a Passcode",
-        WorkflowKind::Notifications => "My Notifications",
+        WorkflowKind::Register => "Set up password recovery",
+        WorkflowKind::ManageProfile => "Manage my profile",
+        WorkflowKind::ForgotPassword => "Forgot my password",
+        WorkflowKind::ManagePasswords => "Change my password",
+        WorkflowKind::UnlockAccount => "Unlock my account",
+        WorkflowKind::UsePasscode => "I have a passcode",
+        WorkflowKind::Notifications => "My notifications",
         WorkflowKind::Custom => "Custom",
     }
 }

@@ -17,14 +17,14 @@ const FIELD_PREFIX: &str = "general.reports";
 pub(in crate::admin) fn edit_form(config: &RealmConfig) -> EditForm {
     let reports = &config.general.reports;
     let note =
-        "The daily task Reports by email sends them, every day unless you give it other days under General.";
+        "The daily task Scheduled reports sends them, every day unless you give it other days under General.";
     EditForm {
-        title: "Reports by email, and user allowance".to_owned(),
+        title: "Scheduled reports and user limit".to_owned(),
         menu_path: super::PAGE_PATH,
         action: PAGE_PATH.to_owned(),
         sections: vec![
             FormSection::new(
-                "Reports by email",
+                "Scheduled reports",
                 note,
                 setting_inputs::inputs(FIELD_PREFIX, EMAILED_REPORTS, reports),
             ),

@@ -29,7 +29,7 @@ pub(super) fn sections() -> Vec<FormSection> {
     ];
     vec![FormSection::new(
         "Find your domain",
-        "The service looks up the kind of directory, its servers and the search base. It sends no password yet.",
+        "The realm looks up the kind of directory, its servers and the search base. It sends no password yet.",
         inputs,
     )]
 }
@@ -124,7 +124,7 @@ pub(super) fn add_confirmation_inputs(sections: &mut [FormSection], fields: &For
     let certificates = CertificateFile::parse(fields.raw(CA_CERTS_FIELD).as_bytes()).unwrap_or_default();
     trust.fingerprints = certificates.der.iter().map(|der| certificate_fingerprint(der)).collect();
     trust.note = if fields.raw(CA_SOURCE_FIELD) == "own" {
-        "The servers present these certificates. Once a server renews its certificate, the service stops trusting it. To avoid that, upload the CA certificate, now or later under Domains."
+        "The servers present these certificates. Once a server renews its certificate, the realm stops trusting it. To avoid that, upload the CA certificate, now or later under Domains."
     } else {
         "The servers present these CA certificates."
     }

@@ -98,7 +98,7 @@ async fn check_user(ports: &Ports, config: &RealmConfig, input: &str) -> Result<
         },
     );
     findings.push(match has_event("password.reset") {
-        true => SetupFinding::passed("The user has reset their password: the service works."),
+        true => SetupFinding::passed("The user has reset their password: self-service works."),
         false => SetupFinding::failed("The user has not reset their password yet."),
     });
     Ok(findings)

@@ -86,9 +86,9 @@ pub(super) fn sections(
         SetupStep::Rights => single_section(
             "Give the access account its rights",
             if kind.is_windows_domain() {
-                "The script grants what the service needs, and no more. A domain administrator runs it once."
+                "The script grants what the realm needs, and no more. A domain administrator runs it once."
             } else {
-                "The script grants what the service needs, and no more. An administrator of the server runs it once, as its first lines say."
+                "The script grants what the realm needs, and no more. An administrator of the server runs it once, as its first lines say."
             },
             vec![EditInput::line(
                 ACCOUNT_FIELD,
@@ -102,7 +102,7 @@ pub(super) fn sections(
             )],
         ),
         SetupStep::Administrators | SetupStep::Finish => single_section(
-            "Who administers the service?",
+            "Who administers the realm?",
             if config.policies.first().is_some_and(ManagementPolicy::uses_questions) {
                 "This ends the set-up by link. Then you sign in and register a second factor, which all staff will need. The policy will not serve the members of these groups, so that security questions cannot open their accounts."
             } else {
@@ -119,7 +119,7 @@ pub(super) fn sections(
                 EditInput::line(
                     ADMIN_USER_FIELD,
                     "Your own logon name",
-                    "The service checks that you are in that group.",
+                    "The realm checks that you are in that group.",
                     "",
                 ),
                 EditInput::line(HELPDESK_FIELD, "Helpdesk group", "Optional.", "").with_lookup(groups),

@@ -62,5 +62,5 @@ fn delivery_result(state: &RealmState, id: WebhookId, name: &str, seq: u64) -> O
         )));
     }
     let error = progress.current_failure().filter(|_| progress.failed_after >= Some(seq))?.error;
-    Some(PageNotice::Error(format!("{name} did not accept the test: {error}. The service keeps trying.")))
+    Some(PageNotice::Error(format!("{name} did not accept the test: {error}. The realm keeps trying.")))
 }

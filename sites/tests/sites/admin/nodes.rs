@@ -22,7 +22,7 @@ async fn the_cluster_page_shows_each_member_and_needs_no_quorum() {
         "data-refresh=\"/admin/cluster\"",
         "The leader has no majority",
         "Start the nodes that do not answer",
-        "aria-label=\"node-1 no majority; node-2 keeps up; node-3 keeps up\"",
+        "aria-label=\"node-1 no majority; node-2 in sync; node-3 in sync\"",
     ] {
         assert!(page.html.contains(text), "{text} is missing in {}", page.html);
     }

@@ -47,7 +47,7 @@ fn operations() -> BTreeMap<(String, String), Operation> {
             4 if key != "parameters" => {
                 method = key.to_uppercase();
                 let before = found.insert((path.clone(), method.clone()), Operation::default());
-                assert_eq!(before, None, "{method} {path} stands there twice");
+                assert_eq!(before, None, "{method} {path} is listed twice");
             }
             6 => {
                 let Some(operation) = found.get_mut(&(path.clone(), method.clone())) else { continue };

@@ -128,7 +128,7 @@ fn own_form() -> CustomActivity {
     }
 }
 
-/// A realm that sends codes and has every kind of rule, with these steps in *Forgot My Password*.
+/// A realm that sends codes and has every kind of rule, with these steps in *Forgot my password*.
 async fn world(steps: Vec<Activity>) -> World {
     let world = World::raised();
     register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;

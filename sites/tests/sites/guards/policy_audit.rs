@@ -33,7 +33,7 @@ const USER: AccountKind = AccountKind { staff: false, has_factor: true };
 const NEW_STAFF: AccountKind = AccountKind { staff: true, has_factor: false };
 const STAFF: AccountKind = AccountKind { staff: true, has_factor: true };
 const SALES: PolicyId = PolicyId(Uuid::from_u128(0xb1));
-const MOVED: &str = "move from the policy Everyone to Sales gets weaker. For users with a factor, an attacker needs only the answers";
+const MOVED: &str = "move from the policy Everyone to Sales gets weaker. For users with a strong method, an attacker needs only the answers";
 
 /// One policy, Everyone, for the OU People.
 fn config_with(preset: PolicyPreset) -> RealmConfig {
@@ -226,7 +226,7 @@ fn a_script_turns_no_way_into_unknown() {
         table
             .rows
             .iter()
-            .find(|row| row.who == "Staff without a factor" && row.steps.is_empty())
+            .find(|row| row.who == "Staff without a strong method" && row.steps.is_empty())
             .unwrap()
             .rating
     };
@@ -272,7 +272,7 @@ fn the_review_ignores_moves_that_no_user_can_make() {
 fn the_review_warns_when_privileged_users_lose_a_safeguard() {
     let standard = config_with(PolicyPreset::Standard);
     let open = edited(&standard, |config| config.policies[0].safeguards.exclude_protected = false);
-    assert_contains(&warnings(&standard, &open), "For protected accounts without a factor");
+    assert_contains(&warnings(&standard, &open), "For protected accounts without a strong method");
     let stricter =
         edited(&standard, |config| list(config).privileged.as_mut().unwrap().groups = vec![group("Board")]);
     assert_contains(&warnings(&stricter, &standard), "For members of CN=Board");

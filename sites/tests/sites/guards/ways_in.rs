@@ -138,11 +138,14 @@ fn the_attacker_catches_each_planted_bug() {
 #[test]
 fn the_standard_preset_has_no_weak_way_once_staff_need_a_passcode_for_their_first_factor() {
     let world = realm();
-    assert_row(&world, "Users with a factor | the answers | Weak | Safeguards: Factors instead of");
+    assert_row(
+        &world,
+        "Users with a strong method | the answers | Weak | Safeguards: Strong methods instead of",
+    );
     apply(&world, PolicyPreset::Standard);
     assert_row(
         &world,
-        "Staff without a factor | the password | Weak | Safeguards: A second factor for all staff | register an app in Register, create",
+        "Staff without a strong method | the password | Weak | Safeguards: A second factor for all staff | register an app in Set up password recovery, create",
     );
     assert!(audit(&world).has_weak_path());
     configure(&world, |factors| {
@@ -151,12 +154,12 @@ fn the_standard_preset_has_no_weak_way_once_staff_need_a_passcode_for_their_firs
         factors.staff.first_factor_needs_passcode = true;
     });
     let expected = [
-        "Users without a factor | the password | Fair | Safeguards: A deadline for registering by password | register an app in Register, reset in Forgot My Password",
-        "Users without a factor | one operator | Fair | Safeguards: A second person for another way | reset at the helpdesk",
-        "Users with a factor | the recovery codes | Fair | What a reset needs: one more method | reset in Forgot My Password",
-        "Users with a factor | the device | Fair | What a reset needs: one more method | reset in Forgot My Password",
-        "Users with a factor | one operator | Fair | Safeguards: A second person for another way | reset at the helpdesk",
-        "Staff without a factor | no way found | Good |  | ",
+        "Users without a strong method | the password | Fair | Safeguards: A deadline for registering by password | register an app in Set up password recovery, reset in Forgot my password",
+        "Users without a strong method | one operator | Fair | Safeguards: A second person for another way | reset at the helpdesk",
+        "Users with a strong method | the recovery codes | Fair | What a reset needs: one more method | reset in Forgot my password",
+        "Users with a strong method | the device | Fair | What a reset needs: one more method | reset in Forgot my password",
+        "Users with a strong method | one operator | Fair | Safeguards: A second person for another way | reset at the helpdesk",
+        "Staff without a strong method | no way found | Good |  | ",
     ];
     assert_eq!(rows(&world)[..6], expected);
     assert!(!audit(&world).has_weak_path());
@@ -171,9 +174,9 @@ fn the_standard_preset_has_no_weak_way_once_staff_need_a_passcode_for_their_firs
             })),
         );
     });
-    assert_row(&world, "get a passcode at the helpdesk, reset in I Have a Passcode");
+    assert_row(&world, "get a passcode at the helpdesk, reset in I have a passcode");
     let sentences = audit(&world).notes();
-    assert!(sentences[0].ends_with("may open or close ways in: Unlock My Account."), "{sentences:?}");
+    assert!(sentences[0].ends_with("may open or close ways in: Unlock my account."), "{sentences:?}");
 }
 
 #[tokio::test]
@@ -185,7 +188,7 @@ async fn a_change_that_makes_a_policy_weaker_is_named_and_one_that_makes_it_stro
     let ports = world.ports();
     let weaker = warnings(&ports, &standard, &classic).await.join("\n");
     assert!(
-        weaker.contains("gets weaker. For users with a factor, an attacker needs only the answers"),
+        weaker.contains("gets weaker. For users with a strong method, an attacker needs only the answers"),
         "{weaker}"
     );
     let stronger = warnings(&ports, &classic, &standard).await.join("\n");

@@ -85,7 +85,7 @@ async fn an_approval_allows_its_operator_the_named_task_once() {
     assert_eq!(decide(&mut second, "helpdesk", id, "approve").await, StatusCode::OK);
     assert_eq!(reset(&world, &mut second, "bob", "2").await, StatusCode::FORBIDDEN);
     let page = act(&mut operator, "/helpdesk/force-change", &named(&world, "bob", "3"), &[]).await;
-    assert!(page.html.contains("does not allow this task"), "{}", page.html);
+    assert!(page.html.contains("does not allow this action"), "{}", page.html);
     assert_eq!(reset(&world, &mut operator, "bob", "4").await, StatusCode::OK);
     assert_eq!(reset(&world, &mut operator, "bob", "5").await, StatusCode::FORBIDDEN);
 }

@@ -35,7 +35,7 @@ pub(crate) fn take_methods(world: &World, min_methods: u8) {
     });
 }
 
-/// *Forgot My Password* asks for an app.
+/// *Forgot my password* asks for an app.
 pub(crate) fn reset_by_app(world: &World) {
     edit_policy(world, |policy| {
         let forgot =

@@ -236,7 +236,7 @@ async fn failed_initial_activity_prevents_all_tasks() {
         shut_out(&world);
         let (status, text) = match result {
             Ok(_) => (StatusCode::UNPROCESSABLE_ENTITY, "Not &#60;yours&#62;."),
-            Err(_) => (StatusCode::GATEWAY_TIMEOUT, "No task was started."),
+            Err(_) => (StatusCode::GATEWAY_TIMEOUT, "No action was started."),
         };
         world.extensions.answer(move |expected| {
             if expected.phase == at { result.clone() } else { Ok(ScriptOutput::default()) }
@@ -293,9 +293,9 @@ async fn administrators_write_workflows_in_the_policys_form() {
     set(&mut fields, &at("description"), "After a long time away.");
     for (wrong, expected) in [
         ("Force change at next logon\r\nReset password", "after Reset password"),
-        ("Reset password\r\nreset password", "stands there twice"),
-        ("Reset the password", "is not one of these tasks"),
-        ("", "name at least one task"),
+        ("Reset password\r\nreset password", "is listed twice"),
+        ("Reset the password", "is not one of these actions"),
+        ("", "name at least one action"),
     ] {
         set(&mut fields, &at("tasks"), wrong);
         let page = send(&mut browser, &path, &fields).await;

@@ -133,5 +133,5 @@ async fn my_methods_leads_to_the_passcode_after_the_last_factor() {
     assert_contains(&page, "href=\"/self-service/start/use-passcode\"");
     let page = browser.post(STEP, &[]).await;
     assert!(!page.html.contains("Add a"), "{}", page.html);
-    assert_contains(&page, "I Have a Passcode");
+    assert_contains(&page, "I have a passcode");
 }

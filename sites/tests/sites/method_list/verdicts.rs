@@ -79,6 +79,22 @@ async fn both_sites_give_the_verdict_that_a_reset_then_bears_out() {
 }
 
 #[tokio::test]
+async fn a_verification_is_one_event_that_names_its_method() {
+    let world = world(PolicyPreset::Standard);
+    let key = add_app(&world, &mut alice(&world).await, 0).await;
+    let mut helpdesk = hilda(&world).await;
+    let unnamed = |page: &Page| page.html.matches("gave a correct answer").count();
+    let before = unnamed(&find(&mut helpdesk, "alice").await);
+
+    let mut browser = Browser::new(world.node("n1"));
+    start(&mut browser, "forgot-password", "alice").await;
+    by(&mut browser, APP, &[("code", &code(&world, &key, 1))]).await;
+    let page = find(&mut helpdesk, "alice").await;
+    assert!(page.html.contains("Identity verified (Authenticator app)"), "{}", page.html);
+    assert_eq!(unnamed(&page), before);
+}
+
+#[tokio::test]
 async fn the_page_follows_the_call() {
     let world = world(PolicyPreset::Standard);
     add_app(&world, &mut alice(&world).await, 0).await;
@@ -127,7 +143,7 @@ async fn the_actions_offer_the_suggested_task_or_explain_its_refusal() {
     let world = world(PolicyPreset::Standard);
     let mut helpdesk = hilda(&world).await;
     let page = find(&mut helpdesk, "alice").await;
-    assert!(verdict(&page).contains("no method is registered yet"), "{}", verdict(&page));
+    assert!(verdict(&page).contains("Not registered for self-service"), "{}", verdict(&page));
     assert!(actions(&page).contains("Assign a passcode:</strong> Verify the caller first."));
 
     world.directory.edit("alice", |user| user.record.status.locked = true);

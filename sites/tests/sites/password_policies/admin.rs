@@ -69,7 +69,7 @@ async fn an_administrator_adds_a_list_and_a_policy_before_the_others_and_reads_e
     assert!(location(&send(&mut browser, action, &fields).await).starts_with("/admin/passwords?saved"));
     let names: Vec<_> = stored(&world).policies.into_iter().map(|policy| policy.name).collect();
     assert_eq!(names, ["Pilots", "Policy 1"]);
-    assert!(super::change(&world, "alice", "My-w0rd21999-x").await.html.contains("without a common word"));
+    assert!(super::change(&world, "alice", "My-w0rd21999-x").await.html.contains("without a blocked word"));
 
     let page = browser.get("/admin/passwords").await;
     for expected in [

@@ -20,7 +20,7 @@ async fn an_administrator_goes_through_a_challenge_and_costs_the_user_no_attempt
     let (world, played) = world("radius");
     let mut browser = administrator(&world).await;
     assert_contains(&open(&mut browser, "radius", "nobody").await, "No user has this name");
-    assert_contains(&open(&mut browser, "app", "alice").await, "Choose one of the factors.");
+    assert_contains(&open(&mut browser, "app", "alice").await, "Choose one of the methods.");
     played.script().silent = vec![FIRST, SECOND];
     let page = open(&mut browser, "radius", "alice").await;
     let page = go_on(&mut browser, &page, ("passcode", "pin")).await;

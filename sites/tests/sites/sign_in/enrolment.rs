@@ -66,7 +66,7 @@ async fn staff_who_lost_their_factor_register_a_passkey_with_a_passcode() {
     demand(&world, StaffRole::Full);
     configure(&world, |factors| factors.staff.second_factors.push(Factor::Passkey));
     let (mut browser, page) = open_factor_prompt(&world).await;
-    assert!(page.html.contains("Register a new factor"));
+    assert!(page.html.contains("Register a new method"));
     let typed = passcode(&world, "root").await;
     for fields in [("enrol", "on"), ("passcode", &typed), ("other-factor", "passkey")] {
         browser.get(FACTOR).await;

@@ -255,3 +255,18 @@ fn a_visitor_gets_what_was_chosen_then_what_the_browser_likes_then_the_realms_la
     assert_eq!(choose(Some("ar"), Some("de"), Some("de")), is("ar", "ar"));
     assert_eq!(choose(Some("xx"), Some("de"), None), is("de", "de"));
 }
+
+#[test]
+fn a_workflow_has_the_name_of_its_tile_under_its_former_name_too() {
+    for tag in ["en", "de", "ar"] {
+        let texts = texts(tag);
+        for (tile, former, current) in [
+            ("home-reset", "Forgot My Password", "Forgot my password"),
+            ("home-change", "Manage My Passwords", "Change my password"),
+            ("home-methods", "Register", "Set up password recovery"),
+        ] {
+            assert_eq!(texts.translate_default(former), texts.text(tile), "{tag}");
+            assert_eq!(texts.translate_default(current), texts.text(tile), "{tag}");
+        }
+    }
+}

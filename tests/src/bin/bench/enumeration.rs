@@ -1,4 +1,4 @@
-//! Records what an anonymous visitor sees of *Forgot My Password*, or of the page for callers, for several kinds of names. Every name gets the same
+//! Records what an anonymous visitor sees of *Forgot my password*, or of the page for callers, for several kinds of names. Every name gets the same
 //! requests with wrong answers, in random order. Each exchange is printed as a JSON line for `ops/bench/told_apart.py`.
 
 use crate::Failure;

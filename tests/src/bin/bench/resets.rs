@@ -1,4 +1,4 @@
-//! Measures complete resets through *Forgot My Password* with the right answers. They alternate with raw LDAPS resets
+//! Measures complete resets through *Forgot my password* with the right answers. They alternate with raw LDAPS resets
 //! of the same users by the same service account.
 
 use crate::crowd::{dn, name};

@@ -85,7 +85,7 @@ fn missing_secret_hints(imported: &RealmConfig, current: &RealmConfig) -> Vec<St
     let systems = imported.general.passwords.connected_systems.iter()
 .filter(|system| system.scim().is_some_and(|scim| scim.stored_token(stored).is_none()))
 .map(|system| {
-format!("connected system {} does not work until you enter its token, with passquorum connected-system set --token-file or under Passwords on the Admin site", system.name)
+format!("connected system {} does not work until you enter its token, with passquorum connected-system set --token-file or under Connected systems on the Admin site", system.name)
 });
     logins.chain(webhooks).chain(services).chain(systems).collect()
 }

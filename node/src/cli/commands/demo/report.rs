@@ -92,7 +92,7 @@ impl DemoReport {
         }
         line(format!("\nOperators' API token: {}", self.api_token));
         line(format!("Realm CA: {}", self.authority.display()));
-        line("\nTo try:\n  - Choose \"Reset my password\" as alice, with the answers above.".to_owned());
+        line("\nTo try:\n  - Choose \"Forgot my password\" as alice, with the answers above.".to_owned());
         line("  - Register as bob, then forget bob's password too.".to_owned());
         if let (Some(first), Some(second)) = (self.nodes.first(), self.nodes.get(1)) {
             line(

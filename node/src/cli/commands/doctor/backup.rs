@@ -97,7 +97,10 @@ fn evaluate_age(last: LastBackup, now: Timestamp) -> DoctorCheck {
         LastBackup::Never => finding(CheckVerdict::Warning, "This realm has no backup.".to_owned()),
         LastBackup::NotSince(since) => finding(
             if now.since(since) > MAX_MANUAL_AGE { CheckVerdict::Warning } else { CheckVerdict::Unknown },
-            format!("No backup began since {}, and the audit reaches no further back.", utc::format(since)),
+            format!(
+                "No backup began since {}, and the audit log reaches no further back.",
+                utc::format(since)
+            ),
         ),
     }
 }

@@ -82,7 +82,7 @@ impl CheckVerdict {
             Self::Note => "NOTE",
             Self::Unknown => "UNKNOWN",
             Self::Warning => "WARNING",
-            Self::Wrong => "WRONG",
+            Self::Wrong => "ERROR",
         }
     }
 }

@@ -115,7 +115,7 @@ async fn record_audit(client: &LocalClient, event: &Value, journal: &mut DrillJo
     match client.send(Method::POST, "/api/v1/drills", &[], body).await {
         Ok(_) => true,
         Err(error) => {
-            journal.add_remark(format!("not in the audit: {}", first_line(&error)));
+            journal.add_remark(format!("not in the audit log: {}", first_line(&error)));
             false
         }
     }

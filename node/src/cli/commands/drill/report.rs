@@ -124,7 +124,7 @@ impl DrillReport {
             self.results.drill.as_str(),
             self.results.nodes
         ));
-        self.results.violations.iter().for_each(|violation| line(format!("  WRONG: {violation}")));
+        self.results.violations.iter().for_each(|violation| line(format!("  ERROR: {violation}")));
         line(format!("  no write was acknowledged for {} ms (RTO)", self.rto.as_millis()));
         line(format!("  {} acknowledged writes are lost (RPO)", self.results.lost));
         line(format!("  {} requests, {} of them failed", self.results.outcomes.len(), self.failed));
@@ -215,7 +215,7 @@ mod tests {
         let report = report(Instant::now(), &["a request failed"]);
         let bad: serde_json::Value = serde_json::from_str(&report.to_json()).unwrap();
         assert_eq!((&bad["ok"], &bad["faults"][0]), (&json!(false), &json!("a request failed")));
-        assert!(report.to_text().contains("FAILED\n  WRONG: a request failed"), "{}", report.to_text());
+        assert!(report.to_text().contains("FAILED\n  ERROR: a request failed"), "{}", report.to_text());
     }
 
     #[test]

@@ -28,7 +28,7 @@ pub(in crate::cli::commands) async fn run(command: MethodsCommand) -> Result<(),
             post_and_print_credentials(&output, "/api/v1/methods/remove", &body, "removed").await?;
             if !output.json {
                 eprint_line(
-                    "A user who has lost their last factor needs a passcode: passquorum methods passcode USER",
+                    "A user who has lost their last strong method needs a passcode: passquorum methods passcode USER",
                 );
             }
             Ok(())
@@ -65,7 +65,7 @@ async fn assign_passcode(PasscodeArgs { output, user, hours }: &PasscodeArgs) ->
         eprint_line("warning: the account is disabled; the user cannot log on until it is enabled");
     }
     eprint_line(&format!(
-        "{} can use this once within {hours} h, under I Have a Passcode:",
+        "{} can use this once within {hours} h, under I have a passcode:",
         escape_controls(&user)
     ));
     print_line(&escape_controls(&passcode))

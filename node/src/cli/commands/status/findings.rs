@@ -73,7 +73,7 @@ fn read_node_id(data: &DataDir) -> Option<NodeId> {
 
 pub(super) fn severity_label(severity: Severity) -> &'static str {
     match severity {
-        Severity::Bad => "WRONG",
+        Severity::Bad => "ERROR",
         Severity::Warning => "WARNING",
         Severity::Note => "NOTE",
     }

@@ -22,7 +22,7 @@ pub struct ParseColourError;
 /// A colour has too little contrast with a background.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
 #[error(
-    "{colour} has a contrast of {ratio} to 1 with the ground {ground}, and text needs {needed} to 1; take a {way} one",
+    "{colour} has a contrast of {ratio} to 1 with the background {ground}, and text needs {needed} to 1; take a {way} one",
     needed = MIN_CONTRAST, way = if *.too_light { "darker" } else { "lighter" }
 )]
 pub struct LowContrastError {

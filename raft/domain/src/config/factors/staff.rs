@@ -92,7 +92,7 @@ impl From<&AdminRole> for StaffRole {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
 #[serde(rename_all = "kebab-case")]
 pub enum StaffConfigError {
-    #[error("name at least one factor for the roles that need a second one")]
+    #[error("name at least one strong method for the roles that need a second one")]
     NoSecondFactor,
     #[error("staff would have no way to sign in; name an issuer or a Kerberos domain, or allow passkeys")]
     NoOtherWay,

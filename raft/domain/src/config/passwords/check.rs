@@ -30,7 +30,7 @@ pub enum PasswordConfigError {
     },
     #[error("there is no word list {0}; add it first")]
     UnknownList(String),
-    #[error("use 1 to 50 small letters, digits and hyphens as the name of a list")]
+    #[error("use 1 to 50 lowercase letters, digits and hyphens as the name of a list")]
     ListName,
     #[error(
         "each word needs 3 to 50 characters, and \"{0}\" does not have that or contains a control character; remove it"
@@ -49,10 +49,10 @@ pub enum PasswordConfigError {
     NoLayout,
     #[error("a policy has one rule on age; put both together")]
     RepeatedAge,
-    #[error("use fewer days than the greatest age")]
+    #[error("use fewer days than the maximum age")]
     #[serde(rename = "least-age")]
     MinAge,
-    #[error("set the greatest age first, and give longer passwords more days than that")]
+    #[error("set the maximum age first, and give longer passwords more days than that")]
     LongerAge,
     #[error("the embedded directory has no domain controllers")]
     NoControllers,

@@ -53,9 +53,9 @@ pub struct TaskOrder(Vec<HelpdeskTask>);
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 pub enum TaskOrderError {
     /// No task.
-    #[error("name at least one task")]
+    #[error("name at least one action")]
     Empty,
-    #[error("{0} stands there twice")]
+    #[error("{0} is listed twice")]
     Duplicate(HelpdeskTask),
     /// A task before another one that has to come first.
     #[error("put {later} after {first}: {reason}")]
@@ -66,13 +66,13 @@ pub enum TaskOrderError {
         first: HelpdeskTask,
         reason: &'static str,
     },
-    #[error("{0} cannot be part of a workflow; allow it as a single task")]
+    #[error("{0} cannot be part of a workflow; allow it as a single action")]
     StandaloneOnly(HelpdeskTask),
 }
 
 /// Ordering constraints: the earlier task, the later task, and the reason.
 const ORDER_CONSTRAINTS: [(HelpdeskTask, HelpdeskTask, &str); 3] = [
-    (HelpdeskTask::ResetPassword, HelpdeskTask::ForceChange, "a new password takes the mark off again"),
+    (HelpdeskTask::ResetPassword, HelpdeskTask::ForceChange, "a new password cancels the forced change"),
     (
         HelpdeskTask::ResetPassword,
         HelpdeskTask::EnableAccount,

@@ -64,7 +64,7 @@ pub enum Activity {
     RegisterPolicyMethods(RegisterPolicyMethods),
 }
 
-/// Settings of *Edit Q&A profile*.
+/// Settings of *Edit security questions*.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct EditProfile {

@@ -12,7 +12,7 @@ use std::collections::{BTreeSet, HashSet};
 #[serde(deny_unknown_fields)]
 pub struct PasswordAuthentication {}
 
-/// Settings of *Authenticate with Q&A profile*.
+/// Settings of *Authenticate with security questions*.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct QuestionAuthentication {

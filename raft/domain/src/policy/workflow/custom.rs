@@ -23,7 +23,7 @@ pub struct Identifier(String);
 
 /// The text is not a valid [`Identifier`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
-#[error("use a small letter, then up to 31 small letters, digits and underscores")]
+#[error("use a lowercase letter, then up to 31 lowercase letters, digits and underscores")]
 pub struct ParseIdentifierError;
 
 impl Identifier {

@@ -2,7 +2,32 @@
 
 use super::*;
 
+/// Built-in texts as releases up to 0.2.0 stored them, each with its current wording.
+const FORMER_TEXTS: [(&str, &str); 8] = [
+    ("Forgot My Password", "Forgot my password"),
+    ("Unlock My Account", "Unlock my account"),
+    ("Manage My Passwords", "Change my password"),
+    ("Register", "Set up password recovery"),
+    ("Manage My Profile", "Manage my profile"),
+    ("I Have a Passcode", "I have a passcode"),
+    ("My Notifications", "My notifications"),
+    ("Choose what you are told of by mail.", "Choose your email notifications."),
+];
+
 impl Workflow {
+    /// The current wording of a built-in name or description. Any other text stays as it is.
+    pub fn current_wording(text: &str) -> &str {
+        FORMER_TEXTS.iter().find(|(former, _)| *former == text).map_or(text, |&(_, current)| current)
+    }
+
+    /// Whether it has this name in any letter case, or had it as a built-in workflow of an earlier release.
+    pub fn has_name(&self, name: &str) -> bool {
+        self.name.eq_ignore_ascii_case(name)
+            || FORMER_TEXTS
+                .iter()
+                .any(|(former, current)| former.eq_ignore_ascii_case(name) && self.name == *current)
+    }
+
     /// The default workflows, with ids from `new_id`.
     pub fn defaults(mut new_id: impl FnMut() -> WorkflowId) -> Vec<Self> {
         let password = || Activity::AuthenticateWithPassword(PasswordAuthentication {});
@@ -27,7 +52,7 @@ impl Workflow {
         vec![
             workflow(
                 WorkflowKind::ForgotPassword,
-                "Forgot My Password",
+                "Forgot my password",
                 "Answer your security questions and choose a new password.",
                 vec![
                     questions(),
@@ -41,38 +66,38 @@ impl Workflow {
             ),
             workflow(
                 WorkflowKind::UnlockAccount,
-                "Unlock My Account",
+                "Unlock my account",
                 "Answer your security questions and unlock your account. Your password stays.",
                 vec![questions(), Activity::UnlockAccount(UnlockAccount::default())],
             ),
             workflow(
                 WorkflowKind::ManagePasswords,
-                "Manage My Passwords",
+                "Change my password",
                 "Change a password that you still know.",
                 vec![password(), Activity::ChangePassword(ChangePassword::default())],
             ),
             workflow(
                 WorkflowKind::Register,
-                "Register",
+                "Set up password recovery",
                 "Choose security questions, so that you can help yourself later.",
                 vec![password(), edit()],
             ),
             workflow(
                 WorkflowKind::ManageProfile,
-                "Manage My Profile",
+                "Manage my profile",
                 "Change your security questions and answers.",
                 vec![password(), edit()],
             ),
             workflow(
                 WorkflowKind::UsePasscode,
-                "I Have a Passcode",
+                "I have a passcode",
                 "Use the passcode that the helpdesk gave you, and choose new security questions.",
                 vec![Activity::AuthenticateWithPasscode(PasscodeAuthentication {}), edit()],
             ),
             workflow(
                 WorkflowKind::Notifications,
-                "My Notifications",
-                "Choose what you are told of by mail.",
+                "My notifications",
+                "Choose your email notifications.",
                 vec![
                     password(),
                     Activity::SubscribeToNotifications(SubscribeToNotifications::with_defaults()),

@@ -158,7 +158,7 @@ impl<'c> PolicyTransition<'c> {
             Some(group) => format!("members of {}", group.group),
             None => "users".to_owned(),
         };
-        let factor = if has_factor { "with a factor" } else { "without a factor" };
+        let factor = if has_factor { "with a strong method" } else { "without a strong method" };
         format!("{subject} gets weaker. For {users} {factor}, an attacker needs only {}.", path.describe())
     }
 }

@@ -50,7 +50,7 @@ pub async fn needs_passcode(ports: &Ports, config: &RealmConfig, name: &LoginNam
         .any(|factor| matches!(factor, Factor::App | Factor::Passkey))
     {
         return Err(AppError::bad_input(
-            "This administrator could register no factor at the sign-in. Add app to second_factors.",
+            "This administrator could register no strong method at the sign-in. Add app to second_factors.",
         ));
     }
     Ok(true)

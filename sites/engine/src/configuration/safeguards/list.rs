@@ -20,7 +20,7 @@ pub(super) const BY_LOCATION: [&str; 3] = ["register-inside", "password-tasks-in
 pub(super) const SAFEGUARDS: [Safeguard; 18] = [
     Safeguard {
         name: NO_QUESTIONS,
-        title: "Factors instead of security questions",
+        title: "Strong methods instead of security questions",
         effect: "Users register an app, recovery codes or a passkey. Where answers alone reset a password, they do so for 30 more days.",
         prerequisites: &[],
         edit: SafeguardEdit::EachPolicy(replace_questions),
@@ -71,7 +71,7 @@ pub(super) const SAFEGUARDS: [Safeguard; 18] = [
     },
     Safeguard {
         name: "password-tasks-inside",
-        title: "Tasks by password only inside",
+        title: "Workflows by password only inside",
         effect: "From outside, users can neither change a password that they know nor turn emails off.",
         prerequisites: &[],
         edit: SafeguardEdit::EachPolicy(|policy, _| {
@@ -112,7 +112,7 @@ pub(super) const SAFEGUARDS: [Safeguard; 18] = [
     },
     Safeguard {
         name: "require-notice",
-        title: "No reset without a notice",
+        title: "No reset without a notification",
         effect: "Users get an email about each reset. Those without an address in the directory get no reset, from the helpdesk either.",
         prerequisites: &[Prerequisite::MailServer],
         edit: SafeguardEdit::EachPolicy(|policy, _| {
@@ -122,7 +122,7 @@ pub(super) const SAFEGUARDS: [Safeguard; 18] = [
     },
     Safeguard {
         name: "objection-link",
-        title: "A link “This was not me” in notices",
+        title: "A link “This was not me” in notifications",
         effect: "With it users lock their self-service and alert the administrators. Operators can remove methods, including suspect ones.",
         prerequisites: &[Prerequisite::MailServer, Prerequisite::AlertAddress],
         edit: SafeguardEdit::EachPolicy(|policy, _| {
@@ -143,7 +143,7 @@ pub(super) const SAFEGUARDS: [Safeguard; 18] = [
     Safeguard {
         name: SEND_PASSCODES,
         title: "Helpdesk passcodes by email",
-        effect: "Operators do not see a passcode. It goes to an address that the password alone cannot change once the user has a factor, and users without one get none.",
+        effect: "Operators do not see a passcode. It goes to an address that the password alone cannot change once the user has a strong method, and users without one get none.",
         prerequisites: &[Prerequisite::MailServer],
         edit: SafeguardEdit::EachPolicy(|policy, _| policy.safeguards.send_passcodes = true),
     },
@@ -160,7 +160,7 @@ pub(super) const SAFEGUARDS: [Safeguard; 18] = [
     Safeguard {
         name: "staff-second-factor",
         title: "A second factor for all staff",
-        effect: "Sessions without a factor end, yours too. Staff who have none need an administrator's passcode to register one.",
+        effect: "Sessions without a second factor end, yours too. Staff who have none need an administrator's passcode to register one.",
         prerequisites: &[Prerequisite::AdministratorAccess],
         edit: SafeguardEdit::Realm(|general| require_second_factor(&mut general.factors)),
     },

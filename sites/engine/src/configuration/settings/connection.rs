@@ -56,7 +56,7 @@ pub const SEARCH_BASE: Setting =
 pub const PUSH_SITES: &[Setting] = &[setting(
     "push_sites",
     "AD sites to push to",
-    "Active Directory only. The service sends each change of a user to every controller in these sites at once, without waiting for replication. The access account needs a right for this (passquorum directory check).",
+    "Active Directory only. The realm sends each change of a user to every controller in these sites at once, without waiting for replication. The access account needs a right for this (passquorum directory check).",
     SettingInput::Lines,
 )];
 

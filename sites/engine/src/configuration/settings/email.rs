@@ -53,7 +53,7 @@ pub const SERVER_SETTINGS: &[Setting] = &[
     setting(
         "security",
         "Protection",
-        "With STARTTLS the service sends nothing to a server that does not support it. Without protection, anyone on the network path can read and change emails.",
+        "With STARTTLS the realm sends nothing to a server that does not support it. Without protection, anyone on the network path can read and change emails.",
         SettingInput::Choice(&[option("starttls", "STARTTLS"), option("tls", "TLS"), option("none", "None")]),
     ),
     TRUSTED_CAS,
@@ -140,7 +140,7 @@ pub const SIGNING_SECRET: Setting = setting(
 );
 
 const FORMAT_OPTIONS: &[SettingOption] = &[
-    option("native", "Native: as the audit stores them"),
+    option("native", "Native: as the audit log stores them"),
     option("flat", "Flat JSON"),
     option("ocsf-1.8", "OCSF 1.8"),
     option("cef", "CEF"),

@@ -42,7 +42,7 @@ pub const RADIUS_SETTINGS: &[Setting] = &[
     ),
     setting(
         "fixed_passcode",
-        "Text that is sent instead of a passcode",
+        "Text that is sent instead of a token code",
         "For servers that only send a push notification, such as push for Duo. Users then press a button and type nothing.",
         SettingInput::OptionalLine,
     ),
@@ -228,12 +228,7 @@ pub const ISSUER_SETTINGS: &[Setting] = &[
         "Its URL, exactly as it appears in its tokens. Discovery starts there.",
         SettingInput::Line,
     ),
-    setting(
-        "client",
-        "Client ID",
-        "The ID under which you registered this service there.",
-        SettingInput::Line,
-    ),
+    setting("client", "Client ID", "The ID under which you registered this realm there.", SettingInput::Line),
     CLIENT_SECRET,
     setting("scopes", "Scopes", "In addition to openid, such as email.", SettingInput::Lines),
     setting(
@@ -277,7 +272,7 @@ pub const ASSURANCE_SETTINGS: &[Setting] = &[
     setting(
         "sign_in_only",
         "Use it only for staff sign-in",
-        "It then does not count as a factor, for users or for staff.",
+        "It then does not count as a strong method, for users or for staff.",
         SettingInput::Checkbox,
     ),
 ];
@@ -353,8 +348,8 @@ pub const SECOND_FACTORS: Setting = setting(
 
 pub const FIRST_FACTOR: Setting = setting(
     "first_factor_needs_passcode",
-    "The first factor of these roles needs a passcode",
-    "Otherwise a stolen password is enough to register one on the Self-Service site. It has no effect alone: also choose the roles that need a second factor, and that factor.",
+    "The first method of these roles needs a passcode",
+    "Otherwise a stolen password is enough to register one on the Self-Service site. It has no effect alone: also choose the roles that need a second factor, and their methods.",
     SettingInput::Checkbox,
 );
 
@@ -390,14 +385,14 @@ pub const STAFF_LIMITS: &[Setting] = &[
 pub const REQUIREMENT_SETTINGS: &[Setting] = &[
     setting(
         "methods",
-        "Methods to pass",
+        "Methods required",
         "How many different methods a user has to pass.",
         SettingInput::Number,
     ),
     setting(
         "strong",
-        "Of which factors",
-        "Questions, the password and a code by email are not factors.",
+        "Strong methods required",
+        "Questions, the password and a code by email are not strong methods.",
         SettingInput::Number,
     ),
     setting(
@@ -416,8 +411,8 @@ pub const REQUIREMENT_SETTINGS: &[Setting] = &[
 
 pub const QUESTIONS_FADE: Setting = setting(
     "questions_fade",
-    "Questions count only for users without a factor",
-    "A user who has or had a factor cannot pass with questions any more.",
+    "Questions count only for users without a strong method",
+    "A user who has or had a strong method cannot pass with questions any more.",
     SettingInput::Checkbox,
 );
 

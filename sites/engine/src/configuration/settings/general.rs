@@ -165,7 +165,7 @@ pub const IDENTIFIER_SETTINGS: &[Setting] = &[
 pub const SEARCH_ENABLED: Setting = setting(
     "search",
     "Let users search for themselves by name or email address",
-    "Anyone who opens the Self-Service site can then find out who works here and their user names. A CAPTCHA comes before each search, and each search counts as a started task. A search shows only users whom a policy serves.",
+    "Anyone who opens the Self-Service site can then find out who works here and their user names. A CAPTCHA comes before each search, and each search counts as a started workflow. A search shows only users whom a policy serves.",
     SettingInput::Custom,
 );
 

@@ -179,7 +179,7 @@ pub const REQUIRED_CHARS_RULE: &[Setting] = &[
 pub const DISALLOWED_CHARS_RULE: &[Setting] = &[
     setting("capitals", "Refuse uppercase letters", "", SettingInput::Checkbox),
     setting("small", "Refuse lowercase letters", "", SettingInput::Checkbox),
-    setting("digits", "Refuse digits", "", SettingInput::Checkbox),
+    setting("digits", "Refuse numbers", "", SettingInput::Checkbox),
     setting("others", "Refuse symbols", "", SettingInput::Checkbox),
     setting("spaces", "Refuse spaces", "", SettingInput::Checkbox),
     setting(

@@ -22,7 +22,7 @@ pub const OFFERED_METHODS: Setting = setting(
 pub const QUESTIONS_UNTIL: Setting = setting(
     "questions_until",
     "If questions are no longer offered, they still work until",
-    "A date such as 2027-03-31, in UTC. Until its end a user who never had a factor may use them, and must register a method in the same task. After it they need a passcode. Without a date they need one at once.",
+    "A date such as 2027-03-31, in UTC. Until its end a user who never had a strong method may use them, and must register a method in the same workflow. After it they need a passcode. Without a date they need one at once.",
     SettingInput::OptionalLine,
 );
 
@@ -60,13 +60,13 @@ pub const LOCATION_SETTINGS: &[Setting] = &[
     setting(
         "registration_inside_only",
         "The password registers a first method only inside",
-        "Outside, a user who never had a factor needs a passcode.",
+        "Outside, a user who never had a strong method needs a passcode.",
         SettingInput::Checkbox,
     ),
     setting(
         "registration_until",
         "The password registers a first method until",
-        "A date such as 2027-03-31, in UTC. After it a user who never had a factor needs a passcode or a link for a first password.",
+        "A date such as 2027-03-31, in UTC. After it a user who never had a strong method needs a passcode or a link for a first password.",
         SettingInput::OptionalLine,
     ),
     setting(
@@ -77,7 +77,7 @@ pub const LOCATION_SETTINGS: &[Setting] = &[
     ),
     setting(
         "inside_only_tasks",
-        "Tasks that are closed outside",
+        "Workflows that are closed outside",
         "",
         SettingInput::MultiChoice(&[
             option("forgot-password", "Only inside: reset a password"),
@@ -111,7 +111,7 @@ pub const IMPOSTOR_SETTINGS: &[Setting] = &[
     setting(
         "send_passcodes",
         "Email helpdesk passcodes instead of showing them",
-        "The passcode goes to an address that the password alone cannot change once the user has a factor. A user without such an address gets no passcode.",
+        "The passcode goes to an address that the password alone cannot change once the user has a strong method. A user without such an address gets no passcode.",
         SettingInput::Checkbox,
     ),
     setting(
@@ -122,7 +122,7 @@ pub const IMPOSTOR_SETTINGS: &[Setting] = &[
     ),
     setting(
         "objection_link",
-        "Notices have the link “This was not me”",
+        "Notifications have the link “This was not me”",
         "With it the user locks their self-service for a day and alerts the administrators.",
         SettingInput::Checkbox,
     ),
@@ -145,7 +145,7 @@ pub const FIRST_PASSWORD: &[Setting] = &[
     setting(
         "enabled",
         "New employees can get a link for their first password",
-        "A token with the scope first-password sends it, or an operator if the Helpdesk tab allows that task.",
+        "A token with the scope first-password sends it, or an operator if the Helpdesk tab allows that action.",
         SettingInput::Checkbox,
     ),
     setting(
@@ -158,7 +158,7 @@ pub const FIRST_PASSWORD: &[Setting] = &[
     setting(
         "provider",
         "Provider for links to phones",
-        "The name of a provider of text messages on the Factors page. Without it links go by email only.",
+        "The name of a provider of text messages on the Strong methods page. Without it links go by email only.",
         SettingInput::OptionalLine,
     ),
     setting(
@@ -210,7 +210,7 @@ pub const QUESTION_SETTINGS: &[Setting] = &[
     setting(
         "keep_mandatory_answers",
         "Store the answers to mandatory questions for the helpdesk",
-        "Operators can then see these answers, or ask the caller for single characters. If a task asks for nothing but these answers, an operator who has seen them could reset the password. Helpdesk questions are safer. Users are informed and must register again. If you turn this off later, they must register again wherever a task asks for nothing else.",
+        "Operators can then see these answers, or ask the caller for single characters. If a workflow asks for nothing but these answers, an operator who has seen them could reset the password. Helpdesk questions are safer. Users are informed and must register again. If you turn this off later, they must register again wherever a workflow asks for nothing else.",
         SettingInput::Checkbox,
     ),
 ];

@@ -37,7 +37,7 @@ pub const EMAILED_REPORTS: &[Setting] = &[
 
 pub const ALLOWANCE_SETTINGS: &[Setting] = &[setting(
     "allowance",
-    "Allowance of managed users",
+    "User limit",
     "The number of users that your licence or budget covers. With more, administrators see a warning after each sign-in. Nothing is blocked.",
     SettingInput::OptionalNumber,
 )];

@@ -97,7 +97,7 @@ async fn plan_import(
         }
     };
     let Some((policy, matched)) = users::find_serving_policy(config, &matches).await? else {
-        return failed(ErrorCode::NotFound, "no management policy serves this user".to_owned());
+        return failed(ErrorCode::NotFound, "no policy serves this user".to_owned());
     };
     let user = matched.record.user.clone();
     let directory = Arc::clone(&matched.directory);

@@ -69,10 +69,10 @@ impl Default for TextBounds {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
 pub enum ControlConfigError {
     /// The bounds are reversed or out of range.
-    #[error("takes 1 to {} characters, and no more at least than at most", TextBounds::MAX_LENGTH)]
+    #[error("takes 1 to {} characters, and the minimum may not exceed the maximum", TextBounds::MAX_LENGTH)]
     Length,
     /// The options are too few, too many, repeated or malformed.
-    #[error("needs 2 to 50 different things to choose from, each of 1 to 100 characters")]
+    #[error("needs 2 to 50 different options, each of 1 to 100 characters")]
     Options,
 }
 
