@@ -4,7 +4,6 @@ pub(super) mod enforcement_form;
 pub(super) mod helpdesk_form;
 pub(super) mod helpdesk_workflows;
 pub mod methods_form;
-pub mod password_form;
 pub mod policy_form;
 pub(super) mod policy_list;
 pub(super) mod questions;

@@ -1,5 +1,4 @@
-//! Builds and reads the sections for the rules of a password policy: one for each rule that it has, and a folded one for
-//! each kind of rule that it could get.
+//! The editor of password rules: a section for each rule that a policy has, and a folded one for each kind that it could get.
 
 use super::split_index;
 use crate::admin::form::fields::FormReader;
@@ -7,8 +6,10 @@ use crate::admin::form::inputs::{EditInput, FormSection, InputControl};
 use crate::admin::form::translations::TranslationLanguages;
 use crate::admin::form::word_list;
 use crate::admin::form::{setting_inputs, translations};
-use crate::admin::policy::password_form::{DEFAULT_COMPLEXITY, DEFAULT_LENGTH};
 use passquorum_domain::policy::password_policy::PolicyRule;
+use passquorum_domain::policy::password_rules::{
+    ComplexityRule, LegacyDictionaryRule, LegacyPropertiesRule, LengthRule, PasswordRule, UserProperty,
+};
 use passquorum_rules::context::AttributeName;
 use passquorum_rules::rule::{
     AgeByLength, AgeRule, BreachedRule, CommonRule, DictionaryRule, DisallowedRule, HistoryRule,
@@ -16,7 +17,26 @@ use passquorum_rules::rule::{
     SimilarityRule, SymmetryRule,
 };
 use passquorum_sites_engine::configuration::settings::{Setting, password as settings, to_json_fields};
+use serde::Serialize;
+use serde::de::DeserializeOwned;
 use serde_json::{Map, Value};
+use std::collections::BTreeSet;
+
+pub(crate) const DEFAULT_LENGTH: LengthRule = LengthRule { min: 12, max: 128 };
+pub(crate) const DEFAULT_COMPLEXITY: ComplexityRule = ComplexityRule { min_kinds: 3, forbid_names: true };
+
+/// A rule in one of its two stored formats. That of a management policy has fewer kinds and settings.
+pub trait EditableRule: Clone {
+    /// None if the format lacks this kind of rule.
+    fn from_default(rule: Rule) -> Option<Self>;
+
+    fn to_rule(&self) -> Rule;
+
+    fn inputs(&self, prefix: &str, languages: &TranslationLanguages) -> Vec<EditInput>;
+
+    #[must_use]
+    fn read(&self, fields: &mut FormReader, prefix: &str) -> Self;
+}
 
 /// The values with which each kind of rule begins.
 pub fn default_rules() -> [Rule; 15] {
@@ -73,33 +93,40 @@ fn title_and_settings(rule: &Rule) -> (&'static str, &'static [Setting]) {
 }
 
 /// The place of one rule in the form.
-struct RuleSlot {
+struct RuleSlot<R> {
     /// The prefix of its inputs: the rule's name, with a number from the second of a kind on.
     prefix: String,
-    rule: PolicyRule,
+    rule: R,
     is_used: bool,
 }
 
-fn rule_slots(rules: &[PolicyRule]) -> Vec<RuleSlot> {
-    let has_kind = |kind: &Rule| rules.iter().any(|entry| entry.rule.name() == kind.name());
+fn rule_slots<R: EditableRule>(rules: &[R]) -> Vec<RuleSlot<R>> {
+    let used_names: Vec<_> = rules.iter().map(|rule| rule.to_rule().name()).collect();
     // Short words usually count only as whole passwords and the company's anywhere, which takes two rules.
-    let unused =
-        default_rules().into_iter().filter(|kind| matches!(kind, Rule::Dictionary(_)) || !has_kind(kind));
-    let all = rules.iter().cloned().map(|rule| (rule, true)).chain(unused.map(|rule| (rule.into(), false)));
-    let mut slots: Vec<RuleSlot> = Vec::new();
-    for (rule, is_used) in all {
-        let name = rule.rule.name();
-        let prefix = match slots.iter().filter(|slot| slot.rule.rule.name() == name).count() {
-            0 => name.to_owned(),
-            count => format!("{name}-{}", count + 1),
+    let unused = default_rules()
+        .into_iter()
+        .filter(|kind| matches!(kind, Rule::Dictionary(_)) || !used_names.contains(&kind.name()))
+        .filter_map(R::from_default);
+    let mut names = Vec::new();
+    let mut slots = Vec::new();
+    for (index, rule) in rules.iter().cloned().chain(unused).enumerate() {
+        let name = rule.to_rule().name();
+        names.push(name);
+        let prefix = match names.iter().filter(|other| **other == name).count() {
+            1 => name.to_owned(),
+            count => format!("{name}-{count}"),
         };
-        slots.push(RuleSlot { prefix, rule, is_used });
+        slots.push(RuleSlot { prefix, rule, is_used: index < rules.len() });
     }
     slots
 }
 
+pub(crate) fn prefixes(rules: &[PasswordRule]) -> Vec<String> {
+    rule_slots(rules).into_iter().map(|slot| slot.prefix).collect()
+}
+
 /// The name of the rule's variant, and the fields of its settings.
-fn variant_and_fields(rule: &Rule) -> (String, Map<String, Value>) {
+fn variant_and_fields(rule: &impl Serialize) -> (String, Map<String, Value>) {
     to_json_fields(rule)
         .into_iter()
         .next()
@@ -107,79 +134,183 @@ fn variant_and_fields(rule: &Rule) -> (String, Map<String, Value>) {
         .unwrap_or_default()
 }
 
-pub fn sections(rules: &[PolicyRule], languages: &TranslationLanguages) -> Vec<FormSection> {
-    let section = |RuleSlot { prefix, rule, is_used }| {
-        let (title, rule_settings) = title_and_settings(&rule.rule);
-        let mut inputs = vec![EditInput::checkbox(&prefix, &format!("Use the rule {title}"), "", is_used)];
-        inputs.extend(setting_inputs::inputs(&prefix, rule_settings, &variant_and_fields(&rule.rule).1));
-        if let Rule::Age(age) = &rule.rule {
+fn read_variant<T>(fields: &mut FormReader, prefix: &str, rule_settings: &[Setting], current: &T) -> T
+where
+    T: Clone + Serialize + DeserializeOwned,
+{
+    let (kind, values) = variant_and_fields(current);
+    let build = |values| {
+        serde_json::from_value(Value::Object(Map::from_iter([(kind.clone(), Value::Object(values))])))
+    };
+    setting_inputs::read_with(fields, prefix, rule_settings, values, build).unwrap_or_else(|| current.clone())
+}
+
+fn section_note(rule: &Rule) -> &'static str {
+    match rule {
+        Rule::Breached(_) => {
+            "Each node checks passwords against its own list (site.breached_passwords in node.toml, built with passquorum breaches build). A node without a list refuses every new password."
+        }
+        Rule::Common(_) => {
+            "Those on a built-in list, also with numbers or symbols appended. Only the sites check this rule."
+        }
+        _ if rule.is_controller_enforceable() => "",
+        _ => {
+            "Only the sites check this rule: a domain controller's filter learns nothing about earlier passwords."
+        }
+    }
+}
+
+pub fn sections<R: EditableRule>(rules: &[R], languages: &TranslationLanguages) -> Vec<FormSection> {
+    let section = |RuleSlot { prefix, rule, is_used }: RuleSlot<R>| {
+        let kind = rule.to_rule();
+        let title = title_and_settings(&kind).0;
+        let label = match kind {
+            Rule::Breached(_) | Rule::Common(_) => format!("Refuse {}", title.to_lowercase()),
+            _ => format!("Use the rule {title}"),
+        };
+        let mut inputs = vec![EditInput::checkbox(&prefix, &label, "", is_used)];
+        inputs.extend(rule.inputs(&prefix, languages));
+        let section = FormSection::new(title, section_note(&kind), inputs);
+        // Refusing a word is a common job, and few would look for it under this title.
+        if is_used || prefix == "dictionary" { section } else { section.collapsible() }
+    };
+    rule_slots(rules).into_iter().map(section).collect()
+}
+
+/// Reads [`sections`] back. Returns each rule with the prefix of its inputs.
+pub fn read_rules<R: EditableRule>(fields: &mut FormReader, current: &[R]) -> Vec<(String, R)> {
+    let mut rules = Vec::new();
+    for RuleSlot { prefix, rule, .. } in rule_slots(current) {
+        if fields.is_checked(&prefix) {
+            let rule = rule.read(fields, &prefix);
+            rules.push((prefix, rule));
+        }
+    }
+    rules
+}
+
+impl EditableRule for PolicyRule {
+    fn from_default(rule: Rule) -> Option<Self> {
+        Some(rule.into())
+    }
+
+    fn to_rule(&self) -> Rule {
+        self.rule.clone()
+    }
+
+    fn inputs(&self, prefix: &str, languages: &TranslationLanguages) -> Vec<EditInput> {
+        let mut inputs = setting_inputs::inputs(
+            prefix,
+            title_and_settings(&self.rule).1,
+            &variant_and_fields(&self.rule).1,
+        );
+        if let Rule::Age(age) = &self.rule {
             let lines: Vec<_> =
                 age.by_length.iter().map(|step| format!("{} = {}", step.length, step.days)).collect();
             let input = setting_inputs::custom_input(
-                &prefix,
+                prefix,
                 &settings::MAX_AGE_BY_LENGTH,
                 InputControl::Lines(lines.join("\n")),
             );
             inputs.push(input.append_hint("One per line, such as 16 = 365."));
         }
         let basic_count = inputs.len();
-        let can_choose = rule.rule.is_controller_enforceable();
-        inputs.extend(setting_inputs::inputs(
-            &prefix,
-            can_choose.then_some(settings::SITES_ONLY).as_slice(),
-            &rule,
-        ));
-        inputs.extend(setting_inputs::inputs(&prefix, &[settings::CUSTOM_TEXT], &rule));
-        inputs.extend(languages.line_inputs(
-            &format!("{prefix}.texts"),
-            settings::CUSTOM_TEXT.label,
-            &rule.texts,
-        ));
-        if !rule.sites_only && rule.text.is_empty() {
+        if self.rule.is_controller_enforceable() {
+            inputs.extend(setting_inputs::inputs(prefix, &[settings::SITES_ONLY], self));
+        }
+        let text = setting_inputs::custom_input(
+            prefix,
+            &settings::CUSTOM_TEXT,
+            InputControl::Line(self.text.clone()),
+        );
+        if self.text.is_empty() && self.texts.is_empty() {
+            inputs.push(text.append_hint("Once it is saved, you can translate it here."));
+        } else {
+            inputs.push(text);
+            inputs.extend(languages.line_inputs(
+                &format!("{prefix}.texts"),
+                settings::CUSTOM_TEXT.label,
+                &self.texts,
+            ));
+        }
+        if !self.sites_only && self.text.is_empty() {
             for input in inputs.iter_mut().skip(basic_count) {
                 input.is_advanced = true;
             }
         }
-        let note = if can_choose {
-            ""
-        } else if matches!(rule.rule, Rule::Common(_)) {
-            "Only the sites check this rule: a domain controller's filter does not have the list."
-        } else {
-            "Only the sites check this rule: a domain controller's filter learns nothing about earlier passwords."
-        };
-        let section = FormSection::new(title, note, inputs);
-        if is_used { section } else { section.collapsible() }
-    };
-    rule_slots(rules).into_iter().map(section).collect()
-}
+        inputs
+    }
 
-/// Reads [`sections`] back. Returns each rule with the prefix of its inputs.
-pub fn read_rules(fields: &mut FormReader, current: &[PolicyRule]) -> Vec<(String, PolicyRule)> {
-    let mut rules = Vec::new();
-    for RuleSlot { prefix, rule: PolicyRule { rule: before, .. }, .. } in rule_slots(current) {
-        if !fields.is_checked(&prefix) {
-            continue;
-        }
-        let (kind, values) = variant_and_fields(&before);
-        let build = |values| {
-            serde_json::from_value(Value::Object(Map::from_iter([(kind.clone(), Value::Object(values))])))
-        };
-        let mut rule =
-            setting_inputs::read_with(fields, &prefix, title_and_settings(&before).1, values, build)
-                .unwrap_or_else(|| before.clone());
-        if let (Rule::Dictionary(rule), Rule::Dictionary(before)) = (&mut rule, &before) {
+    fn read(&self, fields: &mut FormReader, prefix: &str) -> Self {
+        let mut rule = read_variant(fields, prefix, title_and_settings(&self.rule).1, &self.rule);
+        if let (Rule::Dictionary(rule), Rule::Dictionary(before)) = (&mut rule, &self.rule) {
             let words = word_list::parse_words(fields.raw(&format!("{prefix}.words")), before.words.iter());
             rule.words = words.iter().map(String::as_str).collect();
         }
         if let Rule::Age(age) = &mut rule {
             age.by_length = fields.parse_lines_with(&format!("{prefix}.by_length"), parse_age_by_length);
         }
-        let sites_only = fields.is_checked(&format!("{prefix}.sites_only"));
-        let text = fields.text(&format!("{prefix}.text"));
-        let texts = translations::read(fields, &format!("{prefix}.texts"));
-        rules.push((prefix, PolicyRule { rule, sites_only, text, texts }));
+        Self {
+            rule,
+            sites_only: fields.is_checked(&format!("{prefix}.sites_only")),
+            text: fields.text(&format!("{prefix}.text")),
+            texts: translations::read(fields, &format!("{prefix}.texts")),
+        }
     }
-    rules
+}
+
+impl EditableRule for PasswordRule {
+    fn from_default(rule: Rule) -> Option<Self> {
+        Some(match rule {
+            Rule::Length(rule) => Self::Length(rule),
+            Rule::Complexity(rule) => Self::Complexity(rule),
+            Rule::Repetition(rule) => Self::Repetition(rule),
+            Rule::Sequence(rule) => Self::Sequence(rule),
+            Rule::Symmetry(rule) => Self::Symmetry(rule),
+            Rule::Breached(rule) => Self::Breached(rule),
+            Rule::Common(rule) => Self::Common(rule),
+            Rule::Dictionary(rule) => {
+                Self::Dictionary(LegacyDictionaryRule { words: BTreeSet::new(), anywhere: rule.anywhere })
+            }
+            Rule::Properties(rule) => Self::Properties(LegacyPropertiesRule {
+                properties: UserProperty::ALL.into(),
+                shortest: rule.min_len,
+            }),
+            _ => return None,
+        })
+    }
+
+    fn to_rule(&self) -> Rule {
+        self.into()
+    }
+
+    fn inputs(&self, prefix: &str, _: &TranslationLanguages) -> Vec<EditInput> {
+        let mut inputs = setting_inputs::inputs(prefix, legacy_settings(self), &variant_and_fields(self).1);
+        if let Self::Dictionary(rule) = self {
+            let setting = settings::REFUSED_WORDS;
+            let words = EditInput::lines(format!("{prefix}.words"), setting.label, setting.hint, &rule.words);
+            inputs.insert(0, words.append_hint("One per line."));
+        }
+        inputs
+    }
+
+    fn read(&self, fields: &mut FormReader, prefix: &str) -> Self {
+        let mut rule = read_variant(fields, prefix, legacy_settings(self), self);
+        if let Self::Dictionary(rule) = &mut rule {
+            let stored = rule.words.iter().map(String::as_str);
+            rule.words =
+                word_list::parse_words(fields.raw(&format!("{prefix}.words")), stored).into_iter().collect();
+        }
+        rule
+    }
+}
+
+fn legacy_settings(rule: &PasswordRule) -> &'static [Setting] {
+    match rule {
+        PasswordRule::Dictionary(_) => settings::DICTIONARY_RULE,
+        PasswordRule::Properties(_) => settings::USER_PROPERTY_RULE,
+        _ => title_and_settings(&rule.to_rule()).1,
+    }
 }
 
 fn parse_age_by_length(line: &str) -> Result<AgeByLength, String> {
@@ -190,10 +321,14 @@ fn parse_age_by_length(line: &str) -> Result<AgeByLength, String> {
 }
 
 /// Maps a problem with a rule to its input. `path` is the part after `rules`.
-pub(super) fn input_name(path: &str, prefixes: &[String]) -> Option<String> {
+pub(crate) fn input_name(path: &str, prefixes: &[String]) -> Option<String> {
     // The rule about breaches is the only one that has no settings and can still be refused.
     let Some((index, rest)) = split_index(path) else { return Some("breached".to_owned()) };
     let prefix = prefixes.get(index)?;
     let field = rest.strip_prefix("rule").unwrap_or(rest).trim_start_matches('.').split('[').next()?;
-    Some(if matches!(field, "" | "layouts") { prefix.clone() } else { format!("{prefix}.{field}") })
+    Some(match field {
+        "" if prefix.starts_with("length") => format!("{prefix}.min"),
+        "" | "layouts" | "properties" => prefix.clone(),
+        _ => format!("{prefix}.{field}"),
+    })
 }

@@ -5,8 +5,8 @@ use passquorum_domain::policy::password_rules::{
     BreachedRule, ComplexityRule, LegacyDictionaryRule, LegacyPropertiesRule, LengthRule, PasswordRule,
     RepetitionRule, SequenceRule, SymmetryRule, UserProperty,
 };
-use passquorum_sites::admin::form::inputs::FormSection;
-use passquorum_sites::admin::policy::password_form::{inputs, read_rules};
+use passquorum_sites::admin::form::translations::TranslationLanguages;
+use passquorum_sites::admin::passwords::rule_form::{read_rules, sections};
 
 #[test]
 fn every_rule_comes_back_as_it_was_sent_and_none_appears_by_itself() {
@@ -33,8 +33,9 @@ fn every_rule_comes_back_as_it_was_sent_and_none_appears_by_itself() {
         PasswordRule::Sequence(SequenceRule { max_len: 9, case_sensitive: false }),
     ];
     for rules in std::iter::once(Vec::new()).chain((1..=every.len()).map(|count| every[..count].to_vec())) {
-        let mut fields = posted(&[FormSection::new("", "", inputs(&rules))]);
-        assert_eq!(read_rules(&mut fields, &rules), rules);
+        let mut fields = posted(&sections(&rules, &TranslationLanguages::default()));
+        let read: Vec<_> = read_rules(&mut fields, &rules).into_iter().map(|(_, rule)| rule).collect();
+        assert_eq!(read, rules);
         assert!(fields.take_problems().is_empty());
     }
 }

@@ -27,3 +27,9 @@ fn every_rule_comes_back_as_it_was_sent_and_none_appears_by_itself() {
         assert!(fields.take_problems().is_empty());
     }
 }
+
+#[test]
+fn rules_without_a_text_have_no_inputs_for_translations() {
+    let form = sections::<PolicyRule>(&[], &TranslationLanguages::default());
+    assert!(form.iter().flat_map(|section| &section.inputs).all(|input| !input.name.contains(".texts.")));
+}
