@@ -24,6 +24,7 @@ use passquorum_sites_engine::configuration::history::{
     self, RestoreRevisionError, RevisionSummary, UndoRevisionError,
 };
 use passquorum_sites_engine::error::AppError;
+use passquorum_sites_engine::helpdesk::history::OperatorNames;
 use passquorum_sites_engine::locale::text;
 use passquorum_sites_engine::staff::permission::Permission;
 use passquorum_sites_engine::visitor::FormData;
@@ -55,7 +56,7 @@ struct RevisionRow {
 }
 
 impl RevisionRow {
-    fn new(state: &RealmState, entry: &RevisionSummary) -> Self {
+    fn new(state: &RealmState, entry: &RevisionSummary, names: &OperatorNames) -> Self {
         let stored = state.revision(entry.revision);
         let versions = state.revision_before(entry.revision).zip(stored);
         let objects = versions.map(|(before, after)| compare_configs(&before.config, &after.config));
@@ -72,7 +73,8 @@ impl RevisionRow {
         Self {
             revision: entry.revision,
             at: entry.at.map_or_else(|| "not known".to_owned(), text::format_utc),
-            author: actor.map_or_else(|| "not known".to_owned(), |actor| author_name(state, actor, comment)),
+            author: actor
+                .map_or_else(|| "not known".to_owned(), |actor| author_name(state, actor, names, comment)),
             note: comment.or(entry.note.as_deref()).unwrap_or_default().to_owned(),
             summary,
             changes,
@@ -80,8 +82,11 @@ impl RevisionRow {
     }
 }
 
-/// A revision has only a keyed hash of a person. The Admin site adds their name to the comment.
-fn author_name(state: &RealmState, actor: &Actor, comment: Option<&str>) -> String {
+/// A revision has only a keyed hash of a person. Without a logon name for it, the display name in the comment is used.
+fn author_name(state: &RealmState, actor: &Actor, names: &OperatorNames, comment: Option<&str>) -> String {
+    if let Some(name) = OperatorNames::actor_subject(actor).and_then(|person| names.get(person)) {
+        return name.clone();
+    }
     match actor {
         Actor::Administrator(_) | Actor::Helpdesk(_) | Actor::User(_) => comment
             .and_then(|comment| comment.trim_end_matches(FAILED_TEST_REMARK).rsplit_once(", by "))
@@ -102,7 +107,14 @@ pub(super) async fn list_revisions(context: AdminContext) -> Result<Response, Pa
     let current = require_config(&state)?.revision;
     let mut entries = history::list_revisions(&context.app.ports, &state, None, MAX_ROWS);
     entries.retain(|entry| can_view(&context, &state, entry.revision));
-    let rows = entries.iter().map(|entry| RevisionRow::new(&state, entry)).collect();
+    let authors = entries
+        .iter()
+        .filter_map(|entry| {
+            OperatorNames::actor_subject(&state.revision(entry.revision)?.origin.as_ref()?.actor)
+        })
+        .collect();
+    let names = OperatorNames::resolve_people(&context.app.ports, &state, authors).await;
+    let rows = entries.iter().map(|entry| RevisionRow::new(&state, entry, &names)).collect();
     let notice = PageNotice::after_save(context.saved_revision);
     let page = context.page_layout("History")?;
     let can_revert = context.rights.allows(Permission::Revert, None);

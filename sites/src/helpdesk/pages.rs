@@ -292,9 +292,8 @@ pub(super) async fn render_user_page_with(
     offline: OfflineFields,
     max_events: usize,
 ) -> Result<Response, PageError> {
-    let display_name = user.record.display_name.as_str();
     let threshold = Some(user.policy.lockout.threshold);
-    let subject = HistorySubject { subject: user.subject, display_name, threshold };
+    let subject = HistorySubject { subject: user.subject, logon_name: &user.name, threshold };
     let history = history::load_for_user(&context.app.ports, subject, max_events).await;
     // The browser's history keeps the title, so it contains no name.
     let page = PageLayout::new(&context.app, &context.request, Site::Helpdesk, MessageKey("account"))?;

@@ -33,7 +33,7 @@ async fn user_records_are_found_by_name_or_link() {
     let all = root.get("/admin/audit").await;
     assert!(all.html.contains("bob") && all.html.contains(&format!("href=\"{address}\"")), "{}", all.html);
     let found = search(&mut root, "hilda").await;
-    assert!(root.get(location(&found)).await.html.contains("hilda signed in (Helpdesk)"));
+    assert!(root.get(location(&found)).await.html.contains("EXAMPLE\\hilda signed in (Helpdesk)"));
 
     for name in ["nobody", ""] {
         let page = search(&mut root, name).await;

@@ -86,7 +86,7 @@ async fn a_user_is_shown_with_where_they_stand() {
     world.directory.edit("alice", |user| user.record.status.disabled = true);
     let page = browser.submit("/helpdesk/find", &[("name", "alice@example.com")]).await;
     assert!(page.html.contains("<dd>Registered</dd>"), "{}", page.html);
-    assert!(page.html.contains("Disabled") && page.html.contains("Alice Ames saved security questions"));
+    assert!(page.html.contains("Disabled") && page.html.contains("EXAMPLE\\alice saved security questions"));
 }
 
 #[tokio::test]
@@ -100,13 +100,13 @@ async fn the_latest_events_are_shown_and_the_earlier_ones_on_request() {
     }
     let mut browser = operator(&world).await;
     let page = browser.submit("/helpdesk/find", &[("name", "alice")]).await;
-    assert!(!page.html.contains("Alice Ames saved security questions"), "{}", page.html);
+    assert!(!page.html.contains("EXAMPLE\\alice saved security questions"), "{}", page.html);
     let form_action = "action=\"/helpdesk/find#events\"";
     assert!(page.html.contains(form_action) && page.html.contains("id=\"events\""), "{}", page.html);
     let name = page.hidden("name").unwrap();
     let page = browser.submit("/helpdesk/find", &[("name", name.as_str()), ("events", "all")]).await;
     assert!(
-        page.html.contains("Alice Ames saved security questions") && !page.html.contains(form_action),
+        page.html.contains("EXAMPLE\\alice saved security questions") && !page.html.contains(form_action),
         "{}",
         page.html
     );

@@ -28,7 +28,7 @@ async fn the_history_names_who_changed_what_and_leads_back_only_after_a_look() {
     let list = browser.get("/admin/history").await;
     for text in [
         "General settings, by Rita Root",
-        "<td>Rita Root</td>",
+        "<td>EXAMPLE\\root</td>",
         "<summary>General settings: Name changed from Example Works to &#60;b&#62;Changed&#60;/b&#62;.</summary>",
         "Revision 1 is the current one",
     ] {

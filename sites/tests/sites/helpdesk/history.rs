@@ -40,16 +40,16 @@ async fn each_thing_that_happened_is_one_sentence() {
     act(&mut browser, "/helpdesk/reset", &named(&world, "alice", "2"), &[("how", "made")]).await;
     let page = act(&mut browser, "/helpdesk/reset", &named(&world, "alice", "3"), &[("how", "made")]).await;
     let expected = [
-        "Hilda Help set a new password",
-        "Hilda Help tried to set a new password, but it failed",
-        "Hilda Help unlocked self-service",
+        "EXAMPLE\\hilda set a new password",
+        "EXAMPLE\\hilda tried to set a new password, but it failed",
+        "EXAMPLE\\hilda unlocked self-service",
         "Locked after too many attempts",
         "Wrong answer, password or code: 4 of 5 attempts used",
         "Wrong answer, password or code: 3 of 5 attempts used",
         "Wrong answer, password or code: 2 of 5 attempts used",
         "Wrong answer, password or code: 1 of 5 attempts used",
-        "Alice Ames saved security questions",
-        "Alice Ames gave a correct answer, password or code",
+        "EXAMPLE\\alice saved security questions",
+        "EXAMPLE\\alice gave a correct answer, password or code",
     ];
     assert_eq!(sentences(&page), expected);
     assert!(page.html.contains("<code>PQ-DIRECTORY-REFUSED</code>"), "{}", page.html);
@@ -150,10 +150,10 @@ async fn earlier_events_come_from_the_history_store_without_doubles_or_those_of_
     let ports = Ports { history: Arc::new(Stored(entries)), ..ports };
     browser.node = Sites::new(ports, SiteSettings::new("n2")).router();
     let expected = [
-        "Alice Ames saved security questions",
-        "Alice Ames gave a correct answer, password or code",
+        "EXAMPLE\\alice saved security questions",
+        "EXAMPLE\\alice gave a correct answer, password or code",
         "EXAMPLE\\former unlocked the account",
-        "Alice Ames began to change the password",
+        "EXAMPLE\\alice began to change the password",
     ];
     assert_eq!(sentences(&alice(&mut browser).await), expected);
 }

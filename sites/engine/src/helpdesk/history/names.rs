@@ -14,42 +14,51 @@ use std::collections::{BTreeMap, BTreeSet};
 pub struct OperatorNames(BTreeMap<KeyedHash, String>);
 
 impl OperatorNames {
-    /// Finds names for the actors and subjects of these entries: an operator's display name in the notes of their tasks, or else the
-    /// logon name in the census, or else the name with which the person last proved who they are.
+    /// Finds names for the actors and subjects of these entries. Where logon names are masked, an operator's display name in the notes
+    /// of their tasks comes first.
     pub async fn resolve(
         ports: &Ports,
         state: &RealmState,
         entries: &[&HistoryEntry],
         personal_data: PersonalData,
     ) -> Self {
+        if personal_data == PersonalData::Shown {
+            return Self::resolve_logon_names(ports, state, entries).await;
+        }
         let mut names = BTreeMap::new();
         for (operator, name) in entries.iter().filter_map(|entry| parse_operator(entry)) {
             names.entry(operator).or_insert_with(|| personal_data.display_name(name).into_owned());
         }
-        Self::add_logon_names(ports, state, entries, personal_data, names).await
+        Self::add_logon_names(ports, state, people_in(entries), personal_data, names).await
     }
 
     /// Unmasked logon names, as reports have them, so that a person's name does not depend on which entries a page shows.
     pub async fn resolve_logon_names(ports: &Ports, state: &RealmState, entries: &[&HistoryEntry]) -> Self {
         let mut names =
-            Self::add_logon_names(ports, state, entries, PersonalData::Shown, BTreeMap::new()).await;
+            Self::add_logon_names(ports, state, people_in(entries), PersonalData::Shown, BTreeMap::new())
+                .await;
         for (operator, name) in entries.iter().filter_map(|entry| parse_operator(entry)) {
             names.0.entry(operator).or_insert_with(|| name.to_owned());
         }
         names
     }
 
+    /// The logon names of these people. It is empty if the realm masks logon names.
+    pub async fn resolve_people(ports: &Ports, state: &RealmState, people: BTreeSet<KeyedHash>) -> Self {
+        if ports.personal_data() != PersonalData::Shown {
+            return Self(BTreeMap::new());
+        }
+        Self::add_logon_names(ports, state, people, PersonalData::Shown, BTreeMap::new()).await
+    }
+
+    /// Takes the name in the census, or else the one with which the person last proved who they are.
     async fn add_logon_names(
         ports: &Ports,
         state: &RealmState,
-        entries: &[&HistoryEntry],
+        mut unnamed: BTreeSet<KeyedHash>,
         personal_data: PersonalData,
         mut names: BTreeMap<KeyedHash, String>,
     ) -> Self {
-        let mut unnamed = BTreeSet::new();
-        for entry in entries {
-            unnamed.extend(Self::actor_subject(&entry.actor).into_iter().chain(entry.subject));
-        }
         unnamed.retain(|person| !names.contains_key(person));
         let deadline = tokio::time::Instant::now() + HISTORY_TIMEOUT;
         for person in unnamed.clone() {
@@ -70,7 +79,7 @@ impl OperatorNames {
             };
             if unnamed.remove(person) {
                 let note = audit_text::history_entry(&*ports.vault, &state.flatten_record(record)).note;
-                let name = note.as_deref().and_then(parse_login_name);
+                let name = note.as_deref().and_then(parse_login_name).map(|name| add_domain(state, name));
                 names.extend(name.map(|name| (*person, personal_data.account_name(&name).into_owned())));
             }
         }
@@ -101,6 +110,22 @@ impl OperatorNames {
     pub(super) fn actor_label(&self, actor: &Actor, role: MessageKey) -> Message {
         let name = Self::actor_subject(actor).and_then(|person| self.get(person));
         name.map_or_else(|| role.into(), |name| name.clone().into())
+    }
+}
+
+fn people_in(entries: &[&HistoryEntry]) -> BTreeSet<KeyedHash> {
+    entries
+        .iter()
+        .flat_map(|entry| OperatorNames::actor_subject(&entry.actor).into_iter().chain(entry.subject))
+        .collect()
+}
+
+/// Writes a typed name as the census would, if it can belong to only one domain.
+fn add_domain(state: &RealmState, name: String) -> String {
+    let Some(config) = state.config() else { return name };
+    match config.user_connections().collect::<Vec<_>>().as_slice() {
+        [only] if !name.contains(['\\', '@']) => config.logon_name(only.id, &name),
+        _ => name,
     }
 }
 
