@@ -1,7 +1,9 @@
 //! Emails to the users of a report, and the reason why a run wrote to nobody.
 
 use super::{DAY, email_counts, finish, hire, inviting, leader, run, send_all, world};
+use crate::dashboard::is_ticked;
 use crate::fakes::World;
+use crate::helpdesk::operator;
 use crate::staff::administrator;
 use passquorum_domain::directory::DistinguishedName;
 use passquorum_domain::policy::enforcement::EnforcementRules;
@@ -77,4 +79,17 @@ async fn a_run_without_emails_counts_the_accounts_that_are_too_new() {
 async fn a_refusal_names_what_is_missing() {
     assert!(remind(&World::new(), "must-register").await.contains("needs feature level 9"));
     assert!(remind(&World::raised(), "must-register").await.contains("There is no mail server"));
+}
+
+#[tokio::test]
+async fn settings_alone_do_not_tick_the_checklist() {
+    let world = world(inviting(&[]));
+    world.clock.forward(DAY);
+    let before = administrator(&world).await.get("/admin/").await.html;
+    run_tasks(&world).await;
+    operator(&world).await;
+    let after = administrator(&world).await.get("/admin/").await.html;
+    for step in ["Email", "Operators", "Invitations"] {
+        assert!(!is_ticked(&before, step) && is_ticked(&after, step), "{step}");
+    }
 }
