@@ -955,6 +955,11 @@ class Recipes:
         self.get("runReport", body={"report": "audit", "action": "configuration", "file": "csv"})
         self.get("runReport", [400], body={"report": "resets", "policy": "No such policy"})
 
+    def remindUsers(self):
+        self.putMail()
+        self.get("remindUsers", [202], body={"report": "must-register", "name": "alice"})
+        self.get("remindUsers", [400], body={"report": "audit"})
+
     def listNotices(self): self.get("listNotices")
 
     def forgetClaim(self): self.get("forgetClaim", [404], body={"name": "alice"})

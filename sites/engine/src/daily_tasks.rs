@@ -14,7 +14,7 @@ mod reports;
 mod statistics;
 
 pub use overview::{TaskOverview, request_run};
-pub use report_reminders::{remind_users, reminder_task};
+pub use report_reminders::{ReminderRefusal, remind_users, reminder_task};
 
 use crate::error::AppError;
 use crate::offline::management;

@@ -185,7 +185,7 @@ pub(super) async fn submit_reminders(
     let result = match form.to_query(&context, &config) {
         Ok(query) => daily_tasks::remind_users(&context.app.ports, &context.staff.actor(), &query)
             .await?
-            .map_err(|reason| FilterError { field: "report", message: reason.to_owned() }),
+            .map_err(|refusal| FilterError { field: "report", message: refusal.message.to_owned() }),
         Err(error) => Err(error),
     };
     match result {

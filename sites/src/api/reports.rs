@@ -5,12 +5,15 @@ use super::problem::ApiError;
 use super::request::RawBody;
 use axum::response::{IntoResponse, Response};
 use axum::{Extension, Json};
-use http::{HeaderName, HeaderValue, header};
-use passquorum_domain::config::ReportKind;
+use http::{HeaderName, HeaderValue, StatusCode, header};
+use passquorum_domain::config::{RealmConfig, ReportKind};
 use passquorum_domain::types::error_code::ErrorCode;
+use passquorum_domain::types::ids::KeyedHash;
 use passquorum_reports::{ActionFilter, ReportCell, ReportData, ReportQuery, RowRange};
 use passquorum_sites_engine::app::App;
+use passquorum_sites_engine::daily_tasks;
 use passquorum_sites_engine::error::AppError;
+use passquorum_sites_engine::ports::Ports;
 use passquorum_sites_engine::profiles::census::{self, CensusStatus};
 use passquorum_sites_engine::reports::filters::{self, FilterError, ReportFilters};
 use passquorum_sites_engine::reports::{self, FileFormat};
@@ -35,6 +38,33 @@ struct ReportRequest {
     file: Option<FileFormat>,
 }
 
+impl ReportRequest {
+    fn to_query(&self, ports: &Ports, config: &RealmConfig) -> Result<ReportQuery, ApiError> {
+        if self.report.direction().is_none() && (self.from.is_some() || self.to.is_some()) {
+            return Err(ApiError::bad_input("from", "this report shows the present and has no period"));
+        }
+        let filters = ReportFilters {
+            from: self.from.clone().unwrap_or_default(),
+            to: self.to.clone().unwrap_or_default(),
+            policy: self.policy.clone().unwrap_or_default(),
+            domain: self.domain.clone().unwrap_or_default(),
+            ou: self.unit.clone().unwrap_or_default(),
+            action: self.action.clone().unwrap_or_default(),
+            words: self.words.clone().unwrap_or_default(),
+        };
+        filters.to_query(self.report, config, ports.now()).map_err(bad_filter)
+    }
+
+    async fn find_person(&self, ports: &Ports, config: &RealmConfig) -> Result<Option<KeyedHash>, ApiError> {
+        let Some(name) = &self.name else { return Ok(None) };
+        filters::find_user(ports, config, name.trim()).await?.map(Some).map_err(bad_filter)
+    }
+}
+
+fn bad_filter(error: FilterError) -> ApiError {
+    ApiError::bad_input(error.field, error.message)
+}
+
 pub(super) async fn list_reports() -> Json<Value> {
     let report = |kind: ReportKind| {
         let has_period = kind.direction().is_some();
@@ -51,17 +81,11 @@ pub(super) async fn run_report(
     Extension(caller): Extension<ApiCaller>,
     body: RawBody,
 ) -> Result<Response, ApiError> {
-    let ReportRequest { report, from, to, policy, domain, unit, action, words, name, file } = body.json()?;
+    let request: ReportRequest = body.json()?;
+    let file = request.file;
     let ports = &app.ports;
-    let config = app.ports.current_config().await?;
-    let bad_filter = |error: FilterError| ApiError::bad_input(error.field, error.message);
-    if report.direction().is_none() && from.as_ref().or(to.as_ref()).is_some() {
-        return Err(ApiError::bad_input("from", "this report shows the present and has no period"));
-    }
-    let [from, to, policy, domain, ou, action] =
-        [from, to, policy, domain, unit, action].map(Option::unwrap_or_default);
-    let filters = ReportFilters { from, to, policy, domain, ou, action, words: words.unwrap_or_default() };
-    let mut query = filters.to_query(report, &config, ports.now()).map_err(bad_filter)?;
+    let config = ports.current_config().await?;
+    let mut query = request.to_query(ports, &config)?;
     let census_warning = match census::refresh_with_timeout(&app, census::MAX_CENSUS_AGE).await {
         CensusStatus::Fresh => None,
         CensusStatus::InProgress => {
@@ -71,9 +95,7 @@ pub(super) async fn run_report(
             Some(format!("The directory could not be read, so users may be missing or outdated. {reason}"))
         }
     };
-    if let Some(name) = name {
-        query.person = Some(filters::find_user(ports, &config, name.trim()).await?.map_err(bad_filter)?);
-    }
+    query.person = request.find_person(ports, &config).await?;
     let table = reports::build_report(ports, &config, &query, RowRange::FILE).await?;
     if table.has_more {
         return Err(ApiError::bad_input("report", reports::too_many_rows_message()));
@@ -96,6 +118,28 @@ pub(super) async fn run_report(
     let outdated =
         (!warnings.is_empty()).then_some([(NAMES_OUTDATED_HEADER, HeaderValue::from_static("yes"))]);
     Ok((headers, outdated, file.encode(table).await?).into_response())
+}
+
+pub(super) async fn remind_users(
+    Extension(app): Extension<App>,
+    Extension(caller): Extension<ApiCaller>,
+    body: RawBody,
+) -> Result<StatusCode, ApiError> {
+    let request: ReportRequest = body.json()?;
+    if request.file.is_some() {
+        return Err(ApiError::bad_input(
+            "file",
+            "this operation sends emails and returns no file; leave it out",
+        ));
+    }
+    let ports = &app.ports;
+    let config = ports.current_config().await?;
+    let mut query = request.to_query(ports, &config)?;
+    query.person = request.find_person(ports, &config).await?;
+    daily_tasks::remind_users(ports, &caller.actor, &query)
+        .await?
+        .map_err(|refusal| ApiError::new(refusal.code, refusal.message))?;
+    Ok(StatusCode::ACCEPTED)
 }
 
 fn to_json(query: &ReportQuery, table: &ReportData, warnings: &[String]) -> Value {

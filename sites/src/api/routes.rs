@@ -350,6 +350,9 @@ pub const ROUTES: &[ApiRoute] = &[
     route(Method::POST, "/api/v1/reports/run", REPORTS_SCOPE, DEFAULT_BODY_LIMIT, || {
         routing::post(reports::run_report)
     }),
+    route(Method::POST, "/api/v1/reports/remind", CONFIG_SCOPE, DEFAULT_BODY_LIMIT, || {
+        routing::post(reports::remind_users)
+    }),
 ];
 
 const fn route(

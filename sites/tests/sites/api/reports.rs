@@ -2,8 +2,11 @@
 
 use super::Api;
 use crate::browser::register;
+use crate::notify::enable_email;
 use passquorum_domain::config::ReportKind;
+use passquorum_domain::email::NoticeRecipients;
 use passquorum_domain::state::audit::AuditEvent;
+use passquorum_sites_engine::users;
 use serde_json::{Value, json};
 
 #[tokio::test]
@@ -39,4 +42,23 @@ async fn every_report_can_be_read_filtered_by_names_and_saved_and_each_reading_i
             "{refused}"
         );
     }
+}
+
+#[tokio::test]
+async fn a_program_invites_one_user_now() {
+    let api = Api::new();
+    let remind = async |report: &str, name: &str| {
+        let body = json!({ "report": report, "name": name });
+        api.call("POST", "/api/v1/reports/remind", &[], body.to_string()).await
+    };
+    remind("must-register", "alice").await.problem(409, "PQ-UPGRADE-UNFINISHED");
+    enable_email(&api.world, NoticeRecipients::default());
+    remind("audit", "alice").await.problem(400, "PQ-BAD-INPUT");
+    remind("must-register", "nobody-at-all").await.problem(400, "PQ-BAD-INPUT");
+    assert_eq!(remind("must-register", "alice").await.status, 202);
+    remind("must-register", "alice").await.problem(503, "PQ-BUSY");
+    let alice = users::subject(&api.world.ports(), &api.world.directory.user("alice").record.user).unwrap();
+    let state = api.consensus.state();
+    let selected = state.tasks().find_map(|(_, task)| task.run.as_ref()?.selection.as_ref()?.user);
+    assert_eq!(selected, Some(alice));
 }
