@@ -27,6 +27,7 @@ mod node;
 mod objects;
 mod offline;
 mod open_file;
+mod output_path;
 mod ownership;
 mod passwords;
 mod policy_audit;
@@ -54,7 +55,7 @@ mod workflows;
 #[cfg(any(test, fuzzing))]
 pub(crate) use {demo::Mailbox, profiles::fuzzing};
 
-use crate::cli::args::{Cli, CliCommand, ConnectionCommand, OutputArgs, PolicyCommand};
+use crate::cli::args::{Cli, CliCommand, ConnectionCommand, OutputArgs, PolicyCommand, WebhooksCommand};
 use crate::cli::client::ClientError;
 use crate::host::data_dir::DataDir;
 use crate::server::compose::StartError;
@@ -150,6 +151,9 @@ where
 /// Runs the command line and returns the exit code. Messages for the operator go to standard error.
 #[must_use]
 pub fn run(cli: Cli, manual: &'static [ManualPage]) -> CliExitCode {
+    if let Err(error) = output_path::check(&cli.command) {
+        return report_exit(Err(error));
+    }
     match Runtime::new() {
         Ok(runtime) => runtime.block_on(dispatch(cli, manual)),
         Err(error) => {
@@ -188,6 +192,8 @@ async fn dispatch(cli: Cli, manual: &'static [ManualPage]) -> CliExitCode {
         CliCommand::Breaches(command) => return report_exit(breaches::run(&command)),
         CliCommand::Passwords(command) => passwords::run(command).await,
         CliCommand::ConnectedSystem(command) => return report_exit(connected_systems::run(command).await),
+        CliCommand::Webhooks(WebhooksCommand::List(output)) => ObjectKind::Webhook.list(&output).await,
+        CliCommand::Webhooks(WebhooksCommand::Show(args)) => ObjectKind::Webhook.show(&args).await,
         CliCommand::Computers(command) => offline::run_computers(command).await,
         CliCommand::Offline(command) => offline::run(command).await,
         CliCommand::Policy(PolicyCommand::List(output)) => ObjectKind::Policy.list(&output).await,

@@ -35,15 +35,16 @@ fn doctor_explains_a_code_without_the_flag() {
 }
 
 #[test]
-fn a_command_word_is_not_taken_as_a_path() {
+fn a_command_word_is_not_silently_taken_as_a_path() {
     let folder = tempfile::tempdir().unwrap();
     let enter = |line: &str| ran(command().current_dir(&folder).args(line.split(' ')).output().unwrap());
-    for line in ["backup --dir . status", "backup keygen list", "config export --dir . show", "manual help"] {
+    for (line, code) in [("backup --dir . status", 64), ("backup keygen list", 0), ("manual show", 0)] {
         let result = enter(line);
-        assert!(result.code == 64 && result.err.contains("write ./"), "{line}: {result:?}");
+        assert!(result.code == code && result.err.contains("write ./"), "{line}: {result:?}");
     }
-    assert_eq!(folder.path().read_dir().unwrap().count(), 0);
-    assert_eq!(enter("backup keygen ./list").code, 0);
+    assert_eq!(folder.path().read_dir().unwrap().count(), 2);
+    assert!(enter("config export --dir . check").err.contains("warning: check is taken as a path"));
+    assert!(!enter("backup keygen ./status").err.contains("write ./"));
 }
 
 #[tokio::test]

@@ -1,6 +1,6 @@
 //! The grammar of sealed files: taking, checking and restoring backups, recovery, and portable configurations.
 
-use super::{DataDirArgs, NewNodeArgs, OutputArgs, RestoreCaArgs, output_path};
+use super::{DataDirArgs, NewNodeArgs, OutputArgs, RestoreCaArgs};
 use crate::keys::sealed_file::Recipient;
 use clap::{Args, Subcommand};
 use passquorum_domain::policy::workflow::Identifier;
@@ -18,7 +18,7 @@ pub struct BackupArgs {
     #[command(flatten)]
     pub output: OutputArgs,
     /// The file to write; an existing file is not overwritten.
-    #[arg(required = true, value_parser = output_path::parser())]
+    #[arg(required = true)]
     pub file: Option<PathBuf>,
     /// You will not keep the file, so the realm must not count it as its last backup.
     #[arg(long)]
@@ -142,7 +142,6 @@ pub struct VerifyArgs {
 #[derive(Debug, Clone, Args)]
 pub struct KeygenArgs {
     /// The file for the private key, readable by its owner only; an existing file is not overwritten.
-    #[arg(value_parser = output_path::parser())]
     pub file: PathBuf,
 }
 

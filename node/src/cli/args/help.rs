@@ -7,7 +7,10 @@ const COMMAND_GROUPS: [(&str, &[&str]); 8] = [
     ("Get started", &["demo", "init", "join", "run"]),
     ("Find a problem", &["status", "doctor", "spe"]),
     ("Help users", &["user", "methods", "profiles", "computers"]),
-    ("Connect other systems", &["connection", "directory", "mail", "factors", "connected-system"]),
+    (
+        "Connect other systems",
+        &["connection", "directory", "mail", "factors", "connected-system", "webhooks"],
+    ),
     ("Configure", &["policy", "workflows", "passwords", "breaches", "access", "safeguards", "config"]),
     ("See what happened", &["reports", "tasks", "history"]),
     ("Maintain", &["node", "token", "replace", "upgrade", "keys", "offline", "completion", "manual"]),

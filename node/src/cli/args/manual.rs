@@ -1,6 +1,5 @@
 //! The grammar of `completion` and `manual`.
 
-use super::output_path;
 use clap::{Args, ValueEnum, ValueHint};
 use std::path::PathBuf;
 
@@ -24,6 +23,6 @@ pub enum Shell {
 #[derive(Debug, Clone, Args)]
 pub struct ManualArgs {
     /// The folder for the pages, such as /usr/local/share/man/man1; created if it does not exist.
-    #[arg(value_hint = ValueHint::DirPath, value_parser = output_path::parser())]
+    #[arg(value_hint = ValueHint::DirPath)]
     pub folder: PathBuf,
 }

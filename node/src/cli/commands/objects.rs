@@ -21,6 +21,7 @@ pub(super) enum ObjectKind {
     ConnectedSystem,
     FactorService,
     StaffGroup,
+    Webhook,
 }
 
 #[derive(Serialize)]
@@ -45,6 +46,7 @@ impl ObjectKind {
             Self::ConnectedSystem => "connected-system",
             Self::FactorService => "factors",
             Self::StaffGroup => "access",
+            Self::Webhook => "webhooks",
         }
     }
 
@@ -63,6 +65,7 @@ impl ObjectKind {
             Self::PasswordPolicy => &[("MODE", "mode"), ("DOMAINS", "scope.connection")],
             Self::ConnectedSystem | Self::FactorService => &[("LABEL", "label")],
             Self::StaffGroup => &[("DOMAIN", "connection"), ("ROLE", "role"), ("POLICIES", "policies")],
+            Self::Webhook => &[("ADDRESS", "url"), ("EVENTS", "events")],
         }
     }
 
@@ -93,6 +96,9 @@ impl ObjectKind {
             Self::ConnectedSystem => {
                 objects.extend(objects_at(&read_file(tree, "passwords")?, "connected_systems", "", "name"));
             }
+            Self::Webhook => {
+                objects.extend(objects_at(&read_file(tree, "webhooks")?, "webhooks", "", "name"));
+            }
             Self::FactorService => {
                 let file = read_file(tree, "factors")?;
                 objects.extend(objects_at(&file, "radius.servers", "radius:", "address"));
@@ -113,7 +119,7 @@ impl ObjectKind {
     async fn fetch(self, output: &OutputArgs) -> Result<Vec<NamedObject>, CliError> {
         let config: RealmConfig =
             LocalClient::new(data_dir(&output.local.dir)?).get("/api/v1/config").await?;
-        self.read(&ConfigTree::from_config(&config)?)
+        self.read(&ConfigTree::from_config(&config.without_webhook_paths())?)
     }
 
     pub(super) async fn list(self, output: &OutputArgs) -> Result<(), CliError> {

@@ -105,6 +105,8 @@ const COMMANDS: &[&str] = &[
     "upgrade finalise",
     "upgrade status",
     "user alice",
+    "webhooks list",
+    "webhooks show SIEM",
     "workflows import release/written/workflows.toml --policy Everyone",
     "workflows list",
     "workflows show 00000000-0000-4000-8000-000000000009",

@@ -1,0 +1,13 @@
+//! The grammar of `webhooks`.
+
+use super::{ObjectArgs, OutputArgs};
+use clap::Subcommand;
+
+/// `webhooks`.
+#[derive(Debug, Subcommand)]
+pub enum WebhooksCommand {
+    /// List the webhooks and syslog servers.
+    List(OutputArgs),
+    /// Show the settings of one webhook.
+    Show(ObjectArgs),
+}
