@@ -18,7 +18,6 @@ mod manual;
 mod methods;
 mod node;
 mod offline;
-mod output_path;
 mod passwords;
 mod policy;
 mod profiles;
@@ -30,6 +29,7 @@ mod safeguards;
 mod spe;
 mod tasks;
 mod upgrade;
+mod webhooks;
 mod workflows;
 
 pub use access::{AccessArgs, AccessCommand, AdminRoleName, SiteRole};
@@ -69,6 +69,7 @@ pub use safeguards::SafeguardsArgs;
 pub use spe::{DiagnoseArgs, SpeCommand};
 pub use tasks::{RunTaskArgs, TaskName, TasksCommand};
 pub use upgrade::UpgradeCommand;
+pub use webhooks::WebhooksCommand;
 pub use workflows::{ExportWorkflowsArgs, ImportWorkflowsArgs, WorkflowsCommand};
 
 use crate::config::{HostPort, SiteUrl, parse_span};
@@ -135,6 +136,9 @@ pub enum CliCommand {
     /// Show RADIUS servers, message and identity providers; enter their secrets.
     #[command(subcommand)]
     Factors(FactorsCommand),
+    /// Show the webhooks and syslog servers that get the audit log, such as a SIEM.
+    #[command(subcommand)]
+    Webhooks(WebhooksCommand),
     /// Show the daily tasks and how many users have registered; run a task now.
     #[command(subcommand)]
     Tasks(TasksCommand),
@@ -414,7 +418,6 @@ pub struct ExportArgs {
     #[command(flatten)]
     pub local: DataDirArgs,
     /// The JSON file to write. Its secrets are encrypted.
-    #[arg(value_parser = output_path::parser())]
     pub file: Option<PathBuf>,
     /// The folder for a tree of TOML files; a tree that is already there is replaced. It contains no secrets.
     #[arg(long, value_name = "TREE")]

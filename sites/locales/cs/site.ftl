@@ -412,7 +412,7 @@ password-used-before = Toto heslo už bylo použito. Zvolte jiné.
 password-too-young = Heslo jste si změnili teprve nedávno, takže ho zatím nemůžete změnit. Pokud ho může znát někdo jiný, obraťte se na helpdesk.
 password-too-young-until = Heslo jste si změnili teprve nedávno. Znovu ho můžete změnit od { $at }. Pokud ho může znát někdo jiný, obraťte se na helpdesk.
 password-breached = Toto heslo je známé z úniku dat, takže ho mohou zkoušet i jiní. Zvolte jiné.
-password-common = Toto heslo je příliš běžné, a to i s číslicemi nebo symboly na konci. Zkuste několik nesouvisejících slov. Ostatní pravidla platí i nadále.
+password-common = Toto heslo je příliš běžné, a to i s číslicemi nebo symboly na konci. Zkuste několik nesouvisejících slov s velkým písmenem a číslicí. Ostatní pravidla platí i nadále.
 
 title-no-quorum = Momentálně není k dispozici
 title-unknown-outcome = Výsledek neznáme

@@ -337,7 +337,7 @@ password-used-before = Denne adgangskode er brugt før. Vælg en anden.
 password-too-young = Du har for nylig skiftet adgangskode, så du kan ikke skifte den igen endnu. Kontakt din helpdesk, hvis andre muligvis kender den.
 password-too-young-until = Du har for nylig skiftet adgangskode. Du kan skifte den igen fra { $at }. Kontakt din helpdesk, hvis andre muligvis kender den.
 password-breached = Denne adgangskode er kendt fra et datalæk, så andre kan finde på at prøve den. Vælg en anden.
-password-common = Denne adgangskode er for almindelig, selv med tal eller symboler til sidst. Prøv med flere ord, der ikke har noget med hinanden at gøre. De øvrige regler gælder stadig.
+password-common = Denne adgangskode er for almindelig, selv med tal eller symboler til sidst. Prøv med flere ord, der ikke har noget med hinanden at gøre, og brug et stort bogstav og et tal. De øvrige regler gælder stadig.
 
 title-no-quorum = Ikke tilgængelig i øjeblikket
 title-unknown-outcome = Vi kender ikke resultatet

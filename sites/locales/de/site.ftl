@@ -388,7 +388,7 @@ password-used-before = Dieses Kennwort wurde schon einmal verwendet. Wählen Sie
 password-too-young = Sie haben Ihr Kennwort erst vor Kurzem geändert und können es noch nicht wieder ändern. Falls es jemand kennen könnte, wenden Sie sich an Ihren Helpdesk.
 password-too-young-until = Sie haben Ihr Passwort erst vor Kurzem geändert. Sie können es ab { $at } wieder ändern. Wenn jemand anderes es kennen könnte, wenden Sie sich an Ihren Helpdesk.
 password-breached = Dieses Kennwort ist aus einem Datenleck bekannt, sodass andere es probieren könnten. Wählen Sie ein anderes.
-password-common = Dieses Kennwort ist zu verbreitet, auch mit Ziffern oder Sonderzeichen am Ende. Versuchen Sie mehrere Wörter ohne Zusammenhang. Die übrigen Regeln gelten weiterhin.
+password-common = Dieses Kennwort ist zu verbreitet, auch mit Ziffern oder Sonderzeichen am Ende. Versuchen Sie mehrere Wörter ohne Zusammenhang, mit einem Großbuchstaben und einer Ziffer. Die übrigen Regeln gelten weiterhin.
 
 ## Ein Fehler: die Überschrift, was geschehen ist, und was man tun kann
 

@@ -365,7 +365,7 @@ password-used-before = This password was used before. Choose another one.
 password-too-young = You changed your password only recently, so you cannot change it yet. If somebody else may know it, ask your helpdesk.
 password-too-young-until = You changed your password only recently. You can change it again from { $at }. If somebody else may know it, ask your helpdesk.
 password-breached = This password is known from a data breach, so others may try it. Choose another one.
-password-common = This password is too common, even with numbers or symbols at its end. Try several unrelated words. The other rules still apply.
+password-common = This password is too common, even with numbers or symbols at its end. Try several unrelated words, with an uppercase letter and a number. The other rules still apply.
 
 ## A failure: its heading, what happened, and what the visitor can do
 

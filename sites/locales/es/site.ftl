@@ -375,7 +375,7 @@ password-used-before = Esta contraseña ya se ha usado. Elija otra.
 password-too-young = Ha cambiado su contraseña hace poco, por lo que aún no puede cambiarla. Si es posible que otra persona la conozca, consulte al soporte técnico.
 password-too-young-until = Ha cambiado su contraseña hace poco. Podrá volver a cambiarla a partir del { $at }. Si es posible que otra persona la conozca, consulte al soporte técnico.
 password-breached = Esta contraseña aparece en una filtración de datos, por lo que otros podrían probarla. Elija otra.
-password-common = Esta contraseña es demasiado común, incluso con números o símbolos al final. Pruebe con varias palabras sin relación entre sí. Las demás reglas siguen vigentes.
+password-common = Esta contraseña es demasiado común, incluso con números o símbolos al final. Pruebe con varias palabras sin relación entre sí, con una mayúscula y un número. Las demás reglas siguen vigentes.
 
 title-no-quorum = No disponible en este momento
 title-unknown-outcome = No conocemos el resultado

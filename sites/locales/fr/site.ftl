@@ -377,7 +377,7 @@ password-used-before = Ce mot de passe a déjà été utilisé. Choisissez-en un
 password-too-young = Vous avez modifié votre mot de passe récemment et ne pouvez donc pas encore le modifier. Si quelqu’un d’autre est susceptible de le connaître, contactez l’assistance.
 password-too-young-until = Vous avez modifié votre mot de passe récemment. Vous pourrez de nouveau le modifier à partir du { $at }. Si quelqu’un d’autre est susceptible de le connaître, contactez l’assistance.
 password-breached = Ce mot de passe figure dans une fuite de données : d’autres pourraient l’essayer. Choisissez-en un autre.
-password-common = Ce mot de passe est trop courant, même suivi de chiffres ou de symboles. Essayez plusieurs mots sans rapport entre eux. Les autres règles s’appliquent toujours.
+password-common = Ce mot de passe est trop courant, même suivi de chiffres ou de symboles. Essayez plusieurs mots sans rapport entre eux, avec une majuscule et un chiffre. Les autres règles s’appliquent toujours.
 
 title-no-quorum = Indisponible pour le moment
 title-unknown-outcome = Nous ne connaissons pas le résultat

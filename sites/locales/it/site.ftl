@@ -377,7 +377,7 @@ password-used-before = Questa password è già stata usata. Ne scelga un’altra
 password-too-young = Ha cambiato la password da poco, quindi non può ancora cambiarla. Se qualcun altro potrebbe conoscerla, si rivolga all’help desk.
 password-too-young-until = Ha cambiato la password da poco. Potrà cambiarla di nuovo dal giorno { $at }. Se qualcun altro potrebbe conoscerla, si rivolga all’help desk.
 password-breached = Questa password compare in una violazione di dati, quindi altri potrebbero provarla. Ne scelga un’altra.
-password-common = Questa password è troppo comune, anche con numeri o simboli alla fine. Provi con più parole non collegate tra loro. Le altre regole restano valide.
+password-common = Questa password è troppo comune, anche con numeri o simboli alla fine. Provi con più parole non collegate tra loro, con una lettera maiuscola e un numero. Le altre regole restano valide.
 
 title-no-quorum = Al momento non disponibile
 title-unknown-outcome = Non conosciamo l’esito

@@ -381,7 +381,7 @@ password-used-before = Dit wachtwoord is al eerder gebruikt. Kies een ander wach
 password-too-young = U hebt uw wachtwoord pas gewijzigd en kunt het daarom nog niet opnieuw wijzigen. Neem contact op met de helpdesk als iemand anders het mogelijk kent.
 password-too-young-until = U hebt uw wachtwoord pas gewijzigd. Vanaf { $at } kunt u het weer wijzigen. Neem contact op met de helpdesk als iemand anders het mogelijk kent.
 password-breached = Dit wachtwoord is bekend uit een datalek, dus anderen kunnen het proberen. Kies een ander wachtwoord.
-password-common = Dit wachtwoord wordt te veel gebruikt, ook met cijfers of symbolen erachter. Probeer een paar woorden die niets met elkaar te maken hebben. De overige regels blijven gelden.
+password-common = Dit wachtwoord wordt te veel gebruikt, ook met cijfers of symbolen erachter. Probeer een paar woorden die niets met elkaar te maken hebben, met een hoofdletter en een cijfer. De overige regels blijven gelden.
 
 title-no-quorum = Momenteel niet beschikbaar
 title-unknown-outcome = We kennen het resultaat niet

@@ -410,7 +410,7 @@ password-used-before = To hasło było już używane. Wybierz inne.
 password-too-young = Twoje hasło zostało niedawno zmienione, więc nie możesz go jeszcze zmienić. Jeśli może je znać ktoś inny, skontaktuj się z pomocą techniczną.
 password-too-young-until = Twoje hasło zostało niedawno zmienione. Możesz je zmienić ponownie od { $at }. Jeśli może je znać ktoś inny, skontaktuj się z pomocą techniczną.
 password-breached = To hasło jest znane z wycieku danych, więc inni mogą próbować go użyć. Wybierz inne.
-password-common = To hasło jest zbyt popularne, nawet z cyframi lub symbolami na końcu. Spróbuj użyć kilku niepowiązanych słów. Pozostałe reguły nadal obowiązują.
+password-common = To hasło jest zbyt popularne, nawet z cyframi lub symbolami na końcu. Spróbuj użyć kilku niepowiązanych słów z wielką literą i cyfrą. Pozostałe reguły nadal obowiązują.
 
 title-no-quorum = Chwilowo niedostępne
 title-unknown-outcome = Nie znamy wyniku

@@ -375,7 +375,7 @@ password-used-before = Esta senha já foi usada. Escolha outra.
 password-too-young = Você alterou sua senha há pouco tempo, por isso ainda não pode alterá-la. Se for possível que outra pessoa a conheça, fale com o suporte técnico.
 password-too-young-until = Você alterou sua senha há pouco tempo. Poderá alterá-la novamente a partir de { $at }. Se for possível que outra pessoa a conheça, fale com o suporte técnico.
 password-breached = Esta senha consta em um vazamento de dados, por isso outras pessoas podem tentar usá-la. Escolha outra.
-password-common = Esta senha é comum demais, mesmo com números ou símbolos no final. Experimente várias palavras sem relação entre si. As outras regras continuam valendo.
+password-common = Esta senha é comum demais, mesmo com números ou símbolos no final. Experimente várias palavras sem relação entre si, com uma letra maiúscula e um número. As outras regras continuam valendo.
 
 title-no-quorum = Indisponível no momento
 title-unknown-outcome = Não sabemos o resultado

@@ -376,7 +376,7 @@ password-used-before = Esta palavra-passe já foi utilizada. Escolha outra.
 password-too-young = Alterou a palavra-passe há pouco tempo, pelo que ainda não a pode alterar. Se for possível que outra pessoa a conheça, contacte o suporte técnico.
 password-too-young-until = Alterou a palavra-passe há pouco tempo. Pode voltar a alterá-la a partir de { $at }. Se for possível que outra pessoa a conheça, contacte o suporte técnico.
 password-breached = Esta palavra-passe foi exposta numa fuga de dados, pelo que outras pessoas a podem experimentar. Escolha outra.
-password-common = Esta palavra-passe é demasiado comum, mesmo com algarismos ou símbolos no fim. Experimente várias palavras sem relação entre si. As restantes regras continuam a aplicar-se.
+password-common = Esta palavra-passe é demasiado comum, mesmo com algarismos ou símbolos no fim. Experimente várias palavras sem relação entre si, com uma letra maiúscula e um algarismo. As restantes regras continuam a aplicar-se.
 
 title-no-quorum = Indisponível de momento
 title-unknown-outcome = Não sabemos o resultado

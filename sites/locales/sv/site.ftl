@@ -336,7 +336,7 @@ password-used-before = Det här lösenordet har använts tidigare. Välj ett ann
 password-too-young = Du ändrade ditt lösenord nyligen och kan därför inte ändra det igen än. Kontakta supporten om någon annan kan känna till det.
 password-too-young-until = Du ändrade ditt lösenord nyligen. Du kan ändra det igen från och med { $at }. Kontakta supporten om någon annan kan känna till det.
 password-breached = Det här lösenordet är känt från en dataläcka, så andra kan prova det. Välj ett annat.
-password-common = Det här lösenordet är för vanligt, även med siffror eller symboler i slutet. Prova flera ord som inte hör ihop. Övriga regler gäller fortfarande.
+password-common = Det här lösenordet är för vanligt, även med siffror eller symboler i slutet. Prova flera ord som inte hör ihop, med en versal och en siffra. Övriga regler gäller fortfarande.
 
 title-no-quorum = Inte tillgängligt just nu
 title-unknown-outcome = Vi vet inte hur det gick

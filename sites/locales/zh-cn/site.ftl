@@ -303,7 +303,7 @@ password-used-before = 此密码以前使用过。请选择其他密码。
 password-too-young = 您最近刚更改过密码，因此暂时无法再次更改。如果他人可能知道该密码，请联系服务台。
 password-too-young-until = 您最近刚更改过密码。从 { $at } 起可以再次更改。如果他人可能知道该密码，请联系服务台。
 password-breached = 此密码曾在数据泄露事件中出现，他人可能会尝试使用。请选择其他密码。
-password-common = 此密码过于常见，即使在末尾加上数字或符号也是如此。请尝试组合几个互不相关的单词。其他规则仍然适用。
+password-common = 此密码过于常见，即使在末尾加上数字或符号也是如此。请尝试组合几个互不相关的单词，并包含大写字母和数字。其他规则仍然适用。
 
 title-no-quorum = 暂时不可用
 title-unknown-outcome = 无法确定结果

@@ -303,7 +303,7 @@ password-used-before = 此密碼曾經使用過。請選擇其他密碼。
 password-too-young = 您最近才變更過密碼，因此還無法再次變更。如果可能有其他人知道該密碼，請洽詢服務台。
 password-too-young-until = 您最近才變更過密碼。從 { $at } 起可以再次變更。如果可能有其他人知道該密碼，請洽詢服務台。
 password-breached = 此密碼曾出現在資料外洩事件中，其他人可能會拿來嘗試。請選擇其他密碼。
-password-common = 此密碼太常見，即使在結尾加上數字或符號也一樣。請試著組合幾個互不相關的單字。其他規則仍然適用。
+password-common = 此密碼太常見，即使在結尾加上數字或符號也一樣。請試著組合幾個互不相關的單字，並包含大寫字母和數字。其他規則仍然適用。
 
 title-no-quorum = 目前無法使用
 title-unknown-outcome = 無法確定結果

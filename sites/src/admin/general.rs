@@ -114,7 +114,7 @@ fn daily_tasks_section(general: &GeneralSettings) -> FormSection {
                 "Such as mon-fri 07:00. Emails that are due on another day go out on the next of these days."
             }
             TaskKind::PasswordExpiry => {
-                "Such as mon-fri 07:00. Reminders that are due on another day go out on the last of these days before it. If you choose fewer days than before, also press Run now under Tasks, so that users who are due before the next run get their reminder."
+                "Such as mon-fri 07:00. Reminders that are due on another day go out on the last of these days before it. If you choose fewer days than before, also press Run now under Daily tasks, so that users who are due before the next run get their reminder."
             }
             TaskKind::Statistics => "Such as 22:30.",
             TaskKind::Leavers => "Such as sun 04:00.",
@@ -124,7 +124,7 @@ fn daily_tasks_section(general: &GeneralSettings) -> FormSection {
         let schedule = general.schedules.get(&kind).map(ToString::to_string).unwrap_or_default();
         EditInput::line(schedule_field(kind), tasks::task_label(kind), hint, &schedule)
     }));
-    let note = "Each task starts every day at the default start time. You can give a task its own days (mon wed-fri), its own time, or both. A task that misses its time starts later that day, or in the night after an evening time. Otherwise it waits for its next day. A task that has started runs until it is done. Enter never to run a task only when an administrator presses Run now under Tasks.";
+    let note = "Each task starts every day at the default start time. You can give a task its own days (mon wed-fri), its own time, or both. A task that misses its time starts later that day, or in the night after an evening time. Otherwise it waits for its next day. A task that has started runs until it is done. Enter never to run a task only when an administrator presses Run now under Daily tasks.";
     FormSection::new("Daily tasks", note, inputs)
 }
 

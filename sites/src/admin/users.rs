@@ -109,10 +109,9 @@ pub(super) async fn find_user(
     };
     if context.rights.allows(Permission::ViewAudit, None) {
         let subject = account.subject;
-        let display_name = account.record.display_name.as_str();
         let events = history::load_for_user(
             ports,
-            HistorySubject { subject, display_name, threshold: None },
+            HistorySubject { subject, logon_name: &account.name, threshold: None },
             DEFAULT_HISTORY_ROWS,
         )
         .await;

@@ -2104,6 +2104,28 @@ paths:
         '502': {$ref: '#/components/responses/Directory'}
         '503': {$ref: '#/components/responses/Unavailable'}
         '504': {$ref: '#/components/responses/UnknownOutcome'}
+  /api/v1/reports/remind:
+    post:
+      operationId: remindUsers
+      tags: [reports]
+      summary: Invites or reminds the users of a report now.
+      description: >-
+        For the reports must-register and expiring-passwords, with their filters and without `file`. It needs a mail server and
+        feature level 9. While an earlier run has not ended, the answer is 503. Each accepted request sends the emails again.
+      security: [{token: [config]}]
+      x-body-limit: 65536
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/ReportRequest'}}}}
+      responses:
+        '202': {description: A run has started in each domain. GET /api/v1/tasks shows the result.}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '502': {$ref: '#/components/responses/Directory'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
   /api/v1/users/explain:
     post:
       operationId: explainUser
@@ -2848,7 +2870,7 @@ components:
         authorities: {type: string, title: 'Trusted CAs', description: 'PEM certificates of the CAs that sign the servers'' certificates, or the servers'' own certificates.'}
         bind_name: {type: string, title: 'Name', description: 'A DN. With Active Directory also a user principal name or DOMAIN\name.'}
         bind_password: {$ref: '#/components/schemas/Sealed', title: 'Password'}
-        push_sites: {$ref: '#/components/schemas/PushSites', title: 'AD sites to push to', description: 'Active Directory only. The service sends each change of a user to every controller in these sites at once, without waiting for replication. The access account needs a right for this (passquorum directory check).'}
+        push_sites: {$ref: '#/components/schemas/PushSites', title: 'AD sites to push to', description: 'Active Directory only. The realm sends each change of a user to every controller in these sites at once, without waiting for replication. The access account needs a right for this (passquorum directory check).'}
         kind: {enum: [active-directory, openldap, '389', ad-lds], default: active-directory, title: 'Kind of directory'}
         protected_groups: {$ref: '#/components/schemas/Names', title: 'Protected groups', description: 'DNs of groups whose members are protected accounts, as members of Domain Admins always are. While one of these groups is missing, every account counts as protected.'}
         user_filter: {$ref: '#/components/schemas/TextOrNone', title: 'User filter', description: 'OpenLDAP and 389 only. An LDAP filter for the entries that are users, such as (objectClass=posixAccount). Leave empty for inetOrgPerson.'}
@@ -2918,15 +2940,15 @@ components:
         offered: {type: array, minItems: 1, maxItems: 15, items: {anyOf: [{enum: [questions, email-code]}, {$ref: '#/components/schemas/Factor'}]}, title: 'Offered methods', description: 'Users register these, and prove who they are with them.'}
         needs: {$ref: '#/components/schemas/Requirement'}
         privileged: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/Privileged'}], title: 'Require more from privileged users', description: 'These are administrators, operators, protected accounts and the members of the privileged groups.'}
-        questions_until: {type: [string, 'null'], pattern: '^[0-9]{4}-[0-9]{2}-[0-9]{2}$', title: 'If questions are no longer offered, they still work until', description: 'A date such as 2027-03-31, in UTC. Until its end a user who never had a factor may use them, and must register a method in the same task. After it they need a passcode. Without a date they need one at once.'}
+        questions_until: {type: [string, 'null'], pattern: '^[0-9]{4}-[0-9]{2}-[0-9]{2}$', title: 'If questions are no longer offered, they still work until', description: 'A date such as 2027-03-31, in UTC. Until its end a user who never had a strong method may use them, and must register a method in the same workflow. After it they need a passcode. Without a date they need one at once.'}
     FirstPasswordSettings:
       type: object
       additionalProperties: false
       properties:
-        enabled: {type: boolean, title: 'New employees can get a link for their first password', description: 'A token with the scope first-password sends it, or an operator if the Helpdesk tab allows that task.'}
+        enabled: {type: boolean, title: 'New employees can get a link for their first password', description: 'A token with the scope first-password sends it, or an operator if the Helpdesk tab allows that action.'}
         max_account_days: {type: integer, title: 'Maximum age of the account, in days', description: '1 to 180. The account must also never have logged on, and have no method.'}
         valid_days: {type: integer, title: 'Days for which a link is valid', description: '1 to 14.'}
-        provider: {type: [string, 'null'], title: 'Provider for links to phones', description: 'The name of a provider of text messages on the Factors page. Without it links go by email only.'}
+        provider: {type: [string, 'null'], title: 'Provider for links to phones', description: 'The name of a provider of text messages on the Strong methods page. Without it links go by email only.'}
         address: {type: [string, 'null'], title: 'Address in the link', description: 'Where new employees reach the Self-Service site from home, such as https://pw.example.com. Without it the link has the URL of a node. Links for objections and approvals use it too.'}
     LinkRequest:
       type: object
@@ -2956,15 +2978,15 @@ components:
         require_notification: {type: boolean, title: 'No reset unless the user can be notified', description: 'This requires a mail server, Notify the user, and an email address in the directory.'}
         separate_counters: {type: boolean, title: 'Strangers cannot lock users out', description: 'Their guesses stop neither passkeys, recovery codes and passcodes, nor a browser in which the user has succeeded before.'}
         max_failures: {type: [integer, 'null'], title: 'Turn a method off after this many failures in a row', description: '10 to 1000. It stays off until the user has used a passcode, except in their known browsers.'}
-        registration_inside_only: {type: boolean, title: 'The password registers a first method only inside', description: 'Outside, a user who never had a factor needs a passcode.'}
-        registration_until: {type: [string, 'null'], title: 'The password registers a first method until', description: 'A date such as 2027-03-31, in UTC. After it a user who never had a factor needs a passcode or a link for a first password.'}
+        registration_inside_only: {type: boolean, title: 'The password registers a first method only inside', description: 'Outside, a user who never had a strong method needs a passcode.'}
+        registration_until: {type: [string, 'null'], title: 'The password registers a first method until', description: 'A date such as 2027-03-31, in UTC. After it a user who never had a strong method needs a passcode or a link for a first password.'}
         outside_methods: {type: [integer, 'null'], title: 'Methods that a reset or unlock needs outside', description: '2 or more. A passkey alone is enough if it is enough inside.'}
-        inside_only_tasks: {type: array, items: {enum: [forgot-password, unlock-account, manage-passwords, register, manage-profile, use-passcode, notifications, custom]}, title: 'Tasks that are closed outside'}
+        inside_only_tasks: {type: array, items: {enum: [forgot-password, unlock-account, manage-passwords, register, manage-profile, use-passcode, notifications, custom]}, title: 'Workflows that are closed outside'}
         verify_by_number: {type: boolean, title: 'Operators can verify a caller by a number', description: 'The caller enters it on the Self-Service site and passes one of their methods. This requires caller verification.'}
         approvers: {type: array, items: {enum: [staff, manager]}, title: 'Who approves a verification in another way', description: 'One approval is enough. If nobody is named, none is needed.'}
-        send_passcodes: {type: boolean, title: 'Email helpdesk passcodes instead of showing them', description: 'The passcode goes to an address that the password alone cannot change once the user has a factor. A user without such an address gets no passcode.'}
+        send_passcodes: {type: boolean, title: 'Email helpdesk passcodes instead of showing them', description: 'The passcode goes to an address that the password alone cannot change once the user has a strong method. A user without such an address gets no passcode.'}
         passcode_delay: {$ref: '#/components/schemas/Span', title: 'Delay of a helpdesk passcode', description: 'It works only after this time, so that the user can object. 1 minute to 72 hours, or 0 for no delay.'}
-        objection_link: {type: boolean, title: 'Notices have the link “This was not me”', description: 'With it the user locks their self-service for a day and alerts the administrators.'}
+        objection_link: {type: boolean, title: 'Notifications have the link “This was not me”', description: 'With it the user locks their self-service for a day and alerts the administrators.'}
         limit_links: {type: boolean, title: 'Limit links for a first password', description: 'An account gets at most three links a day, and its own mailbox is told of each.'}
         exclude_protected: {type: boolean, title: 'Exclude accounts that the domain protects', description: 'These are members of Domain Admins and similar groups, accounts with adminCount 1, and members of the protected groups of the connection.'}
     Notices:
@@ -2996,12 +3018,12 @@ components:
       properties:
         groups: {type: array, items: {$ref: '#/components/schemas/RoleScope'}}
         denied: {type: array, items: {$ref: '#/components/schemas/RoleScope'}, description: 'Members of these groups may not help the users of this policy, even if the realm lets them help every user.'}
-        tasks: {type: array, items: {$ref: '#/components/schemas/HelpdeskTask'}, description: 'What may be done one by one. Left out, unlock-profile, assign-passcode and enforce-update.', title: 'Individual tasks that operators may perform'}
+        tasks: {type: array, items: {$ref: '#/components/schemas/HelpdeskTask'}, description: 'What may be done one by one. Left out, unlock-profile, assign-passcode and enforce-update.', title: 'Individual actions that operators may perform'}
         workflows: {type: array, maxItems: 20, items: {$ref: '#/components/schemas/HelpdeskWorkflow'}, description: What may be done in one go.}
         must_change: {enum: [always, operator-chooses], default: always, title: 'After an operator has set a password'}
         verification: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/Verification'}], title: 'Operators must verify the caller first', description: 'The caller uses a registered method. Operators then cannot help users who have not registered, unless you allow another way.'}
-        caller_factors: {type: array, maxItems: 8, items: {$ref: '#/components/schemas/Factor'}, title: 'Factor that verifies a caller', description: 'The caller reads out a code or approves a notification. If none is chosen, the policy''s methods apply.'}
-        another_way: {type: boolean, title: 'Operators may verify a caller in another way', description: 'They give a reason for the audit. The service cannot check it.'}
+        caller_factors: {type: array, maxItems: 8, items: {$ref: '#/components/schemas/Factor'}, title: 'Strong method that verifies a caller', description: 'The caller reads out a code or approves a notification. If none is chosen, the policy''s methods apply.'}
+        another_way: {type: boolean, title: 'Operators may verify a caller in another way', description: 'They give a reason for the audit log. The realm cannot check it.'}
         offline: {type: boolean, title: 'Operators may reset passwords offline', description: 'With a new password they get a response for the caller''s computer. Name the groups of computers under General.'}
         passcode_hours: {type: [integer, 'null'], title: 'Maximum lifetime of a passcode, in hours', description: '1 to 168. Without it operators choose up to 168, and 24 is the default.'}
     Verification:
@@ -3009,7 +3031,7 @@ components:
       additionalProperties: false
       required: [questions, valid_for]
       properties:
-        questions: {type: integer, minimum: 0, title: 'Questions to ask the caller', description: '0 if only factors or another way verify callers.'}
+        questions: {type: integer, minimum: 0, title: 'Questions to ask the caller', description: '0 if only strong methods or another way verify callers.'}
         valid_for: {$ref: '#/components/schemas/Span', title: 'A verification is valid for', description: 'At most an hour.'}
         from: {enum: [mandatory, helpdesk, both], default: mandatory, title: 'Questions for the caller'}
         how: {oneOf: [{enum: [operator-types, operator-sees]}, {type: object, additionalProperties: false, required: [characters], properties: {characters: {type: integer, minimum: 1, maximum: 8}}}], default: operator-types, title: 'How the answers are compared', description: 'The last two need stored answers. Answers to helpdesk questions are always stored. Answers to mandatory questions are stored only if you choose so under Security questions. An operator who sees an answer could misuse it.'}
@@ -3040,7 +3062,7 @@ components:
         min_answer_length: {type: integer, title: 'Minimum answer length', description: 'Characters.'}
         reject_same_answer: {type: boolean, title: 'Refuse the same answer to two questions'}
         reject_answer_in_question: {type: boolean, title: 'Refuse an answer that its question contains'}
-        keep_mandatory_answers: {type: boolean, default: false, title: 'Store the answers to mandatory questions for the helpdesk', description: 'Operators can then see these answers, or ask the caller for single characters. If a task asks for nothing but these answers, an operator who has seen them could reset the password. Helpdesk questions are safer. Users are informed and must register again. If you turn this off later, they must register again wherever a task asks for nothing else.'}
+        keep_mandatory_answers: {type: boolean, default: false, title: 'Store the answers to mandatory questions for the helpdesk', description: 'Operators can then see these answers, or ask the caller for single characters. If a workflow asks for nothing but these answers, an operator who has seen them could reset the password. Helpdesk questions are safer. Users are informed and must register again. If you turn this off later, they must register again wherever a workflow asks for nothing else.'}
     Translations: {type: object, maxProperties: 50, additionalProperties: {type: string}, description: 'The same text in other languages, by language tag such as de or pt-br.'}
     PasswordRule:
       type: object
@@ -3191,7 +3213,7 @@ components:
       properties:
         capitals: {type: boolean, default: false, title: 'Refuse uppercase letters'}
         small: {type: boolean, default: false, title: 'Refuse lowercase letters'}
-        digits: {type: boolean, default: false, title: 'Refuse digits'}
+        digits: {type: boolean, default: false, title: 'Refuse numbers'}
         others: {type: boolean, default: false, title: 'Refuse symbols'}
         spaces: {type: boolean, default: false, title: 'Refuse spaces'}
         non_ascii: {type: boolean, default: false, title: 'Refuse characters outside ASCII', description: 'Such as ä and €, which many keyboards lack.'}
@@ -3540,7 +3562,7 @@ components:
       additionalProperties: false
       required: [factor]
       properties:
-        factor: {$ref: '#/components/schemas/Factor', title: 'Factor', description: 'app, passkey, recovery-code, radius, provider:NAME or identity:NAME.'}
+        factor: {$ref: '#/components/schemas/Factor', title: 'Strong method', description: 'app, passkey, recovery-code, radius, provider:NAME or identity:NAME.'}
     RegisterMethods:
       type: object
       additionalProperties: false
@@ -3556,13 +3578,13 @@ components:
         offered: {type: array, items: {$ref: '#/components/schemas/AuthenticationMethod'}}
         needs: {$ref: '#/components/schemas/Requirement'}
         privileged: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/Privileged'}], title: 'Require more from privileged users', description: 'These are administrators, operators, protected accounts and the members of the privileged groups.'}
-        questions_fade: {type: boolean, title: 'Questions count only for users without a factor', description: 'A user who has or had a factor cannot pass with questions any more.'}
+        questions_fade: {type: boolean, title: 'Questions count only for users without a strong method', description: 'A user who has or had a strong method cannot pass with questions any more.'}
     Requirement:
       type: object
       additionalProperties: false
       properties:
-        methods: {type: integer, minimum: 1, default: 1, title: 'Methods to pass', description: 'How many different methods a user has to pass.'}
-        strong: {type: integer, minimum: 0, default: 0, title: 'Of which factors', description: 'Questions, the password and a code by email are not factors.'}
+        methods: {type: integer, minimum: 1, default: 1, title: 'Methods required', description: 'How many different methods a user has to pass.'}
+        strong: {type: integer, minimum: 0, default: 0, title: 'Strong methods required', description: 'Questions, the password and a code by email are not strong methods.'}
         phishing_resistant: {type: boolean, title: 'One of them must be a passkey', description: 'A passkey does not work on a phishing site.'}
         passkey_suffices: {type: boolean, title: 'A passkey alone is enough', description: 'The numbers then apply to users without one.'}
     Privileged:
@@ -3631,7 +3653,7 @@ components:
         mailed: {type: array, items: {enum: [policies, served-users, must-register, registrations, user-actions, helpdesk-actions, operators, most-locked, most-helped, expiring-passwords, resets, user-methods, audit]}, title: 'Reports to email', description: 'An email has the first 50 rows of its report at most, and a link to the rest.'}
         recipients: {type: array, maxItems: 10, items: {type: string}, title: 'Recipients of reports', description: 'At most 10 email addresses. They get names of users without signing in.'}
         days: {type: integer, minimum: 1, maximum: 366, default: 7, title: 'Days that an emailed report covers', description: 'The days before the day of the email. For expiring passwords, the days from that day on.'}
-        allowance: {type: [integer, 'null'], minimum: 0, title: 'Allowance of managed users', description: 'The number of users that your licence or budget covers. With more, administrators see a warning after each sign-in. Nothing is blocked.'}
+        allowance: {type: [integer, 'null'], minimum: 0, title: 'User limit', description: 'The number of users that your licence or budget covers. With more, administrators see a warning after each sign-in. Nothing is blocked.'}
     OfflineSettings:
       type: object
       additionalProperties: false
@@ -3763,7 +3785,7 @@ components:
       properties:
         list_domains: {type: boolean, title: 'Show a list of domains', description: 'Anyone who opens the site sees the aliases of the domains. With only one domain there is no list.'}
         identifier: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/LogonIdentifier'}]}
-        search: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/LogonSearch'}], title: 'Let users search for themselves by name or email address', description: 'Anyone who opens the Self-Service site can then find out who works here and their user names. A CAPTCHA comes before each search, and each search counts as a started task. A search shows only users whom a policy serves.'}
+        search: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/LogonSearch'}], title: 'Let users search for themselves by name or email address', description: 'Anyone who opens the Self-Service site can then find out who works here and their user names. A CAPTCHA comes before each search, and each search counts as a started workflow. A search shows only users whom a policy serves.'}
     LogonIdentifier:
       type: object
       additionalProperties: false
@@ -3837,7 +3859,7 @@ components:
         user_attribute: {$ref: '#/components/schemas/UserAttribute', title: 'Attribute with the user name', description: 'The servers get its value as User-Name. Usually sAMAccountName or userPrincipalName.'}
         nas_identifier: {type: string, maxLength: 63, title: 'NAS identifier', description: 'The servers know the realm by this name.'}
         servers: {type: array, minItems: 1, maxItems: 8, items: {$ref: '#/components/schemas/RadiusServer'}}
-        fixed_passcode: {type: [string, 'null'], title: 'Text that is sent instead of a passcode', description: 'For servers that only send a push notification, such as push for Duo. Users then press a button and type nothing.'}
+        fixed_passcode: {type: [string, 'null'], title: 'Text that is sent instead of a token code', description: 'For servers that only send a push notification, such as push for Duo. Users then press a button and type nothing.'}
     RadiusServer:
       type: object
       additionalProperties: false
@@ -3898,7 +3920,7 @@ components:
         name: {$ref: '#/components/schemas/Identifier', title: 'Short name', description: 'Policies refer to it by this name. Use lowercase letters, digits and underscores.'}
         label: {type: string, maxLength: 100, title: 'Display name'}
         url: {type: string, maxLength: 1000, title: 'Issuer', description: 'Its URL, exactly as it appears in its tokens. Discovery starts there.'}
-        client: {type: string, title: 'Client ID', description: 'The ID under which you registered this service there.'}
+        client: {type: string, title: 'Client ID', description: 'The ID under which you registered this realm there.'}
         secret: {$ref: '#/components/schemas/ServiceSecret', title: 'Client secret', description: 'A public client has none. It is stored for this issuer and client id only.'}
         scopes: {type: array, items: {type: string}, title: 'Scopes', description: 'In addition to openid, such as email.'}
         claim: {type: string, title: 'Claim that names the user', description: 'Choose one that users cannot change there.'}
@@ -3907,7 +3929,7 @@ components:
         assurance_claim: {enum: [acr, amr, acrs], default: acr, title: 'Claim that shows a strong sign-in'}
         assurance_values: {type: array, items: {type: string, maxLength: 128}, title: 'Required values of that claim', description: 'The ID token must have one of them, such as mfa in amr or c1 in acrs.'}
         independent: {type: boolean, default: false, title: 'This provider is independent of the domain password', description: 'Users cannot sign in there with that password alone.'}
-        sign_in_only: {type: boolean, default: false, title: 'Use it only for staff sign-in', description: 'It then does not count as a factor, for users or for staff.'}
+        sign_in_only: {type: boolean, default: false, title: 'Use it only for staff sign-in', description: 'It then does not count as a strong method, for users or for staff.'}
         groups_claim: {type: [string, 'null'], title: 'Claim that lists groups', description: 'Without it the directory decides about the roles of staff.'}
         groups: {type: array, items: {$ref: '#/components/schemas/ClaimedGroup'}, title: 'Group mapping', description: 'A member of staff with such a value gets the roles of the group.'}
     ClaimedGroup:
@@ -3939,7 +3961,7 @@ components:
         bulk_approval: {type: boolean, title: 'A second administrator approves each bulk task', description: 'Two-person approval for the tasks of full administrators on the After a breach page. Tasks of responders always need an approval.'}
         passcode_needs_password: {type: boolean, title: 'A passcode for staff works only after their password', description: 'For roles that need a second factor. It then lasts at most an hour, and the Self-Service site refuses it.'}
         max_token_days: {type: [integer, 'null'], minimum: 1, maximum: 3650, title: 'Maximum lifetime of new API tokens, in days', description: '1 to 3650. A token that is created without a lifetime gets this one. Existing tokens keep theirs.'}
-        first_factor_needs_passcode: {type: boolean, title: 'The first factor of these roles needs a passcode', description: 'Otherwise a stolen password is enough to register one on the Self-Service site. It has no effect alone: also choose the roles that need a second factor, and that factor.'}
+        first_factor_needs_passcode: {type: boolean, title: 'The first method of these roles needs a passcode', description: 'Otherwise a stolen password is enough to register one on the Self-Service site. It has no effect alone: also choose the roles that need a second factor, and their methods.'}
     WebhookUrl: {type: string, maxLength: 1000, examples: ['https://siem.corp.example/in'], description: 'Over http:// only an address of the node''s own host. `syslog+tls://HOST:PORT` names a syslog server, whose secret is empty. From feature level 7 a caller without the scope `config` reads `/(kept)` instead of path and query, which may contain a token. If you send `/(kept)`, the stored path and query stay.'}
     RecordFormat: {enum: [native, flat, ocsf-1.8, cef], default: native, description: 'Any other than `native` needs feature level 7. Over HTTP, `ocsf-1.8` comes as a JSON array and `cef` as lines of text.'}
     RecordDetails: {type: array, uniqueItems: true, items: {enum: [person, operator, note]}}
@@ -3974,7 +3996,7 @@ components:
       properties:
         host: {type: string, title: 'Host', description: 'A host name or an IP address.'}
         port: {type: integer, minimum: 0, maximum: 65535, title: 'Port', description: 'Usually 25, 465 or 587.'}
-        security: {enum: [starttls, tls, none], title: 'Protection', description: 'With STARTTLS the service sends nothing to a server that does not support it. Without protection, anyone on the network path can read and change emails.'}
+        security: {enum: [starttls, tls, none], title: 'Protection', description: 'With STARTTLS the realm sends nothing to a server that does not support it. Without protection, anyone on the network path can read and change emails.'}
         authorities: {type: string, title: 'Trusted CAs', description: 'PEM certificates of the CAs that sign the server''s certificate. Leave empty to use those that the node''s operating system trusts.'}
         login: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/MailLogin'}]}
     MailLogin:

@@ -153,7 +153,7 @@ async fn a_policy_administrator_sees_outages_but_no_settings() {
     );
 }
 
-fn is_ticked(page: &str, step: &str) -> bool {
+pub(crate) fn is_ticked(page: &str, step: &str) -> bool {
     assert!(page.contains(&format!("<strong>{step}</strong>")), "{page}");
     page.contains(&format!("Done</span> <div><strong>{step}</strong>"))
 }
@@ -166,9 +166,10 @@ async fn the_checklist_ticks_itself_off() {
     enable_email(&world, NoticeRecipients::default());
     configure(&world, |general| general.branding.phone = "4357".to_owned());
     let after = first_page(&world).await;
-    for step in ["Email", "Helpdesk phone number", "Test user"] {
+    for step in ["Helpdesk phone number", "Test user"] {
         assert!(!is_ticked(&before, step) && is_ticked(&after, step), "{step}");
     }
+    assert!(!is_ticked(&before, "Operators"), "nobody of the group has signed in");
     assert!(!is_ticked(&after, "Backups") && !is_ticked(&after, "Invitations"));
 }
 

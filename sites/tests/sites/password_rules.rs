@@ -129,6 +129,7 @@ async fn the_rule_is_turned_on_only_where_there_is_a_list() {
     let path = format!("/admin/policies/{POLICY}");
     let mut fields = fields_of(&browser.get(&path).await);
     set(&mut fields, "breached", "on");
+    set(&mut fields, "sequence", "on");
     set(&mut fields, "sequence.longest", "3");
     let refused = send(&mut browser, &path, &fields).await;
     assert_eq!(refused.status, StatusCode::UNPROCESSABLE_ENTITY);

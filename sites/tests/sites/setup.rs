@@ -148,6 +148,7 @@ async fn a_domain_is_saved_only_if_a_controller_accepts_its_account() {
     };
     let refused = fill(&mut browser, &page, &domain("wrong")).await;
     assert!(refused.html.contains("it does not accept the access account"), "{}", refused.html);
+    assert!(refused.html.contains("placeholder=\"••") && !page.html.contains("placeholder=\"••"));
     assert!(!refused.html.contains("Planted") && present(&world).connections.is_empty());
     let page = fill(&mut browser, &refused, &domain("svc@corp.example")).await;
     assert!(page.html.contains("Who may use self-service?"), "{}", page.html);

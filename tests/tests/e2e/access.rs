@@ -212,7 +212,7 @@ impl Inspector {
         }
     }
 
-    /// Checks the pages of *Forgot My Password*, including that after a wrong answer.
+    /// Checks the pages of *Forgot my password*, including that after a wrong answer.
     async fn forget(&mut self, alice: &Account) {
         start_task(&self.browser, &self.site, "forgot-password", &alice.user).await;
         let answers = alice.answers.as_object().unwrap().clone();

@@ -310,7 +310,7 @@ impl Walk<'_> {
         self.look().await;
     }
 
-    /// Runs *Forgot My Password* for a user from an earlier run in another language. The code goes only to their
+    /// Runs *Forgot my password* for a user from an earlier run in another language. The code goes only to their
     /// private address.
     async fn forget(&mut self, person: &'static str) {
         (self.person, self.address, self.sent) = (person, private(person), None);

@@ -90,12 +90,12 @@ impl Designer {
         assert!(wrong.is_empty(), "{name}: {wrong:#?}");
     }
 
-    /// Copies the custom activity of *Careful reset* into *Unlock My Account*. Then edits both at once, with a
+    /// Copies the custom activity of *Careful reset* into *Unlock my account*. Then edits both at once, with a
     /// deliberate mistake.
     async fn share(&self, list: &str) {
         let browser = &self.browser;
         browser.open(&format!("{}{list}", self.site)).await.unwrap();
-        browser.press("Unlock My Account").await.unwrap();
+        browser.press("Unlock my account").await.unwrap();
         browser.wait_for_text("Custom activities of other workflows").await.unwrap();
         self.enter("Add a copy of Your badge, from Careful reset of Everyone", "at position 3 of 3.").await;
         self.enter("Move up: 3. Custom activity", "to position 2 of 3.").await;
@@ -105,7 +105,7 @@ impl Designer {
         let script = "fn pre_load(run) { print(\"so far\"); shwo(`Hello ${run.user.displayName}.`); }";
         browser.fill("Script", script).await.unwrap();
         browser.press("Save").await.unwrap();
-        for changed in ["Workflow “Unlock My Account”", "Workflow “Careful reset”"] {
+        for changed in ["Workflow “Unlock my account”", "Workflow “Careful reset”"] {
             browser.wait_for_text(changed).await.unwrap();
         }
         browser.press("Save these changes").await.unwrap();
@@ -154,7 +154,7 @@ impl Designer {
         let runs = browser.texts("tbody tr").await.unwrap();
         assert_eq!(runs.len(), 1, "{runs:?}");
         for expected in
-            ["Your badge", "Unlock My Account", "there is no function shwo", "line 1: so far", &request]
+            ["Your badge", "Unlock my account", "there is no function shwo", "line 1: so far", &request]
         {
             assert!(runs[0].contains(expected), "{expected}: {runs:?}");
         }
@@ -182,18 +182,18 @@ async fn a_workflow_is_composed_by_hand_and_by_keyboard_seen_tried_saved_taken_b
     designer.drag("$('[data-offer=reset]'), $('.steps'), true", "at position 1 of 1.").await;
     designer.drag("$('[data-offer=questions]'), $('[data-item=\"0\"]'), false", "at position 1 of 2.").await;
     designer.drag("$('[data-item=\"0\"] .grip'), $('[data-item=\"1\"]'), true", "to position 2 of 2.").await;
-    assert_eq!(designer.items().await, ["Reset password", "Authenticate with Q&A profile"]);
+    assert_eq!(designer.items().await, ["Reset password", "Authenticate with security questions"]);
     browser.wait_for_text("activity 1 acts before the user is authenticated").await.unwrap();
 
     // By keyboard.
-    designer.enter("Move up: 2. Authenticate with Q&A profile", "to position 1 of 2.").await;
+    designer.enter("Move up: 2. Authenticate with security questions", "to position 1 of 2.").await;
     designer.enter("Add Unlock account", "at position 3 of 3.").await;
     designer.enter("Remove: 3. Unlock account", "Removed").await;
     designer.enter("Add Display user agreement", "at position 3 of 3.").await;
     designer.enter("Move up: 3. Display user agreement", "to position 2 of 3.").await;
     assert_eq!(
         designer.items().await,
-        ["Authenticate with Q&A profile", "Display user agreement", "Reset password"]
+        ["Authenticate with security questions", "Display user agreement", "Reset password"]
     );
     let focused = "return document.activeElement.getAttribute('data-item')";
     assert_eq!(browser.execute(focused).await.unwrap(), "1", "the keyboard stays with what was moved");

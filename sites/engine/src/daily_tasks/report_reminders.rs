@@ -8,10 +8,16 @@ use passquorum_domain::state::command::Action;
 use passquorum_domain::state::daily_task::{DailyTask, ReminderSelection, TaskRecord, TaskStep};
 use passquorum_domain::state::outcome::Rejection;
 use passquorum_domain::types::document::JsonDocument;
+use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::ConnectionId;
 use passquorum_reports::{Calendar, ReportQuery};
 use std::collections::BTreeSet;
+
+pub struct ReminderRefusal {
+    pub code: ErrorCode,
+    pub message: &'static str,
+}
 
 /// The task that writes to the users of a report, if there is one.
 #[must_use]
@@ -28,19 +34,24 @@ pub async fn remind_users(
     ports: &Ports,
     actor: &Actor,
     query: &ReportQuery,
-) -> Result<Result<(), &'static str>, AppError> {
+) -> Result<Result<(), ReminderRefusal>, AppError> {
+    let refuse = |code, message| Ok(Err(ReminderRefusal { code, message }));
     let state = ports.current_state().await?;
     let config = state.config().ok_or(Rejection::NoRealm)?;
     let Some(task_for) = reminder_task(query.kind) else {
-        return Ok(Err(
+        return refuse(
+            ErrorCode::BadInput,
             "This report has no reminders. Choose the one of users who must register, or of expiring passwords.",
-        ));
+        );
     };
     if state.level() < FeatureLevel::NINTH {
-        return Ok(Err("This needs feature level 9. Run passquorum upgrade finalise first."));
+        return refuse(
+            ErrorCode::UpgradeUnfinished,
+            "This needs feature level 9. Run passquorum upgrade finalise first.",
+        );
     }
     if config.general.email.is_none() {
-        return Ok(Err("There is no mail server. Add one under Connections, Email."));
+        return refuse(ErrorCode::BadInput, "There is no mail server. Add one under Connections, Email.");
     }
     let tasks: BTreeSet<DailyTask> = config
         .policies
@@ -51,12 +62,13 @@ pub async fn remind_users(
         .map(|scope| task_for(scope.connection))
         .collect();
     if tasks.is_empty() {
-        return Ok(Err("No selected policy applies to this domain. Change the filters."));
+        return refuse(ErrorCode::BadInput, "No selected policy applies to this domain. Change the filters.");
     }
     if tasks.iter().any(|task| state.task(*task).and_then(TaskRecord::active_run).is_some()) {
-        return Ok(Err(
+        return refuse(
+            ErrorCode::Busy,
             "An earlier run has not ended yet. See Settings, Daily tasks, and try again when it is done.",
-        ));
+        );
     }
     let selection = ReminderSelection {
         policy: query.policy,

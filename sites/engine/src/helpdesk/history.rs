@@ -70,7 +70,7 @@ pub struct UserHistory {
 #[derive(Clone, Copy)]
 pub struct HistorySubject<'a> {
     pub subject: KeyedHash,
-    pub display_name: &'a str,
+    pub logon_name: &'a str,
     /// The attempts after which their policy locks.
     pub threshold: Option<u32>,
 }
@@ -110,7 +110,7 @@ pub async fn load_for_user(ports: &Ports, user: HistorySubject<'_>, limit: usize
     let entries: Vec<&HistoryEntry> = events.iter().map(|(entry, _)| entry).collect();
     let mut names = OperatorNames::resolve(ports, &state, &entries, ports.personal_data()).await;
     // The heading of the page shows this name in any case.
-    names.insert(user.subject, user.display_name.to_owned());
+    names.insert(user.subject, user.logon_name.to_owned());
     // A record has only the attempts that are left. The policy's threshold fits those since the last change.
     let config_change =
         state.audit().rev().find(|record| matches!(record.event, AuditEvent::ConfigChanged(_)));

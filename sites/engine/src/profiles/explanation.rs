@@ -81,6 +81,8 @@ impl StandingSummary {
 /// What only the Admin site shows.
 #[derive(Debug)]
 pub struct ExplainedAccount {
+    /// The logon name, with the alias of the connection.
+    pub name: String,
     pub record: UserRecord,
     pub subject: KeyedHash,
     pub password: PasswordDates,
@@ -196,6 +198,7 @@ pub async fn explain(ports: &Ports, name: &LoginName) -> Result<PolicyExplanatio
         _ => ResetObstacle::NoPolicy.into(),
     };
     let account = Box::new(ExplainedAccount {
+        name: config.logon_name(record.user.connection, &record.account),
         record: UserRecord::clone(record),
         subject,
         password: PasswordDates::load(ports, config, matched).await?,

@@ -3,7 +3,9 @@
 use http::Uri;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::config::factors::StaffRole;
+use passquorum_domain::email::{EmailResult, EmailState};
 use passquorum_domain::state::RealmState;
+use passquorum_domain::state::audit::{AuditEvent, Site};
 use passquorum_domain::state::daily_task::DailyTask;
 use passquorum_sites_engine::app::App;
 use std::collections::BTreeSet;
@@ -17,6 +19,8 @@ pub(super) struct RolloutChecklist {
 pub(super) struct RolloutStep {
     pub(super) title: &'static str,
     pub(super) is_done: bool,
+    /// Whether only the administrator can tell if it is done.
+    pub(super) is_manual: bool,
     pub(super) text: String,
     /// The label and URL of each link.
     pub(super) links: Vec<(&'static str, String)>,
@@ -24,7 +28,7 @@ pub(super) struct RolloutStep {
 
 impl RolloutStep {
     fn new(title: &'static str, is_done: bool, text: impl Into<String>) -> Self {
-        Self { title, is_done, text: text.into(), links: Vec::new() }
+        Self { title, is_done, is_manual: false, text: text.into(), links: Vec::new() }
     }
 
     fn with_link(mut self, label: &'static str, url: impl Into<String>) -> Self {
@@ -35,26 +39,16 @@ impl RolloutStep {
 
 impl RolloutChecklist {
     pub(super) fn new(app: &App, state: &RealmState, config: &RealmConfig, has_user_reset: bool) -> Self {
-        let has_certificate = app.settings.has_site_certificate || !app.settings.trusted_proxies.is_empty();
         let backups = state.backup_status();
         let steps = vec![
-            RolloutStep::new(
-                "Site certificate",
-                has_certificate,
-                "Browsers need a certificate that they trust, on the load balancer or on each node.",
-            )
-            .with_link(
-                "Install it",
-                "/admin/manual?on=install#5-set-up-the-load-balancer-and-the-certificate",
-            )
-            .with_link("Renew it", "/admin/manual?on=keys#renew-the-sites-certificate"),
+            certificate_step(app),
             RolloutStep::new(
                 "Email",
-                config.general.email.is_some(),
-                "Invitations and notifications of a reset need a mail server.",
+                config.general.email.is_some() && has_sent_email(state),
+                "Invitations and notifications of a reset need a mail server. Send a test email.",
             )
             .with_link("Set up and test email", "/admin/mail"),
-            operators_step(config),
+            operators_step(state, config),
             RolloutStep::new(
                 "Helpdesk phone number",
                 !config.general.branding.phone.is_empty(),
@@ -76,7 +70,7 @@ impl RolloutChecklist {
             address_step(state),
             invitations_step(state, config),
         ];
-        Self { is_open: steps.iter().any(|step| !step.is_done), steps }
+        Self { is_open: steps.iter().any(|step| !step.is_done && !step.is_manual), steps }
     }
 
     pub(super) fn done_count(&self) -> usize {
@@ -84,14 +78,41 @@ impl RolloutChecklist {
     }
 }
 
-fn operators_step(config: &RealmConfig) -> RolloutStep {
+fn certificate_step(app: &App) -> RolloutStep {
+    let is_behind_proxy = !app.settings.trusted_proxies.is_empty();
+    let text = if is_behind_proxy {
+        "This node cannot see the load balancer’s certificate. Open the site on an employee’s computer."
+    } else {
+        "Browsers need a certificate that they trust, on the load balancer or on each node."
+    };
+    let step =
+        RolloutStep::new("Site certificate", app.settings.has_site_certificate && !is_behind_proxy, text)
+            .with_link(
+                "Install it",
+                "/admin/manual?on=install#5-set-up-the-load-balancer-and-the-certificate",
+            )
+            .with_link("Renew it", "/admin/manual?on=keys#renew-the-sites-certificate");
+    RolloutStep { is_manual: is_behind_proxy, ..step }
+}
+
+/// The outbox forgets a sent email after a day, and the audit omits those of daily tasks.
+fn has_sent_email(state: &RealmState) -> bool {
+    state.outbox().any(|email| matches!(email.state, EmailState::Closed { result: EmailResult::Sent, .. }))
+        || state.audit().any(|record| matches!(record.event, AuditEvent::MailClosed(_, EmailResult::Sent)))
+}
+
+fn operators_step(state: &RealmState, config: &RealmConfig) -> RolloutStep {
+    let has_signed_in = state.audit().any(|record| record.event == AuditEvent::SignedIn(Site::Helpdesk));
     let has_group = !config.helpdesk.is_empty()
         || config.policies.iter().any(|policy| !policy.helpdesk.groups.is_empty());
     let domain =
         config.user_connections().next().map(|connection| connection.id.to_string()).unwrap_or_default();
-    let mut step =
-        RolloutStep::new("Operators", has_group, "The members of a group work on the Helpdesk site.")
-            .with_link("Choose the group", format!("/admin/roles#f-helpdesk-{domain}"));
+    let mut step = RolloutStep::new(
+        "Operators",
+        has_group && has_signed_in,
+        "The members of a group work on the Helpdesk site. Let one of them sign in.",
+    )
+    .with_link("Choose the group", format!("/admin/roles#f-helpdesk-{domain}"));
     let staff = &config.general.factors.staff;
     if !staff.first_factor_needs_passcode || !staff.second_factor_roles.contains(&StaffRole::Helpdesk) {
         return step;
@@ -120,17 +141,14 @@ fn has_dns_name(url: &str) -> bool {
 }
 
 fn invitations_step(state: &RealmState, config: &RealmConfig) -> RolloutStep {
-    let is_scheduled = config.general.email.is_some()
-        && config.policies.iter().any(|policy| policy.enforcement.registration.is_some());
-    let has_sent = state.tasks().any(|(task, record)| {
-        matches!(task, DailyTask::Registration(_))
-            && record.run.as_ref().is_some_and(|run| run.counted.people > 0)
+    let has_invited = state.audit().any(|record| {
+        matches!(record.event, AuditEvent::PeopleReminded { task: DailyTask::Registration(_), .. })
     });
     let policy_url = match config.policies.as_slice() {
         [policy] => format!("/admin/policies/{}#f-enforcement-registration", policy.id),
         _ => "/admin/policies".to_owned(),
     };
-    RolloutStep::new("Invitations", is_scheduled || has_sent, "Ask users by email to register.")
+    RolloutStep::new("Invitations", has_invited && has_sent_email(state), "Ask users by email to register.")
         .with_link("Invite users now", "/admin/reports/show?report=must-register")
         .with_link("Invite them automatically", policy_url)
 }

@@ -122,7 +122,7 @@ pub(super) fn safeguard_sections(policy: &ManagementPolicy, config: &RealmConfig
         )
         .full_role_only(),
         FormSection::new(
-            "Callers, passcodes and notices",
+            "Callers, passcodes and notifications",
             "",
             setting_inputs::inputs("safeguards", IMPOSTOR_SETTINGS, &policy.safeguards),
         )
@@ -139,14 +139,16 @@ pub(super) fn safeguard_sections(policy: &ManagementPolicy, config: &RealmConfig
 fn methods_note(policy: &ManagementPolicy, context: &MethodsContext) -> String {
     let mut note = OFFERED_METHODS.hint.to_owned();
     if policy.methods.is_none() {
-        note.push_str(" Each workflow still has its own methods; these are the ones of Forgot My Password. Once you change them here, the built-in workflows and the helpdesk follow this list.");
+        note.push_str(" Each workflow still has its own methods; these are the ones of Forgot my password. Once you change them here, the built-in workflows and the helpdesk follow this list.");
     }
     let overriding: Vec<_> = policy.overriding_workflows().map(|workflow| workflow.name.as_str()).collect();
     if !overriding.is_empty() {
         note = format!("{note} These workflows override the list: {}.", overriding.join(", "));
     }
     if !default_policy::has_passkeys(&context.factors) {
-        note.push_str(" Passkeys need a host name for the sites; enter their address on the Factors page.");
+        note.push_str(
+            " Passkeys need a host name for the sites; enter their address on the Strong methods page.",
+        );
     }
     note
 }

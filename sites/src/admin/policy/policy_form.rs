@@ -2,12 +2,12 @@
 //! reports, so that each problem maps to its input.
 
 use super::methods_form::{self, MethodsContext};
-use super::password_form::{self, DEFAULT_COMPLEXITY, DEFAULT_LENGTH};
 use super::{duplicates_by_key, enforcement_form, helpdesk_form, helpdesk_workflows};
 use crate::admin::form::fields::FormReader;
 use crate::admin::form::inputs::{EditInput, FormSection};
 use crate::admin::form::translations::TranslationLanguages;
 use crate::admin::form::{scope_form, setting_inputs};
+use crate::admin::passwords::rule_form::{self, DEFAULT_COMPLEXITY, DEFAULT_LENGTH};
 use passquorum_domain::authentication::lockout::LockoutSettings;
 use passquorum_domain::config::{ConfigProblem, RealmConfig};
 use passquorum_domain::email::NoticeRecipients;
@@ -70,10 +70,10 @@ pub fn sections(
     languages: &TranslationLanguages,
     methods: &MethodsContext,
 ) -> Vec<FormSection> {
-    let rules = rules_section(policy, config);
+    let rules = rule_sections(policy, config, languages);
     let email = FormSection::new(
         "Email",
-        "Who gets an email when a task has ended. Without a mail server the service sends none.",
+        "Who gets an email when a workflow has ended. Without a mail server the realm sends none.",
         setting_inputs::inputs("notices", settings::NOTIFICATION_SETTINGS, &policy.notices),
     );
     let questions = setting_inputs::inputs("qa", settings::QUESTION_SETTINGS, &policy.qa);
@@ -92,7 +92,7 @@ pub fn sections(
         ("Users", scope_sections(policy, config)),
         ("Methods", methods_form::sections(policy, config, methods)),
         ("Safeguards", methods_form::safeguard_sections(policy, config)),
-        ("Password rules", std::iter::once(rules).chain(systems_section(policy, config)).collect()),
+        ("Password rules", rules.into_iter().chain(systems_section(policy, config)).collect()),
         ("Questions", questions.into_iter().collect()),
         ("Lockout", vec![lockout]),
         ("Workflows", vec![FormSection::new("Workflows", "What users can start.", workflows.collect())]),
@@ -103,7 +103,11 @@ pub fn sections(
     tabs.flat_map(|(tab, sections)| sections.into_iter().map(move |section| section.in_tab(tab))).collect()
 }
 
-fn rules_section(policy: &ManagementPolicy, config: &RealmConfig) -> FormSection {
+fn rule_sections(
+    policy: &ManagementPolicy,
+    config: &RealmConfig,
+    languages: &TranslationLanguages,
+) -> Vec<FormSection> {
     let is_replaced = config.is_overridden(&policy.password_policy());
     let note = if is_replaced {
         "These rules apply to no user, because a password policy replaces them. Change that policy on the Passwords page."
@@ -112,8 +116,10 @@ fn rules_section(policy: &ManagementPolicy, config: &RealmConfig) -> FormSection
     } else {
         "They apply in addition to the password rules of the domain, unless a policy on the Passwords page applies to the user."
     };
-    FormSection::new("Password rules", note, password_form::inputs(&policy.password_rules))
-        .with_advanced(|input| is_replaced || password_form::is_rare(input, &policy.password_rules))
+    let rules = rule_form::sections(&policy.password_rules, languages);
+    let mut sections = vec![FormSection::note("Password rules", &[note.to_owned()])];
+    sections.extend(rules.into_iter().map(|section| section.with_advanced(|_| is_replaced)));
+    sections
 }
 
 fn system_field(name: &Identifier) -> String {
@@ -182,7 +188,10 @@ pub fn read_policy(
     let workflows = current.workflows.iter().map(read_enabled).collect();
     let mut policy = ManagementPolicy {
         workflows,
-        password_rules: password_form::read_rules(fields, &current.password_rules),
+        password_rules: rule_form::read_rules(fields, &current.password_rules)
+            .into_iter()
+            .map(|(_, rule)| rule)
+            .collect(),
         lockout: setting_inputs::read(fields, "lockout", LOCKOUT_SETTINGS, &current.lockout),
         notices: setting_inputs::read(fields, "notices", settings::NOTIFICATION_SETTINGS, &current.notices),
         helpdesk: helpdesk_form::read_helpdesk(fields, &current.helpdesk, config, new_uuid),
@@ -210,7 +219,8 @@ fn input_name(field: &str, policy: &ManagementPolicy) -> String {
     let path =
         field.strip_prefix("policies[").and_then(|rest| rest.split_once("].")).map_or(field, |(_, p)| p);
     let rule = path.strip_prefix("password_rules");
-    let rule = rule.and_then(|rule| password_form::input_name(rule, &policy.password_rules));
+    let rule =
+        rule.and_then(|rule| rule_form::input_name(rule, &rule_form::prefixes(&policy.password_rules)));
     rule.or_else(|| helpdesk_workflows::input_name(path))
         .or_else(|| scope_input_name(path, policy))
         .unwrap_or_else(|| path.replace("methods.offered", "methods.needs.methods"))

@@ -146,17 +146,16 @@ fn domain_sections(connection: Option<&DomainConnection>, kind: DirectoryKind) -
     };
     let mut sections = connection_form::sections(connection);
     sections.iter_mut().for_each(|section| section.inputs.retain(|input| !is_needless(input)));
-    if !kind.is_windows_domain() {
-        for input in sections.iter_mut().flat_map(|section| &mut section.inputs) {
-            let hint = match input.name.as_str() {
-                "servers" => {
-                    "One per line, in order of preference: ldaps://host:port, or ldap://host:port for StartTLS."
-                }
-                "bind_name" => BIND_DN_HINT,
-                _ => continue,
-            };
-            hint.clone_into(&mut input.hint);
-        }
+    for input in sections.iter_mut().flat_map(|section| &mut section.inputs) {
+        let hint = match (input.name.as_str(), kind.is_windows_domain()) {
+            ("servers", true) => "One per line: ldaps://host, or dns://domain for all its controllers.",
+            ("servers", false) => {
+                "One per line, in order of preference: ldaps://host:port, or ldap://host:port for StartTLS."
+            }
+            ("bind_name", false) => BIND_DN_HINT,
+            _ => continue,
+        };
+        hint.clone_into(&mut input.hint);
     }
     let is_rare = |input: &EditInput| {
         ["profile_attribute", connection_form::CA_CERTS_FIELD].contains(&input.name.as_str())

@@ -5,7 +5,7 @@ use super::{Setting, SettingInput, SettingOption, option, option_with_hint, sett
 pub const TASK_SETTINGS: &[Setting] = &[
     setting(
         "tasks",
-        "Individual tasks that operators may perform",
+        "Individual actions that operators may perform",
         "",
         SettingInput::MultiChoice(TASK_OPTIONS),
     ),
@@ -89,7 +89,7 @@ pub const VERIFICATION_REQUIRED: Setting = setting(
 
 pub const CALLER_FACTORS: Setting = setting(
     "caller_factors",
-    "Factor that verifies a caller",
+    "Strong method that verifies a caller",
     "The caller reads out a code or approves a notification. If none is chosen, the policy's methods apply.",
     SettingInput::Custom,
 );
@@ -97,7 +97,7 @@ pub const CALLER_FACTORS: Setting = setting(
 pub const MANUAL_VERIFICATION: Setting = setting(
     "another_way",
     "Operators may verify a caller in another way",
-    "They give a reason for the audit. The service cannot check it.",
+    "They give a reason for the audit log. The realm cannot check it.",
     SettingInput::Checkbox,
 );
 
@@ -116,7 +116,7 @@ pub const VERIFICATION_SETTINGS: &[Setting] = &[
     setting(
         "questions",
         "Questions to ask the caller",
-        "0 if only factors or another way verify callers.",
+        "0 if only strong methods or another way verify callers.",
         SettingInput::Number,
     ),
     setting("valid_for", "A verification is valid for", "At most an hour.", SettingInput::Seconds),

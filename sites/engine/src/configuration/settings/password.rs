@@ -39,7 +39,7 @@ pub const REPETITION_RULE: &[Setting] = &[
 ];
 
 pub const SEQUENCE_RULE: &[Setting] = &[
-    setting("longest", "Maximum sequence length", "2 refuses ABC and 321.", SettingInput::OptionalNumber),
+    setting("longest", "Maximum sequence length", "2 refuses ABC and 321.", SettingInput::Number),
     setting(
         "case_sensitive",
         "Sequences: treat uppercase and lowercase letters as different",
