@@ -213,8 +213,11 @@ fn render_page(
     } else {
         Vec::new()
     };
-    let name =
-        if draft.name.is_empty() { "New workflow".to_owned() } else { format!("Workflow {}", draft.name) };
+    let name = if draft.name.is_empty() {
+        "New workflow".to_owned()
+    } else {
+        format!("Workflow {}", draft.display_name())
+    };
     let page = context.page_layout(name)?;
     let template = DesignerPage {
         may_edit: page.can_post(designer.path()),

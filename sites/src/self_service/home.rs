@@ -44,9 +44,7 @@ struct HomePage {
 fn tile_title(workflow: &Workflow) -> Option<MessageKey> {
     let defaults = Workflow::defaults(|| WorkflowId(uuid::Uuid::nil()));
     defaults.iter().find(|built_in| {
-        built_in.kind == workflow.kind
-            && built_in.name == Workflow::current_wording(&workflow.name)
-            && built_in.names == workflow.names
+        (built_in.kind, &built_in.name, &built_in.names) == (workflow.kind, &workflow.name, &workflow.names)
     })?;
     match workflow.kind {
         WorkflowKind::ForgotPassword => Some(MessageKey("home-reset")),

@@ -214,7 +214,7 @@ async fn a_policy_is_made_changed_and_removed() {
     assert_eq!((changed.password_rules.len(), changed.scope[0].denied_groups.len()), (1, 2));
     let off: Vec<_> =
         changed.workflows.iter().filter(|workflow| !workflow.enabled).map(|w| &w.name).collect();
-    assert_eq!(off, ["Unlock my account", "My notifications"]);
+    assert_eq!(off, ["Unlock My Account", "My Notifications"]);
 
     browser.get(&path).await;
     let removed = save(&mut browser, &format!("{path}/remove"), &[("revision", "2")]).await;

@@ -156,15 +156,15 @@ async fn save_preview_shows_changes_and_preserves_input() {
     let fields: Vec<_> = fields.iter().map(|(name, value)| (name.as_str(), value.as_str())).collect();
     let look = browser.submit(&path, &fields).await;
     assert_eq!(look.status, StatusCode::OK);
-    for text in ["<td>Forgot my password</td><td>&#60;b&#62;Lost&#60;/b&#62;</td>", "Based on revision 0."] {
+    for text in ["<td>Forgot My Password</td><td>&#60;b&#62;Lost&#60;/b&#62;</td>", "Based on revision 0."] {
         assert!(look.html.contains(text), "{text} is missing in {}", look.html);
     }
-    assert_eq!(kept(&world)[0].name, "Forgot my password");
+    assert_eq!(kept(&world)[0].name, "Forgot My Password");
     let mut carried = fields_of(&look);
     set(&mut carried, "stage", "back");
     let back = send(&mut browser, &path, &carried).await;
     assert!(back.html.contains("value=\"&#60;b&#62;Lost&#60;/b&#62;\""), "{}", back.html);
-    assert_eq!(kept(&world)[0].name, "Forgot my password");
+    assert_eq!(kept(&world)[0].name, "Forgot My Password");
 
     let mut other = world.consensus.state().config().unwrap().policies[0].clone();
     other.workflows[0].name = "Meanwhile".into();
@@ -185,7 +185,7 @@ async fn workflows_are_copied_and_custom_ones_removed() {
     let world = World::raised();
     let mut browser = administrator(&world).await;
     let page = browser.get(&format!("{}/new?from={FORGOT}", workflows())).await;
-    assert!(page.html.contains("value=\"Copy of Forgot my password\""), "{}", page.html);
+    assert!(page.html.contains("value=\"Copy of Forgot My Password\""), "{}", page.html);
     let mut fields = fields_of(&page);
     set(&mut fields, "do", "save");
     let path = action(&page);
@@ -292,5 +292,5 @@ async fn a_dry_run_tells_what_would_be_and_changes_nothing_but_the_audit() {
     }
     assert!(new[0].subject.is_some() && new[3].subject.is_none());
     let audit = browser.get("/admin/audit").await;
-    assert!(audit.html.contains("Forgot my password of Everyone on alice, by Rita Root"), "{}", audit.html);
+    assert!(audit.html.contains("Forgot My Password of Everyone on alice, by Rita Root"), "{}", audit.html);
 }

@@ -280,7 +280,7 @@ async fn a_form_that_is_saved_untouched_changes_no_policy_and_an_override_is_mar
     let mut root = administrator(&world).await;
     assert!(!root.get(&path).await.html.contains("override the list"));
     edit_policy(&world, |own| own.workflows[1] = policy(&with_defaults()).workflows.remove(1));
-    assert!(root.get(&path).await.html.contains("override the list: Unlock my account."));
+    assert!(root.get(&path).await.html.contains("override the list: Unlock My Account."));
     assert_eq!(root.get(&format!("{path}/workflows")).await.html.matches("Overrides the policy").count(), 1);
 }
 

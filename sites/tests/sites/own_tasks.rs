@@ -90,7 +90,7 @@ async fn both_registrations_have_the_title_of_their_tile_until_renamed() {
         assert_eq!(browser.get(&format!("/self-service/start/{task}")).await.heading(), TITLE);
     }
     change(&world, |policy| policy.workflows.iter_mut().for_each(|workflow| workflow.name.push_str(" now")));
-    assert_eq!(browser.get("/self-service/start/register").await.heading(), "Set up password recovery now");
+    assert_eq!(browser.get("/self-service/start/register").await.heading(), "Register now");
 }
 
 #[tokio::test]

@@ -436,11 +436,11 @@ pub fn with_policy(mut config: Value, base: &str) -> Result<Value, RigError> {
             { "Complexity": { "min_kinds": 3, "forbid_names": true } },
         ],
         "workflows": [
-            workflow("forgot-password", "Forgot my password", json!([by_questions, reset])),
-            workflow("unlock-account", "Unlock my account", json!([by_questions, { "UnlockAccount": {} }])),
-            workflow("manage-passwords", "Change my password", json!([by_password, { "ChangePassword": {} }])),
+            workflow("forgot-password", "Forgot My Password", json!([by_questions, reset])),
+            workflow("unlock-account", "Unlock My Account", json!([by_questions, { "UnlockAccount": {} }])),
+            workflow("manage-passwords", "Manage My Passwords", json!([by_password, { "ChangePassword": {} }])),
             workflow("register", "Register", json!([by_password, { "EditProfile": {} }])),
-            workflow("manage-profile", "Manage my profile", json!([by_password, { "EditProfile": {} }])),
+            workflow("manage-profile", "Manage My Profile", json!([by_password, { "EditProfile": {} }])),
         ],
     }]);
     Ok(config)

@@ -105,7 +105,7 @@ impl Designer {
         let script = "fn pre_load(run) { print(\"so far\"); shwo(`Hello ${run.user.displayName}.`); }";
         browser.fill("Script", script).await.unwrap();
         browser.press("Save").await.unwrap();
-        for changed in ["Workflow “Unlock my account”", "Workflow “Careful reset”"] {
+        for changed in ["Workflow “Unlock My Account”", "Workflow “Careful reset”"] {
             browser.wait_for_text(changed).await.unwrap();
         }
         browser.press("Save these changes").await.unwrap();
@@ -154,7 +154,7 @@ impl Designer {
         let runs = browser.texts("tbody tr").await.unwrap();
         assert_eq!(runs.len(), 1, "{runs:?}");
         for expected in
-            ["Your badge", "Unlock my account", "there is no function shwo", "line 1: so far", &request]
+            ["Your badge", "Unlock My Account", "there is no function shwo", "line 1: so far", &request]
         {
             assert!(runs[0].contains(expected), "{expected}: {runs:?}");
         }

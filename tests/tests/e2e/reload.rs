@@ -92,7 +92,7 @@ async fn a_passcode_of_the_helpdesk_ends_with_a_password_that_binds() {
             config["policies"][0]["workflows"].as_array_mut().unwrap().push(json!({
                 "id": "6d1c2f0a-3a55-4c5e-9d42-0d8a2b7f4e12",
                 "kind": "use-passcode",
-                "name": "I have a passcode",
+                "name": "I Have a Passcode",
                 "description": "Choose new questions and a new password.",
                 "enabled": true,
                 "activities": [{ "AuthenticateWithPasscode": {} }, { "EditProfile": {} }],

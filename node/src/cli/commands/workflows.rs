@@ -57,10 +57,9 @@ async fn fetch_policy(client: &LocalClient, name: &str) -> Result<ManagementPoli
 }
 
 fn find_workflow(policy: &ManagementPolicy, name: &str) -> Result<WorkflowId, CliError> {
-    let mut found = policy
-        .workflows
-        .iter()
-        .filter(|workflow| workflow.has_name(name) || workflow.id.to_string().eq_ignore_ascii_case(name));
+    let mut found = policy.workflows.iter().filter(|workflow| {
+        workflow.name.eq_ignore_ascii_case(name) || workflow.id.to_string().eq_ignore_ascii_case(name)
+    });
     match (found.next(), found.next()) {
         (Some(workflow), None) => Ok(workflow.id),
         (Some(_), Some(_)) => {

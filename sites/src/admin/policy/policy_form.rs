@@ -84,7 +84,8 @@ pub fn sections(
         setting_inputs::inputs("lockout", LOCKOUT_SETTINGS, &policy.lockout),
     );
     let workflows = policy.workflows.iter().map(|workflow| {
-        EditInput::checkbox(workflow_field(workflow), &workflow.name, &workflow.description, workflow.enabled)
+        let description = Workflow::current_wording(&workflow.description);
+        EditInput::checkbox(workflow_field(workflow), workflow.display_name(), description, workflow.enabled)
     });
     let mut helpdesk = helpdesk_form::sections(policy, config);
     helpdesk.extend(helpdesk_workflows::sections(&policy.helpdesk.workflows, languages));

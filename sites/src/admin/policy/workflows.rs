@@ -64,8 +64,8 @@ impl WorkflowRow {
         Self {
             overrides_methods: policy.overriding_workflows().any(|candidate| candidate.id == workflow.id),
             id: workflow.id,
-            name: workflow.name.clone(),
-            description: workflow.description.clone(),
+            name: workflow.display_name().to_owned(),
+            description: Workflow::current_wording(&workflow.description).to_owned(),
             kind: kind_label(workflow.kind),
             offered: workflow.enabled.then_some(if workflow.hidden { "By URL only" } else { "Yes" }),
             is_custom: workflow.kind == WorkflowKind::Custom,

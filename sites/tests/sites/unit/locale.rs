@@ -257,15 +257,15 @@ fn a_visitor_gets_what_was_chosen_then_what_the_browser_likes_then_the_realms_la
 }
 
 #[test]
-fn a_workflow_has_the_name_of_its_tile_under_its_former_name_too() {
+fn a_workflow_has_the_name_of_its_tile_under_its_stored_name_too() {
     for tag in ["en", "de", "ar"] {
         let texts = texts(tag);
-        for (tile, former, current) in [
+        for (tile, stored, current) in [
             ("home-reset", "Forgot My Password", "Forgot my password"),
             ("home-change", "Manage My Passwords", "Change my password"),
             ("home-methods", "Register", "Set up password recovery"),
         ] {
-            assert_eq!(texts.translate_default(former), texts.text(tile), "{tag}");
+            assert_eq!(texts.translate_default(stored), texts.text(tile), "{tag}");
             assert_eq!(texts.translate_default(current), texts.text(tile), "{tag}");
         }
     }

@@ -29,7 +29,7 @@ fn maximum_size_progress_fits_a_cookie() {
 
 #[test]
 fn form_errors_are_stored_only_if_they_fit() {
-    let name = "Forgot my password".to_owned();
+    let name = "Forgot My Password".to_owned();
     let login_name = "alice".to_owned();
     let progress = RunProgress {
         activity_state: ActivityState::default(),

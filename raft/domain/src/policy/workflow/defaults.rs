@@ -2,8 +2,8 @@
 
 use super::*;
 
-/// Built-in texts as releases up to 0.2.0 stored them, each with its current wording.
-const FORMER_TEXTS: [(&str, &str); 8] = [
+/// Built-in texts as stored and as shown. The stored ones must not change: programs read them, and a tree names files after them.
+const WORDINGS: [(&str, &str); 8] = [
     ("Forgot My Password", "Forgot my password"),
     ("Unlock My Account", "Unlock my account"),
     ("Manage My Passwords", "Change my password"),
@@ -17,15 +17,12 @@ const FORMER_TEXTS: [(&str, &str); 8] = [
 impl Workflow {
     /// The current wording of a built-in name or description. Any other text stays as it is.
     pub fn current_wording(text: &str) -> &str {
-        FORMER_TEXTS.iter().find(|(former, _)| *former == text).map_or(text, |&(_, current)| current)
+        WORDINGS.iter().find(|(stored, _)| *stored == text).map_or(text, |&(_, shown)| shown)
     }
 
-    /// Whether it has this name in any letter case, or had it as a built-in workflow of an earlier release.
-    pub fn has_name(&self, name: &str) -> bool {
-        self.name.eq_ignore_ascii_case(name)
-            || FORMER_TEXTS
-                .iter()
-                .any(|(former, current)| former.eq_ignore_ascii_case(name) && self.name == *current)
+    /// The name in headings and lists of the Admin site.
+    pub fn display_name(&self) -> &str {
+        if self.kind == WorkflowKind::Custom { &self.name } else { Self::current_wording(&self.name) }
     }
 
     /// The default workflows, with ids from `new_id`.
@@ -52,7 +49,7 @@ impl Workflow {
         vec![
             workflow(
                 WorkflowKind::ForgotPassword,
-                "Forgot my password",
+                "Forgot My Password",
                 "Answer your security questions and choose a new password.",
                 vec![
                     questions(),
@@ -66,38 +63,38 @@ impl Workflow {
             ),
             workflow(
                 WorkflowKind::UnlockAccount,
-                "Unlock my account",
+                "Unlock My Account",
                 "Answer your security questions and unlock your account. Your password stays.",
                 vec![questions(), Activity::UnlockAccount(UnlockAccount::default())],
             ),
             workflow(
                 WorkflowKind::ManagePasswords,
-                "Change my password",
+                "Manage My Passwords",
                 "Change a password that you still know.",
                 vec![password(), Activity::ChangePassword(ChangePassword::default())],
             ),
             workflow(
                 WorkflowKind::Register,
-                "Set up password recovery",
+                "Register",
                 "Choose security questions, so that you can help yourself later.",
                 vec![password(), edit()],
             ),
             workflow(
                 WorkflowKind::ManageProfile,
-                "Manage my profile",
+                "Manage My Profile",
                 "Change your security questions and answers.",
                 vec![password(), edit()],
             ),
             workflow(
                 WorkflowKind::UsePasscode,
-                "I have a passcode",
+                "I Have a Passcode",
                 "Use the passcode that the helpdesk gave you, and choose new security questions.",
                 vec![Activity::AuthenticateWithPasscode(PasscodeAuthentication {}), edit()],
             ),
             workflow(
                 WorkflowKind::Notifications,
-                "My notifications",
-                "Choose your email notifications.",
+                "My Notifications",
+                "Choose what you are told of by mail.",
                 vec![
                     password(),
                     Activity::SubscribeToNotifications(SubscribeToNotifications::with_defaults()),

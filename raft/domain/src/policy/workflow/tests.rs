@@ -18,6 +18,23 @@ fn questions(selection: QuestionSelection) -> Activity {
 }
 
 #[test]
+fn the_default_workflows_keep_their_released_names() {
+    let names: Vec<_> = defaults().into_iter().map(|workflow| workflow.name).collect();
+    assert_eq!(
+        names,
+        [
+            "Forgot My Password",
+            "Unlock My Account",
+            "Manage My Passwords",
+            "Register",
+            "Manage My Profile",
+            "I Have a Passcode",
+            "My Notifications"
+        ]
+    );
+}
+
+#[test]
 fn the_default_workflows_are_valid() {
     for workflow in defaults() {
         assert_eq!(workflow.problems(), Vec::new(), "{}", workflow.name);
