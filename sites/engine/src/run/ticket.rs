@@ -197,7 +197,8 @@ async fn change_for_run(
     let subject = context.subject();
     let account = context.require_user().ok().cloned();
     let note = match kind {
-        TicketKind::Reset => format!("{}: {}", context.audit_note(), context.progress.name),
+        // After a space, so that a receiver that takes the word after "from" still gets the address.
+        TicketKind::Reset => format!("{} in {}", context.audit_note(), context.progress.name),
         _ => context.audit_note(),
     };
     Ok(TicketedChange {

@@ -54,7 +54,7 @@ fn assert_row(world: &World, text: &str) {
 #[tokio::test]
 async fn the_policy_page_has_the_table_with_folded_steps() {
     let world = World::raised();
-    let path = format!("/admin/policies/{}", crate::fakes::POLICY);
+    let path = format!("/admin/policies/{POLICY}");
     let html = crate::staff::administrator(&world).await.get(&path).await.html;
     for text in ["What closes it", "<details><summary>the answers</summary>", "full role are left out"] {
         assert!(html.contains(text), "{text}: {html}");
