@@ -17,7 +17,7 @@ SelfServiceUrl_Help =
     Aktiviert: Der Client verwendet in diesem Fall diese URL.
     Deaktiviert oder nicht konfiguriert: Ohne Dienstverbindungspunkt hat der Client keine URL.
 
-    Geben Sie die vollständige URL eines Lastenausgleichs oder eines Knotens ein, zum Beispiel https://pw.example.com/PMUser/. Die überschreibende URL hat Vorrang.
+    Geben Sie die vollständige URL eines Lastenausgleichsmoduls oder eines Knotens ein, zum Beispiel https://pw.example.com/PMUser/. Die überschreibende URL hat Vorrang.
 OverrideUrl = Self-Service-URL überschreiben
 OverrideUrl_Help =
     Die URL, die ein Client anstelle der URLs in den Dienstverbindungspunkten öffnet.
@@ -35,7 +35,7 @@ ConnectionAttempts_Help =
     Wie viele URLs ein Client versucht, bevor er einen Fehler anzeigt.
 
     Aktiviert: Er versucht die angegebene Anzahl.
-    Deaktiviert oder nicht konfiguriert: Er versucht 5.
+    Deaktiviert oder nicht konfiguriert: Er versucht 5 URLs.
 RefreshInterval = Aktualisierungsintervall der Einstellungen festlegen
 RefreshInterval_Help =
     Wie oft ein Client seine Einstellungen und die Dienstverbindungspunkte neu liest.
@@ -68,31 +68,31 @@ LinkProvider_Help =
 
     Aktiviert: Der Anbieter mit dieser GUID, in geschweiften Klammern.
     Deaktiviert oder nicht konfiguriert: Der Kennwortanbieter von Windows.
-SeparateTile = Eigene Kachel anzeigen
+SeparateTile = Separate Kachel anzeigen
 SeparateTile_Help =
-    Ob der Anmeldebildschirm eine eigene Kachel für die Self-Service-Website hat.
+    Ob der Anmeldebildschirm eine separate Kachel für die Self-Service-Website hat.
 
     Aktiviert: Die Kachel wird angezeigt.
     Deaktiviert oder nicht konfiguriert: Nur der Link wird angezeigt.
-SeparateTileOnly = Nur die eigene Kachel anzeigen
+SeparateTileOnly = Nur die separate Kachel anzeigen
 SeparateTileOnly_Help =
     Ob der Client alle Anmeldeinformationsanbieter von Windows unverändert lässt. Microsoft empfiehlt das.
 
-    Aktiviert: Nur die eigene Kachel hat die Links.
+    Aktiviert: Nur die separate Kachel hat die Links.
     Deaktiviert: Die Links stehen auf der Kennwortkachel. Der Client umschließt deren Anbieter und blendet ihn aus.
-    Nicht konfiguriert: Es gilt die Wahl der Installation. Eine neue Installation zeigt nur die eigene Kachel an.
+    Nicht konfiguriert: Es gilt die Auswahl bei der Installation. Eine neue Installation zeigt nur die separate Kachel an.
 TileTexts = Text der Kachel festlegen
 TileTexts_Help =
     Der Text der Kachel für jede Sprache.
 
     Aktiviert: Der Name jedes Werts ist eine Sprache wie en oder de-DE, und der Wert ist der Text.
-    Deaktiviert oder nicht konfiguriert: Der eigene Text des Clients wird angezeigt.
+    Deaktiviert oder nicht konfiguriert: Der Standardtext des Clients wird angezeigt.
 LinkTexts = Text des Links festlegen
 LinkTexts_Help =
     Der Text des Links für jede Sprache.
 
     Aktiviert: Der Name jedes Werts ist eine Sprache wie en oder de-DE, und der Wert ist der Text.
-    Deaktiviert oder nicht konfiguriert: Der eigene Text des Clients wird angezeigt.
+    Deaktiviert oder nicht konfiguriert: Der Standardtext des Clients wird angezeigt.
 DesktopShortcut = Verknüpfung auf dem Desktop anlegen
 DesktopShortcut_Help =
     Ob Benutzer auf ihrem Desktop eine Verknüpfung zur Self-Service-Website haben.
@@ -116,7 +116,7 @@ OfflineResetButton = Schaltfläche zum Offline-Zurücksetzen des Kennworts anzei
 OfflineResetButton_Help =
     Ob der Anmeldebildschirm auf einem Computer ohne Verbindung zur Domäne das Zurücksetzen des Kennworts anbietet, und der Text der Schaltfläche.
 
-    Aktiviert: Die Schaltfläche wird angezeigt. Der Computer erstellt ein Schlüsselpaar und veröffentlicht den öffentlichen Schlüssel unterhalb seines Kontos; dazu muss er einmal einen Domänencontroller erreichen. Der Name jedes Werts in der Liste ist eine Sprache, und der Wert ist der Text; ohne Eintrag wird der eigene Text des Clients angezeigt.
+    Aktiviert: Die Schaltfläche wird angezeigt. Der Computer erstellt ein Schlüsselpaar und veröffentlicht den öffentlichen Schlüssel unterhalb seines Kontos; dazu muss er einmal einen Domänencontroller erreichen. Der Name jedes Werts in der Liste ist eine Sprache, und der Wert ist der Text; ohne Eintrag wird der Standardtext des Clients angezeigt.
     Deaktiviert oder nicht konfiguriert: Die Schaltfläche wird nicht angezeigt. Der Computer zieht seinen Schlüssel zurück und löscht ihn.
 SharedSecretReaders = Festlegen, wer das gemeinsame Geheimnis lesen darf (wird ignoriert)
 SharedSecretReaders_Help =

@@ -4,7 +4,7 @@ password-reset =
 
     das Kennwort Ihres Kontos { $account } wurde am { $time } über „{ $task }“ zurückgesetzt.
 
-    Wenn Sie das selbst waren, müssen Sie nichts weiter tun. Wenn nicht, melden Sie es bitte sofort Ihrem Helpdesk: Dann hat vielleicht jemand anderes Ihre Identitätsprüfung bestanden.
+    Wenn Sie das selbst waren, müssen Sie nichts weiter tun. Wenn nicht, wenden Sie sich sofort an Ihren Helpdesk: Möglicherweise hat jemand anderes Ihre Identitätsprüfung bestanden.
 
     { $organisation }
     { $site }
@@ -15,7 +15,7 @@ password-changed =
 
     das Kennwort Ihres Kontos { $account } wurde am { $time } geändert.
 
-    Wenn Sie das selbst waren, müssen Sie nichts weiter tun. Wenn nicht, melden Sie es bitte sofort Ihrem Helpdesk: Dann kennt jemand anderes Ihr Kennwort.
+    Wenn Sie das selbst waren, müssen Sie nichts weiter tun. Wenn nicht, wenden Sie sich sofort an Ihren Helpdesk: Dann kennt jemand anderes Ihr Kennwort.
 
     { $organisation }
     { $site }
@@ -24,9 +24,9 @@ account-unlocked-subject = Ihr Konto wurde entsperrt
 account-unlocked =
     Guten Tag { $user_name },
 
-    Ihr Konto { $account } wurde am { $time } entsperrt. Ihr Kennwort ist dasselbe wie zuvor.
+    Ihr Konto { $account } wurde am { $time } entsperrt. Ihr Kennwort hat sich nicht geändert.
 
-    Wenn Sie das nicht selbst waren, melden Sie es bitte sofort Ihrem Helpdesk: Dann hat vielleicht jemand anderes Ihre Identitätsprüfung bestanden.
+    Wenn Sie das nicht selbst waren, wenden Sie sich sofort an Ihren Helpdesk: Möglicherweise hat jemand anderes Ihre Identitätsprüfung bestanden.
 
     { $organisation }
     { $site }
@@ -35,9 +35,9 @@ registered-subject = Sie sind für den Self-Service registriert
 registered =
     Guten Tag { $user_name },
 
-    für Ihr Konto { $account } wurden am { $time } Sicherheitsfragen hinterlegt. Mit Ihren Antworten können Sie Ihr Kennwort selbst zurücksetzen und Ihr Konto selbst entsperren.
+    für Ihr Konto { $account } wurden am { $time } Sicherheitsfragen registriert. Mit Ihren Antworten können Sie Ihr Kennwort selbst zurücksetzen und Ihr Konto selbst entsperren.
 
-    Wenn Sie das nicht selbst waren, melden Sie es bitte sofort Ihrem Helpdesk.
+    Wenn Sie das nicht selbst waren, wenden Sie sich sofort an Ihren Helpdesk.
 
     { $organisation }
     { $site }
@@ -48,7 +48,7 @@ profile-changed =
 
     die Sicherheitsfragen Ihres Kontos { $account } wurden am { $time } geändert.
 
-    Wenn Sie das selbst waren, müssen Sie nichts weiter tun. Wenn nicht, melden Sie es bitte sofort Ihrem Helpdesk: Wer die Antworten kennt, kann Ihr Kennwort zurücksetzen.
+    Wenn Sie das selbst waren, müssen Sie nichts weiter tun. Wenn nicht, wenden Sie sich sofort an Ihren Helpdesk: Möglicherweise kennt jemand anderes die Antworten und kann damit Ihr Kennwort zurücksetzen.
 
     { $organisation }
     { $site }
@@ -59,7 +59,7 @@ task-done =
 
     „{ $task }“ wurde für Ihr Konto { $account } am { $time } ausgeführt.
 
-    Wenn Sie das nicht selbst waren, melden Sie es bitte sofort Ihrem Helpdesk.
+    Wenn Sie das nicht selbst waren, wenden Sie sich sofort an Ihren Helpdesk.
 
     { $organisation }
     { $site }
@@ -70,18 +70,18 @@ task-failed =
 
     „{ $task }“ für Ihr Konto { $account } konnte am { $time } nicht abgeschlossen werden ({ $reason }).
 
-    Sie können es noch einmal versuchen. Wenn es wieder misslingt, wenden Sie sich an Ihren Helpdesk und nennen Sie den Code in der Klammer. Wenn Sie das nicht selbst waren, melden Sie es bitte sofort Ihrem Helpdesk.
+    Sie können es erneut versuchen. Wenn es wieder fehlschlägt, wenden Sie sich an Ihren Helpdesk und nennen Sie den Code in Klammern. Wenn Sie das nicht selbst waren, wenden Sie sich sofort an Ihren Helpdesk.
 
     { $organisation }
     { $site }
 
-lock-lifted-subject = Der Helpdesk hat Ihre Self-Service-Sperre aufgehoben
+lock-lifted-subject = Der Helpdesk hat den Self-Service für Sie entsperrt
 lock-lifted =
     Guten Tag { $user_name },
 
-    der Self-Service für Ihr Konto { $account } war nach zu vielen Fehlversuchen gesperrt. Der Helpdesk hat diese Sperre am { $time } aufgehoben; Sie können es wieder versuchen.
+    der Self-Service für Ihr Konto { $account } war nach zu vielen Fehlversuchen gesperrt. Der Helpdesk hat ihn am { $time } entsperrt. Sie können es erneut versuchen.
 
-    Wenn Sie nicht darum gebeten haben, melden Sie es bitte sofort Ihrem Helpdesk.
+    Wenn Sie nicht darum gebeten haben, wenden Sie sich sofort an Ihren Helpdesk.
 
     { $organisation }
     { $site }
@@ -90,9 +90,9 @@ helpdesk-reset-subject = Der Helpdesk hat Ihr Kennwort zurückgesetzt
 helpdesk-reset =
     Guten Tag { $user_name },
 
-    der Helpdesk hat am { $time } ein neues Kennwort für Ihr Konto { $account } gesetzt. Ihr altes Kennwort gilt nicht mehr.
+    der Helpdesk hat am { $time } ein neues Kennwort für Ihr Konto { $account } festgelegt. Ihr altes Kennwort gilt nicht mehr.
 
-    Wenn Sie nicht darum gebeten haben, melden Sie es bitte sofort Ihrem Helpdesk: Dann hat vielleicht jemand anderes in Ihrem Namen angerufen.
+    Wenn Sie nicht darum gebeten haben, wenden Sie sich sofort an Ihren Helpdesk: Möglicherweise hat jemand anderes in Ihrem Namen angerufen.
 
     { $organisation }
     { $site }
@@ -101,9 +101,9 @@ helpdesk-unlocked-subject = Der Helpdesk hat Ihr Konto entsperrt
 helpdesk-unlocked =
     Guten Tag { $user_name },
 
-    der Helpdesk hat am { $time } Ihr Konto { $account } entsperrt. Ihr Kennwort ist dasselbe wie zuvor.
+    der Helpdesk hat am { $time } Ihr Konto { $account } entsperrt. Ihr Kennwort hat sich nicht geändert.
 
-    Wenn Sie nicht darum gebeten haben, melden Sie es bitte sofort Ihrem Helpdesk.
+    Wenn Sie nicht darum gebeten haben, wenden Sie sich sofort an Ihren Helpdesk.
 
     { $organisation }
     { $site }
@@ -112,9 +112,9 @@ helpdesk-enabled-subject = Der Helpdesk hat Ihr Konto aktiviert
 helpdesk-enabled =
     Guten Tag { $user_name },
 
-    der Helpdesk hat am { $time } Ihr Konto { $account } aktiviert. Ihr Kennwort ist dasselbe wie zuvor.
+    der Helpdesk hat am { $time } Ihr Konto { $account } aktiviert. Ihr Kennwort hat sich nicht geändert.
 
-    Wenn Sie nicht darum gebeten haben, melden Sie es bitte sofort Ihrem Helpdesk.
+    Wenn Sie nicht darum gebeten haben, wenden Sie sich sofort an Ihren Helpdesk.
 
     { $organisation }
     { $site }
@@ -123,9 +123,9 @@ must-change-password-subject = Sie müssen Ihr Kennwort ändern
 must-change-password =
     Guten Tag { $user_name },
 
-    der Helpdesk hat am { $time } bestimmt, dass das Kennwort Ihres Kontos { $account } geändert werden muss: Bei der nächsten Anmeldung werden Sie nach einem neuen gefragt.
+    der Helpdesk hat Sie am { $time } aufgefordert, das Kennwort Ihres Kontos { $account } zu ändern. Bei der nächsten Anmeldung müssen Sie ein neues wählen.
 
-    Wenn Sie nicht wissen, warum, fragen Sie bitte Ihren Helpdesk.
+    Wenn Sie den Grund nicht kennen, fragen Sie Ihren Helpdesk.
 
     { $organisation }
     { $site }
@@ -134,9 +134,9 @@ must-update-profile-subject = Bitte wählen Sie neue Sicherheitsfragen
 must-update-profile =
     Guten Tag { $user_name },
 
-    der Helpdesk hat am { $time } bestimmt, dass die Sicherheitsfragen Ihres Kontos { $account } neu gewählt werden müssen. Sie werden danach gefragt, wenn Sie diese Seite das nächste Mal benutzen.
+    der Helpdesk hat Sie am { $time } aufgefordert, neue Sicherheitsfragen für Ihr Konto { $account } zu wählen. Das müssen Sie tun, wenn Sie diese Website das nächste Mal verwenden.
 
-    Wenn Sie nicht wissen, warum, fragen Sie bitte Ihren Helpdesk.
+    Wenn Sie den Grund nicht kennen, fragen Sie Ihren Helpdesk.
 
     { $organisation }
     { $site }
@@ -145,24 +145,24 @@ passcode-delivery-subject = Ihr Passcode
 passcode-delivery =
     Guten Tag { $user_name },
 
-    der Helpdesk hat am { $time } einen Passcode für Ihr Konto { $account } vergeben. Damit kommen Sie einmal wieder in Ihr Konto.
+    der Helpdesk hat am { $time } einen Passcode für Ihr Konto { $account } zugewiesen. Sie können ihn einmal verwenden, um wieder Zugang zu Ihrem Konto zu erhalten.
 
     { $code }
 
-    Er gilt von { $valid_from } bis { $expires }. Geben Sie ihn niemandem, auch nicht dem Helpdesk.
+    Er gilt von { $valid_from } bis { $expires }. Geben Sie ihn an niemanden weiter, auch nicht an den Helpdesk.
 
-    Wenn Sie nicht darum gebeten haben, melden Sie es bitte sofort Ihrem Helpdesk: Dann hat vielleicht jemand anderes in Ihrem Namen angerufen.
+    Wenn Sie nicht darum gebeten haben, wenden Sie sich sofort an Ihren Helpdesk: Möglicherweise hat jemand anderes in Ihrem Namen angerufen.
 
     { $organisation }
     { $site }
 
-passcode-assigned-subject = Der Helpdesk hat Ihnen einen Passcode gegeben
+passcode-assigned-subject = Der Helpdesk hat Ihnen einen Passcode zugewiesen
 passcode-assigned =
     Guten Tag { $user_name },
 
-    der Helpdesk hat am { $time } einen Passcode für Ihr Konto { $account } vergeben. Damit kommen Sie einmal wieder in Ihr Konto.
+    der Helpdesk hat am { $time } einen Passcode für Ihr Konto { $account } zugewiesen. Sie können ihn einmal verwenden, um wieder Zugang zu Ihrem Konto zu erhalten.
 
-    Wenn Sie nicht darum gebeten haben, melden Sie es bitte sofort Ihrem Helpdesk: Dann hat vielleicht jemand anderes in Ihrem Namen angerufen.
+    Wenn Sie nicht darum gebeten haben, wenden Sie sich sofort an Ihren Helpdesk: Möglicherweise hat jemand anderes in Ihrem Namen angerufen.
 
     { $organisation }
     { $site }
@@ -173,9 +173,9 @@ one-time-code =
 
     Ihr Code lautet { $code }.
 
-    Geben Sie ihn auf der Seite ein, die danach gefragt hat. Er gilt einmal und nur für kurze Zeit. Geben Sie ihn niemandem weiter: Ihr Helpdesk wird Sie nie danach fragen.
+    Geben Sie ihn auf der Seite ein, die danach gefragt hat. Er gilt nur einmal und nur für kurze Zeit. Geben Sie ihn an niemanden weiter: Ihr Helpdesk wird Sie nie danach fragen.
 
-    Wenn Sie keinen Code angefordert haben, hat jemand anderes versucht, Ihr Konto { $account } zu benutzen. Melden Sie es bitte Ihrem Helpdesk.
+    Wenn Sie keinen Code angefordert haben, hat jemand anderes versucht, Ihr Konto { $account } zu verwenden. Informieren Sie Ihren Helpdesk.
 
     { $organisation }
     { $site }
@@ -187,7 +187,7 @@ administrator-done =
     { $organisation }
     { $site }
 
-objection-link = Das waren nicht Sie? Sperren Sie Ihren Self-Service mit diesem Link. Er gilt einmal, sieben Tage lang:
+objection-link = Das waren nicht Sie? Sperren Sie Ihren Self-Service mit diesem Link. Er gilt sieben Tage und kann einmal verwendet werden:
 
 administrator-objection-subject = „Das war ich nicht“ wurde gemeldet ({ $account })
 administrator-objection =
@@ -199,20 +199,20 @@ administrator-objection =
     { $organisation }
     { $site }
 
-administrator-failed-subject = Self-Service: { $task }, misslungen für { $account }
+administrator-failed-subject = Self-Service: { $task }, fehlgeschlagen für { $account }
 administrator-failed =
-    „{ $task }“ für { $user_name } ({ $account }) ist am { $time } misslungen: { $reason }.
+    „{ $task }“ für { $user_name } ({ $account }) ist am { $time } fehlgeschlagen: { $reason }.
 
-    Mehr steht im Audit der Admin-Seite.
+    Einzelheiten finden Sie im Überwachungsprotokoll auf der Admin-Website.
 
     { $organisation }
     { $site }
 
-test-subject = Testmail von { $organisation }
+test-subject = Test-E-Mail von { $organisation }
 test =
-    Dies ist ein Test der Mailserver von { $organisation }. Er wurde am { $time } gesendet.
+    Dies ist ein Test der E-Mail-Server von { $organisation }. Er wurde am { $time } gesendet.
 
-    Wenn Sie das lesen, funktionieren sie. Es ist nichts zu tun.
+    Die Server funktionieren. Sie müssen nichts weiter tun.
 
     { $site }
 
@@ -220,7 +220,7 @@ registration-invitation-subject = Registrieren Sie sich für den Self-Service
 registration-invitation =
     Guten Tag { $user_name },
 
-    mit dem Self-Service können Sie für Ihr Konto { $account } selbst ein neues Kennwort setzen, wenn Sie es vergessen haben, und Ihr Konto selbst entsperren, jederzeit und ohne Anruf.
+    mit dem Self-Service können Sie für Ihr Konto { $account } selbst ein neues Kennwort festlegen, wenn Sie Ihres vergessen haben, und Ihr Konto selbst entsperren, jederzeit und ohne Anruf beim Helpdesk.
 
     Dafür müssen Sie sich einmal registrieren: Legen Sie fest, wie Sie Ihre Identität bestätigen. Das dauert wenige Minuten. Öffnen Sie diese Adresse und wählen Sie „Wiederherstellung des Kennworts einrichten“:
 
@@ -232,21 +232,21 @@ registration-reminder-subject = Erinnerung: Sie sind noch nicht für den Self-Se
 registration-reminder =
     Guten Tag { $user_name },
 
-    Sie haben für Ihr Konto { $account } noch nicht festgelegt, wie Sie Ihre Identität bestätigen. Ohne das können Sie kein neues Kennwort setzen, wenn Sie Ihres vergessen haben.
+    Sie haben für Ihr Konto { $account } noch nicht festgelegt, wie Sie Ihre Identität bestätigen. Ohne diese Registrierung können Sie ein vergessenes Kennwort nicht selbst durch ein neues ersetzen.
 
-    Das dauert wenige Minuten. Öffnen Sie diese Adresse und wählen Sie „Wiederherstellung des Kennworts einrichten“:
+    Die Registrierung dauert wenige Minuten. Öffnen Sie diese Adresse und wählen Sie „Wiederherstellung des Kennworts einrichten“:
 
     { $site }
 
     { $organisation }
 
-update-invitation-subject = Bitte bringen Sie Ihre Sicherheitsfragen auf den neuesten Stand
+update-invitation-subject = Bitte aktualisieren Sie Ihre Sicherheitsfragen
 update-invitation =
     Guten Tag { $user_name },
 
-    Ihre Organisation hat die Anforderungen an Sicherheitsfragen geändert, und die Ihres Kontos { $account } erfüllen sie nicht mehr.
+    Ihre Organisation hat die Regeln für Sicherheitsfragen geändert. Die Fragen Ihres Kontos { $account } erfüllen sie nicht mehr.
 
-    Bitte wählen Sie sie neu, damit Sie sich weiterhin selbst helfen können, wenn Sie Ihr Kennwort vergessen haben. Öffnen Sie diese Adresse und ändern Sie Ihre Fragen:
+    Bitte wählen Sie neue Fragen, damit Sie ein vergessenes Kennwort weiterhin selbst zurücksetzen können. Öffnen Sie diese Adresse und ändern Sie Ihre Fragen:
 
     { $site }
 
@@ -256,9 +256,9 @@ update-reminder-subject = Erinnerung: Ihre Sicherheitsfragen sind nicht mehr akt
 update-reminder =
     Guten Tag { $user_name },
 
-    die Sicherheitsfragen Ihres Kontos { $account } erfüllen die Anforderungen Ihrer Organisation noch immer nicht.
+    die Sicherheitsfragen Ihres Kontos { $account } erfüllen die Regeln Ihrer Organisation noch immer nicht.
 
-    Bitte wählen Sie sie neu. Öffnen Sie diese Adresse und ändern Sie Ihre Fragen:
+    Bitte wählen Sie neue Fragen. Öffnen Sie diese Adresse und ändern Sie Ihre Fragen:
 
     { $site }
 
@@ -282,20 +282,20 @@ address-code =
 
     Ihr Code lautet { $code }.
 
-    Geben Sie ihn auf der Seite ein, die danach gefragt hat, damit diese Adresse dort hinterlegt wird. Er gilt einmal und nur für kurze Zeit. Geben Sie ihn niemandem weiter.
+    Geben Sie ihn auf der Seite ein, die danach gefragt hat, um diese Adresse zu registrieren. Er gilt nur einmal und nur für kurze Zeit. Geben Sie ihn an niemanden weiter.
 
     Wenn Sie keinen Code angefordert haben, hat jemand aus Versehen Ihre Adresse eingegeben. Sie müssen nichts tun.
 
     { $organisation }
     { $site }
 
-private-address-changed-subject = Ihre private Mailadresse wurde geändert
+private-address-changed-subject = Ihre private E-Mail-Adresse wurde geändert
 private-address-changed =
     Guten Tag { $user_name },
 
-    die private Mailadresse Ihres Kontos { $account } wurde am { $time } hinterlegt, geändert oder entfernt.
+    die private E-Mail-Adresse Ihres Kontos { $account } wurde am { $time } registriert, geändert oder entfernt.
 
-    Wenn Sie das selbst waren, müssen Sie nichts weiter tun. Wenn nicht, melden Sie es bitte sofort Ihrem Helpdesk: Wer die Mails an diese Adresse liest, kann möglicherweise Ihr Kennwort zurücksetzen.
+    Wenn Sie das selbst waren, müssen Sie nichts weiter tun. Wenn nicht, wenden Sie sich sofort an Ihren Helpdesk: Wer die E-Mails an diese Adresse lesen kann, kann möglicherweise Ihr Kennwort zurücksetzen.
 
     { $organisation }
     { $site }
@@ -304,11 +304,11 @@ method-added-subject = Ihrem Konto wurde eine Methode hinzugefügt
 method-added =
     Guten Tag { $user_name },
 
-    Ihrem Konto { $account } wurde am { $time } eine Methode hinzugefügt, mit der Sie sich ausweisen können:
+    Ihrem Konto { $account } wurde am { $time } eine Methode zur Identitätsprüfung hinzugefügt:
 
     { $method }
 
-    Wenn Sie das selbst waren, müssen Sie nichts weiter tun. Wenn nicht, melden Sie es bitte sofort Ihrem Helpdesk: Wer sie hinzugefügt hat, kann möglicherweise Ihr Kennwort zurücksetzen.
+    Wenn Sie das selbst waren, müssen Sie nichts weiter tun. Wenn nicht, wenden Sie sich sofort an Ihren Helpdesk: Wer die Methode hinzugefügt hat, kann möglicherweise Ihr Kennwort zurücksetzen.
 
     { $organisation }
     { $site }
@@ -323,7 +323,7 @@ first-password =
 
     { $link }
 
-    Er gilt einmal, von { $valid_from } bis { $expires }. Leiten Sie ihn nicht weiter: Wer ihn hat, kann Ihr Konto übernehmen.
+    Er gilt nur einmal, von { $valid_from } bis { $expires }. Leiten Sie ihn nicht weiter: Wer ihn hat, kann Ihr Konto übernehmen.
 
     Wenn Sie diese E-Mail nicht erwartet haben, löschen Sie sie bitte.
 
@@ -343,33 +343,33 @@ method-removed-subject = Aus Ihrem Konto wurde eine Methode entfernt
 method-removed =
     Guten Tag { $user_name },
 
-    aus Ihrem Konto { $account } wurde am { $time } eine Methode entfernt, mit der Sie sich ausweisen konnten:
+    aus Ihrem Konto { $account } wurde am { $time } eine Methode zur Identitätsprüfung entfernt:
 
     { $method }
 
-    Wenn Sie das selbst getan oder darum gebeten haben, müssen Sie nichts weiter tun. Wenn nicht, melden Sie es bitte sofort Ihrem Helpdesk.
+    Wenn Sie das selbst getan oder darum gebeten haben, müssen Sie nichts weiter tun. Wenn nicht, wenden Sie sich sofort an Ihren Helpdesk.
 
     { $organisation }
     { $site }
 
-task-unknown-subject = Der Ausgang ist uns nicht bekannt: { $task }
+task-unknown-subject = Das Ergebnis ist unbekannt: { $task }
 task-unknown =
     Guten Tag { $user_name },
 
-    Wir wissen nicht, ob „{ $task }“ für das Konto { $account } am { $time } wirksam geworden ist.
+    wir wissen nicht, ob „{ $task }“ für das Konto { $account } am { $time } wirksam geworden ist.
 
-    Prüfen Sie, ob es wirksam geworden ist, bevor Sie es erneut versuchen.
+    Prüfen Sie, ob die Änderung wirksam geworden ist, bevor Sie es erneut versuchen.
 
-    Wenn Sie das nicht selbst waren, melden Sie es bitte sofort Ihrem Helpdesk.
+    Wenn Sie das nicht selbst waren, wenden Sie sich sofort an Ihren Helpdesk.
 
     { $organisation }
     { $site }
 
-administrator-unknown-subject = Der Ausgang ist uns nicht bekannt: { $task } ({ $account })
+administrator-unknown-subject = Das Ergebnis ist unbekannt: { $task } ({ $account })
 administrator-unknown =
     Wir wissen nicht, ob „{ $task }“ für das Konto { $account } am { $time } wirksam geworden ist.
 
-    Mehr steht im Audit der Admin-Seite.
+    Einzelheiten finden Sie im Überwachungsprotokoll auf der Admin-Website.
 
     { $organisation }
     { $site }

@@ -135,7 +135,10 @@ async fn messages_errors_and_email_use_the_page_language() {
         assert_eq!(page.heading(), "Beantworten Sie Ihre Sicherheitsfragen");
         let wrong = ANSWERS.map(|(field, _)| (field, "falsch!"));
         let page = browser.post(STEP, &wrong).await;
-        assert!(page.html.contains("Wir konnten Sie mit diesen Antworten nicht bestätigen. Sie haben noch"));
+        assert!(
+            page.html
+                .contains("Wir konnten Ihre Identität mit diesen Antworten nicht bestätigen. Sie haben noch")
+        );
         browser.post(STEP, &ANSWERS).await;
         // The present language applies, not the one in which the task began.
         browser.get("/self-service/step?lang=ar").await;

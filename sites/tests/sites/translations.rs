@@ -77,7 +77,7 @@ async fn registration_language_does_not_change_the_questions() {
     let chosen =
         [("question-2", "00000000-0000-0000-0000-000000000003"), ("question-3", "Was lag im Versteck?")];
     let page = browser.post(STEP, &[&chosen[..], &ANSWERS].concat()).await;
-    assert_eq!(page.heading(), "Ihre Sicherheitsfragen sind gespeichert", "{}", page.html);
+    assert_eq!(page.heading(), "Ihre Sicherheitsfragen wurden gespeichert", "{}", page.html);
 
     let mut browser = Browser::new(world.node("n1"));
     start(&mut browser, "forgot-password", "alice").await;

@@ -39,7 +39,7 @@ pub(crate) struct Text {
     pub(crate) values: BTreeSet<String>,
     /// The keys of each selection's variants.
     pub(crate) selections: Vec<BTreeSet<String>>,
-    pub(crate) comment: String,
+    pub(crate) comments: Vec<String>,
     pub(crate) hash: u32,
 }
 
@@ -87,10 +87,9 @@ impl Catalogue {
         let mut texts = BTreeMap::new();
         for entry in resource.body {
             let Entry::Message(message) = entry else { continue };
-            let mut text = Text {
-                comment: message.comment.map(|comment| comment.content.concat()).unwrap_or_default(),
-                ..Text::default()
-            };
+            let comments = message.comment.map(|comment| comment.content).unwrap_or_default();
+            let mut text =
+                Text { comments: comments.into_iter().map(str::to_owned).collect(), ..Text::default() };
             text.add(&message.value.unwrap());
             // FNV-1a
             text.hash = text

@@ -3,6 +3,7 @@
 #![expect(clippy::unwrap_used, clippy::indexing_slicing, reason = "what a test reads must be there")]
 
 mod catalogue;
+mod glossary;
 mod template;
 
 use catalogue::{Catalogue, Text, hold, is_accepting, languages, project};
@@ -10,10 +11,11 @@ use intl_pluralrules::{PluralRuleType, PluralRules};
 use std::collections::{BTreeMap, BTreeSet};
 use unic_langid::LanguageIdentifier;
 
+const GLOSSARY: &str = "sites/locales/TAG/glossary.ftl";
 const CATALOGUES: [(&str, &str); 5] = [
     ("site", "sites/locales/TAG/site.ftl"),
     ("mail", "sites/locales/TAG/mail.ftl"),
-    ("glossary", "sites/locales/TAG/glossary.ftl"),
+    ("glossary", GLOSSARY),
     ("client", "client/core/locales/TAG.ftl"),
     ("template", "ops/admx/locales/TAG.ftl"),
 ];
@@ -61,7 +63,7 @@ fn fault(
     } else if let Some(missing) = plurals.find_map(|keys| forms.difference(keys).next()) {
         Some(format!("lacks the plural form [{missing}]"))
     } else if has_words
-        && text.comment != SAME
+        && !text.comments.iter().any(|line| line == SAME)
         && (text.words == english.words || !is_in_own_script(tag, &text.words))
     {
         Some(format!("is not translated; if that is right, write `# {SAME}` above it"))
