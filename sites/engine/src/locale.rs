@@ -40,7 +40,7 @@ const BUILT_IN_SOURCES: CatalogueSources = catalogues!("../locales/", "/site.ftl
 
 /// The names, descriptions and questions of a new realm. Its configuration has them in English. As long as no administrator changes them,
 /// pages show them in the visitor's language.
-const DEFAULT_TEXT_KEYS: [MessageKey; 25] = [
+const DEFAULT_TEXT_KEYS: [MessageKey; 26] = [
     MessageKey("usual-forgot"),
     MessageKey("usual-forgot-about"),
     MessageKey("usual-forgot-by-methods"),
@@ -65,6 +65,7 @@ const DEFAULT_TEXT_KEYS: [MessageKey; 25] = [
     MessageKey("usual-question-pet"),
     MessageKey("usual-question-film"),
     MessageKey("usual-question-cousin"),
+    MessageKey("usual-question-toy"),
     MessageKey("usual-question-street"),
 ];
 

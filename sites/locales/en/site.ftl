@@ -746,11 +746,14 @@ usual-passcode-about = Use the passcode that the helpdesk gave you, and choose n
 usual-passcode-by-methods = Use the passcode that the helpdesk gave you to get back into your account.
 usual-notifications = My notifications
 usual-notifications-about = Choose your email notifications.
+# Stored answers belong to these questions. Never change what one asks, in any language: add a new one.
 usual-question-school = What was the name of your first school?
 usual-question-town = In which town did your parents meet?
 usual-question-pet = What was the name of your first pet?
 usual-question-film = What was the first film you saw in a cinema?
+# Only older policies have this one. Not every language has middle names.
 usual-question-cousin = What is the middle name of your oldest cousin?
+usual-question-toy = What was your favourite toy as a child?
 usual-question-street = Which street did you live in when you were ten?
 
 ## Factors

@@ -1,6 +1,8 @@
 //! Tests that the catalogues have the same texts as each other, and those that the pages use.
 
 use passquorum_domain::config::GeneralSettings;
+use passquorum_domain::policy::qa::QaPolicy;
+use passquorum_domain::types::ids::QuestionId;
 use passquorum_domain::types::time::Timestamp;
 use passquorum_sites_engine::locale::testing::{
     CATALOGUE_SOURCES, known_keys, parsed_languages, unparsed_locales,
@@ -269,4 +271,18 @@ fn a_workflow_has_the_name_of_its_tile_under_its_stored_name_too() {
             assert_eq!(texts.translate_default(current), texts.text(tile), "{tag}");
         }
     }
+}
+
+#[test]
+fn the_questions_of_a_new_policy_are_translated() {
+    for question in QaPolicy::with_default_questions(|| QuestionId(uuid::Uuid::nil())).questions {
+        assert_ne!(texts("de").translate_default(&question.text), question.text);
+    }
+}
+
+/// The Japanese text asks for the given name, and users have registered that answer.
+#[test]
+fn a_question_of_older_policies_keeps_its_translation() {
+    let stored = "What is the middle name of your oldest cousin?";
+    assert_eq!(texts("ja").translate_default(stored), "一番年上のいとこの下の名前は何ですか？");
 }

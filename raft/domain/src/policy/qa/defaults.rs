@@ -9,7 +9,7 @@ const DEFAULT_QUESTIONS: [(QuestionKind, &str); 6] = [
     (QuestionKind::Mandatory, "In which town did your parents meet?"),
     (QuestionKind::Optional, "What was the name of your first pet?"),
     (QuestionKind::Optional, "What was the first film you saw in a cinema?"),
-    (QuestionKind::Optional, "What is the middle name of your oldest cousin?"),
+    (QuestionKind::Optional, "What was your favourite toy as a child?"),
     (QuestionKind::Optional, "Which street did you live in when you were ten?"),
 ];
 
