@@ -1,7 +1,10 @@
 //! The tests that the documents name as proof: each of them has to exist.
 
 use crate::workspace::{Source, root, sources};
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
+
+const ASVS_EVIDENCE: &str = include_str!("asvs.txt");
+const FEATURE_TESTS: &str = include_str!("features.txt");
 
 fn document(name: &str) -> std::io::Result<String> {
     std::fs::read_to_string(root().join("docs").join(name))
@@ -69,8 +72,7 @@ fn every_command_of_the_reliability_page_runs_some_test() -> std::io::Result<()>
 }
 
 #[test]
-fn every_test_that_the_asvs_page_names_exists() -> std::io::Result<()> {
-    let text = document("asvs.md")?;
+fn the_asvs_evidence_names_tests_and_files_that_exist() {
     let sources = sources();
     let mut known: BTreeSet<&str> =
         sources.iter().filter(|source| source.is_rust()).flat_map(functions).collect();
@@ -84,34 +86,33 @@ fn every_test_that_the_asvs_page_names_exists() -> std::io::Result<()> {
                 .chars()
                 .all(|letter| letter.is_ascii_lowercase() || letter.is_ascii_digit() || letter == '_')
     };
-    let named: BTreeSet<&str> = code(&text).filter(is_test).collect();
+    let named: BTreeSet<&str> = code(ASVS_EVIDENCE).filter(is_test).collect();
     assert!(named.len() > 80, "only {} tests were found", named.len());
-    let gone: Vec<_> = named.difference(&known).copied().collect();
+    let mut gone: Vec<_> = named.difference(&known).copied().collect();
+    gone.extend(code(ASVS_EVIDENCE).filter(|path| path.contains("/src/") && !root().join(path).exists()));
     assert!(gone.is_empty(), "these are gone:\n{}", gone.join("\n"));
-    Ok(())
 }
 
 #[test]
-fn every_yes_of_the_features_page_names_tests_that_exist() -> std::io::Result<()> {
+fn every_built_feature_has_tests_that_exist() -> std::io::Result<()> {
     let text = document("features.md")?;
     let sources = sources();
     let known: BTreeSet<&str> = sources.iter().filter(|source| source.is_rust()).flat_map(tests).collect();
-    let mut looked = 0;
+    let mut evidence: BTreeMap<&str, &str> =
+        FEATURE_TESTS.lines().filter_map(|line| line.trim().split_once(": ")).collect();
+    assert!(evidence.len() > 50, "only {} features were found", evidence.len());
+    let built = text.lines().skip_while(|line| *line != "## Built");
     let mut wrong = Vec::new();
-    for row in text.lines().filter(|line| line.starts_with('|')) {
-        let cells: Vec<_> = row.split('|').skip(1).map(str::trim).collect();
-        let [feature, built, rest @ ..] = cells.as_slice() else { continue };
-        let named: Vec<_> = rest.get(1).into_iter().flat_map(|cell| code(cell)).collect();
-        match *built {
-            "yes" if named.is_empty() => wrong.push(format!("{feature}: names no test")),
-            "yes" => looked += 1,
-            "part" | "no" | "built" | "---" => {}
-            other => wrong.push(format!("{feature}: `{other}` is not yes, part or no")),
-        }
-        let gone = named.into_iter().filter(|name| !known.contains(name));
+    for item in built.filter_map(|line| line.strip_prefix("- ")) {
+        let feature = item.split(':').next().unwrap_or_default().trim_end_matches('.');
+        let Some(names) = evidence.remove(feature) else {
+            wrong.push(format!("{feature}: name its tests in tests/tests/tidy/features.txt"));
+            continue;
+        };
+        let gone = names.split_whitespace().filter(|name| !known.contains(name));
         wrong.extend(gone.map(|name| format!("{feature}: {name} is no test")));
     }
+    wrong.extend(evidence.keys().map(|feature| format!("{feature}: docs/features.md does not list it")));
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
-    assert!(looked > 50, "only {looked} features were found");
     Ok(())
 }
