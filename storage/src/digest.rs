@@ -3,6 +3,8 @@
 //! The digest is the sum of the cells' SHA-256 hashes, in four lanes of 64 bits. It does not depend on the order of the
 //! cells. Equal sets have equal digests, and a difference of one bit changes it. It detects faults, but not cells that
 //! were chosen to collide. Only members of the cluster could choose them.
+//!
+//! A changed cell is encoded twice, old and new, because a stored hash for each cell would cost memory.
 
 use std::fmt;
 

@@ -8,6 +8,8 @@
 //!
 //! A node that loses leadership stops sending, so that no old message arrives after those of the next leader. Moving a position
 //! leaves no record in the audit. Only `body` knows what records say.
+//!
+//! A webhook's fault is in the state, so that every node shows it and the next leader knows that it is not new.
 
 mod authorization;
 mod body;

@@ -1,4 +1,6 @@
 //! The state as cells, which storage keeps one by one and returns.
+//!
+//! Unlike one document, cells keep a write small, and storage needs to know no type.
 
 mod restore;
 

@@ -2,6 +2,8 @@
 //! Active Directory has one only for its beginning. In other domains it adds the names that differ in accents or apostrophes.
 //!
 //! Invariant: a book only proposes users. Whoever shows one of them reads the user and their policy from the directory again.
+//!
+//! The copy is never saved, to keep personal data off the disk.
 
 use crate::ports::Ports;
 use passquorum_domain::directory::{ListedUser, ObjectGuid, PersonQuery, UserRef, extract_digits};

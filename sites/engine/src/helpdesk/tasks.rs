@@ -1,5 +1,8 @@
 //! The tasks that need no input: unlock self-service, which only changes the log, and tasks that make one change in the directory. These
 //! run under a ticket, as users' own tasks do, so each form is carried out once and its outcome is known.
+//!
+//! A task that surely failed may be sent again with the same form, since clients do that by themselves. A passcode is assigned under the id
+//! of its form, since a ticket would cost two more log entries.
 
 use super::intake_form;
 use super::operator::OperatorContext;

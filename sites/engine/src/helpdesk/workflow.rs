@@ -3,6 +3,8 @@
 //! Invariants: no task starts while the form has errors, nor before the form that comes [`first`] has let the operator continue;
 //! before each task its permission is checked again, and a task that would change nothing is skipped; the first failed task ends the
 //! workflow; a form is carried out once, and to its end even if the browser goes away.
+//!
+//! A workflow has one form, on the page of its tasks: a separate page would need progress, which the helpdesk does not keep.
 
 use super::approval_request;
 use super::intake_form;

@@ -1,5 +1,7 @@
 //! What follows once the directory has taken a new password: the realm remembers it, and records what a policy in shadow
 //! mode would have said. A failure here is logged, since the password is set all the same.
+//!
+//! The hash parameters are fixed: a new password is hashed once and compared with all earlier ones, so a change would lose every history.
 
 use super::UserRules;
 use crate::app::App;

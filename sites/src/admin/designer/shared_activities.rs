@@ -4,6 +4,8 @@
 //! Invariants: copies count as identical if they were equal in every field before the edit. An edit changes only what
 //! the administrator may edit. Nothing is revealed about policies that they may not see, not even that these hold a
 //! copy: a forged digest could otherwise probe for any activity.
+//!
+//! A separate list of them would need its own permissions, export and protection from removal.
 
 use super::DesignerContext;
 use super::draft::{self, WorkflowDraft};
