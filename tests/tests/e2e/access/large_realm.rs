@@ -32,6 +32,8 @@ pub(super) async fn fill(cluster: &Cluster, server: &SmtpServer) {
             "sender_name": ORGANISATION,
         });
         let policies = config["policies"].as_array_mut().unwrap();
+        policies[0]["helpdesk"]["tasks"] =
+            json!(["reset-password", "force-change", "assign-passcode", "unlock-profile", "enforce-update"]);
         let first = policies[0].clone();
         policies.extend((1..POLICY_COUNT).map(|number| copy_policy(&first, number)));
     })

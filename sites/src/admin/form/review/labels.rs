@@ -58,7 +58,7 @@ pub const MEMBER_LABELS: &[(&str, &str, &str, &str)] = &[
     ("", "looks", "Appearance", "Looks"),
     ("", "accent", "Colour", "Accent"),
     ("", "webhooks", "Webhook", "Webhook"),
-    ("", "factors", "", "Strong methods"),
+    ("", "factors", "", "Factors"),
     ("", "radius", "RADIUS", "Radius"),
     ("radius", "servers", "Server", "RadiusServer"),
     ("", "providers", "Provider", "Provider"),
