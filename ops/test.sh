@@ -191,6 +191,7 @@ upgrade() {
 step 'install the rig' ops/rig/install.sh
 step 'format' cargo fmt --all --check
 step 'lint the scripts' ops/lint-scripts.sh
+step 'build the book' ops/book.py
 export RUSTC_WORKSPACE_WRAPPER=$PWD/ops/lint-and-compile.sh
 # All is built at once, and so each dependency once. The simulation needs bugs that it can plant, so the other programs have their
 # places too, where nobody plants any. What ships is built without them.

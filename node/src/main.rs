@@ -1,12 +1,14 @@
 //! The `passquorum` program: runs the command line and returns its exit code.
 
-mod manual;
-
 use passquorum_allocator as _;
 use passquorum_glibc as _;
 use passquorum_node::cli::args::Cli;
 use passquorum_node::cli::commands::{self, CliExitCode};
+use passquorum_sites::ManualPage;
 use std::process::ExitCode;
+
+/// They belong to the binary, so that an edit of a page rebuilds no library.
+const MANUAL_PAGES: &[ManualPage] = passquorum_manual::include_manual!();
 
 fn main() -> ExitCode {
     passquorum_containment::abort_on_panic();
@@ -20,5 +22,5 @@ fn main() -> ExitCode {
             );
         }
     };
-    ExitCode::from(commands::run(cli, manual::MANUAL_PAGES).code())
+    ExitCode::from(commands::run(cli, MANUAL_PAGES).code())
 }

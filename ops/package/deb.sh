@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Builds the Debian package of a passquorum binary, with dpkg-deb and nothing else.
+# Builds the Debian package of a passquorum binary, with dpkg-deb.
 #
 #   ops/package/deb.sh BINARY OUTDIR     prints the package's path
 #

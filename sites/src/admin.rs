@@ -471,7 +471,7 @@ pub const ROUTES: &[StaffRoute] = &[
     StaffRoute::post("/admin/history/{id}/undo", || routing::post(history::submit_undo))
         .require_permission(Permission::Revert)
         .require_fresh_proof(),
-    StaffRoute::get("/admin/manual/{picture}", || routing::get(manual::serve_image))
+    StaffRoute::get("/admin/manual/{picture}", || routing::get(manual::serve_file))
         .require_permission(Permission::Enter),
     StaffRoute::get("/admin/manual", || routing::get(manual::show_page))
         .require_permission(Permission::Enter),
@@ -480,7 +480,7 @@ pub const ROUTES: &[StaffRoute] = &[
     StaffRoute::post("/admin/policies/{id}/lookup", || routing::post(lookup::suggest_names))
         .require_permission(Permission::EditPolicy),
     StaffRoute::get("/admin/search", || routing::get(search::search_settings))
-        .require_permission(Permission::ViewPolicies),
+        .require_permission(Permission::Enter),
     StaffRoute::get("/admin/audit", || routing::get(audit::show_audit))
         .require_permission(Permission::ViewAudit),
     // A POST, so that no user name appears in a URL.

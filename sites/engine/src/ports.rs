@@ -115,14 +115,12 @@ impl fmt::Display for ServedSite {
 /// A page of the manual that the Admin site shows.
 #[derive(Debug)]
 pub struct ManualPage {
-    /// The name of its file, without `.md`.
-    pub name: &'static str,
+    /// Its path in the source tree, such as `docs/install.md`.
+    pub path: &'static str,
     /// Its Markdown.
     pub text: &'static str,
-    /// The paths of the parts of the site that it explains.
-    pub site_paths: &'static [&'static str],
-    /// Its pictures, by the names of their files.
-    pub images: &'static [(&'static str, &'static [u8])],
+    /// Its pictures and the text files that it links to, by file name.
+    pub files: &'static [(&'static str, &'static [u8])],
 }
 
 impl SiteSettings {

@@ -1,6 +1,8 @@
 //! Shows the pages of the manual, which are built into the program. Each part of the site links to its own.
 
+mod links;
 pub mod markdown;
+pub(super) mod search;
 
 use super::context::AdminContext;
 use crate::page_error::PageError;
@@ -13,64 +15,85 @@ use axum::response::Response;
 use http::header::{CACHE_CONTROL, CONTENT_TYPE};
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_sites_engine::error::AppError;
-use passquorum_sites_engine::ports::ManualPage;
 use passquorum_sites_engine::visitor::FormData;
+use search::ManualResult;
+
+const MAX_RESULTS: usize = 20;
+const DEFAULT_PAGE: &str = "admin-site";
+
+/// The pages that *Help* opens, each with the parts of the site that it explains.
+const HELP_PAGES: &[(&str, &[&str])] = &[
+    ("active-directory", &["/admin/connections"]),
+    ("after-a-breach", &["/admin/breach"]),
+    ("approvals", &["/admin/approvals"]),
+    ("clients", &["/admin/directory"]),
+    ("configuration", &["/admin/policies", "/admin/users", "/admin/general", "/admin/history"]),
+    ("connected-systems", &["/admin/passwords/systems"]),
+    ("daily-tasks", &["/admin/tasks"]),
+    ("factors", &["/admin/factors"]),
+    ("languages", &["/admin/languages", "/admin/looks"]),
+    ("mail", &["/admin/mail"]),
+    ("monitoring", &["/admin/audit"]),
+    ("nodes", &["/admin/nodes"]),
+    ("passwords", &["/admin/passwords"]),
+    ("reports", &["/admin/", "/admin/reports"]),
+    ("roles", &["/admin/roles", "/admin/tokens"]),
+    ("safeguards", &["/admin/safeguards"]),
+    ("siem", &["/admin/webhooks"]),
+    ("staff-sign-in", &["/admin/factors/staff", "/admin/factors/passcode"]),
+    ("workflows", &["/admin/scripts"]),
+];
 
 #[derive(Template)]
 #[template(path = "admin/manual.html")]
 struct ManualView {
     page: PageLayout,
     menu_path: &'static str,
+    query: String,
+    manual_results: Vec<ManualResult>,
     html: String,
     /// The name and title of each page.
     topics: Vec<(&'static str, &'static str)>,
 }
 
-fn title(page: &ManualPage) -> &'static str {
-    page.text.lines().next().unwrap_or_default().trim_start_matches("# ")
-}
-
-fn find_image(manual: &[ManualPage], file: &str) -> Option<&'static [u8]> {
-    manual.iter().flat_map(|page| page.images).find(|(name, _)| *name == file).map(|(_, bytes)| *bytes)
-}
-
-/// The URL for a link in the manual, if its target is built in.
-fn resolve_link(manual: &[ManualPage], link: &str) -> Option<String> {
-    if find_image(manual, link).is_some() {
-        return Some(format!("/admin/manual/{link}"));
-    }
-    let (file, heading) = link.split_once('#').unwrap_or((link, ""));
-    if file.is_empty() {
-        return Some(format!("#{heading}"));
-    }
-    let topic = manual.iter().find(|topic| file.strip_suffix(".md") == Some(topic.name))?;
-    Some(format!("/admin/manual?on={}#{heading}", topic.name))
-}
-
-/// Shows the page with the name in `topic_name`, or the page about that part of the site.
+/// Shows the page that `on` names, or the page about that part of the site. With `q` it shows search results: unlike the search for
+/// settings this needs no quorum, so runbooks can be found during an outage.
 pub(super) async fn show_page(
     context: AdminContext,
     OriginalUri(uri): OriginalUri,
 ) -> Result<Response, PageError> {
-    let query = FormData::parse(uri.query().unwrap_or("").as_bytes())?;
-    let topic_name = query.text("on").unwrap_or("");
+    let params = FormData::parse(uri.query().unwrap_or("").as_bytes())?;
+    let query = params.text("q").unwrap_or("").trim().to_owned();
     let manual = context.app.settings.manual;
-    let topic = manual
-        .iter()
-        .find(|topic| topic.name == topic_name || topic.site_paths.contains(&topic_name))
-        .or(manual.first());
-    let topic = topic.ok_or_else(|| AppError::new(ErrorCode::NotFound))?;
-    let html = markdown::to_html(topic.text, &|link| resolve_link(manual, link));
-    let topics = manual.iter().map(|topic| (topic.name, title(topic))).collect();
-    render(&ManualView { page: context.page_layout(title(topic))?, menu_path: "/admin/manual", html, topics })
+    let mut title = "Search the manual";
+    let mut html = String::new();
+    let mut manual_results = Vec::new();
+    if query.is_empty() {
+        let name = params.text("on").unwrap_or("");
+        let name = HELP_PAGES.iter().find(|(_, paths)| paths.contains(&name)).map_or(name, |(page, _)| *page);
+        let find_page = |name: &str| manual.iter().find(|page| links::page_name(page) == name);
+        let topic = find_page(name).or_else(|| find_page(DEFAULT_PAGE));
+        let topic = topic.ok_or_else(|| AppError::new(ErrorCode::NotFound))?;
+        title = markdown::title(topic.text);
+        html = markdown::to_html(topic.text, &|link| links::resolve(manual, topic, link));
+    } else {
+        manual_results = search::find_sections(manual, &query, MAX_RESULTS);
+    }
+    let topics = manual.iter().map(|topic| (links::page_name(topic), markdown::title(topic.text))).collect();
+    let page = context.page_layout(title)?;
+    render(&ManualView { page, menu_path: "/admin/manual", query, manual_results, html, topics })
 }
 
-pub(super) async fn serve_image(
+pub(super) async fn serve_file(
     context: AdminContext,
     Path(name): Path<String>,
 ) -> Result<Response, PageError> {
-    let bytes =
-        find_image(context.app.settings.manual, &name).ok_or_else(|| AppError::new(ErrorCode::NotFound))?;
-    let media_type = if name.ends_with(".svg") { "image/svg+xml" } else { "image/png" };
+    let bytes = links::find_file(context.app.settings.manual, &name)
+        .ok_or_else(|| AppError::new(ErrorCode::NotFound))?;
+    let media_type = match name.rsplit_once('.') {
+        Some((_, "svg")) => "image/svg+xml",
+        Some((_, "png")) => "image/png",
+        _ => "text/plain; charset=utf-8",
+    };
     Ok(([(CONTENT_TYPE, media_type), (CACHE_CONTROL, "private, max-age=3600")], bytes).into_response())
 }

@@ -1,5 +1,5 @@
 //! Finds a setting by its name or description. Each search builds the forms and uses them as its index, so it knows
-//! exactly their fields. It does not search their values.
+//! exactly their fields. It does not search their values. The page also shows the best sections of the manual.
 
 use super::context::AdminContext;
 use super::directory::connections;
@@ -8,6 +8,7 @@ use super::form::inputs::element_id;
 use super::form::translations::TranslationLanguages;
 use super::general::branding;
 use super::mail::email_texts;
+use super::manual::search::{ManualResult, find_sections};
 use super::policy::questions;
 use super::{designer, factors, general, mail, policy, roles, webhooks};
 use crate::page_error::PageError;
@@ -24,6 +25,8 @@ use passquorum_text::fold_accents;
 
 /// The most results that the page shows.
 const MAX_RESULTS: usize = 50;
+/// They stand above the settings, which must stay in view.
+const MAX_MANUAL_RESULTS: usize = 3;
 /// A query is cut to this many characters.
 const MAX_QUERY_LEN: usize = 100;
 
@@ -33,6 +36,7 @@ struct SettingSearchPage {
     page: PageLayout,
     menu_path: &'static str,
     query: String,
+    manual_results: Vec<ManualResult>,
     results: Vec<SettingRow>,
     /// The number of results that are not shown.
     omitted_count: usize,
@@ -69,14 +73,12 @@ const SYNONYMS: [(&[&str], &[&str]); 15] = [
 ];
 
 /// Jobs whose usual name is on no form: label, place, link, and other words for it.
-const TOPICS: [[&str; 4]; 7] = [
+const TOPICS: [[&str; 4]; 5] = [
     ["Send the audit log to a SIEM or syslog server", "Webhooks", "/admin/webhooks", "logs splunk sentinel"],
     ["Text messages (SMS) and calls", "Strong methods", "/admin/factors", "phone mobile gateway"],
     ["MFA for staff", "Staff sign-in", "/admin/factors/staff", "2fa totp multi-factor two-factor"],
     ["Single sign-on (SSO) for staff", "Staff sign-in", "/admin/factors/staff", "kerberos"],
     ["Identity providers for SSO", "Strong methods", "/admin/factors", "single sign-on oidc openid entra"],
-    ["Renew the site's certificate", "Manual", "/admin/manual?on=keys", "certificates https tls ssl"],
-    ["Backup and restore", "Manual", "/admin/manual?on=backup", "backups back up disaster recovery"],
 ];
 
 fn topic_rows(config: &RealmConfig) -> Vec<SettingRow> {
@@ -222,5 +224,13 @@ pub(super) async fn search_settings(
     }
     let omitted_count = results.len().saturating_sub(MAX_RESULTS);
     let results = results.into_iter().take(MAX_RESULTS).map(|(_, setting)| setting).collect();
-    render(&SettingSearchPage { page, menu_path: "/admin/search", query, results, omitted_count })
+    let manual_results = find_sections(context.app.settings.manual, &query, MAX_MANUAL_RESULTS);
+    render(&SettingSearchPage {
+        page,
+        menu_path: "/admin/search",
+        query,
+        manual_results,
+        results,
+        omitted_count,
+    })
 }

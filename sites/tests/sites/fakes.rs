@@ -225,17 +225,11 @@ fn settings(name: &str, requests_per_source: usize) -> SiteSettings {
     settings.hashing = HashingMode::Inline;
     settings.manual = &[
         ManualPage {
-            name: "admin-site",
+            path: "docs/admin-site.md",
             text: include_str!("../../../docs/admin-site.md"),
-            site_paths: &[],
-            images: &[("diagram-concepts.svg", b"<svg/>")],
+            files: &[("diagram-concepts.svg", b"<svg/>")],
         },
-        ManualPage {
-            name: "roles",
-            text: include_str!("../../../docs/roles.md"),
-            site_paths: &["/admin/roles"],
-            images: &[],
-        },
+        ManualPage { path: "docs/roles.md", text: include_str!("../../../docs/roles.md"), files: &[] },
     ];
     settings.trusted_proxies = vec!["192.0.2.1".parse().unwrap()];
     settings

@@ -38,6 +38,7 @@ mod logon;
 mod looks;
 mod mail_code;
 mod mail_texts;
+mod manual;
 mod method_list;
 mod note_search;
 mod notify;

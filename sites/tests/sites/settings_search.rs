@@ -54,8 +54,6 @@ async fn the_words_that_people_use_find_the_right_setting_first() {
         ("MFA", format!("{policy}#f-methods-offered-app")),
         ("TOTP", format!("{policy}#f-methods-offered-app")),
         ("SSO", "/admin/factors/staff".to_owned()),
-        ("certificate", "/admin/manual?on=keys".to_owned()),
-        ("backup", "/admin/manual?on=backup".to_owned()),
         ("smtp", "/admin/mail#f-general-mail-servers-0--host".to_owned()),
         ("email+sender", "/admin/mail#f-general-mail-sender".to_owned()),
         ("captcha", format!("{policy}/workflows")),
@@ -65,7 +63,7 @@ async fn the_words_that_people_use_find_the_right_setting_first() {
         ("logo", "/admin/looks#f-general-looks-logo".to_owned()),
     ] {
         let page = browser.get(&format!("/admin/search?q={query}")).await;
-        let (_, found) = page.html.split_once("<main").unwrap();
+        let (_, found) = page.html.split_once("<ul class=\"found\">").unwrap();
         let first = found.split("<li><a href=\"").nth(1).and_then(|rest| rest.split('"').next());
         assert_eq!(first, Some(link.as_str()), "{query}");
     }

@@ -18,6 +18,7 @@ pub(crate) fn assert_node_notices(folder: &Path) {
     let notices = fs::read_to_string(folder.join(FILE_NAME)).unwrap();
     for text in [
         "Mark Burnett",
+        "Component: mdBook",
         "Public Suffix List",
         "Mozilla Public License Version 2.0",
         "IANA Time Zone Database",

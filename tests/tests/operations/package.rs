@@ -101,6 +101,13 @@ fn the_package_installs_keeps_what_was_edited_and_leaves_the_data_of_a_node() {
         assert!(documents.join(link).exists(), "README.md leads to {link}");
     }
     assert!(documents.join("docs/../ops/runbooks/upgrade.md").exists(), "pages lead to the runbooks");
+    let book = documents.join("html");
+    let front_page = fs::read_to_string(book.join("index.html")).unwrap();
+    let index = front_page.split('"').find(|text| text.starts_with("searchindex")).unwrap();
+    assert!(fs::read_to_string(book.join(index)).unwrap().contains("ops/runbooks/upgrade.html#"));
+    for file in ["docs/install.html", "docs/diagram-network.svg", "ops/runbooks/upgrade.html"] {
+        assert!(book.join(file).is_file(), "the book lacks {file}");
+    }
 
     let edited = machine.at("etc/default/passquorum");
     fs::write(&edited, "RUST_BACKTRACE=1\n").unwrap();

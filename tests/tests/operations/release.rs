@@ -26,7 +26,11 @@ async fn the_rpm_needs_no_newer_glibc_than_rhel_9_has_and_its_program_runs_the_d
     rpm(&["--install", "--nodeps", "--noscripts", package.trim()]);
     rpm(&["--verify", "--nodeps", "--nouser", "--nogroup", "passquorum"]);
     let files = rpm(&["--query", "--list", "passquorum"]);
-    for file in ["/usr/lib/systemd/system/passquorum.service", "/usr/share/doc/passquorum/docs/install.md"] {
+    for file in [
+        "/usr/lib/systemd/system/passquorum.service",
+        "/usr/share/doc/passquorum/docs/install.md",
+        "/usr/share/doc/passquorum/html/index.html",
+    ] {
         assert!(files.lines().any(|listed| listed == file), "{file}");
     }
     assert_eq!(rpm(&["--query", "--configfiles", "passquorum"]), "/etc/default/passquorum\n");

@@ -15,6 +15,7 @@ const OURS: &[(&str, &[&str])] = &[
     ("passquorum-samr", &[]),
     ("passquorum-allocator", &[]),
     ("passquorum-glibc", &[]),
+    ("passquorum-manual", &[]),
     (
         "passquorum-fill-users",
         &[
@@ -65,6 +66,7 @@ const OURS: &[(&str, &[&str])] = &[
         &[
             "passquorum-domain",
             "passquorum-factors",
+            "passquorum-manual",
             "passquorum-offline",
             "passquorum-reports",
             "passquorum-rules",
@@ -89,6 +91,7 @@ const OURS: &[(&str, &[&str])] = &[
             "passquorum-text",
             "passquorum-allocator",
             "passquorum-glibc",
+            "passquorum-manual",
         ],
     ),
     (

@@ -43,3 +43,13 @@ fn every_link_of_a_document_leads_somewhere() {
     }
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
+
+/// The book and the Admin site take their pages from this list.
+#[test]
+fn the_contents_list_every_page() {
+    let contents = std::fs::read_to_string(root().join("docs/README.md")).unwrap();
+    for Page { path, .. } in pages().iter().filter(|page| page.path != "docs/README.md") {
+        let link = path.strip_prefix("docs/").map_or_else(|| format!("../{path}"), str::to_owned);
+        assert!(contents.contains(&format!("]({link})")), "docs/README.md has no link to {link}");
+    }
+}

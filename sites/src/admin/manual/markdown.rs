@@ -1,15 +1,60 @@
-//! Turns a page of the manual into HTML. Markup in the page stays text.
+//! Turns a page of the manual into HTML, or into sections for the search. Markup in the page stays text.
 
 use pulldown_cmark::{Event, HeadingLevel, Options, Parser, Tag, TagEnd, html};
 
+/// A heading and the text up to the next one.
+#[derive(Default)]
+pub(super) struct ManualSection {
+    pub(super) heading: String,
+    /// Empty for the page's title.
+    pub(super) anchor: String,
+    /// One line for each paragraph, list item and table row.
+    pub(super) text: String,
+}
+
+pub(super) fn title(page: &str) -> &str {
+    page.lines().next().unwrap_or_default().trim_start_matches("# ")
+}
+
+fn parse_body(page: &str) -> Parser<'_> {
+    Parser::new_ext(page.split_once('\n').map_or("", |(_, text)| text), Options::ENABLE_TABLES)
+}
+
+pub(super) fn to_sections(page: &str) -> Vec<ManualSection> {
+    let mut sections = Vec::new();
+    let mut section = ManualSection { heading: title(page).to_owned(), ..ManualSection::default() };
+    let mut anchors = vec![anchor(title(page))];
+    for event in parse_body(page) {
+        match event {
+            Event::Start(Tag::Heading { .. }) => sections.push(std::mem::take(&mut section)),
+            Event::End(TagEnd::Heading(_)) => {
+                section.heading = std::mem::take(&mut section.text);
+                let id = anchor(&section.heading);
+                // GitHub and mdBook number a repeated heading in the same way.
+                let repeats = anchors.iter().filter(|earlier| **earlier == id).count();
+                section.anchor = if repeats == 0 { id.clone() } else { format!("{id}-{repeats}") };
+                anchors.push(id);
+            }
+            Event::Text(text) | Event::Code(text) => section.text.push_str(&text),
+            Event::SoftBreak | Event::HardBreak | Event::End(TagEnd::TableCell) => section.text.push(' '),
+            Event::Start(Tag::Paragraph | Tag::Item | Tag::CodeBlock(_) | Tag::TableHead | Tag::TableRow) => {
+                section.text.push('\n')
+            }
+            _ => {}
+        }
+    }
+    sections.push(section);
+    sections
+}
+
 /// The page after its title. `resolve_link` turns the target of a link or a picture into a URL; one without a URL becomes text.
 pub fn to_html(page: &str, resolve_link: &dyn Fn(&str) -> Option<String>) -> String {
-    let text = page.split_once('\n').map_or("", |(_, text)| text);
+    let mut sections = to_sections(page).into_iter().skip(1);
     let mut events = Vec::new();
-    let mut heading = 0;
     let mut has_url = Vec::new();
-    for mut event in Parser::new_ext(text, Options::ENABLE_TABLES) {
+    for mut event in parse_body(page) {
         match &mut event {
+            Event::Html(markup) if markup.starts_with("<!--") => continue,
             Event::Html(markup) | Event::InlineHtml(markup) => event = Event::Text(markup.clone()),
             Event::Start(Tag::Link { dest_url, .. } | Tag::Image { dest_url, .. }) => {
                 let url = resolve_link(dest_url);
@@ -18,15 +63,11 @@ pub fn to_html(page: &str, resolve_link: &dyn Fn(&str) -> Option<String>) -> Str
                 *dest_url = url.into();
             }
             Event::End(TagEnd::Link | TagEnd::Image) if has_url.pop() == Some(false) => continue,
-            Event::Start(Tag::Heading { level, .. }) => {
-                (*level, heading) = (HeadingLevel::H2.max(*level), events.len())
-            }
-            Event::End(TagEnd::Heading(level)) => {
+            Event::Start(Tag::Heading { level, id, .. }) => {
                 *level = HeadingLevel::H2.max(*level);
-                if let Some([Event::Start(Tag::Heading { id, .. }), words @ ..]) = events.get_mut(heading..) {
-                    *id = Some(anchor(words).into());
-                }
+                *id = sections.next().map(|section| section.anchor.into());
             }
+            Event::End(TagEnd::Heading(level)) => *level = HeadingLevel::H2.max(*level),
             Event::Start(Tag::Table(alignments)) => {
                 // The pages allow no style attribute.
                 alignments.clear();
@@ -47,10 +88,6 @@ pub fn to_html(page: &str, resolve_link: &dyn Fn(&str) -> Option<String>) -> Str
 }
 
 /// The id that links use for a heading.
-fn anchor(heading: &[Event<'_>]) -> String {
-    let words = heading.iter().filter_map(|event| match event {
-        Event::Text(text) | Event::Code(text) => Some(text.to_lowercase()),
-        _ => None,
-    });
-    words.collect::<String>().replace(' ', "-").replace(|c: char| !c.is_alphanumeric() && c != '-', "")
+fn anchor(heading: &str) -> String {
+    heading.to_lowercase().replace(' ', "-").replace(|c: char| !c.is_alphanumeric() && !"-_".contains(c), "")
 }
