@@ -9,6 +9,7 @@ use futures::{StreamExt as _, TryStreamExt as _, stream};
 use passquorum_allocator as _;
 use passquorum_domain::authentication::credential::{Credential, CredentialChange, CredentialKind};
 use passquorum_domain::authentication::password_record::PasswordRecord;
+use passquorum_domain::directory::{DirectoryId, ObjectGuid, UserId};
 use passquorum_domain::ports::{Consensus as _, Consistency, Vault as _, random_uuid};
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::{Action, Command};
@@ -40,6 +41,8 @@ const MAX_ATTEMPTS: usize = 20;
 struct UserGenerator {
     keyring: Keyring,
     env: NodeEnv,
+    /// The directory of the realm's last connection, if its users' keys include it.
+    key_directory: Option<DirectoryId>,
 }
 
 #[tokio::main]
@@ -86,7 +89,22 @@ impl UserGenerator {
             state.key_wrap(keys.tls.identity.node).zip(state.keys()).ok_or("the node has no keys")?;
         let keyring = Keyring::empty(Arc::clone(&env.entropy));
         keyring.load_wrap(&keys.wrap, keys.tls.identity.realm, wrap, data_keys.sealing)?;
-        Ok(Self { keyring, env })
+        let config = state.config().ok_or("the realm has no configuration")?;
+        let connection = config.connections.last().ok_or("the realm has no connection: add one first")?;
+        let directory = state.directory_of(config, connection);
+        let key_directory =
+            state.default_owner().is_some_and(|owner| owner != directory).then_some(directory);
+        Ok(Self { keyring, env, key_directory })
+    }
+
+    /// Must give the same key as the engine's `users::subject`.
+    fn subject(&self, user: u128) -> Result<KeyedHash, BoxError> {
+        let guid = ObjectGuid(user.to_be_bytes());
+        let id = match self.key_directory {
+            Some(directory) => UserId { directory, guid }.to_bytes(),
+            None => guid.0.to_vec(),
+        };
+        Ok(self.keyring.keyed_hash(KeyPurpose::Subject, &id)?)
     }
 
     fn generate_credentials(&self, subject: KeyedHash) -> Result<Vec<Credential>, BoxError> {
@@ -118,7 +136,7 @@ impl UserGenerator {
     }
 
     fn insert(&self, state: &mut RealmState, user: u128) -> Result<(), BoxError> {
-        let subject = self.keyring.keyed_hash(KeyPurpose::Subject, &user.to_be_bytes())?;
+        let subject = self.subject(user)?;
         for credential in self.generate_credentials(subject)? {
             state.restore_cell(
                 CellKey::Credential(subject, credential.id),
@@ -130,7 +148,7 @@ impl UserGenerator {
     }
 
     async fn register(&self, cluster: &Cluster, user: u128) -> Result<(), BoxError> {
-        let subject = self.keyring.keyed_hash(KeyPurpose::Subject, &user.to_be_bytes())?;
+        let subject = self.subject(user)?;
         for credential in self.generate_credentials(subject)? {
             let change = CredentialChange::Add(credential);
             self.commit(
