@@ -9,8 +9,7 @@
 # shellcheck source-path=SCRIPTDIR
 source "$(dirname "${BASH_SOURCE[0]}")/common.sh"
 source "$root/ops/bench/nodes.sh"
-[[ -n ${PROGRAMS:-} ]] || cargo build --quiet --profile dist -p passquorum -p passquorum-tests -p passquorum-fill-users \
-    --bin passquorum --bin bench --bin fill-users
+ops/bench/programs.sh fill-users >/dev/null
 
 users=500000
 [[ -z $quick ]] || users=50000

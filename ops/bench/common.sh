@@ -26,9 +26,7 @@ need() {
 need jq
 # HAProxy and wrk go by OpenSSL's own settings: a host that insists on P-384 for key exchange would be what is measured.
 export OPENSSL_CONF=/dev/null
-# PROGRAMS=FOLDER measures programs that are built already.
-[ -n "${PROGRAMS:-}" ] || cargo build --quiet --profile dist -p passquorum -p passquorum-tests --bin passquorum --bin bench
-bin=${PROGRAMS:-${CARGO_TARGET_DIR:-$root/target}/dist}
+bin=$(ops/bench/programs.sh passquorum bench)
 
 work=$(mktemp -d "$root/target/bench.XXXXXX")
 demo_pid='' joiner_pid=''

@@ -23,8 +23,7 @@ while (($# > 0)); do
   esac
   shift 2
 done
-[ -n "${PROGRAMS:-}" ] || cargo build --quiet --profile dist --locked -p passquorum --bin passquorum
-bin=${PROGRAMS:-${CARGO_TARGET_DIR:-$root/target}/dist}/passquorum
+bin=$(ops/bench/programs.sh passquorum)/passquorum
 for tool in jq curl ldapsearch; do command -v $tool >/dev/null || { echo "$tool is missing: run ops/rig/install.sh" >&2; exit 1; }; done
 
 work=$(mktemp -d "$root/target/bench.XXXXXX")

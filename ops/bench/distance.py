@@ -11,7 +11,6 @@ import argparse
 import html
 import http.client
 import json
-import os
 import queue
 import re
 import secrets
@@ -242,14 +241,13 @@ def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--markdown", action="store_true", help="print a table instead of lines of JSON")
     parser.add_argument("--round-trips", type=int, nargs="+", default=[40, 150], metavar="MS", help="besides 0 (default: 40 150)")
+    parser.add_argument("--quick", action="store_const", dest="round_trips", const=[40], help="the same as --round-trips 40")
     options = parser.parse_args()
-    programs = os.environ.get("PROGRAMS")
-    if not programs:
-        subprocess.run(["cargo", "build", "--quiet", "--profile=dist", "-p", "passquorum", "--bin", "passquorum"], cwd=ROOT, check=True)
-        programs = os.environ.get("CARGO_TARGET_DIR", "target") + "/dist"
-    (ROOT / "target").mkdir(exist_ok=True)
+    build = subprocess.run([ROOT / "ops/bench/programs.sh", "passquorum"], stdout=subprocess.PIPE, text=True, check=False)
+    if build.returncode != 0:
+        raise SystemExit(build.returncode)
     try:
-        for index, row in enumerate(measure_all(ROOT / programs / "passquorum", options.round_trips)):
+        for index, row in enumerate(measure_all(Path(build.stdout.strip(), "passquorum"), options.round_trips)):
             if options.markdown and index == 0:
                 print(f"| {' | '.join(row)} |\n{'|---' * len(row)}|")
             print(f"| {' | '.join(map(str, row.values()))} |" if options.markdown else json.dumps(row), flush=True)

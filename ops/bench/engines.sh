@@ -7,5 +7,6 @@
 
 seconds=5
 if [ -n "$quick" ]; then seconds=1; fi
-cargo run --quiet --profile dist -p passquorum-storage --example engines -- "$work" $seconds | row
+ops/package/build.sh --package passquorum-storage --example engines
+target/dist/examples/engines "$work" $seconds | row
 print_markdown

@@ -32,13 +32,14 @@ for kind in writes reads; do
     jq -nc --arg kind $kind --slurpfile o "$work/passquorum.$kind.$clients" \
       --slurpfile e "$work/etcd.$kind.$clients" '
       def best: max_by(.per_second);
+      ($o | map(.errors) | add) as $ours_errors | ($e | map(.errors) | add) as $etcd_errors |
       ($o | best) as $o | ($e | best) as $e |
       {measure: "\($kind)_per_second", clients: $o.clients, ours: $o.per_second, etcd: $e.per_second,
        ratio: (100 * $o.per_second / $e.per_second | round / 100),
        ours_p50_ms: $o.p50_ms, etcd_p50_ms: $e.p50_ms, ours_p99_ms: $o.p99_ms, etcd_p99_ms: $e.p99_ms,
        ours_cpu_us: $o.server_cpu_us_per_op, etcd_cpu_us: $e.server_cpu_us_per_op,
        client_cpu_us_ours: $o.client_cpu_us_per_op, client_cpu_us_etcd: $e.client_cpu_us_per_op,
-       ours_errors: $o.errors, etcd_errors: $e.errors}' | row
+       $ours_errors, $etcd_errors}' | row
   done
 done
 print_markdown

@@ -5,8 +5,8 @@
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/../.."
 
-cargo build --quiet --profile dist -p passquorum-check -p passquorum-agent
-bin=$(realpath "${CARGO_TARGET_DIR:-target}/dist")
+ops/package/build.sh --package=passquorum-{agent,check,linux,pam,window}
+bin=$PWD/target/dist
 work=$(mktemp -d)
 readonly base=DC=corp,DC=example,DC=test rounds=7 resets=20
 readonly container="CN=passquorum-rules,CN=One Identity,CN=System,$base"

@@ -5,7 +5,8 @@
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/../.."
 profile=${PROFILE:-dist}
-cargo build --quiet --profile "$profile" --locked -p passquorum-history --example fill
+# The date is that of ops/package/build.sh, whose libraries would otherwise be compiled again.
+SOURCE_DATE_EPOCH=0 cargo build --quiet --profile "$profile" --locked -p passquorum-history --example fill
 
 # PostgreSQL's own user has to reach its folder.
 work=$(mktemp --directory)

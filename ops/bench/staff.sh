@@ -4,8 +4,8 @@
 #   ops/bench/staff.sh [USERS]              100,000 by default; PROGRAMS=FOLDER measures a program that is built already
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/../.."
-users=${1:-100000} bin=${PROGRAMS:-${CARGO_TARGET_DIR:-target}/dist}/passquorum
-[ -n "${PROGRAMS:-}" ] || cargo build --quiet --profile dist --locked -p passquorum --bin passquorum
+users=${1:-100000}
+bin=$(ops/bench/programs.sh passquorum)/passquorum
 
 work=$(mktemp -d "$PWD/target/bench.XXXXXX")
 base=DC=corp,DC=example,DC=test site=https://127.0.0.1:24700 node_pid=''

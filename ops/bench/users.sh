@@ -10,10 +10,9 @@
 source "$(dirname "${BASH_SOURCE[0]}")/common.sh"
 source "$root/ops/bench/nodes.sh"
 need openssl oathtool
-[[ -n ${PROGRAMS:-} ]] || cargo build --quiet --profile dist -p passquorum -p passquorum-tests -p passquorum-fill-users \
-    --bin passquorum --bin bench --bin fill-users
+ops/bench/programs.sh fill-users >/dev/null
 
-sizes=${SIZES:-5000 50000 500000}
+sizes=${SIZES:-5000 500000}
 [[ -z $quick ]] || sizes=5000
 tries=6000
 readonly directory=127.0.0.1:24636 base=DC=corp,DC=example,DC=test app_key=A4DQOBYHA4DQOBYHA4DQOBYHA4DQOBYH
@@ -169,7 +168,7 @@ measure_backup() {
     timed backup_ms pq backup "$work/backup" --recipient "$recipient"
     timed verify_ms pq backup verify "$work/backup" --key "$work/backup.key"
     timed restore_ms pq restore "$work/backup" --key "$work/backup.key" --dir "$work/restored" --name restored \
-        --cluster-address 127.0.0.1:24591 --site-address 127.0.0.1:24491
+        --cluster-address 127.0.0.1:24591 --site-address 127.0.0.1:24491 </dev/null
     rm -r "$work/backup" "$work/restored"
 }
 

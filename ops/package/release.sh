@@ -24,9 +24,8 @@ SOURCE_DATE_EPOCH=${SOURCE_DATE_EPOCH:-$(git -C "$top" log -1 --format=%ct 2>/de
 export SOURCE_DATE_EPOCH
 
 # The node is built alone, so that it gets no feature of a library that only the others need.
-build() { (cd "$top" && cargo build --locked --profile dist --target-dir target "$@"); }
-build --package passquorum
-build --package=passquorum-{agent,check,linux,pam,window}
+"$here/build.sh" --package passquorum
+"$here/build.sh" --package=passquorum-{agent,check,linux,pam,window}
 "$top/ops/windows.sh" build "$work"
 
 built=$top/target/dist
