@@ -8,7 +8,7 @@ use crate::workspace::{Source, modules, sources};
 use std::collections::BTreeSet;
 
 /// Italics that begin with a capital letter and are no text of the product, by the reason.
-const OTHERS: [(&str, &[&str]); 5] = [
+const OTHERS: [(&str, &[&str]); 4] = [
     (
         "a name in Windows or Active Directory",
         &[
@@ -43,7 +43,6 @@ const OTHERS: [(&str, &[&str]); 5] = [
     ),
     ("a result code of LDAP", &["Unwilling to perform"]),
     ("the replaced product's client", &["Secure Password Extension"]),
-    ("a column of a table in benchmarks.md", &["Gap", "Own", "Ready"]),
 ];
 
 /// This module names the helpdesk's tasks as administrators type them into a workflow. Buttons and check boxes have
