@@ -125,7 +125,7 @@ SharedSecretReaders_Help =
     Le client ignore ce paramètre. Il ne publie qu’une clé publique : vous n’avez donc aucune autorisation à accorder.
 Log = Définir ce que le client journalise
 Log_Help =
-    Détermine ce que le client écrit dans son journal, et où. Chaque niveau inclut les précédents. Un journal se compose de deux fichiers de 1 Mio chacun et ne contient ni mot de passe, ni clé, ni code de réponse.
+    Détermine la quantité d’informations que le client écrit dans son journal, et où. Chaque niveau inclut les précédents. Un journal se compose de deux fichiers de 1 Mio chacun et ne contient ni mot de passe, ni clé, ni code de réponse.
 
     Activé : le client utilise ce niveau, et ce dossier si vous en indiquez un. Indiquez un dossier dans lequel seuls les administrateurs et le système peuvent écrire.
     Désactivé ou non configuré : le niveau est Informations, et le journal se trouve dans le dossier du client.

@@ -141,11 +141,11 @@ must-update-profile =
     { $organisation }
     { $site }
 
-passcode-delivery-subject = Su pase temporal
+passcode-delivery-subject = Su código de acceso temporal
 passcode-delivery =
     Hola, { $user_name }:
 
-    El soporte técnico asignó un pase temporal a su cuenta { $account } el { $time }. Puede usarlo una sola vez para recuperar el acceso a su cuenta.
+    El soporte técnico asignó un código de acceso temporal a su cuenta { $account } el { $time }. Puede usarlo una sola vez para recuperar el acceso a su cuenta.
 
     { $code }
 
@@ -156,11 +156,11 @@ passcode-delivery =
     { $organisation }
     { $site }
 
-passcode-assigned-subject = El soporte técnico le ha asignado un pase temporal
+passcode-assigned-subject = El soporte técnico le ha asignado un código de acceso temporal
 passcode-assigned =
     Hola, { $user_name }:
 
-    El soporte técnico asignó un pase temporal a su cuenta { $account } el { $time }. Puede usarlo una sola vez para recuperar el acceso a su cuenta.
+    El soporte técnico asignó un código de acceso temporal a su cuenta { $account } el { $time }. Puede usarlo una sola vez para recuperar el acceso a su cuenta.
 
     Si no lo ha solicitado usted, póngase en contacto de inmediato con el soporte técnico: puede que otra persona haya llamado en su nombre.
 
@@ -187,7 +187,7 @@ administrator-done =
     { $organisation }
     { $site }
 
-objection-link = ¿No ha sido usted? Bloquee su autoservicio con este enlace. Sirve una vez, durante siete días:
+objection-link = ¿No ha sido usted? Bloquee su autoservicio con este vínculo. Sirve una vez, durante siete días:
 
 administrator-objection-subject = Aviso «No he sido yo» ({ $account })
 administrator-objection =
@@ -203,7 +203,7 @@ administrator-failed-subject = Autoservicio: tarea «{ $task }» fallida para { 
 administrator-failed =
     La tarea «{ $task }» falló para { $user_name } ({ $account }) el { $time }: { $reason }.
 
-    Consulte los detalles en la auditoría del sitio de administración.
+    Consulte los detalles en el registro de auditoría del sitio de administración.
 
     { $organisation }
     { $site }
@@ -369,7 +369,7 @@ administrator-unknown-subject = No conocemos el resultado: { $task } ({ $account
 administrator-unknown =
     No sabemos si la tarea «{ $task }» se aplicó a la cuenta { $account } el { $time }.
 
-    Consulte los detalles en la auditoría del sitio de administración.
+    Consulte los detalles en el registro de auditoría del sitio de administración.
 
     { $organisation }
     { $site }

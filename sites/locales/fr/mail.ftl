@@ -141,11 +141,11 @@ must-update-profile =
     { $organisation }
     { $site }
 
-passcode-delivery-subject = Votre laissez-passer
+passcode-delivery-subject = Votre code d’accès temporaire
 passcode-delivery =
     Bonjour { $user_name },
 
-    L’assistance a attribué un laissez-passer à votre compte { $account } le { $time }. Vous pouvez l’utiliser une seule fois, pour retrouver l’accès à votre compte.
+    L’assistance a attribué un code d’accès temporaire à votre compte { $account } le { $time }. Vous pouvez l’utiliser une seule fois, pour retrouver l’accès à votre compte.
 
     { $code }
 
@@ -156,11 +156,11 @@ passcode-delivery =
     { $organisation }
     { $site }
 
-passcode-assigned-subject = L’assistance vous a attribué un laissez-passer
+passcode-assigned-subject = L’assistance vous a attribué un code d’accès temporaire
 passcode-assigned =
     Bonjour { $user_name },
 
-    L’assistance a attribué un laissez-passer à votre compte { $account } le { $time }. Vous pouvez l’utiliser une seule fois, pour retrouver l’accès à votre compte.
+    L’assistance a attribué un code d’accès temporaire à votre compte { $account } le { $time }. Vous pouvez l’utiliser une seule fois, pour retrouver l’accès à votre compte.
 
     Si vous ne l’avez pas demandé, contactez immédiatement l’assistance : quelqu’un d’autre a peut-être appelé en votre nom.
 
@@ -203,7 +203,7 @@ administrator-failed-subject = Libre-service : échec de la tâche « { $task 
 administrator-failed =
     La tâche « { $task } » a échoué pour { $user_name } ({ $account }) le { $time } : { $reason }.
 
-    Pour plus de détails, consultez l’audit sur le site d’administration.
+    Pour plus de détails, consultez le journal d’audit sur le site d’administration.
 
     { $organisation }
     { $site }
@@ -369,7 +369,7 @@ administrator-unknown-subject = Nous ne connaissons pas le résultat : { $task 
 administrator-unknown =
     Nous ne savons pas si la tâche « { $task } » a pris effet pour le compte { $account } le { $time }.
 
-    Pour plus de détails, consultez l’audit sur le site d’administration.
+    Pour plus de détails, consultez le journal d’audit sur le site d’administration.
 
     { $organisation }
     { $site }

@@ -141,11 +141,11 @@ must-update-profile =
     { $organisation }
     { $site }
 
-passcode-delivery-subject = Il suo lasciapassare
+passcode-delivery-subject = Il suo codice di accesso temporaneo
 passcode-delivery =
     Gentile { $user_name },
 
-    l’help desk ha assegnato un lasciapassare al suo account { $account } in data { $time }. Può usarlo una sola volta, per rientrare nel suo account.
+    l’help desk ha assegnato un codice di accesso temporaneo al suo account { $account } in data { $time }. Può usarlo una sola volta, per rientrare nel suo account.
 
     { $code }
 
@@ -156,11 +156,11 @@ passcode-delivery =
     { $organisation }
     { $site }
 
-passcode-assigned-subject = L’help desk le ha assegnato un lasciapassare
+passcode-assigned-subject = L’help desk le ha assegnato un codice di accesso temporaneo
 passcode-assigned =
     Gentile { $user_name },
 
-    l’help desk ha assegnato un lasciapassare al suo account { $account } in data { $time }. Può usarlo una sola volta, per rientrare nel suo account.
+    l’help desk ha assegnato un codice di accesso temporaneo al suo account { $account } in data { $time }. Può usarlo una sola volta, per rientrare nel suo account.
 
     Se non lo ha richiesto lei, contatti subito l’help desk: qualcun altro potrebbe aver chiamato a suo nome.
 
@@ -203,7 +203,7 @@ administrator-failed-subject = Self-service: attività «{ $task }» non riuscit
 administrator-failed =
     L’attività «{ $task }» per { $user_name } ({ $account }) non è riuscita in data { $time }: { $reason }.
 
-    Per i dettagli, consulti l’audit nel sito di amministrazione.
+    Per i dettagli, consulti il log di audit nel sito di amministrazione.
 
     { $organisation }
     { $site }
@@ -356,7 +356,7 @@ task-unknown-subject = Non conosciamo l’esito: { $task }
 task-unknown =
     Gentile { $user_name },
 
-    Non sappiamo se l’attività "{ $task }" ha avuto effetto per l’account { $account } in data { $time }.
+    non sappiamo se l’attività «{ $task }» ha avuto effetto per l’account { $account } in data { $time }.
 
     Prima di riprovare, controlli se l’operazione ha avuto effetto.
 
@@ -367,9 +367,9 @@ task-unknown =
 
 administrator-unknown-subject = Non conosciamo l’esito: { $task } ({ $account })
 administrator-unknown =
-    Non sappiamo se l’attività "{ $task }" ha avuto effetto per l’account { $account } in data { $time }.
+    Non sappiamo se l’attività «{ $task }» ha avuto effetto per l’account { $account } in data { $time }.
 
-    Per i dettagli, consulti l’audit nel sito di amministrazione.
+    Per i dettagli, consulti il log di audit nel sito di amministrazione.
 
     { $organisation }
     { $site }

@@ -141,11 +141,11 @@ must-update-profile =
     { $organisation }
     { $site }
 
-passcode-delivery-subject = Seu passe temporário
+passcode-delivery-subject = Seu código de acesso temporário
 passcode-delivery =
     Olá, { $user_name },
 
-    O suporte técnico atribuiu um passe temporário à sua conta { $account } em { $time }. Você pode usá-lo uma única vez, para recuperar o acesso à conta.
+    O suporte técnico atribuiu um código de acesso temporário à sua conta { $account } em { $time }. Você pode usá-lo uma única vez, para recuperar o acesso à conta.
 
     { $code }
 
@@ -156,11 +156,11 @@ passcode-delivery =
     { $organisation }
     { $site }
 
-passcode-assigned-subject = O suporte técnico atribuiu um passe temporário a você
+passcode-assigned-subject = O suporte técnico atribuiu um código de acesso temporário a você
 passcode-assigned =
     Olá, { $user_name },
 
-    O suporte técnico atribuiu um passe temporário à sua conta { $account } em { $time }. Você pode usá-lo uma única vez, para recuperar o acesso à conta.
+    O suporte técnico atribuiu um código de acesso temporário à sua conta { $account } em { $time }. Você pode usá-lo uma única vez, para recuperar o acesso à conta.
 
     Se você não solicitou isso, entre em contato com o suporte técnico imediatamente: outra pessoa pode ter ligado em seu nome.
 
@@ -203,7 +203,7 @@ administrator-failed-subject = Autoatendimento: { $task }, falhou para { $accoun
 administrator-failed =
     A tarefa “{ $task }” para { $user_name } ({ $account }) falhou em { $time }: { $reason }.
 
-    Consulte os detalhes na auditoria do site de Administração.
+    Consulte os detalhes no log de auditoria do site de Administração.
 
     { $organisation }
     { $site }
@@ -356,7 +356,7 @@ task-unknown-subject = Não sabemos o resultado: { $task }
 task-unknown =
     Olá, { $user_name },
 
-    Não sabemos se a tarefa "{ $task }" foi aplicada à conta { $account } em { $time }.
+    Não sabemos se a tarefa “{ $task }” foi aplicada à conta { $account } em { $time }.
 
     Verifique se a solicitação foi aplicada antes de tentar novamente.
 
@@ -367,9 +367,9 @@ task-unknown =
 
 administrator-unknown-subject = Não sabemos o resultado: { $task } ({ $account })
 administrator-unknown =
-    Não sabemos se a tarefa "{ $task }" foi aplicada à conta { $account } em { $time }.
+    Não sabemos se a tarefa “{ $task }” foi aplicada à conta { $account } em { $time }.
 
-    Consulte os detalhes na auditoria do site de Administração.
+    Consulte os detalhes no log de auditoria do site de Administração.
 
     { $organisation }
     { $site }
