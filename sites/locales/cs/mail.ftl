@@ -141,26 +141,26 @@ must-update-profile =
     { $organisation }
     { $site }
 
-passcode-delivery-subject = Vaše propustka
+passcode-delivery-subject = Váš dočasný přístupový kód
 passcode-delivery =
     Dobrý den, { $user_name },
 
-    helpdesk dne { $time } přidělil k vašemu účtu { $account } propustku. Můžete ji jednou použít k obnovení přístupu k účtu.
+    helpdesk dne { $time } přidělil k vašemu účtu { $account } dočasný přístupový kód. Můžete ho jednou použít k obnovení přístupu k účtu.
 
     { $code }
 
-    Platí od { $valid_from } do { $expires }. Nikomu ji nesdělujte, ani helpdesku.
+    Platí od { $valid_from } do { $expires }. Nikomu ho nesdělujte, ani helpdesku.
 
     Pokud jste o to nežádali, ihned kontaktujte helpdesk: vaším jménem mohl volat někdo jiný.
 
     { $organisation }
     { $site }
 
-passcode-assigned-subject = Helpdesk vám přidělil propustku
+passcode-assigned-subject = Helpdesk vám přidělil dočasný přístupový kód
 passcode-assigned =
     Dobrý den, { $user_name },
 
-    helpdesk dne { $time } přidělil k vašemu účtu { $account } propustku. Můžete ji jednou použít k obnovení přístupu k účtu.
+    helpdesk dne { $time } přidělil k vašemu účtu { $account } dočasný přístupový kód. Můžete ho jednou použít k obnovení přístupu k účtu.
 
     Pokud jste o to nežádali, ihned kontaktujte helpdesk: vaším jménem mohl volat někdo jiný.
 

@@ -141,26 +141,26 @@ must-update-profile =
     { $organisation }
     { $site }
 
-passcode-delivery-subject = Twoja przepustka
+passcode-delivery-subject = Twój tymczasowy kod dostępu
 passcode-delivery =
     Dzień dobry, { $user_name },
 
-    dnia { $time } pomoc techniczna przydzieliła przepustkę do Twojego konta { $account }. Możesz jej użyć jeden raz, aby odzyskać dostęp do konta.
+    dnia { $time } pomoc techniczna przydzieliła tymczasowy kod dostępu do Twojego konta { $account }. Możesz go użyć jeden raz, aby odzyskać dostęp do konta.
 
     { $code }
 
-    Jest ważna od { $valid_from } do { $expires }. Nie podawaj jej nikomu, nawet pomocy technicznej.
+    Jest ważny od { $valid_from } do { $expires }. Nie podawaj go nikomu, nawet pomocy technicznej.
 
     Jeśli nie stało się to na Twoją prośbę, natychmiast skontaktuj się z pomocą techniczną: ktoś inny mógł zadzwonić, podając się za Ciebie.
 
     { $organisation }
     { $site }
 
-passcode-assigned-subject = Pomoc techniczna przydzieliła Ci przepustkę
+passcode-assigned-subject = Pomoc techniczna przydzieliła Ci tymczasowy kod dostępu
 passcode-assigned =
     Dzień dobry, { $user_name },
 
-    dnia { $time } pomoc techniczna przydzieliła przepustkę do Twojego konta { $account }. Możesz jej użyć jeden raz, aby odzyskać dostęp do konta.
+    dnia { $time } pomoc techniczna przydzieliła tymczasowy kod dostępu do Twojego konta { $account }. Możesz go użyć jeden raz, aby odzyskać dostęp do konta.
 
     Jeśli nie stało się to na Twoją prośbę, natychmiast skontaktuj się z pomocą techniczną: ktoś inny mógł zadzwonić, podając się za Ciebie.
 
