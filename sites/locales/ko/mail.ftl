@@ -141,11 +141,11 @@ must-update-profile =
     { $organisation }
     { $site }
 
-passcode-delivery-subject = 임시 패스 안내
+passcode-delivery-subject = 임시 액세스 코드 안내
 passcode-delivery =
     { $user_name } 님, 안녕하세요.
 
-    { $time }에 헬프데스크에서 { $account } 계정의 임시 패스를 발급했습니다. 계정에 다시 접근하는 데 한 번 사용할 수 있습니다.
+    { $time }에 헬프데스크에서 { $account } 계정의 임시 액세스 코드를 발급했습니다. 계정에 다시 접근하는 데 한 번 사용할 수 있습니다.
 
     { $code }
 
@@ -156,11 +156,11 @@ passcode-delivery =
     { $organisation }
     { $site }
 
-passcode-assigned-subject = 헬프데스크에서 임시 패스를 발급했습니다
+passcode-assigned-subject = 헬프데스크에서 임시 액세스 코드를 발급했습니다
 passcode-assigned =
     { $user_name } 님, 안녕하세요.
 
-    { $time }에 헬프데스크에서 { $account } 계정의 임시 패스를 발급했습니다. 계정에 다시 접근하는 데 한 번 사용할 수 있습니다.
+    { $time }에 헬프데스크에서 { $account } 계정의 임시 액세스 코드를 발급했습니다. 계정에 다시 접근하는 데 한 번 사용할 수 있습니다.
 
     본인이 요청하지 않았다면 즉시 헬프데스크에 연락하세요. 다른 사람이 귀하를 사칭하여 전화했을 수 있습니다.
 
@@ -187,14 +187,14 @@ administrator-done =
     { $organisation }
     { $site }
 
-objection-link = 본인이 아닌가요? 다음 링크로 셀프 서비스를 잠그세요. 7일 동안 한 번만 사용할 수 있습니다.
+objection-link = 본인이 한 일이 아닌가요? 다음 링크로 셀프 서비스를 잠그세요. 7일 동안 한 번만 사용할 수 있습니다.
 
 administrator-objection-subject = "본인이 아닙니다" 신고 ({ $account })
 administrator-objection =
     "본인이 아닙니다" 신고
     { $user_name } ({ $account }), { $time }
 
-    셀프 서비스가 24시간 동안 잠깁니다. 암호는 여전히 유효합니다. 지금 헬프데스크 사이트에서 계정을 확인하세요.
+    셀프 서비스가 24시간 동안 잠긴 상태입니다. 암호는 여전히 유효합니다. 지금 헬프데스크 사이트에서 계정을 확인하세요.
 
     { $organisation }
     { $site }
@@ -331,7 +331,7 @@ first-password =
 
 approval-request-subject = 헬프데스크의 승인 요청
 approval-request =
-    헬프데스크가 { $user_name }({ $account }) 님을 지원하려면 귀하의 승인이 필요합니다. 여기에서 신원을 확인하고 { $expires }까지 결정하세요:
+    헬프데스크가 { $user_name }({ $account }) 님을 지원하려면 귀하의 승인이 필요합니다. 여기에서 본인임을 인증하고 { $expires }까지 결정하세요:
 
     { $link }
 

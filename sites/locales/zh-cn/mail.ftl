@@ -141,11 +141,11 @@ must-update-profile =
     { $organisation }
     { $site }
 
-passcode-delivery-subject = 您的通行码
+passcode-delivery-subject = 您的临时访问码
 passcode-delivery =
     { $user_name }，您好：
 
-    服务台已于 { $time } 为您的账户 { $account } 分配通行码。您可以使用一次，以恢复对账户的访问。
+    服务台已于 { $time } 为您的账户 { $account } 分配临时访问码。您可以使用一次，以恢复对账户的访问。
 
     { $code }
 
@@ -156,11 +156,11 @@ passcode-delivery =
     { $organisation }
     { $site }
 
-passcode-assigned-subject = 服务台已为您分配通行码
+passcode-assigned-subject = 服务台已为您分配临时访问码
 passcode-assigned =
     { $user_name }，您好：
 
-    服务台已于 { $time } 为您的账户 { $account } 分配通行码。您可以使用一次，以恢复对账户的访问。
+    服务台已于 { $time } 为您的账户 { $account } 分配临时访问码。您可以使用一次，以恢复对账户的访问。
 
     如果您没有提出此请求，请立即联系服务台：可能有人冒用您的名义致电。
 
@@ -194,7 +194,7 @@ administrator-objection =
     收到“非本人操作”报告
     { $user_name } ({ $account }), { $time }
 
-    自助服务已锁定 24 小时。密码仍然有效。请立即在服务台网站上检查该用户。
+    自助服务已锁定 24 小时。密码仍然有效。请立即在服务台站点上检查该账户。
 
     { $organisation }
     { $site }
@@ -331,7 +331,7 @@ first-password =
 
 approval-request-subject = 服务台请求您批准
 approval-request =
-    服务台需要您批准才能帮助{ $user_name }（{ $account }）。请在此验证身份，并在 { $expires } 前作出决定：
+    服务台需要您批准才能帮助{ $user_name }（{ $account }）。请在此验证您的身份，并在 { $expires } 前作出决定：
 
     { $link }
 

@@ -141,11 +141,11 @@ must-update-profile =
     { $organisation }
     { $site }
 
-passcode-delivery-subject = 您的通行碼
+passcode-delivery-subject = 您的臨時存取碼
 passcode-delivery =
     { $user_name } 您好：
 
-    服務台已於 { $time } 為您的帳戶 { $account } 核發通行碼。您可以使用一次，以重新存取帳戶。
+    服務台已於 { $time } 為您的帳戶 { $account } 核發臨時存取碼。您可以使用一次，以重新存取帳戶。
 
     { $code }
 
@@ -156,11 +156,11 @@ passcode-delivery =
     { $organisation }
     { $site }
 
-passcode-assigned-subject = 服務台已核發通行碼給您
+passcode-assigned-subject = 服務台已核發臨時存取碼給您
 passcode-assigned =
     { $user_name } 您好：
 
-    服務台已於 { $time } 為您的帳戶 { $account } 核發通行碼。您可以使用一次，以重新存取帳戶。
+    服務台已於 { $time } 為您的帳戶 { $account } 核發臨時存取碼。您可以使用一次，以重新存取帳戶。
 
     如果您並未提出此要求，請立即連絡服務台：可能有人冒用您的名義來電。
 
@@ -331,7 +331,7 @@ first-password =
 
 approval-request-subject = 服務台請您核准
 approval-request =
-    服務台需要您核准才能協助{ $user_name }（{ $account }）。請在此驗證身分，並於 { $expires } 前做出決定：
+    服務台需要您核准才能協助{ $user_name }（{ $account }）。請在此驗證您的身分，並於 { $expires } 前做出決定：
 
     { $link }
 
