@@ -210,7 +210,7 @@ administrator-failed =
 
 test-subject = Testbericht van { $organisation }
 test =
-    Dit is een test van de mailservers van { $organisation }. Het bericht is verzonden op { $time }.
+    Dit is een test van de e-mailservers van { $organisation }. Het bericht is verzonden op { $time }.
 
     De servers werken. U hoeft niets te doen.
 

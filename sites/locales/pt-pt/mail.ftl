@@ -141,26 +141,26 @@ must-update-profile =
     { $organisation }
     { $site }
 
-passcode-delivery-subject = A sua credencial temporária
+passcode-delivery-subject = O seu código de acesso temporário
 passcode-delivery =
     Olá, { $user_name },
 
-    O suporte técnico atribuiu uma credencial temporária à sua conta { $account } em { $time }. Pode utilizá-la uma vez, para recuperar o acesso à conta.
+    O suporte técnico atribuiu um código de acesso temporário à sua conta { $account } em { $time }. Pode utilizá-lo uma vez, para recuperar o acesso à conta.
 
     { $code }
 
-    É válida de { $valid_from } até { $expires }. Não a dê a ninguém, nem mesmo ao suporte técnico.
+    É válido de { $valid_from } até { $expires }. Não o dê a ninguém, nem mesmo ao suporte técnico.
 
     Se não fez este pedido, contacte imediatamente o suporte técnico: outra pessoa pode ter telefonado em seu nome.
 
     { $organisation }
     { $site }
 
-passcode-assigned-subject = O suporte técnico atribuiu-lhe uma credencial temporária
+passcode-assigned-subject = O suporte técnico atribuiu-lhe um código de acesso temporário
 passcode-assigned =
     Olá, { $user_name },
 
-    O suporte técnico atribuiu uma credencial temporária à sua conta { $account } em { $time }. Pode utilizá-la uma vez, para recuperar o acesso à conta.
+    O suporte técnico atribuiu um código de acesso temporário à sua conta { $account } em { $time }. Pode utilizá-lo uma vez, para recuperar o acesso à conta.
 
     Se não fez este pedido, contacte imediatamente o suporte técnico: outra pessoa pode ter telefonado em seu nome.
 
@@ -203,7 +203,7 @@ administrator-failed-subject = Self-service: { $task }, falhou para { $account }
 administrator-failed =
     A tarefa «{ $task }» para { $user_name } ({ $account }) falhou em { $time }: { $reason }.
 
-    Para mais detalhes, consulte a auditoria no site de Administração.
+    Para mais detalhes, consulte o registo de auditoria no site de Administração.
 
     { $organisation }
     { $site }
@@ -369,7 +369,7 @@ administrator-unknown-subject = Não sabemos o resultado: { $task } ({ $account 
 administrator-unknown =
     Não sabemos se a tarefa «{ $task }» produziu efeito na conta { $account } em { $time }.
 
-    Para mais detalhes, consulte a auditoria no site de Administração.
+    Para mais detalhes, consulte o registo de auditoria no site de Administração.
 
     { $organisation }
     { $site }
