@@ -24,6 +24,7 @@ mod general;
 mod history;
 pub mod languages;
 mod leavers;
+mod level_6_messages;
 pub mod log_rule;
 mod logon;
 mod method_list;

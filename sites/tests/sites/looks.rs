@@ -75,7 +75,7 @@ async fn illegible_or_executable_branding_is_rejected() {
     let page = choose(&mut browser, &fields, ("logo.png", b"<svg onload='x'/>")).await;
     assert_eq!(page.status, StatusCode::UNPROCESSABLE_ENTITY);
     for expected in [
-        "#ffdd00 has a contrast of 1.18 to 1 with the ground #e6f4ea, and text needs 4.5 to 1",
+        "#ffdd00 has a contrast of 1.18 to 1 with the background #e6f4ea, and text needs 4.5 to 1",
         "On dark pages: write a colour as # and six digits",
         "this SVG picture has `onload` in it",
         "Help URL: use an address",

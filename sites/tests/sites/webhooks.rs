@@ -103,7 +103,9 @@ async fn an_auditor_sees_that_an_address_changed_and_not_the_token_in_it() {
         ["/admin/history".to_owned(), format!("/admin/history/{revision}/undo"), "/admin/audit".to_owned()]
     {
         let page = auditor.get(&path).await;
-        assert!(page.html.contains("webhooks[SIEM].url"), "{path}: {}", page.html);
+        let setting =
+            if path == "/admin/audit" { "webhooks[SIEM].url" } else { "Webhook “SIEM” › Address" };
+        assert!(page.html.contains(setting), "{path}: {}", page.html);
         assert!(!page.html.contains("T0KEN"), "{path}: {}", page.html);
     }
 }

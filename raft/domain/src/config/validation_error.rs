@@ -1,7 +1,7 @@
 //! The faults of a configuration. The log and the state store a code and values; the message is formatted for display.
 //!
 //! At feature level 6 the state stores the messages themselves. They must match release 94daba4 byte for byte, which
-//! `raft/tests/releases` checks. If you reword a fault, keep its old message for that level.
+//! `raft/tests/releases` checks. If you reword a fault, add its old wording to `level_6_messages`.
 
 use super::ConfigProblem;
 use super::branding::{LogoError, LowContrastError};

@@ -38,7 +38,7 @@ mod webhook;
 pub use epoch::{ApiTokenHandling, EpochError, FirstNode, NewEpoch, RecoveryCodeHandling, UserLosses};
 
 use crate::authentication::email_code::EmailCode;
-use crate::config::{ConfigProblem, InvalidField};
+use crate::config::InvalidField;
 #[cfg(feature = "planted")]
 use crate::planted::{self, PlantedBug};
 use crate::state::audit::{Actor, AuditEvent, AuditRecord};
@@ -249,7 +249,7 @@ impl ApplyContext<'_> {
         if self.state.level >= FeatureLevel::SEVENTH {
             Rejection::InvalidFields(fields)
         } else {
-            Rejection::InvalidConfig(fields.into_iter().map(ConfigProblem::from).collect())
+            Rejection::InvalidConfig(fields.into_iter().map(InvalidField::into_level_6_problem).collect())
         }
     }
 

@@ -77,8 +77,15 @@ async fn a_run_without_emails_counts_the_accounts_that_are_too_new() {
 
 #[tokio::test]
 async fn a_refusal_names_what_is_missing() {
-    assert!(remind(&World::new(), "must-register").await.contains("needs feature level 9"));
-    assert!(remind(&World::raised(), "must-register").await.contains("There is no mail server"));
+    for (world, cause) in
+        [(World::new(), "needs feature level 9"), (World::raised(), "There is no mail server")]
+    {
+        let mut root = administrator(&world).await;
+        let url = "/admin/reports/show?report=must-register";
+        root.get(url).await;
+        let page = root.post("/admin/reports/remind", &[("url", url)]).await.html;
+        assert!(page.contains(cause), "{page}");
+    }
 }
 
 #[tokio::test]

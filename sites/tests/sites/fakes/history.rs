@@ -61,7 +61,8 @@ impl History for FakeHistory {
                 && filter.person.is_none_or(is_theirs)
         };
         let at = |index: usize| older.get(index).unwrap_or_else(|| &window[index - older.len()]);
-        let end = before.map_or(older.len() + window.len(), |HistoryOffset(index)| index as usize);
+        let count = older.len() + window.len();
+        let end = before.map_or(count, |HistoryOffset(index)| count.min(index as usize));
         let start = filter.after.map_or(0, |HistoryOffset(index)| index as usize + 1);
         let meant = (start..end).rev().filter(|index| is_meant(at(*index)));
         Ok(meant.take(limit).map(|index| (HistoryOffset(index as u64), at(index).clone())).collect())

@@ -61,7 +61,7 @@ async fn a_review_has_the_labels_of_the_form_and_says_who_loses_what() {
         "Policy “Everyone”",
         "Lockout › Lockout duration | 15 min | 1 hour",
         "Methods › Offered methods | Security questions | Authenticator app",
-        "Reminders › Invite users to register or to update their questions | No | Yes",
+        "Reminders › Invite users to register or to update their methods | No | Yes",
         "Password rules › Length › Minimum length | 10 | 8",
     ] {
         assert!(rows.contains(&row.to_owned()), "{row}: {rows:#?}");

@@ -246,7 +246,7 @@ mod tests {
     fn low_contrast_error_shows_both_ratios() {
         let error_text =
             |scheme: ColourScheme, text| scheme.check_contrast(colour(text)).unwrap_err().to_string();
-        let expected = "#ffdd00 has a contrast of 1.18 to 1 with the ground #e6f4ea, and text needs 4.5 to 1; take a darker one";
+        let expected = "#ffdd00 has a contrast of 1.18 to 1 with the background #e6f4ea, and text needs 4.5 to 1; take a darker one";
         assert_eq!(error_text(ColourScheme::Light, "#ffdd00"), expected);
         assert!(error_text(ColourScheme::Dark, "#0f5c63").ends_with("take a lighter one"));
         assert!(

@@ -1,0 +1,48 @@
+//! The messages of validation errors as release 94daba4 has them.
+//!
+//! At feature level 6 the audit chain includes a refusal's messages, so nodes whose wording differed would diverge.
+
+use super::{ConfigProblem, InvalidField};
+
+/// Each phrase that was reworded since, and its wording then.
+const REWORDED_PHRASES: [(&str, &str); 13] = [
+    ("to 1 with the background", "to 1 with the ground"),
+    ("one PEM certificate of a CA", "one PEM certificate of an authority"),
+    ("give PEM certificates of CAs", "give PEM certificates of authorities"),
+    (
+        "it is encrypted with a key that the realm does not have; enter the password again",
+        "it is sealed under a key that the realm does not have, or not any more; enter the password anew",
+    ),
+    ("a code goes by email", "a code goes by mail"),
+    ("registers questions of these kinds", "registers questions of these sorts"),
+    ("a minimum length from 1 and a maximum", "a least length from 1 and a greatest"),
+    ("another text for this email", "another text for this mail"),
+    ("select at least one event type", "choose at least one sort of event, or everything"),
+    ("} in this email; it has", "} in this mail; it has"),
+    ("the hook of activity", "what stands around activity"),
+    ("the minimum may not exceed the maximum", "no more at least than at most"),
+    ("2 to 50 different options", "2 to 50 different things to choose from"),
+];
+
+impl InvalidField {
+    pub(crate) fn into_level_6_problem(self) -> ConfigProblem {
+        let message = REWORDED_PHRASES
+            .iter()
+            .fold(self.error.to_string(), |message, (new, old)| message.replace(new, old));
+        ConfigProblem { field: self.field, message }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::config::ValidationError;
+
+    /// The golden snapshot lacks this error.
+    #[test]
+    fn a_missing_mail_server_keeps_its_released_message() {
+        let invalid = InvalidField { field: String::new(), error: ValidationError::NoMailServer };
+        let message = invalid.into_level_6_problem().message;
+        assert_eq!(message, "a code goes by mail, but no mail server is configured; do that first");
+    }
+}
