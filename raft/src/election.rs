@@ -36,6 +36,8 @@ use std::sync::atomic::Ordering;
 use std::time::Duration;
 use tokio::time::{Instant, sleep_until, timeout_at};
 
+const MAX_BACK_OFF_FACTOR: u32 = 4;
+
 /// When this node starts an election after the last contact with a leader.
 struct ElectionTimer {
     since: Instant,
@@ -44,6 +46,7 @@ struct ElectionTimer {
     /// If the leader is dead.
     dead_deadline: Instant,
     is_leader_dead: bool,
+    started_terms: u32,
 }
 
 impl ElectionTimer {
@@ -57,7 +60,7 @@ impl ElectionTimer {
         };
         let dead_deadline =
             since + tuning.lease() + random_duration(tuning.heartbeat / 8, tuning.heartbeat / 2);
-        Self { since, silent_deadline, dead_deadline, is_leader_dead: false }
+        Self { since, silent_deadline, dead_deadline, is_leader_dead: false, started_terms: 0 }
     }
 
     /// The time for the next election.
@@ -70,7 +73,9 @@ impl ElectionTimer {
     fn back_off(&mut self, member: &Member, started_term: bool) {
         let RaftTuning { heartbeat, election_min, .. } = member.tuning;
         let span = if started_term {
-            random_duration(election_min / 2, election_min)
+            // A vote from a slow disk counts only if it arrives before the next term.
+            self.started_terms = self.started_terms.saturating_add(1);
+            random_duration(election_min / 2, election_min) * self.started_terms.min(MAX_BACK_OFF_FACTOR)
         } else {
             random_duration(heartbeat / 2, heartbeat)
         };

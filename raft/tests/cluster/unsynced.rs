@@ -141,17 +141,21 @@ async fn one_election_is_enough_though_every_disk_is_slow() {
 
 /// Runs on the paused clock too.
 #[tokio::test(start_paused = true)]
-async fn a_voter_whose_vote_always_comes_too_late_is_elected_itself() {
-    let mut rig = Rig::wired().await;
-    let dead = rig.leader().await;
-    let slow = rig.nodes.values().find(|node| node.id != dead).unwrap();
-    // A candidate waits for a vote for two thirds of the shortest election timeout.
-    memory(&slow.disk).raft.set_latency(tuning().election_min * 3 / 4);
-    let slow = slow.id;
-    let crashed = rig.crash(dead).await;
-    assert_eq!(rig.leader().await, slow);
-    drop(crashed);
-    rig.stop().await;
+async fn a_leader_is_elected_though_the_needed_vote_is_slow() {
+    for latency in [tuning().election_min * 3 / 4, tuning().election_min * 3 / 2] {
+        // Chance decides whether the slow voter stands first, which needs no vote from its disk.
+        for _ in 0..5 {
+            let mut rig = Rig::wired().await;
+            let dead = rig.leader().await;
+            let slow = rig.nodes.values().find(|node| node.id != dead).unwrap();
+            memory(&slow.disk).raft.set_latency(latency);
+            let crashed = rig.crash(dead).await;
+            rig.leader().await;
+            assert!(matches!(commit(&rig.any(), put("after", "1")).await, Ok(CommandEffect::Label(_))));
+            drop(crashed);
+            rig.stop().await;
+        }
+    }
 }
 
 #[tokio::test(flavor = "multi_thread")]
