@@ -6,6 +6,7 @@
 mod directories;
 mod new_commands;
 mod new_settings;
+mod reminders;
 
 use crate::{LIMIT, TURN, ca_file};
 use passquorum_tests::rig::cluster::{self, Cluster};

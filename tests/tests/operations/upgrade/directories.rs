@@ -1,6 +1,6 @@
 //! Upgrades a realm whose users come from Samba and OpenLDAP.
 
-use super::Site;
+use super::{Site, reminders};
 use crate::{LIMIT, TURN};
 use passquorum_tests::rig::command_line;
 use passquorum_tests::rig::https::{self, Trust};
@@ -137,6 +137,11 @@ async fn a_realm_is_upgraded_with_two_directories_and_keeps_all_methods() {
         use_codes(&site, &client, node, &mut users).await;
     }
 
+    // The seeded accounts are as old as the cached domain, and the invitations must skip a new one.
+    domain.crowd(1).await.unwrap();
+    let mail = reminders::enable_invitations(&site).await;
+    reminders::check_refusals(&site, 2, 1).await;
+
     for node in [1, 3] {
         site.change(node, &new).await;
     }
@@ -153,5 +158,6 @@ async fn a_realm_is_upgraded_with_two_directories_and_keeps_all_methods() {
     .await
     .unwrap();
     use_codes(&site, &client, 3, &mut users).await;
-    tokio::try_join!(site.realm.stop(), domain.stop(), server.stop()).unwrap();
+    reminders::check_results(&site, &mail).await;
+    tokio::try_join!(site.realm.stop(), domain.stop(), server.stop(), mail.stop()).unwrap();
 }

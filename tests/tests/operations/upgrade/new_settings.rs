@@ -17,10 +17,16 @@ fn settings() -> Vec<(&'static str, Value)> {
         ("/policies/0/safeguards/passcode_delay", json!(900_000)),
         ("/policies/0/safeguards/objection_link", json!(true)),
         ("/policies/0/safeguards/limit_links", json!(true)),
+        ("/policies/0/mail/sender", json!("it@branch.example")),
+        ("/policies/0/mail/sender_name", json!("Branch IT")),
+        (
+            "/policies/0/mail/texts",
+            json!([{ "template": "password-reset", "language": "en", "subject": "Reset", "body": "Done." }]),
+        ),
     ]
 }
 
-async fn export(site: &Site, node: u64) -> Value {
+pub(super) async fn export(site: &Site, node: u64) -> Value {
     let file = site.folder.path().join("exported.json");
     site.run_cli(&site.new, node, &["config", "export", file.to_str().unwrap()]).await.unwrap();
     let text = std::fs::read_to_string(&file).unwrap();
@@ -29,7 +35,7 @@ async fn export(site: &Site, node: u64) -> Value {
 }
 
 /// Writes the configuration with these settings, and returns the file's path.
-fn write_changed(site: &Site, mut config: Value, settings: Vec<(&str, Value)>) -> String {
+pub(super) fn write_changed(site: &Site, mut config: Value, settings: Vec<(&str, Value)>) -> String {
     for (pointer, value) in settings {
         // An export leaves out defaults. Indexing adds the missing objects.
         let field = pointer.split('/').skip(1).fold(&mut config, |parent, key| match key.parse::<usize>() {
