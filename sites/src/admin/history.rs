@@ -7,6 +7,7 @@ use super::form::edit::{EditOutcome, FAILED_TEST_REMARK, PageNotice, SubmittedEd
 use super::form::fields::{EditStage, FormReader};
 use super::form::review::changes::ReviewedObject;
 use super::form::review::comparison::compare_configs;
+use super::form::review::labels::{describe_path, describe_problem};
 use crate::extract::CsrfCheckedForm;
 use crate::page_error::PageError;
 use crate::staff::deny_access;
@@ -188,10 +189,18 @@ impl RevertPrompt {
         }
     }
 
-    fn with_error(self, reason: &impl std::fmt::Display, problems: &[ConfigProblem]) -> Self {
+    fn with_error(self, reason: &impl std::fmt::Display, problems: Vec<String>) -> Self {
         let error = Some(format!("{reason}."));
-        Self { error, problems: problems.iter().map(ToString::to_string).collect(), ..self }
+        Self { error, problems, ..self }
     }
+}
+
+fn describe_problems(problems: &[ConfigProblem], change: Option<&ConfigChange>) -> Vec<String> {
+    let config = match change {
+        Some(ConfigChange::Replace(config)) => Some(&**config),
+        _ => None,
+    };
+    problems.iter().map(|problem| describe_problem(problem, config)).collect()
 }
 
 fn require_config(state: &RealmState) -> Result<&Arc<RealmConfig>, AppError> {
@@ -215,7 +224,9 @@ async fn render_rollback_page(
     }
     let prompt = RevertPrompt::for_rollback(target, current.revision);
     let prompt = match history::change_to_restore(&context.app.ports, state, target) {
-        Err(error @ RestoreRevisionError::Unreadable { .. }) => prompt.with_error(&error, error.problems()),
+        Err(error @ RestoreRevisionError::Unreadable { .. }) => {
+            prompt.with_error(&error, describe_problems(error.problems(), None))
+        }
         _ => prompt,
     };
     let preview = context.preview_edit(current, &stored.config).await?;
@@ -264,10 +275,13 @@ async fn render_undo_page(
     let current = require_config(state)?;
     let prompt = RevertPrompt::for_undo(target);
     let (prompt, preview) = match history::change_to_undo(&context.app.ports, state, target) {
-        Ok(change) => match current.with_change(change) {
+        Ok(change) => match current.with_change(change.clone()) {
             Ok(next) => (prompt, context.preview_edit(current, &next).await?),
             Err(problems) => (
-                prompt.with_error(&"Without this revision the configuration would not be valid", &problems),
+                prompt.with_error(
+                    &"Without this revision the configuration would not be valid",
+                    describe_problems(&problems, Some(&change)),
+                ),
                 EditPreview::default(),
             ),
         },
@@ -275,13 +289,13 @@ async fn render_undo_page(
             return Err(error.into());
         }
         Err(UndoRevisionError::Conflict { cause: UndoError::ChangedSince(paths), .. }) => {
-            let reason = "A later revision changed the same settings. Undo that revision first, or change the settings on their page.";
-            (
-                RevertPrompt { error: Some(reason.to_owned()), problems: paths, ..prompt },
-                EditPreview::default(),
-            )
+            let reason = "A later revision changed the same settings. Undo that revision first, or change the settings on their page";
+            let settings = paths.iter().map(|path| describe_path(path, None)).collect();
+            (prompt.with_error(&reason, settings), EditPreview::default())
         }
-        Err(error) => (prompt.with_error(&error, error.problems()), EditPreview::default()),
+        Err(error) => {
+            (prompt.with_error(&error, describe_problems(error.problems(), None)), EditPreview::default())
+        }
     };
     let title = format!("Undo revision {target}");
     render_revision_page(context, title, target, current.revision, preview, prompt, notice)
@@ -321,7 +335,7 @@ pub(super) async fn submit_undo(
             render_undo_page(&context, &current, target, PageNotice::Error(message.to_owned())).await
         }
         EditOutcome::Invalid(problems) => {
-            let problems: Vec<_> = problems.iter().map(ToString::to_string).collect();
+            let problems = describe_problems(&problems, Some(&edit.change));
             let message = format!(
                 "Without this revision the configuration would not be valid: {}.",
                 problems.join("; ")
@@ -388,7 +402,7 @@ pub(super) async fn submit_rollback(
             render_rollback_page(&context, &current, target, PageNotice::Error(message.to_owned())).await
         }
         EditOutcome::Invalid(problems) => {
-            let problems: Vec<_> = problems.iter().map(ToString::to_string).collect();
+            let problems = describe_problems(&problems, Some(&edit.change));
             let message = format!("That revision is not valid any more: {}.", problems.join("; "));
             render_rollback_page(&context, &state, target, PageNotice::Error(message)).await
         }

@@ -6,6 +6,9 @@ use crate::fakes::World;
 use crate::staff::{administrator, fields_of, location, send, set};
 use http::StatusCode;
 use passquorum_domain::config::ConfigChange;
+use passquorum_domain::directory::DistinguishedName;
+use passquorum_domain::types::ids::PolicyId;
+use uuid::Uuid;
 
 fn organisation(world: &World) -> String {
     world.consensus.state().config().unwrap().general.organisation.clone()
@@ -114,17 +117,45 @@ async fn one_change_is_taken_back_and_what_came_after_it_stays() {
 }
 
 #[tokio::test]
+async fn an_invalid_undo_names_the_setting_by_its_label() {
+    let world = World::new();
+    let mut browser = administrator(&world).await;
+    let mut policy = world.consensus.state().config().unwrap().policies[0].clone();
+    let mut successor = policy.clone();
+    successor.id = PolicyId(Uuid::from_u128(7200));
+    policy.name = "Renamed".to_owned();
+    let label = format!("Policy “{}” › Name: another", successor.name);
+    for policy in [policy, successor] {
+        world.consensus.configure(ConfigChange::PutPolicy(Box::new(policy)));
+    }
+    let shown = browser.get("/admin/history/1/undo").await.html;
+    let refused = browser.submit("/admin/history/1/undo", &[("revision", "2")]).await.html;
+    for html in [shown, refused] {
+        assert!(html.contains(&label) && !html.contains("policies[1]"), "{html}");
+    }
+}
+
+#[tokio::test]
+async fn a_review_names_an_unusable_setting_by_its_label() {
+    let world = World::new();
+    let mut browser = administrator(&world).await;
+    let mut policy = world.consensus.state().config().unwrap().policies[0].clone();
+    policy.scope[0].allowed_groups = [DistinguishedName::parse("OU=Sales,DC=example,DC=com").unwrap()].into();
+    world.consensus.configure(ConfigChange::PutPolicy(Box::new(policy)));
+    rename(&world, "One");
+    let html = browser.get("/admin/history/2/undo").await.html;
+    let warning = html.lines().find(|line| line.contains("This was already so")).unwrap();
+    assert!(warning.contains("” › Users › Entry 1") && !warning.contains("policies["), "{warning}");
+}
+
+#[tokio::test]
 async fn a_change_that_was_changed_again_is_not_taken_back_alone() {
     let world = World::new();
     let mut browser = administrator(&world).await;
     rename(&world, "One");
     rename(&world, "Two");
     let look = browser.get("/admin/history/1/undo").await;
-    assert!(
-        look.html.contains("Affected settings</summary><ul>\n<li>general.organisation</li>"),
-        "{}",
-        look.html
-    );
+    assert!(look.html.contains("Affected settings</summary><ul>\n<li>General settings › "), "{}", look.html);
     assert!(!look.html.contains("Undo revision 1</button>"));
     let refused = browser.submit("/admin/history/1/undo", &[("revision", "2")]).await;
     assert_eq!(refused.status, StatusCode::CONFLICT);

@@ -227,6 +227,7 @@ impl ValidatedEdit {
     /// Warnings about effects that the author may not intend, in whole sentences.
     pub async fn warnings(&self, ports: &Ports) -> Vec<String> {
         let mut warnings = save_warnings::warnings(ports, &self.current, &self.next).await;
+        warnings.extend(save_warnings::unusable_warnings(&self.next, ToString::to_string));
         warnings.extend(self.private_key_warning());
         warnings
     }

@@ -6,7 +6,7 @@ use crate::ports::Ports;
 use futures::future::join_all;
 use passquorum_domain::authentication::credential::CredentialKind;
 use passquorum_domain::config::factors::OidcIssuer;
-use passquorum_domain::config::{DirectoryEndpoint, RealmConfig};
+use passquorum_domain::config::{ConfigProblem, DirectoryEndpoint, RealmConfig};
 use passquorum_domain::directory::{DirectoryKind, DistinguishedName};
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::safeguards::Location;
@@ -67,12 +67,15 @@ pub async fn warnings(ports: &Ports, current: &RealmConfig, next: &RealmConfig) 
     let lookups = existing_connections
         .map(|connection| super::directory_names::describe_missing(ports, next, connection, Some(current)));
     messages.extend(join_all(lookups).await.into_iter().flatten());
-    messages.extend(
-        next.unusable_problems()
-            .into_iter()
-            .map(|problem| format!("{problem}. This was already so and does not change.")),
-    );
     messages
+}
+
+/// Warns of values that were unusable before. The API describes them by path, and the Admin site by label.
+pub fn unusable_warnings(next: &RealmConfig, describe: impl Fn(&ConfigProblem) -> String) -> Vec<String> {
+    next.unusable_problems()
+        .iter()
+        .map(|problem| format!("{}. This was already so and does not change.", describe(problem)))
+        .collect()
 }
 
 /// Warns when some user's weakest way in gets weaker.

@@ -387,6 +387,9 @@ impl AdminContext {
         warnings.extend(former_profiles::attribute_conflicts(&self.app.ports, current, next).await);
         warnings.extend(scripts::disallowed_commands_warning(&self.app.ports, current, next));
         warnings.extend(save_warnings::warnings(&self.app.ports, current, next).await);
+        warnings.extend(save_warnings::unusable_warnings(next, |problem| {
+            labels::describe_problem(problem, Some(next))
+        }));
         Ok(EditPreview { review: ChangeReview::between(current, next), warnings, ..EditPreview::default() })
     }
 

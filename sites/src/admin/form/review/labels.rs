@@ -1,6 +1,6 @@
 //! Turns a path in the configuration into the labels of the forms.
 
-use passquorum_domain::config::{ObjectChange, ObjectDifference, PathPart};
+use passquorum_domain::config::{ConfigProblem, ObjectChange, ObjectDifference, PathPart, RealmConfig};
 use passquorum_sites_engine::activity;
 use passquorum_sites_engine::configuration::settings::{self, Setting, SettingInput, to_json_fields};
 
@@ -121,6 +121,42 @@ pub(crate) fn list_settings(differences: &[ObjectDifference]) -> String {
     let rest = if names.len() > MAX_LISTED_SETTINGS { " and more" } else { "" };
     names.truncate(MAX_LISTED_SETTINGS);
     names.join("; ") + rest
+}
+
+/// A problem with labels in place of its path. See [`describe_path`].
+pub(crate) fn describe_problem(problem: &ConfigProblem, config: Option<&RealmConfig>) -> String {
+    format!("{}: {}", describe_path(&problem.field, config), problem.message)
+}
+
+/// Labels a path such as `policies[0].name` or `policies[Staff].name`. An item is numbered unless the path or `config`
+/// names it.
+pub(crate) fn describe_path(path: &str, config: Option<&RealmConfig>) -> String {
+    let document = serde_json::to_value(config).unwrap_or_default();
+    let mut value = Some(&document);
+    let mut label = FieldLabel::default();
+    for segment in path.split(']') {
+        let (members, key) = segment.split_once('[').unwrap_or((segment, ""));
+        for name in members.split('.').filter(|name| !name.is_empty()) {
+            // The path of a problem leaves out the connection's endpoint.
+            if label.member == "connections"
+                && schema_settings("Ldaps").iter().any(|setting| setting.field == name)
+            {
+                label = label.enter_member("Ldaps");
+            }
+            label = label.enter_member(name);
+            value = value.and_then(|parent| parent.get(name));
+        }
+        if let Ok(index) = key.parse::<usize>() {
+            value = value.and_then(|list| list.get(index));
+            match ["name", "alias"].into_iter().find_map(|name| value?.get(name)?.as_str()) {
+                Some(name) => label = label.enter_item(name),
+                None => label.parts.push(format!("Entry {}", index.saturating_add(1))),
+            }
+        } else if !key.is_empty() {
+            label = label.enter_item(key);
+        }
+    }
+    label.text()
 }
 
 /// `allowed_groups` and `MailCode` as words.
