@@ -162,7 +162,7 @@ pub enum CliCommand {
     /// Change and check the access account; manage what legacy clients read.
     #[command(subcommand)]
     Directory(DirectoryCommand),
-    /// Move, remove and import the profiles of many users at once.
+    /// Show, move, remove and import users' profiles.
     #[command(subcommand)]
     Profiles(ProfilesCommand),
     /// Show and remove a user's apps, passkeys and other methods; assign a passcode.

@@ -55,7 +55,9 @@ mod workflows;
 #[cfg(any(test, fuzzing))]
 pub(crate) use {demo::Mailbox, profiles::fuzzing};
 
-use crate::cli::args::{Cli, CliCommand, ConnectionCommand, OutputArgs, PolicyCommand, WebhooksCommand};
+use crate::cli::args::{
+    Cli, CliCommand, ConnectionCommand, OutputArgs, PolicyCommand, ProfilesCommand, WebhooksCommand,
+};
 use crate::cli::client::ClientError;
 use crate::host::data_dir::DataDir;
 use crate::server::compose::StartError;
@@ -171,7 +173,7 @@ async fn dispatch(cli: Cli, manual: &'static [ManualPage]) -> CliExitCode {
         CliCommand::Rejoin(args) => rejoin::run(&args).await,
         CliCommand::Run(args) => run::run(&args, manual).await,
         CliCommand::Status(args) => return report_exit(status::run(&args).await),
-        CliCommand::User(args) => user::run(&args).await,
+        CliCommand::User(args) | CliCommand::Profiles(ProfilesCommand::Show(args)) => user::run(&args).await,
         CliCommand::Token(command) => token::run(command).await,
         CliCommand::Node(command) => node::run(command).await,
         CliCommand::Keys(command) => keys::run(command).await,
@@ -187,7 +189,10 @@ async fn dispatch(cli: Cli, manual: &'static [ManualPage]) -> CliExitCode {
         CliCommand::Connection(ConnectionCommand::Show(args)) => ObjectKind::Connection.show(&args).await,
         CliCommand::Connection(ConnectionCommand::Set(args)) => connection::run(*args).await,
         CliCommand::Directory(command) => directory::run(command).await,
-        CliCommand::Profiles(command) => profiles::run(command).await,
+        CliCommand::Profiles(ProfilesCommand::List(output)) => reports::list_served_users(output).await,
+        CliCommand::Profiles(ProfilesCommand::Migrate(args)) => profiles::migrate(&args).await,
+        CliCommand::Profiles(ProfilesCommand::Unregister(args)) => profiles::unregister(&args).await,
+        CliCommand::Profiles(ProfilesCommand::Import(args)) => profiles::import(&args).await,
         CliCommand::Methods(command) => profiles::methods::run(command).await,
         CliCommand::Breaches(command) => return report_exit(breaches::run(&command)),
         CliCommand::Passwords(command) => passwords::run(command).await,

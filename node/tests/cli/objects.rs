@@ -4,7 +4,10 @@ use crate::program::{command, ran, run};
 use crate::realm::Realm;
 use clap::CommandFactory as _;
 use passquorum_node::cli::args::Cli;
-use serde_json::Value;
+use passquorum_tests::rig::https::{self, Trust};
+use reqwest::Method;
+use serde_json::{Value, json};
+use std::net::TcpListener;
 
 #[test]
 fn the_help_has_each_command_in_one_group() {
@@ -19,7 +22,7 @@ fn the_help_has_each_command_in_one_group() {
 
 #[test]
 fn each_kind_of_object_has_list_and_show() {
-    let without_list = ["breaches", "directory", "history", "profiles", "rollback", "spe", "upgrade"];
+    let without_list = ["breaches", "directory", "history", "rollback", "spe", "upgrade"];
     for verb in Cli::command().get_subcommands().filter(|verb| verb.has_subcommands()) {
         let has_both = ["list", "show"].iter().all(|name| verb.find_subcommand(name).is_some());
         assert_eq!(has_both, !without_list.contains(&verb.get_name()), "{verb}");
@@ -48,6 +51,33 @@ fn a_command_word_is_not_silently_taken_as_a_path() {
 }
 
 #[tokio::test]
+async fn a_webhook_is_shown_without_the_path_of_its_url() {
+    let folder = tempfile::tempdir().unwrap();
+    let realm = Realm::start_with(folder.path(), &["--nodes", "1"]).await;
+    let receiver = TcpListener::bind("127.0.0.1:0").unwrap();
+    let origin = format!("http://{}", receiver.local_addr().unwrap());
+    let webhook = json!({
+        "name": "SIEM",
+        "url": format!("{origin}/planted-path?token=planted-query"),
+        "secret": "whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw",
+        "events": ["lockouts"],
+    });
+    let (_, config) = realm.request(Method::GET, 1, "/api/v1/config", "").await;
+    let config: Value = serde_json::from_str(&config).unwrap();
+    let request = https::client(Trust::Anyone)
+        .unwrap()
+        .put(format!("{}/webhooks/00000000-0000-0000-0000-000000000001", realm.node(1).api))
+        .bearer_auth(realm.line["api_token"].as_str().unwrap())
+        .header("if-match", format!("\"{}\"", config["revision"]));
+    request.json(&webhook).send().await.unwrap().error_for_status().unwrap();
+    let dir = realm.data_dir(1);
+    for line in ["webhooks show SIEM", "webhooks show SIEM --json", "webhooks list", "webhooks list --json"] {
+        let result = run(&line.split(' ').chain(["--dir", dir.as_str()]).collect::<Vec<_>>());
+        assert!(result.out.contains(&origin) && !result.out.contains("planted"), "{line}: {result:?}");
+    }
+}
+
+#[tokio::test]
 async fn listed_objects_are_shown_by_name() {
     let folder = tempfile::tempdir().unwrap();
     let realm = Realm::start_with(folder.path(), &["--nodes", "1"]).await;
@@ -66,6 +96,8 @@ async fn listed_objects_are_shown_by_name() {
         ("access list", "  full  "),
         ("access list", "  helpdesk  "),
         ("factors list", "none yet"),
+        ("profiles list", "alice"),
+        ("profiles show alice", "1. Everyone"),
         ("user alice", "1. Everyone"),
         ("user alice", "DEMO\\alice: 0 registered"),
     ] {

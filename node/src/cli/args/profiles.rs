@@ -1,12 +1,16 @@
 //! The grammar of `profiles`.
 
-use super::OutputArgs;
+use super::{ExplainArgs, OutputArgs};
 use clap::{Args, Subcommand};
 use std::path::PathBuf;
 
 /// `profiles`. Each task can be interrupted and run again; it then continues with the remaining profiles.
 #[derive(Debug, Subcommand)]
 pub enum ProfilesCommand {
+    /// List the users and whether they have registered; the same as `reports show served-users`.
+    List(OutputArgs),
+    /// Show a user's policy and methods; the same as `user`.
+    Show(ExplainArgs),
     /// Move profiles to the connection's current attribute, and encrypt them with the current data key.
     Migrate(MigrateArgs),
     /// Remove users' profiles and methods, so that they have to register again.

@@ -11,23 +11,14 @@ mod workbook;
 
 use super::{CliError, backup_warning, confirm, data_dir, eprint_line, print_line};
 use crate::cli::args::{
-    ImportProfilesArgs, MigrateArgs, OutputArgs, ProfilesCommand, UnregisterArgs, UserSelectionArgs,
-    UsersArgs,
+    ImportProfilesArgs, MigrateArgs, OutputArgs, UnregisterArgs, UserSelectionArgs, UsersArgs,
 };
 use crate::cli::client::LocalClient;
 use progress::{ProgressBar, TaskProgress};
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
-pub(super) async fn run(command: ProfilesCommand) -> Result<(), CliError> {
-    match command {
-        ProfilesCommand::Migrate(args) => migrate(&args).await,
-        ProfilesCommand::Unregister(args) => unregister(&args).await,
-        ProfilesCommand::Import(args) => import(&args).await,
-    }
-}
-
-async fn migrate(args: &MigrateArgs) -> Result<(), CliError> {
+pub(super) async fn migrate(args: &MigrateArgs) -> Result<(), CliError> {
     if !args.dry_run {
         backup_warning::confirm_without_backup(&args.output).await?;
     }
@@ -41,7 +32,7 @@ async fn migrate(args: &MigrateArgs) -> Result<(), CliError> {
     print_summary(&args.output, bar.total(), if args.dry_run { "would be migrated" } else { "migrated" })
 }
 
-async fn unregister(args: &UnregisterArgs) -> Result<(), CliError> {
+pub(super) async fn unregister(args: &UnregisterArgs) -> Result<(), CliError> {
     let UserSelectionArgs { users, group, below } = &args.who;
     let selection = match (group, below) {
         (Some(group), _) => json!({ "group": group }),
@@ -71,7 +62,7 @@ async fn unregister(args: &UnregisterArgs) -> Result<(), CliError> {
     print_summary(&args.output, bar.total(), if args.dry_run { "would be removed" } else { "removed" })
 }
 
-async fn import(args: &ImportProfilesArgs) -> Result<(), CliError> {
+pub(super) async fn import(args: &ImportProfilesArgs) -> Result<(), CliError> {
     let answers = answers_file::read(&args.file, args.encoding.as_deref())?;
     answers.warnings.iter().for_each(|warning| eprint_line(&format!("warning: {warning}")));
     answers.errors.iter().for_each(|error| eprint_line(error));
