@@ -26,10 +26,10 @@ const MIN_RSA_BYTES: usize = 2048 / 8;
 #[derive(Debug, thiserror::Error)]
 pub(crate) enum LdapTlsConfigError {
     /// The text is not PEM, or a certificate in it is damaged.
-    #[error("the certificate authorities are not valid PEM certificates")]
+    #[error("the trusted CAs are not valid PEM certificates")]
     NotCertificates,
     /// The text contains no certificate.
-    #[error("the list of certificate authorities is empty")]
+    #[error("the list of trusted CAs is empty")]
     Empty,
     /// The cryptography library refused its own defaults.
     #[error("TLS cannot be set up: {0}")]

@@ -78,6 +78,6 @@ pub enum ClusterStartError {
     #[error("cannot start Raft: {0}")]
     Raft(String),
     /// The node has already created or joined a cluster.
-    #[error("this node is already part of a cluster")]
+    #[error("this node is already part of a realm")]
     AlreadyInitialized,
 }

@@ -62,7 +62,7 @@ pub enum PeerTlsError {
     #[error("the certificate names {found}, but this node needs one for {needed}")]
     OtherIdentity { found: PeerIdentity, needed: String },
     /// rustls refuses the certificate, the key or the CA.
-    #[error("the certificate, its key or the authority cannot be used: {0}")]
+    #[error("the certificate, its key or the CA cannot be used: {0}")]
     Unusable(String),
 }
 

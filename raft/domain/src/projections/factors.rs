@@ -31,7 +31,7 @@ fn failing_open_finding(server: &HostPort) -> Finding {
     Finding::new(
         FindingCode::WeakFactor,
         format!(
-            "The RADIUS server {server} is failing open: it accepted a user who does not exist. No proof passes there."
+            "The RADIUS server {server} is failing open: it accepted a user who does not exist. It cannot be used to verify users."
         ),
         "Make it reject unknown users, also while its own services are down: failmode=secure for Duo's proxy, \
          REQUIRE_USER_MATCH for NPS. Then pass Try a method on the Strong methods page.",

@@ -83,7 +83,7 @@ pub enum Rejection {
         values: u64,
     },
     /// The outbox has reached its limit.
-    #[error("as many mails wait to be sent as may; look whether the mail servers can be reached")]
+    #[error("too many emails are waiting to be sent; check that the mail servers can be reached")]
     OutboxFull,
     /// The change would not be valid. Up to feature level 6 this is [`Rejection::InvalidConfig`].
     #[error("the configuration would not be valid ({} problems)", .0.len())]

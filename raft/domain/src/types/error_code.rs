@@ -75,7 +75,7 @@ codes! {
         "Wait a few minutes.";
     LastVoter = "PQ-QUORUM-AT-RISK", "This would leave the realm without a working majority; nothing was changed.",
         "Start the voters that do not answer, remove voters that are lost for good, or let another voter join first. If a majority is lost for good, you cannot remove a voter.";
-    Membership = "PQ-MEMBERSHIP", "The cluster membership cannot be changed in this way now.",
+    Membership = "PQ-MEMBERSHIP", "The membership of the realm cannot be changed in this way now.",
         "The message gives the reason. passquorum status shows the role and state of each node.";
     DirectoryUnreachable = "PQ-DIRECTORY-UNREACHABLE", "No domain controller could be reached, or none accepts changes.",
         "Check the servers of the domain connection, the network and the certificates. If the access account is not accepted, enter its password again: passquorum directory set-account.";
