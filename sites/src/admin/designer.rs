@@ -316,7 +316,7 @@ pub(super) async fn show_new_workflow(
         Some(from) => {
             let original = designer.policy.workflows.iter().find(|workflow| workflow.id.to_string() == from);
             let original = original.ok_or_else(|| AppError::new(ErrorCode::NotFound))?;
-            let name = format!("Copy of {}", original.name).chars().take(100).collect();
+            let name = format!("Copy of {}", original.display_name()).chars().take(100).collect();
             let names = Translations::default();
             Workflow { id, kind: WorkflowKind::Custom, name, names, ..original.clone() }
         }
@@ -340,7 +340,7 @@ pub(super) fn edit_form(
     });
     let general = FormSection::new("What users see first", "", draft::general_inputs(workflow, languages));
     EditForm {
-        title: format!("Workflow {} of the policy {}", workflow.name, policy.name),
+        title: format!("Workflow {} of the policy {}", workflow.display_name(), policy.name),
         menu_path: PAGE_PATH,
         action: format!("{PAGE_PATH}/{}/workflows/{}", policy.id, workflow.id),
         sections: std::iter::once(general).chain(activities).collect(),

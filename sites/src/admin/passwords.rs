@@ -98,7 +98,7 @@ fn policy_rows(config: &RealmConfig, state: &RealmState) -> Vec<PasswordPolicyRo
         row(policy, policy::policy_path(policy.id), scope)
     });
     let embedded = config.policies.iter().map(|policy| {
-        let scope = vec![format!("Users of the policy {}", policy.name)];
+        let scope = vec!["Users of this policy".to_owned()];
         row(&policy.password_policy(), format!("/admin/policies/{}#f-length", policy.id), scope)
     });
     standalone.chain(embedded).collect()

@@ -86,8 +86,10 @@ pub fn sections(config: &RealmConfig) -> Vec<FormSection> {
             AdminRole::ReadOnly | AdminRole::Auditor => "Readers and auditors",
             AdminRole::PolicyAdministrator(_) => "Policy administrators",
         };
-        FormSection::new(section.title, section.note, group_inputs(&section.prefix, config, &groups))
-            .in_tab(tab)
+        let is_unused = groups.is_empty() && matches!(section.role, AdminRole::PolicyAdministrator(_));
+        let inputs = group_inputs(&section.prefix, config, &groups);
+        let card = FormSection::new(section.title, section.note, inputs).in_tab(tab);
+        if is_unused && config.policies.len() > 1 { card.collapsible() } else { card }
     };
     let mut sections: Vec<_> = role_sections(config).into_iter().map(to_form_section).collect();
     let note = "They may help every user whom a policy serves. To let operators help the users of one policy only, name them in that policy.";

@@ -32,14 +32,16 @@ struct AdminUserPage {
     records: Option<(Vec<CredentialSummary>, UserHistory)>,
 }
 
+fn applied_policy(policies: &[ExplainedDecision]) -> Option<&ExplainedDecision> {
+    policies.iter().find(|decision| decision.serves)
+}
+
 /// The address and the label of the page that removes an obstacle.
 fn remedy_link(
     obstacle: Option<&ResetObstacle>,
     policies: &[ExplainedDecision],
 ) -> Option<(String, &'static str)> {
-    let policy_url = |rest| {
-        Some(format!("/admin/policies/{}{rest}", policies.iter().find(|decision| decision.serves)?.id))
-    };
+    let policy_url = |rest| Some(format!("/admin/policies/{}{rest}", applied_policy(policies)?.id));
     Some(match obstacle? {
         ResetObstacle::NoPolicy | ResetObstacle::Staff => {
             ("/admin/policies".to_owned(), "Change which users a policy serves")

@@ -185,7 +185,7 @@ async fn workflows_are_copied_and_custom_ones_removed() {
     let world = World::raised();
     let mut browser = administrator(&world).await;
     let page = browser.get(&format!("{}/new?from={FORGOT}", workflows())).await;
-    assert!(page.html.contains("value=\"Copy of Forgot My Password\""), "{}", page.html);
+    assert!(page.html.contains("value=\"Copy of Forgot my password\""), "{}", page.html);
     let mut fields = fields_of(&page);
     set(&mut fields, "do", "save");
     let path = action(&page);

@@ -140,11 +140,12 @@ pub(super) fn general_inputs(workflow: &Workflow, languages: &TranslationLanguag
         "name",
         "Name",
         "The name that users see. 1 to 100 characters.",
-        &workflow.name,
+        workflow.display_name(),
     )];
     inputs.extend(languages.line_inputs("names", "Name", &workflow.names));
     let description_hint = "Tells users what the workflow does.";
-    inputs.push(EditInput::line("description", "Description", description_hint, &workflow.description));
+    let description = Workflow::current_wording(&workflow.description);
+    inputs.push(EditInput::line("description", "Description", description_hint, description));
     inputs.extend(languages.line_inputs("descriptions", "Description", &workflow.descriptions));
     let enabled_hint = "Otherwise no user can start it.";
     inputs.push(EditInput::checkbox("enabled", "Offered to users", enabled_hint, workflow.enabled));
@@ -192,12 +193,16 @@ pub(super) fn read(fields: &mut FormReader, base: &Workflow) -> WorkflowDraft {
         activities.push(activity);
         origins.push(ActivityOrigin::read(fields, &prefix));
     }
+    // A built-in text that was not edited keeps its stored wording.
+    let name = fields.text("name");
+    let description = fields.text("description");
+    let keeps_description = description == Workflow::current_wording(&base.description);
     let workflow = Workflow {
         id: base.id,
         kind: base.kind,
-        name: fields.text("name"),
+        name: if name == base.display_name() { base.name.clone() } else { name },
         names: translations::read(fields, "names"),
-        description: fields.text("description"),
+        description: if keeps_description { base.description.clone() } else { description },
         descriptions: translations::read(fields, "descriptions"),
         enabled: fields.is_checked("enabled"),
         hidden: fields.is_checked("hidden"),

@@ -154,11 +154,15 @@ pub(crate) fn edit_form(config: &RealmConfig, id: ConnectionId) -> EditForm {
     let path = format!("{PAGE_PATH}/{id}");
     let mut sections = sections(current);
     sections.extend(apply_to_section(config, id));
+    let uses = usage_links(config, id);
+    if !uses.is_empty() {
+        sections.push(FormSection::note("Where this domain is used", &[]).with_links(uses));
+    }
     EditForm {
         title: current.map_or("New domain".to_owned(), |connection| format!("Domain {}", connection.alias)),
         menu_path: PAGE_PATH,
         sections,
-        related_links: usage_links(config, id),
+        related_links: Vec::new(),
         buttons: current
             .map(|_| {
                 vec![

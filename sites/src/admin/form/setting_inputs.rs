@@ -31,7 +31,7 @@ pub(crate) fn custom_input(prefix: &str, setting: &Setting, control: InputContro
         (InputControl::Secret(_), _) => "If one is stored, leave empty to keep it.",
         (InputControl::File { .. }, _) => "Leave empty to keep the current one.",
         (_, SettingInput::Lines) => "One per line.",
-        (_, SettingInput::OptionalNumber) => "Leave empty for no limit.",
+        (_, SettingInput::OptionalNumber) => "Optional.",
         (_, SettingInput::Seconds) => "In s, min, hours or days.",
         _ => "",
     };

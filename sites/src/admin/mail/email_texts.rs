@@ -267,7 +267,12 @@ impl EmailTextContext {
             placeholders.join(", ")
         );
         vec![
-            EditInput::line("subject", "Subject", "One line. You can use the same placeholders.", &subject),
+            EditInput::line(
+                "subject",
+                "Subject",
+                "One line. You can use the same placeholders as in the text.",
+                &subject,
+            ),
             EditInput::text("body", "Text", &hint, &body),
         ]
     }

@@ -59,16 +59,13 @@ struct PolicyRow {
     id: PolicyId,
     name: String,
     methods: String,
-    workflows: String,
-    threshold: u32,
+    workflow_count: usize,
     /// Whether the policy is known to serve no user.
     is_idle: bool,
 }
 
 impl PolicyRow {
     fn new(policy: &ManagementPolicy, config: &RealmConfig, idle: &[PolicyId]) -> Self {
-        let enabled: Vec<_> =
-            policy.workflows.iter().filter(|workflow| workflow.enabled).map(|w| w.name.as_str()).collect();
         let label = |method: &ListedMethod| match method {
             ListedMethod::Questions => "Security questions".to_owned(),
             ListedMethod::EmailCode => "Code by email".to_owned(),
@@ -78,8 +75,7 @@ impl PolicyRow {
             id: policy.id,
             name: policy.name.clone(),
             methods: policy.closest_methods().offered.iter().map(label).collect::<Vec<_>>().join(", "),
-            workflows: enabled.join(", "),
-            threshold: policy.lockout.threshold,
+            workflow_count: policy.workflows.iter().filter(|workflow| workflow.enabled).count(),
             is_idle: idle.contains(&policy.id),
         }
     }

@@ -155,10 +155,10 @@ fn the_standard_preset_has_no_weak_way_once_staff_need_a_passcode_for_their_firs
     });
     let expected = [
         "Users without a strong method | the password | Fair | Safeguards: A deadline for registering by password | register an app in Register, reset in Forgot My Password",
-        "Users without a strong method | one operator | Fair | Safeguards: A second person for another way | reset at the helpdesk",
+        "Users without a strong method | one operator | Fair | Safeguards: Approval for callers without a method | reset at the helpdesk",
         "Users with a strong method | the recovery codes | Fair | What a reset needs: one more method | reset in Forgot My Password",
         "Users with a strong method | the device | Fair | What a reset needs: one more method | reset in Forgot My Password",
-        "Users with a strong method | one operator | Fair | Safeguards: A second person for another way | reset at the helpdesk",
+        "Users with a strong method | one operator | Fair | Safeguards: Approval for callers without a method | reset at the helpdesk",
         "Staff without a strong method | no way found | Good |  | ",
     ];
     assert_eq!(rows(&world)[..6], expected);

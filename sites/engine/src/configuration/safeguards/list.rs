@@ -100,7 +100,7 @@ pub(super) const SAFEGUARDS: [Safeguard; 18] = [
     },
     Safeguard {
         name: "second-person",
-        title: "A second person for another way",
+        title: "Approval for callers without a method",
         effect: "A caller who cannot pass a method waits until another operator or an administrator approves.",
         prerequisites: &[],
         edit: SafeguardEdit::EachPolicy(|policy, _| {
