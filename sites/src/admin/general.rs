@@ -96,7 +96,7 @@ fn mirror_section(config: &RealmConfig) -> FormSection {
                 &settings::MIRROR_CONNECTION,
                 InputControl::Line(alias),
             )
-            .append_hint("Its alias. Leave empty for the first Active Directory domain."),
+            .append_hint("Enter its alias. Leave empty for the first Active Directory domain."),
         ],
     )
 }
@@ -124,7 +124,7 @@ fn daily_tasks_section(general: &GeneralSettings) -> FormSection {
         let schedule = general.schedules.get(&kind).map(ToString::to_string).unwrap_or_default();
         EditInput::line(schedule_field(kind), tasks::task_label(kind), hint, &schedule)
     }));
-    let note = "Each task starts every day at the default start time. You can give a task its own days (mon wed-fri), its own time, or both. A task that misses its time starts later that day, or in the night after an evening time. Otherwise it waits for its next day. A task that has started runs until it is done. Enter never to run a task only when an administrator presses Run now under Daily tasks.";
+    let note = "Each task starts every day at the default start time. You can give a task its own days (mon wed-fri), its own time, or both. A task that misses its time starts later that day, or in the night after an evening time. Otherwise it waits for its next day. A task that has started runs until it is done. Enter “never” to run a task only when an administrator presses Run now under Daily tasks.";
     FormSection::new("Daily tasks", note, inputs)
 }
 

@@ -56,7 +56,7 @@ pub(crate) fn sections(current: Option<&DomainConnection>) -> Vec<FormSection> {
     for input in inputs.iter_mut().filter(|input| current.is_none() && input.name == "profile_attribute") {
         input
             .hint
-            .push_str(" Leave empty for comment, or for carLicense on OpenLDAP and 389 Directory Server.");
+            .push_str(" Leave empty to use “comment”, or “carLicense” on OpenLDAP and 389 Directory Server.");
     }
     let mut sections = vec![FormSection::new("Domain", "", inputs)];
     match current.map(|connection| &connection.endpoint) {
