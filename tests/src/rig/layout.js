@@ -2,7 +2,9 @@
 /* global document, getComputedStyle, NodeFilter */
 
 const ACTIONS = "button, .button, input, select, textarea, summary, table a:not(.manual a)";
-// A longer run of letters and digits is a key or a hash, which may break anywhere.
+// A word ends where capitals or digits begin, so that random base64 text has only short ones.
+const WORD = /\p{Lu}?\p{Ll}+|\p{Lu}{2,}|\d{2,}/gu;
+// A longer word is a key or a hash, which may break anywhere.
 const MAX_WORD_LENGTH = 20;
 // Every such word fits into this many pixels, so wider columns need no measuring.
 const WIDE_COLUMN = 400;
@@ -52,7 +54,7 @@ function* findNarrowColumns() {
     const style = getComputedStyle(column);
     const room = column.clientWidth - parseFloat(style.paddingLeft) - parseFloat(style.paddingRight);
     if (room >= WIDE_COLUMN || style.hyphens === "auto" || !isShown(text.parentElement)) continue;
-    for (const { 0: word, index } of text.data.matchAll(/[\p{Cased_Letter}\d]{2,}/gu)) {
+    for (const { 0: word, index } of text.data.matchAll(WORD)) {
       range.setStart(text, index);
       range.setEnd(text, index + word.length);
       const width = [...range.getClientRects()].reduce((sum, part) => sum + part.width, 0);
