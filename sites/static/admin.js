@@ -1,7 +1,7 @@
 // Refreshes a part of a page with a fragment from the server, unless the keyboard focus is inside that part.
 // Without scripts the cluster page reloads itself.
 
-import { labelCells } from "./lists.js?v=4e7260e20b32c383";
+import { labelCells } from "./lists.js?v=059ee367ad0d19a4";
 
 const PAUSE = 2000;
 const shown = new Map();

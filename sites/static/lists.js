@@ -3,13 +3,18 @@
 
 const PAGE = 20;
 const FILTER_FROM = 11;
+// On a phone a longer text goes below its label, where it has the whole width.
+const MAX_SHORT_CELL_LENGTH = 60;
 const collator = new Intl.Collator("en", { numeric: true });
 
 // Names the column in each cell. On a phone the style sheet then shows each row as a block.
 export function labelCells(root) {
-  for (const table of root.querySelectorAll(".scroll > table:has(> thead)")) {
+  for (const table of root.querySelectorAll(".scroll > table:has(> thead), table.review")) {
     const labels = [...table.tHead.rows[0].cells].map((cell) => cell.textContent);
-    for (const cell of table.querySelectorAll("tbody :is(th, td)")) cell.dataset.label = labels[cell.cellIndex] ?? "";
+    for (const cell of table.querySelectorAll("tbody :is(th, td)")) {
+      cell.dataset.label = labels[cell.cellIndex] ?? "";
+      cell.classList.toggle("long", cell.textContent.length > MAX_SHORT_CELL_LENGTH);
+    }
     table.classList.add("stacks");
   }
 }
