@@ -1,10 +1,10 @@
 #!/usr/bin/env python3
-"""Retakes the manual's screenshots, docs/tour-*.png, from a tour of its own.
+"""Retakes the manual's screenshots, docs/tour-*.png, from a tour and a new realm of its own.
 
     ops/screenshots.py [PROGRAM]
 
-PROGRAM defaults to target/debug/passquorum. Needs Debian's chromium-headless-shell and chromium-driver,
-which ops/rig/install.sh installs. Look at the pictures before you commit them.
+PROGRAM defaults to target/debug/passquorum; passquorum-window must be in the same folder. Needs the packages of
+ops/rig/install.sh, and root for the login screen. Look at the pictures before you commit them.
 """
 
 import argparse
@@ -58,12 +58,16 @@ def free_ports(count: int) -> int:
 def running(command: list[str], folder: str, until: str) -> Iterator[str]:
     """Runs a program, yields its first line that contains `until`, and then ends it with its children."""
     environment = os.environ | {"TMPDIR": folder}
-    with subprocess.Popen(command, stdout=subprocess.PIPE, text=True, env=environment, process_group=0) as process:
+    with subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, env=environment, process_group=0) as process:
         try:
-            ready = next((line for line in process.stdout or () if until in line), None)
-            if ready is None:
-                sys.exit(f"{command[0]} did not start")
-            yield ready
+            output = ""
+            for line in process.stdout or ():
+                if until in line:
+                    break
+                output += line
+            else:
+                sys.exit(f"{output}{command[0]} did not start")
+            yield line
         finally:
             process.terminate()
             with suppress(subprocess.TimeoutExpired):
@@ -92,10 +96,16 @@ def palette_png(rgba: bytes, width: int, height: int) -> bytes:
 class Browser:
     """A WebDriver session. Elements are named by XPath, and each search waits for its element."""
 
-    def __init__(self, port: int, site: str) -> None:
+    def __init__(self, port: int) -> None:
         self.url = f"http://127.0.0.1:{port}/session"
-        self.site = site
-        wanted = {"browserName": "chrome-headless-shell", "timeouts": {"implicit": 30000}, "goog:chromeOptions": CHROMIUM}
+        self.site = ""
+        wanted = {
+            "browserName": "chrome-headless-shell",
+            # A new realm has a CA of its own.
+            "acceptInsecureCerts": True,
+            "timeouts": {"implicit": 30000},
+            "goog:chromeOptions": CHROMIUM,
+        }
         self.url += "/" + self.post("", capabilities={"alwaysMatch": wanted})["sessionId"]
         self.resize(1280, 900)
 
@@ -128,7 +138,9 @@ class Browser:
         self.post(self.find(xpath) + "/click")
 
     def fill(self, label: str, text: str) -> None:
-        self.post(self.find(f'//input[@id = //label[normalize-space() = "{label}"]/@for]') + "/value", text=text)
+        field = self.find(f'//input[@id = //label[normalize-space() = "{label}"]/@for]')
+        self.post(field + "/clear")
+        self.post(field + "/value", text=text)
 
     def submit(self, then: str) -> None:
         self.click('//main//button[@type = "submit" or not(@type)]')
@@ -147,12 +159,19 @@ class Browser:
         self.resize(width, height)
         time.sleep(1)
         shot = self.post("/goog/cdp/execute", cmd="Page.captureScreenshot", params={})["data"]
-        png = palette_png(base64.b64decode(self.script(DECODE, shot)), width, height)
+        self.write_picture(name, base64.b64decode(shot))
+
+    def write_picture(self, name: str, original: bytes) -> None:
+        width, height = struct.unpack_from(">II", original, 16)
+        rgba = self.script(DECODE, base64.b64encode(original).decode())
+        png = palette_png(base64.b64decode(rgba), width, height)
         (ROOT / f"docs/tour-{name}.png").write_bytes(png)
         print(f"docs/tour-{name}.png: {width} x {height}, {len(png) // 1000} KB")
 
 
-def take_pictures(browser: Browser, passwords: dict[str, str]) -> None:
+def capture_tour(browser: Browser, tour: dict[str, Any]) -> None:
+    passwords = {account["user"]: account["password"] for account in tour["accounts"]}
+    browser.site = tour["tour"].rstrip("/")
     browser.open("/self-service/")
     browser.save("self-service", width=960)
 
@@ -172,27 +191,59 @@ def take_pictures(browser: Browser, passwords: dict[str, str]) -> None:
 
     browser.open("/")
     browser.wait_for("alice@demo.example")
-    browser.save("guide")
+    browser.save("guide", height=1108)
 
     browser.sign_in("/helpdesk/", "hugo", passwords["hugo"], "Name, email, phone or department")
     browser.fill("Name, email, phone or department", "alice")
     browser.submit("Password last set")
-    browser.save("helpdesk", width=960, height=1250)
+    browser.save("helpdesk", width=960, height=1108)
+    browser.click('//button[contains(., "Create a number for the caller")]')
+    browser.wait_for("This page continues by itself")
+    browser.save("caller-number", width=960)
 
     browser.sign_in("/admin/", "ada", passwords["ada"], "users have registered")
-    browser.save("dashboard")
+    browser.save("dashboard", height=806)
+    browser.open("/admin/nodes")
+    browser.save("cluster")
     browser.open("/admin/policies")
     browser.click('//main//tbody//th/a')
+    browser.click('//main//button[normalize-space() = "Methods"]')
+    browser.wait_for("What a reset needs")
+    browser.save("methods", height=970)
     browser.click('//main//a[contains(@href, "/workflows")]')
     browser.click('//main//a[. = "Forgot my password"]')
     browser.find('//h1[contains(., "Forgot my password")]')
     browser.save("designer", height=1186)
 
 
+def capture_login_screen(browser: Browser, program: str, folder: str, port: int) -> None:
+    picture = Path(folder, "login.png")
+    ca_file = f"{folder}/demo/node-1/keys/authority.crt"
+    environment = os.environ | {"RIG_WINDOW": f"{program}-window"}
+    command = [f"{ROOT}/ops/rig/greeter.sh", "picture", f"https://127.0.0.1:{port}/logon/", ca_file, str(picture)]
+    subprocess.run(command, env=environment, check=True)
+    browser.write_picture("login-screen", picture.read_bytes())
+
+
+def capture_setup(browser: Browser, program: str, folder: str) -> None:
+    port = free_ports(2)
+    data = f"--dir={folder}/new"
+    init = [program, "init", data, "--name=n1", f"--site-address=127.0.0.1:{port}", f"--cluster-address=127.0.0.1:{port + 1}"]
+    (link,) = (word for word in subprocess.check_output(init, text=True).split() if "/admin/setup" in word)
+    with running([program, "run", data], folder, until="received the realm's keys"):
+        browser.post("/url", url=link)
+        browser.fill("Name of your organisation", "Corp")
+        browser.submit("Find your domain")
+        browser.fill("Domain or domain controller", "corp.example")
+        browser.save("set-up", width=960)
+
+
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("program", nargs="?", default=str(ROOT / "target/debug/passquorum"))
     program = parser.parse_args().program
+    if os.geteuid() != 0 or not Path(f"{program}-window").is_file():
+        parser.error(f"for the login screen, build {program}-window and run this script as root")
     signal.signal(signal.SIGTERM, signal.default_int_handler)
 
     # The tour's ports end 102 above its first.
@@ -201,10 +252,12 @@ def main() -> None:
     with tempfile.TemporaryDirectory(prefix="passquorum-") as folder:
         demo = [program, "demo", "--tour", "--json", f"--dir={folder}/demo", f"--base-port={tour_port}"]
         driver = ["chromedriver", f"--port={driver_port}"]
-        with running(demo, folder, until="{") as line, running(driver, folder, until="started successfully"):
-            tour = json.loads(line)
-            passwords = {account["user"]: account["password"] for account in tour["accounts"]}
-            take_pictures(Browser(driver_port, tour["tour"].rstrip("/")), passwords)
+        with running(driver, folder, until="started successfully"):
+            browser = Browser(driver_port)
+            capture_setup(browser, program, folder)
+            with running(demo, folder, until='"accounts"') as line:
+                capture_tour(browser, json.loads(line))
+                capture_login_screen(browser, program, folder, tour_port)
 
 
 if __name__ == "__main__":
