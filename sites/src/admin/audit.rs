@@ -15,7 +15,8 @@ use http::StatusCode;
 use jiff::civil::Date;
 use passquorum_domain::directory::LoginName;
 use passquorum_domain::ports::history::HistoryEntry;
-use passquorum_domain::state::audit::{AuditRecord, FlatRecord, verify_chain};
+use passquorum_domain::state::RealmState;
+use passquorum_domain::state::audit::{AuditEvent, AuditRecord, FlatRecord, verify_chain};
 use passquorum_domain::types::ids::KeyedHash;
 use passquorum_domain::types::time::Timestamp;
 use passquorum_domain::types::utc;
@@ -72,17 +73,28 @@ struct AuditRow {
     detail: String,
 }
 
-fn build_row(flat: &FlatRecord<'_>, entry: &HistoryEntry, names: &OperatorNames) -> AuditRow {
+fn build_row(
+    state: &RealmState,
+    flat: &FlatRecord<'_>,
+    entry: &HistoryEntry,
+    names: &OperatorNames,
+) -> AuditRow {
     let actor_key = OperatorNames::actor_subject(&entry.actor);
     let sealed = flat.record.detail.as_ref().map(|_| "(hidden)".to_owned());
+    let mut description = describe_entry(entry, Some(flat), names, None);
+    if let AuditEvent::ApiTokenCreated(id) = flat.record.event
+        && let Some(token) = state.api_token(id)
+    {
+        description.message = format!("API token {} created", token.name).into();
+    }
     AuditRow {
         seq: entry.seq,
         at: text::format_utc(entry.at),
-        description: describe_entry(entry, Some(flat), names, None),
+        description,
         actor: actor_key
             .and_then(|actor_key| names.get(actor_key))
             .cloned()
-            .unwrap_or_else(|| audit_text::describe_actor(&entry.actor)),
+            .unwrap_or_else(|| audit_text::actor_name(state, &entry.actor)),
         actor_key,
         subjects: flat.record.subjects().map(|person| (person, names.get(person).cloned())).collect(),
         detail: entry.note.clone().or(sealed).unwrap_or_default(),
@@ -234,7 +246,11 @@ async fn render_page(
         menu_path: PAGE_PATH,
         user_name: person.and_then(|person| names.get(person)).cloned(),
         broken_at,
-        rows: records.iter().zip(&entries).map(|(flat, entry)| build_row(flat, entry, &names)).collect(),
+        rows: records
+            .iter()
+            .zip(&entries)
+            .map(|(flat, entry)| build_row(&state, flat, entry, &names))
+            .collect(),
         earlier_url: next_seq.and(entries.last()).map(|last| filter.earlier_url(last.seq)),
         filter,
         failed_search,

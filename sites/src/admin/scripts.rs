@@ -52,8 +52,8 @@ fn run_row(run: ScriptRun, config: Option<&RealmConfig>, rights: &AdminRights) -
     let workflow = policy.zip(run.location.workflow).and_then(|(policy, id)| {
         let policy_path = format!("/admin/policies/{}", policy.id);
         let self_service = policy.workflows.iter().find(|workflow| workflow.id == id);
-        let self_service =
-            self_service.map(|workflow| (workflow.name.clone(), format!("{policy_path}/workflows/{id}")));
+        let self_service = self_service
+            .map(|workflow| (workflow.display_name().to_owned(), format!("{policy_path}/workflows/{id}")));
         let mut helpdesk_workflows = policy.helpdesk.workflows.iter();
         self_service.or_else(|| {
             Some((helpdesk_workflows.find(|workflow| workflow.id == id)?.name.clone(), policy_path))

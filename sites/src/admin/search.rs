@@ -37,7 +37,8 @@ struct SettingSearchPage {
     menu_path: &'static str,
     query: String,
     manual_results: Vec<ManualResult>,
-    results: Vec<SettingRow>,
+    /// Each setting, with the same setting on other forms.
+    results: Vec<(SettingRow, Vec<SettingRow>)>,
     /// The number of results that are not shown.
     omitted_count: usize,
 }
@@ -199,6 +200,21 @@ fn setting_rows(editor: EditForm) -> Vec<SettingRow> {
     settings
 }
 
+/// Each policy has the same settings, which would otherwise fill the page.
+fn group_repeated(rows: impl Iterator<Item = SettingRow>) -> Vec<(SettingRow, Vec<SettingRow>)> {
+    let mut groups: Vec<(SettingRow, Vec<SettingRow>)> = Vec::new();
+    for row in rows {
+        let group = groups.iter_mut().find(|(first, _)| {
+            first.name == row.name && first.label == row.label && first.section == row.section
+        });
+        match group {
+            Some((_, others)) => others.push(row),
+            None => groups.push((row, Vec::new())),
+        }
+    }
+    groups
+}
+
 /// Shows the matching settings, the best first.
 pub(super) async fn search_settings(
     context: AdminContext,
@@ -222,8 +238,9 @@ pub(super) async fn search_settings(
             .collect();
         results.sort_by_key(|(rank, _)| *rank);
     }
+    let mut results = group_repeated(results.into_iter().map(|(_, setting)| setting));
     let omitted_count = results.len().saturating_sub(MAX_RESULTS);
-    let results = results.into_iter().take(MAX_RESULTS).map(|(_, setting)| setting).collect();
+    results.truncate(MAX_RESULTS);
     let manual_results = find_sections(context.app.settings.manual, &query, MAX_MANUAL_RESULTS);
     render(&SettingSearchPage {
         page,

@@ -204,7 +204,7 @@ async fn a_dry_run_changes_nothing_and_the_task_then_changes_exactly_its_users()
         "nobody</th><td>No user has this name.",
         "olga</th><td>This name belongs to another domain.",
         "x</th><td>This is a distinguished name.",
-        "root</th><td>This is your own account.",
+        "EXAMPLE\\root</th><td>This is your own account.",
     ] {
         assert!(shown.html.contains(words), "{words}: {}", shown.html);
     }
@@ -233,7 +233,7 @@ async fn a_dry_run_changes_nothing_and_the_task_then_changes_exactly_its_users()
         page.contains("3 of 3 users done") && page.contains("hilda") && !page.contains(">Stop<"),
         "{page}"
     );
-    assert!(page.contains("Rita Root: Incident &#60;7&#62;"), "{page}");
+    assert!(page.contains("EXAMPLE\\root: Incident &#60;7&#62;"), "{page}");
     let refused = start(&mut Browser::new(world.node("n1")), "register", "alice").await;
     assert!(refused.html.contains("an administrator locked it"), "{}", refused.html);
     let late = Action::AddCredential { subject: subject(&world, "alice"), credential };
@@ -313,7 +313,7 @@ async fn only_another_administrator_approves_and_only_within_a_day() {
     let page = second.get(&address).await.html;
     assert!(page.contains("Approve and start") && page.contains("alice") && page.contains("bob"), "{page}");
     let approved = second.post(&format!("{address}/approve"), &[]).await;
-    assert!(approved.html.contains("by Olga Outside"), "{}", approved.html);
+    assert!(approved.html.contains("by EXAMPLE\\olga"), "{}", approved.html);
     work_off(&world, 1).await;
     assert!(is_locked(&world, "alice"));
 
@@ -368,8 +368,8 @@ async fn a_task_waits_for_a_controller_and_lists_the_users_that_it_refuses() {
     work_off(&world, 1).await;
     let page = browser.get(&format!("{address}?only=problems")).await.html;
     assert!(page.contains("Done, with problems") && !page.contains("cannot continue now"), "{page}");
-    assert!(page.contains("alice</th><td>Password change: the domain demands no change"), "{page}");
-    assert!(!page.contains(">bob<") && must_change(&world, "bob"));
+    assert!(page.contains("EXAMPLE\\alice</th><td>Password change: the domain demands no change"), "{page}");
+    assert!(!page.contains("\\bob<") && must_change(&world, "bob"));
 }
 
 #[tokio::test]

@@ -280,7 +280,7 @@ async fn a_form_that_is_saved_untouched_changes_no_policy_and_an_override_is_mar
     let mut root = administrator(&world).await;
     assert!(!root.get(&path).await.html.contains("override the list"));
     edit_policy(&world, |own| own.workflows[1] = policy(&with_defaults()).workflows.remove(1));
-    assert!(root.get(&path).await.html.contains("override the list: Unlock My Account."));
+    assert!(root.get(&path).await.html.contains("override the list: Unlock my account."));
     assert_eq!(root.get(&format!("{path}/workflows")).await.html.matches("Overrides the policy").count(), 1);
 }
 
@@ -338,7 +338,7 @@ async fn the_page_that_asks_for_a_factor_before_a_change_offers_the_ways_out() {
     add_app(&world, &mut alice(&world).await, 0).await;
     let (mut browser, overview) = overview(&world, "alice", "Alice-0ld-Secret").await;
     let page = press(&mut browser, "confirm-app").await;
-    assert_eq!([overview, page].map(|page| page.html.contains("use these")), [false, true]);
+    assert_eq!([overview, page].map(|page| page.html.contains("I need help")), [false, true]);
 }
 
 #[tokio::test]

@@ -51,5 +51,5 @@ async fn the_audit_names_an_operator_as_reports_do() {
 async fn a_reset_names_its_workflow() {
     let world = busy_day().await;
     let page = administrator(&world).await.get(&format!("{REPORT_PATH}?report=resets")).await;
-    assert!(page.html.contains(" in Forgot My Password<"), "{}", page.html);
+    assert!(page.html.contains(" in Forgot my password<"), "{}", page.html);
 }

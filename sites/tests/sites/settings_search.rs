@@ -32,6 +32,14 @@ async fn setting_is_found_by_name_or_description() {
 }
 
 #[tokio::test]
+async fn a_setting_of_every_workflow_is_one_result() {
+    let world = World::raised();
+    let html = administrator(&world).await.get("/admin/search?q=description+workflow").await.html;
+    assert_eq!(html.matches("#f-description\">Description</a>").count(), 1, "{html}");
+    assert!(html.contains("#f-description\">Workflow Unlock my account of"), "{html}");
+}
+
+#[tokio::test]
 async fn search_ignores_values_and_escapes_the_query() {
     let world = World::raised();
     let mut browser = administrator(&world).await;

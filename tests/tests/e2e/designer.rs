@@ -105,7 +105,7 @@ impl Designer {
         let script = "fn pre_load(run) { print(\"so far\"); shwo(`Hello ${run.user.displayName}.`); }";
         browser.fill("Script", script).await.unwrap();
         browser.press("Save").await.unwrap();
-        for changed in ["Workflow “Unlock My Account”", "Workflow “Careful reset”"] {
+        for changed in ["Workflow “Unlock my account”", "Workflow “Careful reset”"] {
             browser.wait_for_text(changed).await.unwrap();
         }
         browser.press("Save these changes").await.unwrap();
@@ -154,7 +154,7 @@ impl Designer {
         let runs = browser.texts("tbody tr").await.unwrap();
         assert_eq!(runs.len(), 1, "{runs:?}");
         for expected in
-            ["Your badge", "Unlock My Account", "there is no function shwo", "line 1: so far", &request]
+            ["Your badge", "Unlock my account", "there is no function shwo", "line 1: so far", &request]
         {
             assert!(runs[0].contains(expected), "{expected}: {runs:?}");
         }
@@ -279,7 +279,8 @@ async fn a_workflow_is_composed_by_hand_and_by_keyboard_seen_tried_saved_taken_b
 
     browser.fill("Find a setting", "agreement").await.unwrap();
     browser.press("Find").await.unwrap();
-    browser.wait_for_text("settings contain").await.unwrap();
+    browser.wait_for_text("“agreement”").await.unwrap();
+    browser.wait_for_text("Display user agreement").await.unwrap();
     designer.look("8-search").await;
     designer.share(&list).await;
     // Chromium advises a user name field beside the preview's password field, but the preview submits nothing.

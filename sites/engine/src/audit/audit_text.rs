@@ -3,6 +3,7 @@
 use passquorum_domain::email::EmailResult;
 use passquorum_domain::ports::Vault;
 use passquorum_domain::ports::history::HistoryEntry;
+use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::{Actor, AuditEvent, FlatRecord, ProfileTask, Site};
 use passquorum_domain::state::daily_task::DailyTask;
 use passquorum_domain::state::ticket::{TicketKind, TicketResult};
@@ -39,6 +40,21 @@ fn describe_record(flat: &FlatRecord<'_>) -> String {
     }
 }
 
+/// An actor on a page, in the words of the reports. A token has its name while it exists.
+pub fn actor_name(state: &RealmState, actor: &Actor) -> String {
+    match actor {
+        Actor::Realm => "The service".to_owned(),
+        Actor::Anonymous => "A visitor".to_owned(),
+        Actor::LocalOperator(node) => format!("Command line on node {node}"),
+        Actor::ApiToken(id) => state
+            .api_token(*id)
+            .map_or_else(|| describe_actor(actor), |token| format!("API token {}", token.name)),
+        Actor::JoinToken(id) => format!("Join token {id}"),
+        Actor::User(_) | Actor::Helpdesk(_) | Actor::Administrator(_) => describe_actor(actor),
+    }
+}
+
+/// An actor as the API names it.
 pub fn describe_actor(actor: &Actor) -> String {
     match actor {
         Actor::Realm => "the realm".to_owned(),

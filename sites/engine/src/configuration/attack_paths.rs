@@ -19,6 +19,7 @@ use self::user_class::{ClassTraits, UserClass};
 use self::victim::Victim;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::policy::ManagementPolicy;
+use passquorum_domain::policy::workflow::Workflow;
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::PolicyId;
 use passquorum_domain::types::time::Timestamp;
@@ -196,7 +197,11 @@ impl PolicyAudit {
         let unknown = (!self.unknown.is_empty()).then(|| {
             format!(
                 "Scripts and commands count as unknown. They may open or close ways in: {}.",
-                self.unknown.join(", ")
+                self.unknown
+                    .iter()
+                    .map(|name| Workflow::current_wording(name))
+                    .collect::<Vec<_>>()
+                    .join(", ")
             )
         });
         let settings = self.unknown_settings.iter().map(|clause| format!("It is unknown {clause}."));

@@ -98,7 +98,7 @@ fn location_warnings(config: &RealmConfig) -> Vec<String> {
         messages.extend(closed.map(|workflow| {
             format!(
                 "The workflow {} of the policy {} is closed outside, because it resets with methods of its own. To open it, let it authenticate with the policy's methods.",
-                workflow.name, policy.name
+                workflow.display_name(), policy.name
             )
         }));
     }

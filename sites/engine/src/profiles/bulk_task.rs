@@ -176,6 +176,7 @@ pub async fn read_names(
     let all_guids = open_users(ports, state, id)?;
     let guids: Vec<ObjectGuid> =
         indices.iter().filter_map(|index| all_guids.get(*index as usize).copied()).collect();
+    let config = ports.current_config().await?;
     let mut names = Vec::new();
     if let Ok(directory) = ports.directories.open(task.plan.connection).await {
         let directory = &directory;
@@ -184,7 +185,7 @@ pub async fn read_names(
         let mut records = stream::iter(guids.clone()).map(read).buffered(CONCURRENT_USERS);
         while let Some((guid, record)) = records.next().await {
             match record {
-                Ok(record) => names.push(record.account),
+                Ok(record) => names.push(config.logon_name(task.plan.connection, &record.account)),
                 Err(error) if error.reason == DirectoryErrorKind::NotFound => names.push(guid.to_string()),
                 // The page must not wait for each of the others.
                 Err(_) => break,

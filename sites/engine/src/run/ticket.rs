@@ -198,7 +198,7 @@ async fn change_for_run(
     let account = context.require_user().ok().cloned();
     let note = match kind {
         // After a space, so that a receiver that takes the word after "from" still gets the address.
-        TicketKind::Reset => format!("{} in {}", context.audit_note(), context.progress.name),
+        TicketKind::Reset => format!("{} in {}", context.audit_note(), context.task_name(None)),
         _ => context.audit_note(),
     };
     Ok(TicketedChange {

@@ -14,6 +14,7 @@ use passquorum_domain::state::bulk_task::{BulkStatus, BulkTask};
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::BulkTaskId;
 use passquorum_sites_engine::error::AppError;
+use passquorum_sites_engine::helpdesk::history::OperatorNames;
 use passquorum_sites_engine::locale::text;
 use passquorum_sites_engine::ports::Ports;
 use passquorum_sites_engine::profiles::bulk_task;
@@ -33,26 +34,35 @@ pub(super) struct BulkTaskSummary {
 
 impl BulkTaskSummary {
     pub(super) fn new(ports: &Ports, id: BulkTaskId, task: &BulkTask) -> Self {
-        let decisions = [
-            ("Requested", Some(&task.requested)),
-            ("Approved", task.approved.as_ref()),
-            ("Stopped", task.stopped.as_ref()),
-        ];
-        let decisions = decisions.into_iter().filter_map(|(label, decision)| {
-            let note = bulk_task::open_note(ports, decision?);
-            Some((
-                label,
-                text::format_utc(decision?.at),
-                note.unwrap_or_else(|| "a restore of the realm".to_owned()),
-            ))
-        });
         Self {
             url: task_url(id),
             task: task.clone(),
             measures: bulk_task::describe_measures(task.plan.measures).join(", "),
             status: task.status(ports.now()),
-            decisions: decisions.collect(),
+            decisions: Vec::new(),
         }
+    }
+
+    async fn with_decisions(mut self, ports: &Ports, state: &RealmState) -> Self {
+        let decisions = [
+            ("Requested", Some(&self.task.requested)),
+            ("Approved", self.task.approved.as_ref()),
+            ("Stopped", self.task.stopped.as_ref()),
+        ];
+        for (label, decision) in decisions {
+            let Some(decision) = decision else { continue };
+            let mut note =
+                bulk_task::open_note(ports, decision).unwrap_or_else(|| "a restore of the realm".to_owned());
+            let person = OperatorNames::actor_subject(&decision.by);
+            let names = OperatorNames::resolve_people(ports, state, person.into_iter().collect()).await;
+            if let Some(name) = person.and_then(|person| names.get(person)) {
+                // The note begins with the display name.
+                let name_len = note.find(": ").unwrap_or(note.len());
+                note.replace_range(..name_len, name);
+            }
+            self.decisions.push((label, text::format_utc(decision.at), note));
+        }
+        self
     }
 
     pub(super) fn requested_at(&self) -> String {
@@ -132,7 +142,7 @@ pub(in crate::admin) async fn show_task(
     let problems = indices.iter().map(|index| task.problems.get(index).cloned().unwrap_or_default());
     let filter_query = if only_problems { "only=problems&" } else { "" };
     let page_url = |offset: usize| format!("{}?{filter_query}from={offset}", task_url(id));
-    let summary = BulkTaskSummary::new(ports, id, task);
+    let summary = BulkTaskSummary::new(ports, id, task).with_decisions(ports, &state).await;
     let may_approve = summary.status == BulkStatus::AwaitsApproval
         && context.rights.is_full()
         && task.requested.by != context.staff.actor();
@@ -163,7 +173,9 @@ pub(in crate::admin) async fn show_progress(
     let ports = &context.app.ports;
     let state = ports.current_state().await?;
     let (id, task) = find_task(&state, &id)?;
-    render(&ProgressFragment { summary: BulkTaskSummary::new(ports, id, task) })
+    render(&ProgressFragment {
+        summary: BulkTaskSummary::new(ports, id, task).with_decisions(ports, &state).await,
+    })
 }
 
 pub(in crate::admin) async fn approve_task(

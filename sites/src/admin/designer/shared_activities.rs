@@ -239,7 +239,7 @@ fn unchanged_warning(unchanged: &[&ActivityUse<'_>]) -> Option<String> {
 
 impl ActivityUse<'_> {
     fn display_name(&self) -> String {
-        format!("{} of {}", self.workflow.name, self.policy.name)
+        format!("{} of {}", self.workflow.display_name(), self.policy.name)
     }
 
     fn path(&self) -> String {

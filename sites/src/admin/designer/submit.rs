@@ -58,7 +58,7 @@ pub(super) async fn save_workflow(
     mut edit: SubmittedEdit,
     fields: FormReader,
 ) -> Result<Response, PageError> {
-    let note = format!("Workflow {} of {}", draft.workflow.name, designer.policy.name);
+    let note = format!("Workflow {} of {}", draft.workflow.display_name(), designer.policy.name);
     let propagation = SharedActivityIndex::new(designer, &context.rights).propagate(draft, &mut edit);
     match context.propose_edit(&edit, &note).await? {
         EditOutcome::Saved(revision) => Ok(redirect_saved(&designer.path(), revision)),

@@ -11,6 +11,7 @@ use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::enforcement::ReminderRule;
 use passquorum_domain::policy::methods::{ListedMethod, MethodList};
 use passquorum_domain::policy::safeguards::Safeguards;
+use passquorum_domain::policy::workflow::Workflow;
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::time::{Span, Timestamp};
 use passquorum_domain::types::utc::Date;
@@ -141,7 +142,7 @@ fn methods_note(policy: &ManagementPolicy, context: &MethodsContext) -> String {
     if policy.methods.is_none() {
         note.push_str(" Each workflow still has its own methods; these are the ones of Forgot my password. Once you change them here, the built-in workflows and the helpdesk follow this list.");
     }
-    let overriding: Vec<_> = policy.overriding_workflows().map(|workflow| workflow.name.as_str()).collect();
+    let overriding: Vec<_> = policy.overriding_workflows().map(Workflow::display_name).collect();
     if !overriding.is_empty() {
         note = format!("{note} These workflows override the list: {}.", overriding.join(", "));
     }

@@ -145,7 +145,7 @@ fn the_standard_preset_has_no_weak_way_once_staff_need_a_passcode_for_their_firs
     apply(&world, PolicyPreset::Standard);
     assert_row(
         &world,
-        "Staff without a strong method | the password | Weak | Safeguards: A second factor for all staff | register an app in Register, create",
+        "Staff without a strong method | the password | Weak | Safeguards: A second factor for all staff | register an app in Set up password recovery, create",
     );
     assert!(audit(&world).has_weak_path());
     configure(&world, |factors| {
@@ -154,10 +154,10 @@ fn the_standard_preset_has_no_weak_way_once_staff_need_a_passcode_for_their_firs
         factors.staff.first_factor_needs_passcode = true;
     });
     let expected = [
-        "Users without a strong method | the password | Fair | Safeguards: A deadline for registering by password | register an app in Register, reset in Forgot My Password",
+        "Users without a strong method | the password | Fair | Safeguards: A deadline for registering by password | register an app in Set up password recovery, reset in Forgot my password",
         "Users without a strong method | one operator | Fair | Safeguards: Approval for callers without a method | reset at the helpdesk",
-        "Users with a strong method | the recovery codes | Fair | What a reset needs: one more method | reset in Forgot My Password",
-        "Users with a strong method | the device | Fair | What a reset needs: one more method | reset in Forgot My Password",
+        "Users with a strong method | the recovery codes | Fair | What a reset needs: one more method | reset in Forgot my password",
+        "Users with a strong method | the device | Fair | What a reset needs: one more method | reset in Forgot my password",
         "Users with a strong method | one operator | Fair | Safeguards: Approval for callers without a method | reset at the helpdesk",
         "Staff without a strong method | no way found | Good |  | ",
     ];
@@ -174,9 +174,9 @@ fn the_standard_preset_has_no_weak_way_once_staff_need_a_passcode_for_their_firs
             })),
         );
     });
-    assert_row(&world, "get a passcode at the helpdesk, reset in I Have a Passcode");
+    assert_row(&world, "get a passcode at the helpdesk, reset in I have a passcode");
     let sentences = audit(&world).notes();
-    assert!(sentences[0].ends_with("may open or close ways in: Unlock My Account."), "{sentences:?}");
+    assert!(sentences[0].ends_with("may open or close ways in: Unlock my account."), "{sentences:?}");
 }
 
 #[tokio::test]

@@ -49,7 +49,7 @@ async fn each_thing_that_happened_is_one_sentence() {
         "Wrong answer, password or code: 2 of 5 attempts used",
         "Wrong answer, password or code: 1 of 5 attempts used",
         "EXAMPLE\\alice saved security questions",
-        "EXAMPLE\\alice gave a correct answer, password or code",
+        "Identity verified",
     ];
     assert_eq!(sentences(&page), expected);
     assert!(page.html.contains("<code>PQ-DIRECTORY-REFUSED</code>"), "{}", page.html);
@@ -151,7 +151,7 @@ async fn earlier_events_come_from_the_history_store_without_doubles_or_those_of_
     browser.node = Sites::new(ports, SiteSettings::new("n2")).router();
     let expected = [
         "EXAMPLE\\alice saved security questions",
-        "EXAMPLE\\alice gave a correct answer, password or code",
+        "Identity verified",
         "EXAMPLE\\former unlocked the account",
         "EXAMPLE\\alice began to change the password",
     ];

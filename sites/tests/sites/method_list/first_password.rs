@@ -192,7 +192,8 @@ async fn a_link_whose_use_got_no_answer_still_serves_its_run_and_a_changed_one_s
         .html
         .contains(VOID)
     );
-    assert!(open(&world, start).await.1.html.contains("This link is not complete"));
+    let html = open(&world, start).await.1.html;
+    assert!(html.contains("This link is not complete") && !html.contains("fill in the form"), "{html}");
     let (mut browser, _) = open(&world, &link).await;
     world.consensus.set_quorum(Quorum::Silent);
     choose(&mut browser.clone(), FIRST).await;

@@ -91,7 +91,7 @@ async fn a_whole_policy_is_a_few_rows() {
         rows(&root.submit(&format!("{}/clone", policy_path(&world)), &[("revision", &revision)]).await);
     assert_eq!(rows[0], "Policy “Copy of Everyone” | added");
     assert!(
-        rows.iter().any(|row| row.starts_with("Workflows | not set | Forgot My Password, "))
+        rows.iter().any(|row| row.starts_with("Workflows | not set | Forgot my password, "))
             && rows.len() < 15,
         "{rows:#?}"
     );

@@ -83,7 +83,7 @@ async fn a_verification_is_one_event_that_names_its_method() {
     let world = world(PolicyPreset::Standard);
     let key = add_app(&world, &mut alice(&world).await, 0).await;
     let mut helpdesk = hilda(&world).await;
-    let unnamed = |page: &Page| page.html.matches("gave a correct answer").count();
+    let unnamed = |page: &Page| page.html.matches(">Identity verified<").count();
     let before = unnamed(&find(&mut helpdesk, "alice").await);
 
     let mut browser = Browser::new(world.node("n1"));

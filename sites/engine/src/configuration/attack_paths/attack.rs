@@ -106,7 +106,7 @@ pub(super) fn plan_workflows(
         let open =
             policy.workflows.iter().filter(|workflow| workflow.enabled && policy.is_open(workflow, location));
         planned.extend(open.map(|workflow| PlannedWorkflow {
-            name: workflow.name.clone(),
+            name: workflow.display_name().to_owned(),
             notices: workflow.notices.unwrap_or(policy.notices),
             steps: after_passcode::plan_after_passcode(config, &local_policy, workflow, level, now),
             location,

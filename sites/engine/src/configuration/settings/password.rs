@@ -300,8 +300,8 @@ pub const CONTROLLER_SETTINGS: &[Setting] = &[
     ),
     setting(
         "without_proof",
-        "Do not ask the controllers for a proof",
-        "The proof needs NTLM and the RPC ports. Without it, only the agents' reports are known.",
+        "Do not check that the controllers enforce the rules",
+        "The check needs NTLM and the RPC ports. Without it, only the agents' reports are known.",
         SettingInput::Checkbox,
     ),
 ];

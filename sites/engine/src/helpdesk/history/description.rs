@@ -87,7 +87,7 @@ fn describe_attempt(
     let message: Message = match (entry.event.as_str(), entry.outcome) {
         ("attempt.last", _) => MessageKey("attempt-locks").into(),
         ("attempt.check", EventOutcome::Success) if by_operator => MessageKey("attempt-right-at-desk").into(),
-        ("attempt.check", EventOutcome::Success) => MessageKey("attempt-right").into(),
+        ("attempt.check", EventOutcome::Success) => MessageKey("did-use-method").into(),
         ("attempt.check", EventOutcome::Failure) => match (remaining, threshold) {
             (Some(attempts_left), Some(max_attempts)) if attempts_left < max_attempts => {
                 MessageKey("attempt-wrong-used")

@@ -107,16 +107,14 @@ pub async fn dry_run(
         }
     }
     if config.user_id(&staff.user).directory == config.directory_of(connection) {
-        skipped.extend(
-            matched
-                .remove(&staff.user.guid)
-                .map(|requester| (requester.account, "This is your own account.")),
-        );
+        skipped.extend(matched.remove(&staff.user.guid).map(|requester| {
+            (config.logon_name(connection.id, &requester.account), "This is your own account.")
+        }));
     }
     let mut users = Vec::new();
     for (guid, ListedUser { account, user, .. }) in matched {
         let methods = state.credentials(users::subject(ports, &user)?).count();
-        users.push(SelectedUser { guid, account, methods });
+        users.push(SelectedUser { guid, account: config.logon_name(connection.id, &account), methods });
     }
     users.sort_by_cached_key(|user| user.account.to_lowercase());
     let description = selection.describe(&connection.alias);
