@@ -238,7 +238,7 @@ fn render_page(
         is_unsaved: *draft != designer.workflow,
         dry_run_inputs,
         palette: activity_palette(&designer.policy),
-        older_activities: list_activities(|activity| is_superseded(activity, &designer.policy)),
+        older_activities: list_activities(|activity| is_folded(activity, &designer.policy)),
         shared_activities: shared.list_copyable(origins),
         items,
         draft_problems,
@@ -246,9 +246,10 @@ fn render_page(
     render_with_status(state.status, &template)
 }
 
-/// Whether the policy's list of methods does the job of this activity.
-fn is_superseded(activity: &Activity, policy: &ManagementPolicy) -> bool {
-    policy.methods.is_some()
+/// Activities with their own methods are folded away, except those that a policy without a list already uses.
+fn is_folded(activity: &Activity, policy: &ManagementPolicy) -> bool {
+    let is_used = policy.enabled_activities().any(|used| activity::key(used) == activity::key(activity));
+    (policy.methods.is_some() || !is_used)
         && matches!(
             activity,
             Activity::AuthenticateWithQuestions(_)
@@ -266,8 +267,14 @@ fn list_activities(filter: impl Fn(&Activity) -> bool) -> Vec<ActivityDescriptor
 
 /// The activities that can be added, grouped by purpose.
 fn activity_palette(policy: &ManagementPolicy) -> Vec<(&'static str, Vec<ActivityDescriptor>)> {
+    let can_be_saved = |activity: &Activity| policy.methods.is_some() || !activity.follows_policy_methods();
     let group = |title, filter: fn(&Activity) -> bool| {
-        (title, list_activities(|activity| filter(activity) && !is_superseded(activity, policy)))
+        (
+            title,
+            list_activities(|activity| {
+                filter(activity) && can_be_saved(activity) && !is_folded(activity, policy)
+            }),
+        )
     };
     vec![
         group("Verify the user", Activity::authenticates),

@@ -16,7 +16,7 @@ use askama::Template;
 use axum::extract::Path;
 use axum::response::{IntoResponse, Redirect, Response};
 use http::StatusCode;
-use passquorum_domain::config::{ConfigChange, ConfigProblem, RealmConfig, UndoError};
+use passquorum_domain::config::{ConfigChange, ConfigProblem, RealmConfig, UndoError, undo_change};
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::types::error_code::ErrorCode;
@@ -289,7 +289,10 @@ async fn render_undo_page(
             return Err(error.into());
         }
         Err(UndoRevisionError::Conflict { cause: UndoError::ChangedSince(paths), .. }) => {
-            let reason = "A later revision changed the same settings. Undo that revision first, or change the settings on their page";
+            let later = find_conflicting_revision(state, target).unwrap_or(current.revision);
+            let reason = format!(
+                "Revision {later} changed the same settings again. Undo that revision first, or change the settings on their page"
+            );
             let settings = paths.iter().map(|path| describe_path(path, None)).collect();
             (prompt.with_error(&reason, settings), EditPreview::default())
         }
@@ -299,6 +302,16 @@ async fn render_undo_page(
     };
     let title = format!("Undo revision {target}");
     render_revision_page(context, title, target, current.revision, preview, prompt, notice)
+}
+
+/// The revision since which `target` cannot be undone. A conflict that was itself undone does not count.
+fn find_conflicting_revision(state: &RealmState, target: Revision) -> Option<Revision> {
+    let before = &state.revision_before(target)?.config;
+    let after = &state.revision(target)?.config;
+    let conflicting = state.revisions().rev().take_while(|later| {
+        matches!(undo_change(before, after, &later.config), Err(UndoError::ChangedSince(_)))
+    });
+    conflicting.last().map(|later| later.config.revision)
 }
 
 /// Shows what undoing a revision would change.

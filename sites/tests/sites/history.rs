@@ -149,6 +149,17 @@ async fn a_review_names_an_unusable_setting_by_its_label() {
 }
 
 #[tokio::test]
+async fn a_refused_undo_names_the_revision_that_prevents_it() {
+    let world = World::new();
+    let mut browser = administrator(&world).await;
+    for name in ["One", "Two", "One", "Four", "Five"] {
+        rename(&world, name);
+    }
+    let page = browser.get("/admin/history/1/undo").await;
+    assert!(page.html.contains("Revision 4 changed the same settings"), "{}", page.html);
+}
+
+#[tokio::test]
 async fn a_change_that_was_changed_again_is_not_taken_back_alone() {
     let world = World::new();
     let mut browser = administrator(&world).await;

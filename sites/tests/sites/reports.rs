@@ -78,7 +78,7 @@ pub(crate) fn reset_at(world: &World, at: Timestamp, note: &str) -> HistoryEntry
 fn rows(page: &Page) -> Vec<Vec<String>> {
     assert_eq!(page.status, StatusCode::OK, "{}", page.html);
     let cell = |rest: &str| rest.split_once('>').unwrap().1.split("</td>").next().unwrap().to_owned();
-    let cells = |row: &str| row.split("<td").skip(1).map(cell).collect::<Vec<_>>();
+    let cells = |row: &str| row.replace("<wbr>", "").split("<td").skip(1).map(cell).collect::<Vec<_>>();
     page.html.split("<tr>").map(cells).filter(|cells| !cells.is_empty()).collect()
 }
 

@@ -69,6 +69,10 @@ async fn webhook_is_added_shown_edited_and_removed() {
     let page = browser.get(PATH).await;
     assert!(page.html.contains(": it answers 503. Waiting records: 0."), "{}", page.html);
 
+    let history = browser.get("/admin/history").await.html;
+    assert!(history.contains("Webhook “SIEM” was added") && history.contains("Signing secret was set"));
+    assert!(!history.contains("set to hidden"), "{history}");
+
     // An empty field keeps the stored secret, unless the host changes.
     let mut fields = fields_of(&page);
     set(&mut fields, &input(&siem, "name"), "Other");

@@ -36,6 +36,11 @@ impl ChangeReview {
         ReviewHtml { review: self, before, after }
     }
 
+    /// Whether the review begins with this heading, apart from the quotes around a name.
+    pub(crate) fn has_heading(&self, heading: &str) -> bool {
+        self.objects.first().is_some_and(|object| object.heading.replace(['“', '”'], "") == heading)
+    }
+
     pub(crate) fn between(current: &RealmConfig, next: &RealmConfig) -> Self {
         let differences = diff_configs(current, next);
         let objects = comparison::compare_configs(current, next);

@@ -68,6 +68,10 @@ pub fn to_html(page: &str, resolve_link: &dyn Fn(&str) -> Option<String>) -> Str
                 *id = sections.next().map(|section| section.anchor.into());
             }
             Event::End(TagEnd::Heading(level)) => *level = HeadingLevel::H2.max(*level),
+            Event::Code(code) if code.contains("--") => {
+                events.extend(mark_options(code));
+                continue;
+            }
             Event::Start(Tag::Table(alignments)) => {
                 // The pages allow no style attribute.
                 alignments.clear();
@@ -85,6 +89,25 @@ pub fn to_html(page: &str, resolve_link: &dyn Fn(&str) -> Option<String>) -> Str
     let mut output = String::new();
     html::push_html(&mut output, events.into_iter());
     output
+}
+
+/// Inline code in which a line does not break at the hyphens of an option.
+fn mark_options<'a>(code: &str) -> Vec<Event<'a>> {
+    let markup = |tag: &'static str| Event::InlineHtml(tag.into());
+    let mut events = vec![markup("<code>")];
+    for (index, word) in code.split(' ').enumerate() {
+        if index > 0 {
+            events.push(Event::Text(" ".into()));
+        }
+        let text = Event::Text(word.to_owned().into());
+        if word.starts_with("--") {
+            events.extend([markup(r#"<span class="option">"#), text, markup("</span>")]);
+        } else {
+            events.push(text);
+        }
+    }
+    events.push(markup("</code>"));
+    events
 }
 
 /// The id that links use for a heading.

@@ -62,7 +62,10 @@ async fn the_designer_folds_activities_that_ignore_the_list_of_methods() {
     let world = World::raised();
     let mut browser = administrator(&world).await;
     let path = format!("/admin/policies/{POLICY}/workflows/new");
-    assert!(!browser.get(&path).await.html.contains(FOLD));
+    let page = browser.get(&path).await;
+    let (offered, folded) = page.html.split_once(FOLD).unwrap();
+    assert!(offered.contains("add.questions") && folded.contains("Authenticate with a strong method"));
+    assert!(!page.html.contains("Authenticate with the policy"));
     apply_standard_preset(&world);
     let page = browser.get(&path).await;
     let (offered, folded) = page.html.split_once(FOLD).unwrap();

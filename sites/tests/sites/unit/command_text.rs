@@ -1,6 +1,15 @@
 //! Commands in the advice of the Admin site.
 
+use passquorum_sites::admin::manual::markdown::to_html;
 use passquorum_sites::view::command_text::mark_commands;
+
+#[test]
+fn the_manual_marks_options_and_escapes_their_values() {
+    assert_eq!(
+        to_html("# Email\n`mail set --user <b>`", &|_| None),
+        "<p><code>mail set <span class=\"option\">--user</span> &lt;b&gt;</code></p>\n"
+    );
+}
 
 #[test]
 fn only_the_commands_of_a_sentence_are_set_as_code() {

@@ -11,7 +11,7 @@ use passquorum_domain::types::time::Span;
 /// A remedy is judged this far ahead, when its grace period is over.
 const REMEDY_HORIZON: Span = Span::days(3650);
 const ADMINISTRATORS_NOTE: &str = "Administrators with the full role are left out. They can change any setting, and create passcodes for staff.";
-const RECOVERY_CODES_NOTE: &str = "This policy offers no recovery codes. Their rows apply only to users who have some from earlier or for the staff sign-in.";
+const RECOVERY_CODES_NOTE: &str = "This policy offers no recovery codes. Codes that a user has from earlier or for the staff sign-in still confirm a change of that user's answers or methods.";
 
 pub struct AttackTable {
     pub columns: [&'static str; 4],

@@ -4,6 +4,8 @@ use passquorum_domain::config::ObjectChange;
 
 /// The new value of a setting whose two values look the same, such as a password.
 pub(super) const REPLACED: &str = "replaced";
+/// Shown instead of a secret.
+pub(super) const HIDDEN: &str = "hidden";
 /// A sentence leaves longer values out.
 const MAX_SENTENCE_VALUE_CHARS: usize = 40;
 
@@ -21,6 +23,8 @@ pub struct ReviewRow {
     pub label: String,
     pub before: Option<String>,
     pub after: Option<String>,
+    /// For a list, one sentence for each item that was added or removed.
+    pub(super) item_changes: Vec<String>,
 }
 
 impl ReviewedObject {
@@ -40,7 +44,8 @@ impl ReviewedObject {
             None => self
                 .rows
                 .iter()
-                .map(|row| format!("{}: {} {}", self.heading, row.label, row.effect()))
+                .flat_map(ReviewRow::sentences)
+                .map(|sentence| format!("{}: {sentence}", self.heading))
                 .collect(),
         }
     }
@@ -50,7 +55,15 @@ impl ReviewRow {
     /// A row for two values that differ, even if their texts do not.
     pub(super) fn new(label: String, [before, after]: [Option<String>; 2]) -> Self {
         let after = if before == after { Some(REPLACED.to_owned()) } else { after };
-        Self { label, before, after }
+        Self { label, before, after, item_changes: Vec::new() }
+    }
+
+    fn sentences(&self) -> Vec<String> {
+        if self.item_changes.is_empty() {
+            vec![format!("{} {}", self.label, self.effect())]
+        } else {
+            self.item_changes.clone()
+        }
     }
 
     fn effect(&self) -> String {
@@ -60,7 +73,8 @@ impl ReviewRow {
             (_, Some(REPLACED)) => "was replaced".to_owned(),
             (Some("No"), Some("Yes")) => "was turned on".to_owned(),
             (Some("Yes"), Some("No")) => "was turned off".to_owned(),
-            (None, Some(after)) if is_short(after) => format!("was set to {after}"),
+            (None, Some(after)) if after != HIDDEN && is_short(after) => format!("was set to {after}"),
+            (None, _) | (_, Some(HIDDEN)) => "was set".to_owned(),
             (Some(before), Some(after)) if is_short(before) && is_short(after) => {
                 format!("changed from {before} to {after}")
             }

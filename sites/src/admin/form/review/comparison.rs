@@ -126,7 +126,13 @@ impl Comparison<'_> {
         let mut rows = Vec::new();
         let kept = common_keys(&before, &after);
         if !has_headings && kept.len() < before.len().max(after.len()) {
-            rows.push(ReviewRow::new(label.text(), texts));
+            let mut row = ReviewRow::new(label.text(), texts);
+            for (items, verb) in [(&after, "added"), (&before, "removed")] {
+                for item in items.iter().filter(|item| !kept.contains(&item.key.as_str())) {
+                    row.item_changes.push(format!("{} was {verb}", label.enter_item(&item.name).text()));
+                }
+            }
+            rows.push(row);
         } else if kept != common_keys(&after, &before) {
             let texts = [&before, &after].map(|items| format_list(items, &[]));
             rows.push(ReviewRow::new(label.enter_member("order").text(), texts));

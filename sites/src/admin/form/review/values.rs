@@ -2,6 +2,7 @@
 //!
 //! Invariant: every value passes [`FieldDifference::format_value`], which hides secrets.
 
+use super::changes::HIDDEN;
 use super::labels::{FieldLabel, humanize};
 use crate::admin::form::duration::format_seconds;
 use passquorum_domain::config::{FieldDifference, RealmConfig};
@@ -62,7 +63,7 @@ impl<'a> ValueFormatter<'a> {
             }
             Value::String(original) => Some(match FieldDifference::format_value(&label.field, value) {
                 text if text == *original => self.format_text(label, &text),
-                text if text == FieldDifference::SEALED => "hidden".to_owned(),
+                text if text == FieldDifference::SEALED => HIDDEN.to_owned(),
                 // The description of a picture or a word list ends with its hash.
                 text => text.split(" (").next().unwrap_or_default().to_owned(),
             }),
