@@ -180,7 +180,12 @@ pub(super) async fn show_cluster(
     Query(query): Query<ChangedNodeQuery>,
 ) -> Result<Response, PageError> {
     let notice = query.changed.map_or(PageNotice::None, |node| {
-        PageNotice::Success(format!("The URL of node {node} has been changed."))
+        let changed = format!("The URL of node {node} has been changed.");
+        let state = context.app.ports.consensus.local_state();
+        match passquorum_domain::projections::factors::passkey_url_finding(&state) {
+            Some(finding) => PageNotice::Error(format!("{changed} {} {}", finding.what, finding.remedy)),
+            None => PageNotice::Success(changed),
+        }
     });
     render(&ClusterPage {
         page: context.page_layout("Cluster")?,

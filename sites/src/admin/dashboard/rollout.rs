@@ -4,6 +4,7 @@ use http::Uri;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::config::factors::StaffRole;
 use passquorum_domain::email::{EmailResult, EmailState};
+use passquorum_domain::projections::factors::passkey_url_finding;
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::{AuditEvent, Site};
 use passquorum_domain::state::daily_task::DailyTask;
@@ -126,13 +127,18 @@ fn address_step(state: &RealmState) -> RolloutStep {
     let nodes = state.instances().filter(|node| node.is_active() && node.role.holds_keys());
     let urls: BTreeSet<&str> = nodes.map(|node| node.site_url.trim_end_matches('/')).collect();
     let is_done = urls.len() == 1 && urls.iter().copied().all(has_dns_name);
+    let title = "Address for employees";
+    if is_done && let Some(finding) = passkey_url_finding(state) {
+        return RolloutStep::new(title, false, finding.what)
+            .with_link("Change the site URLs", "/admin/factors/sites");
+    }
     let advice = if is_done {
         "Tell employees this address before you invite them."
     } else {
         "Give all nodes the same URL, with a DNS name that employees can reach."
     };
     let text = format!("Emails link to {}. {advice}", Vec::from_iter(urls).join(" or "));
-    RolloutStep::new("Address for employees", is_done, text).with_link("View the nodes’ URLs", "/admin/nodes")
+    RolloutStep::new(title, is_done, text).with_link("View the nodes’ URLs", "/admin/nodes")
 }
 
 fn has_dns_name(url: &str) -> bool {

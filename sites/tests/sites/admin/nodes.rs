@@ -72,6 +72,35 @@ async fn the_url_of_an_instance_changes_once_that_is_confirmed_and_the_audit_tel
 }
 
 #[tokio::test]
+async fn a_url_at_which_passkeys_fail_is_reported_until_it_is_a_site_url() {
+    use crate::sign_in::second_factor::configure;
+    use passquorum_domain::projections::factors::findings;
+    const OLD: &str = "https://node-1.example.com";
+    const NEW: &str = "https://pw.example.com";
+    const CHECKLIST_LINK: &str = "Change the site URLs</a>";
+
+    let world = World::raised();
+    assert!(findings(&world.consensus.state()).is_empty(), "nothing uses passkeys");
+    configure(&world, |factors| {
+        factors.sites = vec![OLD.parse().unwrap()];
+        factors.staff.passkeys = true;
+    });
+    let mut browser = administrator(&world).await;
+    browser.get("/admin/instances/1").await;
+    let done =
+        browser.submit("/admin/instances/1", &[("url", NEW), ("seen", OLD), ("confirmed", "yes")]).await;
+    for path in [location(&done), "/admin/", "/admin/factors"] {
+        let page = browser.get(path).await;
+        assert!(page.html.contains(&format!("Passkeys do not work at {NEW}")), "{}", page.html);
+    }
+    assert!(browser.get("/admin/").await.html.contains(CHECKLIST_LINK));
+
+    configure(&world, |factors| factors.sites = vec![format!("{NEW}:443").parse().unwrap()]);
+    assert!(findings(&world.consensus.state()).is_empty());
+    assert!(!browser.get("/admin/").await.html.contains(CHECKLIST_LINK));
+}
+
+#[tokio::test]
 async fn the_cluster_page_promises_nothing_without_a_probe_and_zones() {
     let world = World::new();
     let page = administrator(&world).await.get("/admin/nodes").await;
