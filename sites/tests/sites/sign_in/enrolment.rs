@@ -8,6 +8,7 @@ use crate::factors::{SITE, add_app, between, code, options, overview, registerin
 use crate::fakes::{Quorum, World};
 use crate::staff::{administrator, location, sign_in};
 use http::StatusCode;
+use passquorum_domain::config::ConfigChange;
 use passquorum_domain::config::factors::StaffRole;
 use passquorum_domain::directory::LoginName;
 use passquorum_domain::policy::workflow::Factor;
@@ -76,6 +77,53 @@ async fn staff_who_lost_their_factor_register_a_passkey_with_a_passcode() {
     let response = device.create(&options(&browser.get(FACTOR).await)).unwrap();
     browser.submit(FACTOR, &[("passkey", &response)]).await;
     assert!(is_in(&mut browser).await);
+}
+
+#[tokio::test]
+async fn a_passcode_that_comes_with_the_password_is_not_asked_for_again() {
+    const SIGN_IN: &str = "/admin/sign-in";
+    let world = World::raised();
+    demand(&world, StaffRole::Full);
+    for has_lost_app in [false, true] {
+        let typed = passcode(&world, "root").await;
+        let fields = [("name", "root"), ("password", PASSWORD), ("passcode", &typed)];
+        let mut browser = Browser::new(world.node("n1"));
+        browser.get(SIGN_IN).await;
+        assert_eq!(location(&browser.submit(SIGN_IN, &fields).await), FACTOR);
+        assert!(!is_in(&mut browser).await);
+        let mut copy = browser.clone();
+        copy.get(FACTOR).await;
+        if has_lost_app {
+            assert_eq!(browser.get(FACTOR).await.heading(), "Enter the code from your app");
+            browser.submit(FACTOR, &[("enrol", "on")]).await;
+        }
+        enrol_app(&world, &mut browser, FACTOR).await;
+        assert!(is_in(&mut browser).await);
+        copy.submit(FACTOR, &[("enrol", "on")]).await;
+        assert!(!copy.get(FACTOR).await.html.contains("id=\"key\""), "a passcode registers one method");
+    }
+    assert_eq!(world.consensus.state().all_credentials().count(), 2);
+}
+
+#[tokio::test]
+async fn an_administrator_is_told_that_the_lifetime_for_operators_does_not_apply() {
+    const PAGE: &str = "/admin/factors/passcode";
+    let world = World::raised();
+    demand(&world, StaffRole::Helpdesk);
+    let mut policy = world.consensus.state().config().unwrap().policies.first().unwrap().clone();
+    policy.helpdesk.passcode_hours = Some(1);
+    world.consensus.configure(ConfigChange::PutPolicy(Box::new(policy)));
+    let mut root = administrator(&world).await;
+    root.get(PAGE).await;
+    let given = root.submit(PAGE, &[("name", "hilda")]).await;
+    assert!(given.html.contains("apply only to operators"), "{}", given.html);
+
+    world.clock.forward(Span::hours(23));
+    let mut hilda = Browser::new(world.node("n1"));
+    let path = location(&sign_in(&mut hilda, "helpdesk", "hilda", "Hilda-0ld-Secret").await).to_owned();
+    hilda.get(&path).await;
+    hilda.submit(&path, &[("passcode", between(&given, "class=\"passcode\">", "<"))]).await;
+    assert_eq!(location(&enrol_app(&world, &mut hilda, &path).await), "/helpdesk/");
 }
 
 #[tokio::test]

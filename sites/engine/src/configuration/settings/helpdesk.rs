@@ -27,7 +27,7 @@ pub const TASK_SETTINGS: &[Setting] = &[
     setting(
         "passcode_hours",
         "Maximum lifetime of a passcode, in hours",
-        "1 to 168. Without it operators choose up to 168, and 24 is the default.",
+        "1 to 168. Without it operators choose up to 168, and 24 is the default. It does not limit passcodes from administrators.",
         SettingInput::OptionalNumber,
     ),
 ];

@@ -34,7 +34,7 @@ use zeroize::Zeroizing;
 pub struct SignInCredentials {
     name: LoginName,
     password: Password,
-    /// An administrator's passcode, which turns the user's methods on again.
+    /// An administrator's passcode, which turns the user's methods on again and lets them register one.
     passcode: Option<Zeroizing<String>>,
 }
 
@@ -139,7 +139,11 @@ pub async fn sign_in(
         method: sign_in_method,
         claimed_groups: None,
     };
-    authorize(ports, &config, site, identified, source).await
+    let mut decision = authorize(ports, &config, site, identified, source).await?;
+    if let SignInDecision::Pending(pending) = &mut decision {
+        pending.has_used_passcode = passcode.is_some();
+    }
+    Ok(decision)
 }
 
 fn passcode_claim<'a>(

@@ -74,6 +74,9 @@ pub struct PendingSignIn {
     /// Set while the user registers `factor`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     enrolment: Option<EnrolmentStep>,
+    /// Whether an administrator's passcode came with the password. It is used up, so the enrolment must not ask for it.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(super) has_used_passcode: bool,
     /// The language that a program has asked for.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) language: Option<Language>,
@@ -112,6 +115,7 @@ impl PendingSignIn {
             factor: None,
             position: DialogueState::default(),
             enrolment: None,
+            has_used_passcode: false,
             language: None,
         }
     }

@@ -66,8 +66,9 @@ impl SignInContext<'_> {
         let first: Option<FirstAdministrator> = setup_cookie
             .and_then(|cookie| SealedCookie::Setup.open(&self.app.ports, self.visitor.browser(), cookie));
         let is_first = first.is_some_and(|first| first.subject == pending.subject);
+        let may_register = is_first || pending.has_used_passcode;
         pending.enrolment =
-            Some(if is_first { EnrolmentStep::Registration } else { EnrolmentStep::Passcode });
+            Some(if may_register { EnrolmentStep::Registration } else { EnrolmentStep::Passcode });
         (pending.factor, pending.position) =
             (Some(factor), pending.position.advance(&MethodOutcome::Next(None)));
         true
