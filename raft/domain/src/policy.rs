@@ -186,6 +186,6 @@ impl ManagementPolicy {
     /// Whether a group or an OU is allowed in its scope.
     #[must_use]
     pub fn has_allowed_scope(&self) -> bool {
-        self.scope.iter().any(|scope| !scope.allowed_groups.is_empty() || !scope.allowed_ous.is_empty())
+        self.scope.iter().any(UserScope::allows_any)
     }
 }

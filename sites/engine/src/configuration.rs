@@ -15,6 +15,7 @@ pub mod notices;
 mod password_warnings;
 pub mod safeguards;
 pub mod save_warnings;
+mod scope_warnings;
 pub mod scripts;
 pub mod sealed_passwords;
 pub mod service_checks;

@@ -104,7 +104,13 @@ pub(super) async fn show_report(
         Ok(query) => query,
         Err(error) => return render_filter_error(&context, config, form, error),
     };
-    let notice = match census::refresh_with_timeout(&context.app, census::MAX_CENSUS_AGE).await {
+    // Later pages and downloads keep the census of the first page, so that their rows match it.
+    let max_age = if form.page == 0 && query.kind.direction() != Some(PeriodDirection::Past) {
+        census::max_age_after_changes(&context.app.ports)
+    } else {
+        census::MAX_CENSUS_AGE
+    };
+    let notice = match census::refresh_with_timeout(&context.app, max_age).await {
         CensusStatus::Fresh => PageNotice::None,
         CensusStatus::InProgress => PageNotice::Success(
             "The directory is being read, so users may be missing. Reload this page in a minute.".to_owned(),

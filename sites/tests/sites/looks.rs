@@ -37,6 +37,7 @@ async fn a_logo_is_chosen_looked_at_saved_and_taken_away_again() {
     assert!(page.html.contains("enctype=\"multipart/form-data\""), "{}", page.html);
     let fields = fields_of(&page);
     let shown = choose(&mut browser, &fields, ("logo.svg", SVG.as_bytes())).await;
+    assert!(shown.html.contains("Emails do not show an SVG logo"), "{}", shown.html);
     let hash = Logo::from(SVG.as_bytes().to_vec()).hash().to_owned();
     let size = format!("a picture of {} bytes ({:.8})", SVG.len(), hash);
     assert!(shown.html.contains(&size), "{}", shown.html);

@@ -7,7 +7,40 @@ use http::StatusCode;
 use passquorum_domain::config::ConfigChange;
 use passquorum_domain::directory::DistinguishedName;
 use passquorum_domain::types::ids::PolicyId;
+use passquorum_sites_engine::configuration::save_warnings::warnings;
 use uuid::Uuid;
+
+#[tokio::test]
+async fn a_copy_keeps_denials_and_the_review_names_limits_that_do_not_hold() {
+    let world = World::new();
+    let config = || world.consensus.state().config().unwrap().as_ref().clone();
+    let mut original = config().policies.remove(0);
+    original.scope[0].denied_groups =
+        vec![DistinguishedName::parse("CN=Contractors,DC=example,DC=com").unwrap()];
+    let mut browser = administrator(&world).await;
+    world.consensus.configure(ConfigChange::PutPolicy(Box::new(original.clone())));
+    browser.get("/admin/policies").await;
+    let revision = config().revision.to_string();
+    save(&mut browser, &format!("/admin/policies/{POLICY}/clone"), &[("revision", &revision)]).await;
+    let current = config();
+    assert_eq!(current.policies[1].scope[0].denied_groups, original.scope[0].denied_groups);
+    assert!(!current.policies[1].has_allowed_scope());
+
+    let ports = world.ports();
+    let mut next = config();
+    next.policies[1].scope = original.scope;
+    let review = warnings(&ports, &current, &next).await.concat();
+    assert!(
+        review.contains("because the earlier policy") && !review.contains("deny them in both"),
+        "{review}"
+    );
+    next.policies[1].scope[0].denied_groups.clear();
+    next.policies[1].helpdesk.groups.clone_from(&current.helpdesk);
+    for text in ["Copy of Everyone may serve users of CN=Contractors", "also help users of other policies"] {
+        assert!(warnings(&ports, &current, &next).await.concat().contains(text), "{text}");
+        assert!(!warnings(&ports, &next, &next).await.concat().contains(text), "{text}");
+    }
+}
 
 #[tokio::test]
 async fn policies_are_moved_copied_and_explained() {
@@ -25,7 +58,7 @@ async fn policies_are_moved_copied_and_explained() {
     assert_eq!(names(), ["Everyone", "Copy of Everyone"]);
     let config = world.consensus.state().config().unwrap().clone();
     let [original, copy] = &config.policies[..] else { panic!() };
-    assert!(copy.scope.is_empty() && copy.id != original.id && copy.qa == original.qa);
+    assert!(!copy.has_allowed_scope() && copy.id != original.id && copy.qa == original.qa);
     assert!(copy.workflows.iter().all(|one| original.workflows.iter().all(|other| one.id != other.id)));
 
     let page = browser.submit(&act("later"), &[("revision", &first)]).await;

@@ -8,7 +8,7 @@ use passquorum_domain::types::ids::Revision;
 use passquorum_domain::types::time::Timestamp;
 use passquorum_domain::types::utc;
 use passquorum_sites_engine::configuration::safeguards::lost_resets::LostResets;
-use passquorum_sites_engine::configuration::safeguards::{Safeguard, SafeguardStatus};
+use passquorum_sites_engine::configuration::safeguards::{SafeguardStatus, count_off};
 use serde::Deserialize;
 use serde_json::{Value, json};
 
@@ -76,8 +76,7 @@ pub(super) async fn run(args: &SafeguardsArgs) -> Result<(), CliError> {
 
 /// The line with which `status` names this command.
 pub(super) fn hint(config: &RealmConfig) -> Option<String> {
-    let count =
-        Safeguard::ALL.iter().filter(|safeguard| safeguard.is_default() && !safeguard.is_on(config)).count();
+    let count = count_off(config);
     (count > 0).then(|| format!("recommended safeguards that are off: {count}; run: passquorum safeguards"))
 }
 

@@ -65,6 +65,12 @@ impl UserScope {
         self.groups().chain(self.ous()).next().is_none()
     }
 
+    /// Whether it allows any group or OU.
+    #[must_use]
+    pub fn allows_any(&self) -> bool {
+        !self.allowed_groups.is_empty() || !self.allowed_ous.is_empty()
+    }
+
     /// Whether the user is in scope.
     #[must_use]
     pub fn includes(&self, user: &ScopeMemberships) -> bool {

@@ -1,7 +1,9 @@
-//! Warnings about SVG logos that are safe, but that a browser does not show.
+//! Warnings about SVG logos that are safe, but that a browser or an email does not show.
 
 use passquorum_domain::config::GeneralSettings;
 use quick_xml::events::Event;
+
+const EMAIL_WARNING: &str = "Emails do not show an SVG logo. Upload a PNG or JPEG instead, or give each policy a logo for its emails.";
 
 pub(super) fn list_added(current: &GeneralSettings, next: &GeneralSettings) -> Vec<String> {
     let logos = [
@@ -10,7 +12,10 @@ pub(super) fn list_added(current: &GeneralSettings, next: &GeneralSettings) -> V
     ];
     let added = logos.into_iter().filter(|(old, new)| old != new).filter_map(|(_, new)| new.as_ref());
     // PNG and JPEG files are never valid UTF-8.
-    added.filter_map(|logo| svg_warning(str::from_utf8(logo.as_bytes()).ok()?)).map(str::to_owned).collect()
+    let warnings = added.filter_map(|logo| svg_warning(str::from_utf8(logo.as_bytes()).ok()?));
+    let is_new_svg = current.branding.logo != next.branding.logo
+        && next.branding.logo.as_ref().is_some_and(|logo| str::from_utf8(logo.as_bytes()).is_ok());
+    warnings.chain(is_new_svg.then_some(EMAIL_WARNING)).map(str::to_owned).collect()
 }
 
 pub fn svg_warning(svg: &str) -> Option<&'static str> {

@@ -140,6 +140,12 @@ impl Safeguard {
     }
 }
 
+/// How many of the recommended safeguards are off.
+#[must_use]
+pub fn count_off(config: &RealmConfig) -> usize {
+    Safeguard::ALL.iter().filter(|safeguard| safeguard.is_default() && !safeguard.is_on(config)).count()
+}
+
 /// What to do if policies have rules by location, and visitors from the internet may count as inside.
 #[must_use]
 pub fn location_advice(config: &RealmConfig) -> Option<String> {

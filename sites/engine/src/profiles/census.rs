@@ -5,6 +5,8 @@ use crate::app::App;
 use crate::error::AppError;
 use crate::ports::Ports;
 use crate::profiles::user_count;
+use passquorum_domain::state::audit::AuditEvent;
+use passquorum_domain::state::daily_task::UserStatistics;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::KeyedHash;
 use passquorum_domain::types::time::Span;
@@ -17,6 +19,31 @@ pub const MAX_CENSUS_AGE: Span = Span::hours(1);
 const CENSUS_TIMEOUT: Duration = Duration::from_secs(8);
 /// How old the census must be before an unknown user causes another one.
 const MIN_REFRESH_INTERVAL: Span = Span::minutes(10);
+/// In a large realm somebody has always just registered, and a census takes long.
+const PAUSE_MILLIS_PER_USER: u64 = 10;
+
+/// How old a census may be to show the latest registration, new password or change of the configuration.
+#[must_use]
+pub fn max_age_after_changes(ports: &Ports) -> Span {
+    let state = ports.consensus.local_state();
+    let last_change = state.audit().rfind(|record| {
+        matches!(
+            record.event,
+            AuditEvent::ConfigChanged(_)
+                | AuditEvent::CredentialAdded(_)
+                | AuditEvent::CredentialRemoved(_)
+                | AuditEvent::ProfilesEnded { .. }
+                | AuditEvent::Unregistered(_)
+                | AuditEvent::TicketClosed(..)
+        )
+    });
+    let Some(record) = last_change else { return MAX_CENSUS_AGE };
+    let pause =
+        state.statistics().map_or(0, UserStatistics::served_users).saturating_mul(PAUSE_MILLIS_PER_USER);
+    // A census of the same millisecond counts as later.
+    let age = ports.now().since(record.at).0.saturating_add(1);
+    Span(age.max(pause).min(MAX_CENSUS_AGE.0))
+}
 
 async fn is_newer_than(ports: &Ports, max_age: Span) -> Result<bool, AppError> {
     Ok(ports

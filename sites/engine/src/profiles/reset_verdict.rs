@@ -125,7 +125,7 @@ impl ResetVerdict {
         Ok(match proofs.usable_methods(state, registration, receives_email) {
             Some(methods) => {
                 let mut text = describe_methods(config, &methods);
-                if !works_outside {
+                if !works_outside && has_outside_visitors(state, config) {
                     text = MessageKey("verdict-inside-only").with("verdict", text);
                 }
                 Self { can_reset: true, obstacle: None, text }
@@ -142,6 +142,12 @@ impl ResetVerdict {
             None => obstacle.into(),
         })
     }
+}
+
+/// Without inside networks, only the visitors of a DMZ node are outside.
+fn has_outside_visitors(state: &RealmState, config: &RealmConfig) -> bool {
+    !config.general.inside_networks.is_empty()
+        || state.instances().any(|node| node.is_active() && !node.role.holds_keys())
 }
 
 fn describe_methods(config: &RealmConfig, methods: &[ListedMethod]) -> Message {

@@ -38,7 +38,7 @@ impl RequestedTask {
 
     /// Whether the task is offered, but to no user at this location.
     pub fn is_closed_to_all(self, config: &RealmConfig, location: Location) -> bool {
-        let serving = config.policies.iter().filter(|policy| !policy.scope.is_empty());
+        let serving = config.policies.iter().filter(|policy| policy.has_allowed_scope());
         let mut offers = serving.filter_map(|policy| Some((policy, self.find_workflow(policy)?))).peekable();
         offers.peek().is_some() && !offers.any(|(policy, workflow)| policy.is_open(workflow, location))
     }
@@ -59,7 +59,7 @@ pub fn find_offering_policy(
 ) -> Result<(&ManagementPolicy, &Workflow), AppError> {
     // Policies without a scope come last. They serve no user, so they would reveal that a name is unknown.
     let (serving, idle): (Vec<_>, Vec<_>) =
-        config.policies.iter().partition(|policy| !policy.scope.is_empty());
+        config.policies.iter().partition(|policy| policy.has_allowed_scope());
     serving
         .into_iter()
         .chain(idle)

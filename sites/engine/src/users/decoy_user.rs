@@ -70,7 +70,8 @@ impl<'c> DecoyUser<'c> {
     }
 
     fn may_be_served_by(&self, policy: &ManagementPolicy) -> bool {
-        let mut served = policy.scope.iter().filter_map(|scope| self.config.connection(scope.connection));
+        let scopes = policy.scope.iter().filter(|scope| scope.allows_any());
+        let mut served = scopes.filter_map(|scope| self.config.connection(scope.connection));
         served.any(|served| self.connection.is_none_or(|connection| covers(served, connection)))
     }
 

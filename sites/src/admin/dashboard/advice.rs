@@ -5,6 +5,7 @@ use passquorum_domain::projections;
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::bulk_task::BulkStatus;
 use passquorum_domain::types::time::Timestamp;
+use passquorum_sites_engine::configuration::safeguards;
 
 pub(super) struct DashboardAdvice {
     pub(super) message: String,
@@ -36,6 +37,10 @@ pub(super) fn collect(state: &RealmState, config: &RealmConfig, now: Timestamp) 
                 "/admin/webhooks",
             );
         }
+    }
+    let off_count = safeguards::count_off(config);
+    if off_count > 0 {
+        add(format!("Recommended safeguards that are off: {off_count}."), "Review them", "/admin/safeguards");
     }
     for policy in config.idle_policies(state.statistics()) {
         add(format!("The policy {} serves nobody.", policy.name), "View the policies", "/admin/policies");

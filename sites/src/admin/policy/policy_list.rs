@@ -180,7 +180,7 @@ pub(crate) async fn move_down(
     .await
 }
 
-/// Inserts a copy after a policy. The copy serves no user until it gets a scope. It has the same questions, so that
+/// Inserts a copy after a policy. The copy keeps the denials, and allows nobody yet. It has the same questions, so that
 /// users who move to it keep their profiles.
 pub(crate) async fn copy_policy(
     context: AdminContext,
@@ -192,7 +192,11 @@ pub(crate) async fn copy_policy(
         let mut copy = config.policies.get(index)?.clone();
         copy.id = PolicyId(random_uuid(&*entropy));
         copy.name = format!("Copy of {}", copy.name).chars().take(100).collect();
-        copy.scope.clear();
+        for scope in &mut copy.scope {
+            scope.allowed_groups.clear();
+            scope.allowed_ous.clear();
+        }
+        copy.scope.retain(|scope| !scope.is_empty());
         for workflow in &mut copy.workflows {
             workflow.id = WorkflowId(random_uuid(&*entropy));
         }

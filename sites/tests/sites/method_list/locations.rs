@@ -178,7 +178,15 @@ async fn a_reset_outside_needs_two_methods_wherever_it_began() {
     edit_policy(&world, |policy| policy.safeguards.outside_methods = Some(2));
     let mut browser = alice(&world).await;
     let key = add_app(&world, &mut browser, 0).await;
-    let is_inside_only = async || find(&mut hilda(&world).await, "alice").await.html.contains("(only in the");
+    let has_remark = async || find(&mut hilda(&world).await, "alice").await.html.contains("(only in the");
+    assert!(!has_remark().await, "nobody is outside");
+    let is_inside_only = async || {
+        let general = config(&world).general;
+        set_networks(&world);
+        let result = has_remark().await;
+        world.consensus.configure(ConfigChange::SetGeneral(general));
+        result
+    };
     assert!(is_inside_only().await);
     let codes = add_codes(&mut browser).await;
     assert!(!is_inside_only().await);

@@ -43,7 +43,7 @@ pub const POLICY_EMAIL: &[Setting] = &[
 pub const POLICY_LOGO: Setting = setting(
     "logo",
     "Logo in emails",
-    "PNG or JPEG, at most 200 KiB. Without it emails have the logo of the pages.",
+    "PNG or JPEG, at most 200 KiB. Without it emails have the logo of the pages, unless that is an SVG.",
     SettingInput::Custom,
 );
 

@@ -70,7 +70,7 @@ pub(super) async fn begin_run(
         Err(reason) => {
             audit_not_served(app, origin, name, reason).await?;
             let decoy = users::DecoyUser::new(ports, config, name)?;
-            let serving = config.policies.iter().filter(|policy| !policy.scope.is_empty());
+            let serving = config.policies.iter().filter(|policy| policy.has_allowed_scope());
             let decoy_workflow = decoy.policies().chain(serving).find_map(|policy| {
                 Some((
                     policy,
