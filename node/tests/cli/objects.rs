@@ -92,6 +92,7 @@ async fn listed_objects_are_shown_by_name() {
     }
     for (line, expected) in [
         ("policy list", "Everyone  DEMO"),
+        ("policy list", "DENIED GROUPS"),
         ("policy show everyone", "[lockout]"),
         ("access list", "  full  "),
         ("access list", "  helpdesk  "),
@@ -104,6 +105,7 @@ async fn listed_objects_are_shown_by_name() {
         let result = enter(&line.split(' ').collect::<Vec<_>>());
         assert!(result.code == 0 && result.out.contains(expected), "{line}: {result:?}");
     }
+    assert!(enter(&["user", "Bob Miller"]).err.contains("not the display name"));
     assert_eq!(enter(&["user", "missing"]).code, 1);
     let token = enter(&["token", "create", "--role", "voter"]);
     assert!(token.out.lines().count() == 1 && token.err.is_empty(), "a script gets only the token");

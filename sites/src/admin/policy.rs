@@ -45,10 +45,6 @@ pub(super) fn edit_form(policy: &ManagementPolicy, config: &RealmConfig, app: &A
     let path = format!("{PAGE_PATH}/{}", policy.id);
     let questions_link =
         policy.uses_questions().then(|| (format!("{path}/questions"), "Edit the question list".to_owned()));
-    let email_link =
-        config.general.email.is_some().then(|| {
-            (format!("/admin/mail/policies/{}", policy.id), "Email sender, logo and texts".to_owned())
-        });
     let workflows_link = (format!("{path}/workflows"), "Design the workflows".to_owned());
     EditForm {
         title: config
@@ -61,7 +57,7 @@ pub(super) fn edit_form(policy: &ManagementPolicy, config: &RealmConfig, app: &A
             &TranslationLanguages::from_app(app),
             &MethodsContext::new(&app.ports, config),
         ),
-        related_links: questions_link.into_iter().chain([workflows_link]).chain(email_link).collect(),
+        related_links: questions_link.into_iter().chain([workflows_link]).collect(),
         buttons: vec![(format!("{path}/remove"), "Remove this policy", true)],
         action: path,
     }

@@ -23,7 +23,7 @@ use passquorum_domain::state::webhook::WebhookStatus;
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::WebhookId;
 use passquorum_domain::types::sealed::{KeyPurpose, Sealed};
-use passquorum_domain::webhook::{ParseReceiverUrlError, ReceiverUrl, SigningKey, Webhook};
+use passquorum_domain::webhook::{ParseReceiverUrlError, ReceiverUrl, RecordFormat, SigningKey, Webhook};
 use passquorum_sites_engine::configuration::service_secrets::{PlaintextSecret, SecretEdit, fill_credential};
 use passquorum_sites_engine::configuration::settings::email as settings;
 use passquorum_sites_engine::error::AppError;
@@ -200,6 +200,10 @@ fn read_webhook(
         secret,
         ..setting_inputs::read(fields, &field_prefix(current), settings::WEBHOOK_SETTINGS, &before)
     };
+    // Syslog cannot carry the format that the empty form has selected.
+    if current.is_none() && webhook.url.is_syslog() && webhook.format.is_native() {
+        webhook.format = RecordFormat::Cef;
+    }
     let input = field_name(current, settings::WEBHOOK_CREDENTIAL.field);
     let credential_edit = match PlaintextSecret::parse(fields.raw(&input).to_owned()) {
         Ok(plaintext) => Some(SecretEdit::Set(plaintext)),

@@ -22,6 +22,7 @@ mod fixed_timing;
 mod fixtures;
 mod form_fields;
 mod form_parsing;
+mod form_remedy;
 mod fuzz_corpus;
 mod hooks_form;
 mod leavers_form;

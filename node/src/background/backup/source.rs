@@ -21,7 +21,11 @@ use passquorum_history::HistoryExport;
 use passquorum_raft::{Cluster, MemberProgress};
 use std::io::{self, Write};
 use std::sync::Arc;
+use std::time::Duration;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore, mpsc};
+
+/// A new schedule starts a backup at once, and administrators often take their own right after it.
+const PERMIT_TIMEOUT: Duration = Duration::from_secs(3);
 
 /// The approximate size of a piece.
 const CHUNK_BYTES: usize = 256 << 10;
@@ -62,9 +66,10 @@ impl RealmBackups {
         with_history: bool,
     ) -> Result<BackupJob, BackupError> {
         let recipient = parse_recipient(recipient)?;
-        let permit = Arc::clone(&self.semaphore).try_acquire_owned();
-        let permit =
-            permit.map_err(|_| BackupError::Unavailable("another backup is being made on this node"))?;
+        let permit = tokio::time::timeout(PERMIT_TIMEOUT, Arc::clone(&self.semaphore).acquire_owned()).await;
+        let Ok(Ok(permit)) = permit else {
+            return Err(BackupError::Unavailable("another backup is being made on this node"));
+        };
         self.record_audit(actor, AuditEvent::BackupBegun, &recipient).await?;
         let progress = self.read_progress().await?;
         let key = self.wrap_realm_key(&progress, &recipient)?;

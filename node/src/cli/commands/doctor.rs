@@ -1,4 +1,4 @@
-//! `doctor`: explains error codes and what to do about them. With `--check` it looks for what is wrong.
+//! `doctor`: explains the codes of errors and findings, and what to do about them. With `--check` it looks for what is wrong.
 
 mod backup;
 mod check;
@@ -10,7 +10,11 @@ mod request;
 
 use super::{CliError, CliExitCode, data_dir, eprint_line, print_line};
 use crate::cli::args::DoctorArgs;
+use passquorum_domain::projections::findings::FindingCode;
 use passquorum_domain::types::error_code::ErrorCode;
+
+const FINDINGS_PAGE: &str = include_str!("../../../../docs/findings.md");
+const MAX_TYPOS: usize = 3;
 
 pub(super) async fn run(args: &DoctorArgs) -> Result<CliExitCode, CliError> {
     if !args.check {
@@ -30,9 +34,52 @@ fn explain(args: &DoctorArgs) -> Result<(), CliError> {
         );
         return Ok(());
     };
-    let found = ErrorCode::ALL.iter().find(|code| code.as_str().eq_ignore_ascii_case(query.trim()));
-    let code = found.ok_or_else(|| {
-        CliError::usage(format!("there is no code {query}; `passquorum doctor` lists them all, and `passquorum doctor --check` checks this host"))
-    })?;
-    print_line(&format!("{code}\n{}\n{}", code.meaning(), code.remedy()))
+    let name = query.trim().to_lowercase();
+    if let Some(code) = ErrorCode::ALL.iter().find(|code| code.as_str().eq_ignore_ascii_case(&name)) {
+        return print_line(&format!("{code}\n{}\n{}", code.meaning(), code.remedy()));
+    }
+    if let Some(text) = explain_finding(&name) {
+        return print_line(&text);
+    }
+    let hint = closest_code(&name).map(|code| format!(" (did you mean {code}?)")).unwrap_or_default();
+    Err(CliError::usage(format!(
+        "there is no code {query}{hint}; `passquorum doctor` lists the error codes, and `passquorum doctor --check` checks this host"
+    )))
+}
+
+/// Only the manual has a cause and a fix that hold for every finding of a code.
+fn explain_finding(name: &str) -> Option<String> {
+    let code = FindingCode::ALL.iter().find(|code| code.as_str() == name)?;
+    let first_cell = format!("| `{code}` | ");
+    let row = FINDINGS_PAGE.lines().find_map(|line| line.strip_prefix(&first_cell))?;
+    let row = row.replace("](", " (manual: ").replace(" [", " ");
+    let (cause, fix) = row.trim_end_matches([' ', '|']).split_once(" | ")?;
+    Some(format!("{code}\nCause: {cause}.\n{}\nFix: {fix}.", code.impact()))
+}
+
+fn closest_code(name: &str) -> Option<&'static str> {
+    let errors = ErrorCode::ALL.iter().map(|code| code.as_str());
+    let codes = errors.chain(FindingCode::ALL.iter().map(|code| code.as_str()));
+    let (typos, code) = codes.map(|code| (strsim::levenshtein(name, &code.to_lowercase()), code)).min()?;
+    (typos <= MAX_TYPOS).then_some(code)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn every_finding_is_explained() {
+        for code in FindingCode::ALL {
+            assert!(explain_finding(code.as_str()).is_some(), "{code}");
+        }
+        assert!(explain_finding("voter-count").unwrap().ends_with("Fix: add voters (manual: nodes.md)."));
+    }
+
+    #[test]
+    fn only_a_similar_code_is_suggested() {
+        assert_eq!(closest_code("pq-no-qorum"), Some("PQ-NO-QUORUM"));
+        assert_eq!(closest_code("voter_count"), Some("voter-count"));
+        assert_eq!(closest_code("something else"), None);
+    }
 }

@@ -60,6 +60,8 @@ impl ObjectKind {
                 ("DOMAINS", "scope.connection"),
                 ("OUS", "scope.allowed_ous"),
                 ("GROUPS", "scope.allowed_groups"),
+                ("DENIED OUS", "scope.denied_ous"),
+                ("DENIED GROUPS", "scope.denied_groups"),
             ],
             Self::Workflow => &[("ENABLED", "enabled")],
             Self::PasswordPolicy => &[("MODE", "mode"), ("DOMAINS", "scope.connection")],
@@ -98,6 +100,13 @@ impl ObjectKind {
             }
             Self::Webhook => {
                 objects.extend(objects_at(&read_file(tree, "webhooks")?, "webhooks", "", "name"));
+                // A tree has the placeholder of a secret even for syslog, which uses none.
+                let syslog = objects
+                    .iter_mut()
+                    .filter(|object| text_at(&object.settings, "url").starts_with("syslog"));
+                for settings in syslog.filter_map(|object| object.settings.as_table_mut()) {
+                    settings.retain(|key, _| key != "secret");
+                }
             }
             Self::FactorService => {
                 let file = read_file(tree, "factors")?;

@@ -353,12 +353,23 @@ pub(super) fn to_single_line(text: &str) -> String {
     text.chars().map(|c| if is_control_or_break(c) { ' ' } else { c }).collect()
 }
 
-/// A text as HTML: its paragraphs and lines, everything else escaped.
-pub(super) fn to_html(language: &str, text: &str) -> String {
+/// A text as HTML: its paragraphs and lines, everything else escaped. A line becomes a link only if it is one of the realm's
+/// own URLs, so that a user's name cannot add one.
+pub(super) fn to_html(language: &str, text: &str, values: &EmailParameters) -> String {
+    let urls = [EmailParameter::Site, EmailParameter::Link, EmailParameter::ObjectionLink]
+        .map(|parameter| values.0.get(&parameter).map(String::as_str));
+    let line_to_html = |line: &str| {
+        let escaped = escape_html(line);
+        if line.starts_with("https://") && urls.contains(&Some(line)) {
+            format!("<a href=\"{escaped}\">{escaped}</a>")
+        } else {
+            escaped
+        }
+    };
     // With `dir="auto"`, each paragraph takes its direction from its own text.
     let mut html = format!("<!DOCTYPE html>\n<html lang=\"{}\"><body>\n", escape_html(language));
     for paragraph in text.split("\n\n").map(str::trim).filter(|paragraph| !paragraph.is_empty()) {
-        let lines: Vec<_> = paragraph.lines().map(escape_html).collect();
+        let lines: Vec<_> = paragraph.lines().map(line_to_html).collect();
         // Writing to a string does not fail.
         let _ = writeln!(html, "<p dir=\"auto\">{}</p>", lines.join("<br>\n"));
     }

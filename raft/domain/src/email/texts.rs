@@ -20,7 +20,7 @@ impl RenderedEmail {
         let text = fill_template(&body.replace("\r\n", "\n"), values);
         Self {
             subject: to_single_line(&fill_template(subject, values)).trim().to_owned(),
-            html: to_html(language.as_str(), &text),
+            html: to_html(language.as_str(), &text, values),
             text,
             language,
         }
@@ -45,6 +45,16 @@ mod tests {
         assert!(check_text("}").unwrap_err().starts_with("a brace"));
         assert!(check_text("{}").unwrap_err().starts_with("there is no {}"));
         assert!(check_text("{{time}}").unwrap_err().starts_with("there is no {{time}"));
+    }
+
+    #[test]
+    fn only_urls_of_the_realm_become_links() {
+        let values = EmailParameters::default()
+            .with(EmailParameter::Site, "https://pw.example")
+            .with(EmailParameter::UserName, "https://other.example");
+        let html = RenderedEmail::new(Language::english(), "", "{user_name}\n{site}\n", &values).html;
+        assert!(html.contains("<a href=\"https://pw.example\">https://pw.example</a>"), "{html}");
+        assert_eq!(html.matches("<a ").count(), 1);
     }
 
     proptest! {

@@ -40,7 +40,7 @@ codes! {
     NoQuorum = "PQ-NO-QUORUM", "A majority of the realm's nodes cannot be reached, so nothing was changed.",
         "Try again in a moment. If the problem persists, start the stopped nodes or repair the network between them. If the disks of a majority are lost for good, run passquorum recover on a node that is left, as ops/runbooks/lose-quorum.md describes. If their site is down for longer than you can wait, follow ops/runbooks/lose-site.md.";
     Busy = "PQ-BUSY", "The node is overloaded, so nothing was done.",
-        "Try again after the time in Retry-After. If the problem persists, look at pq_refused_total in the node's metrics.";
+        "Try again in a moment. If the problem persists, look at pq_refused_total in the node's metrics.";
     UnknownOutcome = "PQ-UNKNOWN-OUTCOME", "The request was sent, but its result is not confirmed: it may or may not have taken effect.",
         "Check the current state before you try again.";
     ClockSkew = "PQ-CLOCK-SKEW", "The clock of this node is more than a minute off the leader's, or too far off the other nodes' clocks to lead; nothing was changed.",

@@ -185,10 +185,23 @@ pub async fn check_connection(ports: &Ports, connection: &DomainConnection) -> V
     })
 }
 
+/// A remedy without the command that changes the saved account, which does not help with the values of a form.
+#[must_use]
+pub fn remedy_for_form(remedy: &str) -> String {
+    let Some((advice, command)) = remedy.split_once(": passquorum directory set-account") else {
+        return remedy.to_owned();
+    };
+    let advice = advice.trim_end_matches(" with");
+    let rest = command.find(". ").map_or(".", |end| command.split_at(end).1);
+    format!("{advice} in the domain's form{rest}")
+}
+
 /// A finding as one paragraph for an administrator.
 #[must_use]
 pub fn describe(finding: &Finding) -> String {
     let Finding { what, remedy, diagnostic, .. } = finding;
+    let remedy =
+        if finding.code == FindingCode::BindRefused { remedy_for_form(remedy) } else { remedy.clone() };
     if diagnostic.is_empty() {
         format!("{what} {remedy}")
     } else {

@@ -1,6 +1,6 @@
 //! Chooses the text of an email: by language, and an administrator's before the program's.
 
-use super::Locales;
+use super::{Locales, MessageKey};
 use passquorum_domain::config::{ConfigProblem, GeneralSettings, RealmConfig};
 use passquorum_domain::email::{
     EmailParameter, EmailParameters, EmailSettings, EmailTemplate, EmailText, PolicyEmail, RenderedEmail,
@@ -111,6 +111,17 @@ pub fn render_email(
     let texts = Locales::built_in().for_realm(general).texts(&language);
     let body = if values.contains(EmailParameter::SparedPasscode) {
         format!("{}\n\n{}\n", body.trim_end(), texts.text("objection-passcode"))
+    } else {
+        body
+    };
+    // Braces would be read as a parameter.
+    let phone = general.branding.phone.replace(['{', '}'], "");
+    let body = if PolicyEmail::applies_to(template) && !phone.is_empty() {
+        format!(
+            "{}\n\n{}\n",
+            body.trim_end(),
+            texts.format(&MessageKey("call-helpdesk").with("phone", phone))
+        )
     } else {
         body
     };

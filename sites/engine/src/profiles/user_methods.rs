@@ -141,7 +141,12 @@ async fn find_user(
     let missing = |reason: &'static str| Err(AppError::new(ErrorCode::NotFound).with_message(reason));
     let matches = match users::find(ports, config, name).await? {
         UserMatch::One(matches) => matches,
-        UserMatch::NotFound => return missing("No user has this name."),
+        UserMatch::NotFound if config.connections.is_empty() => {
+            return missing("No domain is connected yet. Connect one on the Admin site.");
+        }
+        UserMatch::NotFound => {
+            return missing("No user has this name. Use the logon name, not the display name.");
+        }
         UserMatch::Ambiguous => {
             return missing("Several users have this name. Use DOMAIN\\name or the user principal name.");
         }

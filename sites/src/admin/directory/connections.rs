@@ -24,6 +24,7 @@ use passquorum_domain::ports::{CheckOutcome, ControllerCheck, DirectoryError, Pu
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::{ConnectionId, PolicyId};
 use passquorum_sites_engine::configuration::sealed_passwords;
+use passquorum_sites_engine::configuration::service_checks::remedy_for_form;
 use passquorum_sites_engine::error::AppError;
 use passquorum_sites_engine::profiles::former_profiles;
 use std::collections::BTreeSet;
@@ -293,7 +294,7 @@ fn test_notice(checks: &[ControllerCheck], pushes: Option<&PushReport>) -> PageN
         CheckOutcome::Healthy => format!("{dc}: reachable, and it accepts the access account."),
         CheckOutcome::Skipped => format!("{dc}: not checked."),
         CheckOutcome::Failed(error) => {
-            format!("{dc}: {}. {}", describe_error(error), error.remedy())
+            format!("{dc}: {}. {}", describe_error(error), remedy_for_form(error.remedy()))
         }
     });
     let message = message.chain(pushes.map(describe_pushes)).collect::<Vec<_>>().join(" ");

@@ -64,6 +64,10 @@ impl FormReader {
         self.form = std::mem::take(&mut self.form).with_field(&input.name, input.initial_value());
     }
 
+    pub(crate) fn set_checked(&mut self, name: &str) {
+        self.form = std::mem::take(&mut self.form).with_field(name, Some("on".to_owned()));
+    }
+
     /// Whether a box is ticked.
     pub fn is_checked(&self, name: &str) -> bool {
         self.raw(name) == "on"

@@ -6,7 +6,7 @@ use passquorum_sites_engine::ports::ManualPage;
 
 const MAX_TERMS: usize = 8;
 const EXCERPT_WORDS: usize = 30;
-const STOP_WORDS: [&str; 17] = [
+pub(crate) const STOP_WORDS: [&str; 17] = [
     "a", "an", "and", "are", "can", "do", "does", "for", "how", "i", "in", "is", "of", "s", "the", "to",
     "what",
 ];

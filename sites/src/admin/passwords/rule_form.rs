@@ -180,7 +180,11 @@ pub fn sections<R: EditableRule>(rules: &[R], languages: &TranslationLanguages) 
 /// Reads [`sections`] back. Returns each rule with the prefix of its inputs.
 pub fn read_rules<R: EditableRule>(fields: &mut FormReader, current: &[R]) -> Vec<(String, R)> {
     let mut rules = Vec::new();
-    for RuleSlot { prefix, rule, .. } in rule_slots(current) {
+    for RuleSlot { prefix, rule, is_used } in rule_slots(current) {
+        // Words to refuse can only be meant to turn their rule on.
+        if !is_used && !fields.text(&format!("{prefix}.{}", settings::REFUSED_WORDS.field)).is_empty() {
+            fields.set_checked(&prefix);
+        }
         if fields.is_checked(&prefix) {
             let rule = rule.read(fields, &prefix);
             rules.push((prefix, rule));

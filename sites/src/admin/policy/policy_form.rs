@@ -71,11 +71,15 @@ pub fn sections(
     methods: &MethodsContext,
 ) -> Vec<FormSection> {
     let rules = rule_sections(policy, config, languages);
-    let email = FormSection::new(
+    let mut email = FormSection::new(
         "Email",
         "Who gets an email when a workflow has ended. Without a mail server the realm sends none.",
         setting_inputs::inputs("notices", settings::NOTIFICATION_SETTINGS, &policy.notices),
     );
+    if config.general.email.is_some() && config.policy(policy.id).is_some() {
+        let path = format!("/admin/mail/policies/{}", policy.id);
+        email.links.push((path, "Email sender, logo and texts".to_owned()));
+    }
     let questions = setting_inputs::inputs("qa", settings::QUESTION_SETTINGS, &policy.qa);
     let questions = policy.uses_questions().then(|| FormSection::new("Security questions", "", questions));
     let lockout = FormSection::new(

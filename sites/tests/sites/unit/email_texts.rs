@@ -20,6 +20,16 @@ fn settings(texts: Vec<EmailText>) -> EmailSettings {
 }
 
 #[test]
+fn emails_to_users_end_with_the_helpdesk_number() {
+    let mut general = RealmConfig::empty().general;
+    general.branding.phone = "555 0100".to_owned();
+    let values = EmailParameters::default();
+    let text = |template| render_email(&general, &settings(Vec::new()), template, None, &values).text;
+    assert!(text(EmailTemplate::TaskFailed).ends_with("\n\nHelpdesk: 555 0100\n"));
+    assert!(!text(EmailTemplate::AdministratorFailed).contains("555 0100"));
+}
+
+#[test]
 fn every_email_is_complete_in_every_language() {
     let mut general = RealmConfig::empty().general;
     general.languages.offered = Locales::built_in().known_languages();

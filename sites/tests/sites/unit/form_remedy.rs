@@ -1,0 +1,10 @@
+//! The advice beside a form whose account the directory refuses.
+
+use passquorum_domain::ports::DirectoryErrorKind;
+use passquorum_sites_engine::configuration::service_checks::remedy_for_form;
+
+#[test]
+fn a_refused_password_is_corrected_in_the_form() {
+    let remedy = remedy_for_form(DirectoryErrorKind::BindRefused.remedy());
+    assert!(remedy.contains("password again in the domain's form. If it is right"), "{remedy}");
+}
