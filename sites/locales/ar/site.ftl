@@ -125,7 +125,7 @@ method-questions = الإجابة عن أسئلة الأمان
 method-password = إدخال كلمة مروري الحالية
 method-mail-code = تلقّي رمز بالبريد الإلكتروني
 choose-another-way = اختيار طريقة أخرى
-stuck = لا أستطيع استخدام هذه الطرق
+stuck = أحتاج إلى مساعدة
 stuck-helpdesk = يمكن لمكتب المساعدة أن يساعدك في استعادة الوصول إلى حسابك.
 mail-code-title = تلقّي رمز بالبريد الإلكتروني
 mail-code-to = سنرسل رمزًا إلى
@@ -770,7 +770,7 @@ events-cut = تتعذر قراءة الأحداث السابقة الآن. أع�
 
 ## ما حدث، في جمل
 
-who-user = أحد المستخدمين
+who-user = المستخدم
 who-operator = أحد موظفي مكتب المساعدة
 who-administrator = أحد المسؤولين
 who-program = أحد البرامج

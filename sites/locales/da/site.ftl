@@ -110,7 +110,7 @@ method-questions = Besvar mine sikkerhedsspørgsmål
 method-password = Skriv min nuværende adgangskode
 method-mail-code = Få en kode på mail
 choose-another-way = Vælg en anden metode
-stuck = Jeg kan ikke bruge disse
+stuck = Jeg har brug for hjælp
 stuck-helpdesk = Din helpdesk kan hjælpe dig med at få adgang til din konto igen.
 mail-code-title = Få en kode på mail
 mail-code-to = Vi sender en kode til
@@ -617,7 +617,7 @@ event-when = Hvornår
 event-what = Hændelse
 events-cut = Tidligere hændelser kan ikke læses nu. Indlæs siden igen senere.
 
-who-user = En bruger
+who-user = Brugeren
 who-operator = En operatør
 who-administrator = En administrator
 who-program = Et program

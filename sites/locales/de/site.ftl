@@ -126,7 +126,7 @@ method-questions = Meine Sicherheitsfragen beantworten
 method-password = Mein aktuelles Kennwort eingeben
 method-mail-code = Einen Code per E‑Mail erhalten
 choose-another-way = Eine andere Methode wählen
-stuck = Ich kann nichts davon verwenden
+stuck = Ich brauche Hilfe
 stuck-helpdesk = Ihr Helpdesk kann Ihnen helfen, wieder Zugang zu Ihrem Konto zu erhalten.
 mail-code-title = Einen Code per E‑Mail erhalten
 mail-code-to = Wir senden einen Code an
@@ -679,7 +679,7 @@ events-cut = Frühere Ereignisse sind gerade nicht lesbar. Laden Sie die Seite s
 
 ## Was geschehen ist, in Sätzen
 
-who-user = Ein Benutzer
+who-user = Der Benutzer
 who-operator = Ein Helpdesk-Mitarbeiter
 who-administrator = Ein Administrator
 who-program = Ein Programm

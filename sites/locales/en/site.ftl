@@ -120,7 +120,7 @@ method-questions = Answer my security questions
 method-password = Type my current password
 method-mail-code = Get a code by email
 choose-another-way = Choose another method
-stuck = I can't use these
+stuck = I need help
 stuck-helpdesk = Your helpdesk can help you get back into your account.
 mail-code-title = Get a code by email
 # An email address follows this text and the next but two, or one of the "code-to-" texts.
@@ -656,7 +656,7 @@ events-cut = Earlier events cannot be read now. Load the page again later.
 
 ## What happened, in sentences. Each "to-" text completes the three texts that take $task
 
-who-user = A user
+who-user = The user
 who-operator = An operator
 who-administrator = An administrator
 who-program = A program

@@ -109,7 +109,7 @@ method-questions = Responder a mis preguntas de seguridad
 method-password = Escribir mi contraseña actual
 method-mail-code = Recibir un código por correo
 choose-another-way = Elegir otro método
-stuck = No puedo usar ninguno
+stuck = Necesito ayuda
 stuck-helpdesk = El soporte técnico puede ayudarle a recuperar el acceso a su cuenta.
 mail-code-title = Reciba un código por correo
 mail-code-to = Enviaremos un código a
@@ -656,7 +656,7 @@ event-when = Fecha
 event-what = Evento
 events-cut = Ahora no se pueden leer los eventos anteriores. Vuelva a cargar la página más tarde.
 
-who-user = Un usuario
+who-user = El usuario
 who-operator = Un operador
 who-administrator = Un administrador
 who-program = Un programa

@@ -113,7 +113,7 @@ method-questions = Répondre à mes questions de sécurité
 method-password = Saisir mon mot de passe actuel
 method-mail-code = Recevoir un code par e‑mail
 choose-another-way = Choisir une autre méthode
-stuck = Je ne peux en utiliser aucune
+stuck = J’ai besoin d’aide
 stuck-helpdesk = L’assistance peut vous aider à retrouver l’accès à votre compte.
 mail-code-title = Recevez un code par e‑mail
 mail-code-to = Nous allons envoyer un code à
@@ -658,7 +658,7 @@ event-when = Date
 event-what = Événement
 events-cut = Les événements antérieurs ne peuvent pas être lus pour le moment. Rechargez la page plus tard.
 
-who-user = Un utilisateur
+who-user = L’utilisateur
 who-operator = Un opérateur
 who-administrator = Un administrateur
 who-program = Un programme

@@ -110,7 +110,7 @@ method-questions = Rispondi alle domande di sicurezza
 method-password = Digita la password attuale
 method-mail-code = Ricevi un codice via e‑mail
 choose-another-way = Scegli un altro metodo
-stuck = Non posso usarne nessuno
+stuck = Ho bisogno di aiuto
 stuck-helpdesk = L’help desk può aiutarla a rientrare nel suo account.
 mail-code-title = Riceva un codice via e‑mail
 mail-code-to = Invieremo un codice a questo recapito:
@@ -660,7 +660,7 @@ event-when = Data
 event-what = Evento
 events-cut = Al momento non è possibile leggere gli eventi precedenti. Ricarichi la pagina più tardi.
 
-who-user = Un utente
+who-user = L’utente
 who-operator = Un operatore
 who-administrator = Un amministratore
 who-program = Un programma

@@ -114,7 +114,7 @@ method-questions = Mijn beveiligingsvragen beantwoorden
 method-password = Mijn huidige wachtwoord typen
 method-mail-code = Een code per e‑mail ontvangen
 choose-another-way = Andere methode kiezen
-stuck = Ik kan deze niet gebruiken
+stuck = Ik heb hulp nodig
 stuck-helpdesk = De helpdesk kan u helpen weer toegang tot uw account te krijgen.
 mail-code-title = Ontvang een code per e‑mail
 mail-code-to = We sturen een code naar
@@ -665,7 +665,7 @@ event-when = Wanneer
 event-what = Gebeurtenis
 events-cut = Eerdere gebeurtenissen kunnen nu niet worden gelezen. Laad de pagina later opnieuw.
 
-who-user = Een gebruiker
+who-user = De gebruiker
 who-operator = Een helpdeskmedewerker
 who-administrator = Een beheerder
 who-program = Een programma

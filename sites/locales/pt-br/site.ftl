@@ -109,7 +109,7 @@ method-questions = Responder às minhas perguntas de segurança
 method-password = Digitar minha senha atual
 method-mail-code = Receber um código por e‑mail
 choose-another-way = Escolher outro método
-stuck = Não consigo usar nenhum
+stuck = Preciso de ajuda
 stuck-helpdesk = O suporte técnico pode ajudar você a recuperar o acesso à sua conta.
 mail-code-title = Receba um código por e‑mail
 mail-code-to = Enviaremos um código para
@@ -657,7 +657,7 @@ event-when = Quando
 event-what = Evento
 events-cut = Não é possível ler os eventos anteriores agora. Recarregue a página mais tarde.
 
-who-user = Um usuário
+who-user = O usuário
 who-operator = Um operador
 who-administrator = Um administrador
 who-program = Um programa

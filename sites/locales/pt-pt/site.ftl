@@ -110,7 +110,7 @@ method-questions = Responder às minhas perguntas de segurança
 method-password = Escrever a minha palavra-passe atual
 method-mail-code = Receber um código por e‑mail
 choose-another-way = Escolher outro método
-stuck = Não consigo utilizar nenhum
+stuck = Preciso de ajuda
 stuck-helpdesk = O suporte técnico pode ajudar a recuperar o acesso à sua conta.
 mail-code-title = Receba um código por e‑mail
 mail-code-to = Vamos enviar um código para
@@ -658,7 +658,7 @@ event-when = Quando
 event-what = Evento
 events-cut = Neste momento, não é possível ler os eventos anteriores. Volte a carregar a página mais tarde.
 
-who-user = Um utilizador
+who-user = O utilizador
 who-operator = Um operador
 who-administrator = Um administrador
 who-program = Um programa

@@ -106,7 +106,7 @@ method-questions = Besvara mina säkerhetsfrågor
 method-password = Ange mitt nuvarande lösenord
 method-mail-code = Få en kod via e‑post
 choose-another-way = Välj en annan metod
-stuck = Jag kan inte använda dessa
+stuck = Jag behöver hjälp
 stuck-helpdesk = Supporten kan hjälpa dig att komma in på ditt konto igen.
 mail-code-title = Få en kod via e‑post
 mail-code-to = Vi skickar en kod till
@@ -615,7 +615,7 @@ event-when = När
 event-what = Händelse
 events-cut = Tidigare händelser kan inte läsas nu. Läs in sidan igen senare.
 
-who-user = En användare
+who-user = Användaren
 who-operator = En operatör
 who-administrator = En administratör
 who-program = Ett program

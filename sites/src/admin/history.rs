@@ -61,7 +61,10 @@ impl RevisionRow {
         let stored = state.revision(entry.revision);
         let versions = state.revision_before(entry.revision).zip(stored);
         let objects = versions.map(|(before, after)| compare_configs(&before.config, &after.config));
-        let changes: Vec<_> = objects.iter().flatten().flat_map(ReviewedObject::sentences).collect();
+        let mut ordered: Vec<_> = objects.iter().flatten().collect();
+        // An added or removed object says more than the settings that changed with it.
+        ordered.sort_by_key(|object| object.badge().is_none());
+        let changes: Vec<_> = ordered.into_iter().flat_map(ReviewedObject::sentences).collect();
         let summary = match changes.as_slice() {
             [] if objects.is_none() => "This is the oldest stored configuration.".to_owned(),
             [] => "Nothing changed.".to_owned(),
@@ -71,6 +74,12 @@ impl RevisionRow {
         };
         let actor = stored.and_then(|stored| stored.origin.as_ref()).map(|origin| &origin.actor);
         let comment = entry.comment();
+        let summary = match comment.and_then(|comment| comment.split_once(", by ")) {
+            Some((action, _)) if action.starts_with("Undid ") || action.starts_with("Rolled back ") => {
+                format!("{action}. {summary}")
+            }
+            _ => summary,
+        };
         Self {
             revision: entry.revision,
             at: entry.at.map_or_else(|| "not known".to_owned(), text::format_utc),
@@ -98,7 +107,7 @@ fn author_name(state: &RealmState, actor: &Actor, names: &OperatorNames, comment
             .map_or_else(|| "An API token".to_owned(), |token| format!("API token {}", token.name)),
         Actor::LocalOperator(node) => format!("Command line on node {node}"),
         Actor::Anonymous => "The set-up".to_owned(),
-        Actor::Realm | Actor::JoinToken(_) => "The realm".to_owned(),
+        Actor::Realm | Actor::JoinToken(_) => "The service".to_owned(),
     }
 }
 

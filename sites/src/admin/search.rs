@@ -8,7 +8,7 @@ use super::form::inputs::element_id;
 use super::form::translations::TranslationLanguages;
 use super::general::branding;
 use super::mail::email_texts;
-use super::manual::search::{ManualResult, find_sections};
+use super::manual::search::{ManualResult, STOP_WORDS, find_sections};
 use super::policy::questions;
 use super::{designer, factors, general, mail, policy, roles, webhooks};
 use crate::page_error::PageError;
@@ -55,13 +55,17 @@ struct SettingRow {
 }
 
 /// Words that people use, and the words of the forms that they mean.
-const SYNONYMS: [(&[&str], &[&str]); 15] = [
+const SYNONYMS: [(&[&str], &[&str]); 16] = [
+    (&["exclude", "excluded", "deny"], &["denied", "excluded"]),
     (&["email", "emails", "e-mail"], &["mail"]),
     (&["smtp", "relay", "exchange"], &["mail servers"]),
     (&["timeout", "time-out", "idle"], &["session", "time to answer"]),
     (&["branding", "brand", "theme", "design"], &["looks"]),
     (&["color", "colors", "colour"], &["colours"]),
-    (&["banned", "blocked", "blacklist", "forbidden"], &["dictionary", "word lists"]),
+    (
+        &["ban", "banned", "block", "blocked", "blacklist", "forbid", "forbidden"],
+        &["words to refuse", "dictionary", "word lists"],
+    ),
     (&["recaptcha", "bot", "bots"], &["captcha"]),
     (&["min", "shortest"], &["minimum"]),
     (&["max", "longest"], &["maximum"]),
@@ -74,7 +78,11 @@ const SYNONYMS: [(&[&str], &[&str]); 15] = [
 ];
 
 /// Jobs whose usual name is on no form: label, place, link, and other words for it.
-const TOPICS: [[&str; 4]; 5] = [
+const TOPICS: [[&str; 4]; 9] = [
+    ["Undo a change", "History", "/admin/history", "revert rollback roll back revision"],
+    ["Add a node", "Manual", "/admin/manual?on=nodes#everyday-tasks", "join voter cluster"],
+    ["Unregistered users", "Reports", "/admin/reports/show?report=must-register", "not registered invite"],
+    ["Who reset a password", "Reports", "/admin/reports/show?report=resets", ""],
     ["Send the audit log to a SIEM or syslog server", "Webhooks", "/admin/webhooks", "logs splunk sentinel"],
     ["Text messages (SMS) and calls", "Strong methods", "/admin/factors", "phone mobile gateway"],
     ["MFA for staff", "Staff sign-in", "/admin/factors/staff", "2fa totp multi-factor two-factor"],
@@ -95,6 +103,7 @@ fn topic_rows(config: &RealmConfig) -> Vec<SettingRow> {
     }
     for policy in &config.policies {
         let link = format!("{}/{}#{}", policy::PAGE_PATH, policy.id, element_id("methods.offered.app"));
+        rows.push(SettingRow::from_topic(["The weakest way in", &policy.name, &link, "attacker risk"]));
         let label = "MFA for users: authenticator app (TOTP), passkey (FIDO2)";
         rows.push(SettingRow::from_topic([
             label,
@@ -114,12 +123,13 @@ fn normalize(text: &str) -> String {
     format!(" {} ", words.collect::<Vec<_>>().join(" "))
 }
 
-/// A typed word and its synonyms, each [`normalize`].
+/// A typed word, its plural and its synonyms, each [`normalize`].
 fn expand_synonyms(word: &str) -> Vec<String> {
     let word = fold_accents(word);
     let entries = SYNONYMS.iter().filter(|(terms, _)| terms.contains(&word.as_str()));
     let synonyms = entries.flat_map(|(_, synonyms)| synonyms.iter().copied());
-    std::iter::once(word.as_str()).chain(synonyms).map(normalize).collect()
+    let plural = format!("{word}s");
+    [word.as_str(), plural.as_str()].into_iter().chain(synonyms).map(normalize).collect()
 }
 
 impl SettingRow {
@@ -222,7 +232,8 @@ pub(super) async fn search_settings(
 ) -> Result<Response, PageError> {
     let params = FormData::parse(uri.query().unwrap_or("").as_bytes())?;
     let query: String = params.text("q").unwrap_or("").trim().chars().take(MAX_QUERY_LEN).collect();
-    let words: Vec<_> = query.split_whitespace().map(expand_synonyms).collect();
+    let words = query.split_whitespace().filter(|word| !STOP_WORDS.contains(&word.to_lowercase().as_str()));
+    let words: Vec<_> = words.map(expand_synonyms).collect();
     let page = context.page_layout("Find a setting")?;
     let mut results = Vec::new();
     if !words.is_empty() {

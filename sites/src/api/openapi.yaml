@@ -3025,7 +3025,7 @@ components:
         caller_factors: {type: array, maxItems: 8, items: {$ref: '#/components/schemas/Factor'}, title: 'Strong method that verifies a caller', description: 'The caller reads out a code or approves a notification. If none is chosen, the policy''s methods apply.'}
         another_way: {type: boolean, title: 'Operators may verify a caller in another way', description: 'They give a reason for the audit log. The realm cannot check it.'}
         offline: {type: boolean, title: 'Operators may reset passwords offline', description: 'With a new password they get a response for the caller''s computer. Name the groups of computers under General.'}
-        passcode_hours: {type: [integer, 'null'], title: 'Maximum lifetime of a passcode, in hours', description: '1 to 168. Without it operators choose up to 168, and 24 is the default.'}
+        passcode_hours: {type: [integer, 'null'], title: 'Maximum lifetime of a passcode, in hours', description: '1 to 168. Without it operators choose up to 168, and 24 is the default. It does not limit passcodes from administrators.'}
     Verification:
       type: object
       additionalProperties: false
@@ -3272,7 +3272,7 @@ components:
         connection: {$ref: '#/components/schemas/Id'}
         container: {$ref: '#/components/schemas/Name', title: 'Object that holds the rules', description: 'Such as CN=passquorum-rules,CN=One Identity,CN=System,DC=corp,DC=example. The leader creates it; its parent must exist.'}
         on_failure: {enum: [open, closed], title: 'When a controller cannot use its rules'}
-        without_proof: {type: boolean, default: false, title: 'Do not ask the controllers for a proof', description: 'The proof needs NTLM and the RPC ports. Without it, only the agents'' reports are known.'}
+        without_proof: {type: boolean, default: false, title: 'Do not check that the controllers enforce the rules', description: 'The check needs NTLM and the RPC ports. Without it, only the agents'' reports are known.'}
 
     ConnectedSystem:
       type: object
@@ -3987,7 +3987,7 @@ components:
       properties:
         sender: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/MailAddress'}], title: 'Sender', description: 'Without it the sender of the realm applies. The mail servers must accept this address.'}
         sender_name: {type: [string, 'null'], title: 'Sender''s name', description: 'Without it the name in the email settings applies.'}
-        logo: {oneOf: [{type: 'null'}, {type: string, contentEncoding: base64}], title: 'Logo in emails', description: 'PNG or JPEG, at most 200 KiB. Without it emails have the logo of the pages.'}
+        logo: {oneOf: [{type: 'null'}, {type: string, contentEncoding: base64}], title: 'Logo in emails', description: 'PNG or JPEG, at most 200 KiB. Without it emails have the logo of the pages, unless that is an SVG.'}
         texts: {type: array, items: {type: object, additionalProperties: false, required: [template, language, subject, body], properties: {template: {type: string}, language: {type: string}, subject: {type: string}, body: {type: string}}}}
     MailServer:
       type: object

@@ -113,6 +113,7 @@ async fn one_change_is_taken_back_and_what_came_after_it_stays() {
     let session = world.consensus.state().config().unwrap().general.session;
     assert_eq!(session.0, 1_200_000);
     assert!(browser.get("/admin/history").await.html.contains("Undid revision 1, by Rita Root"));
+    assert!(browser.get("/admin/history").await.html.contains("<summary>Undid revision 1. "));
     assert!(browser.get("/admin/history/1/undo").await.html.contains("are still in effect"));
 }
 

@@ -23,6 +23,23 @@ use passquorum_domain::types::utc;
 const SHOW: &str = "/admin/reports/show";
 
 #[tokio::test]
+async fn the_report_follows_a_registration_and_a_changed_scope() {
+    let world = World::raised();
+    let mut root = administrator(&world).await;
+    assert!(column(&mut root, "must-register", 0).await.concat().contains("alice"));
+    world.clock.forward(Span::minutes(1));
+    register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
+    let names = column(&mut root, "must-register", 0).await.concat();
+    assert!(names.contains("bob") && !names.contains("alice"), "{names}");
+    world.clock.forward(Span::minutes(1));
+    let mut policy = world.consensus.state().config().unwrap().policies[0].clone();
+    let scope = &mut policy.scope[0];
+    scope.denied_groups.clone_from(&scope.allowed_groups);
+    world.consensus.configure(ConfigChange::PutPolicy(Box::new(policy)));
+    assert!(!column(&mut root, "must-register", 0).await.concat().contains("bob"));
+}
+
+#[tokio::test]
 async fn a_disabled_account_need_not_register() {
     for is_disabled in [false, true] {
         let world = World::raised();

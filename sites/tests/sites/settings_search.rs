@@ -23,6 +23,7 @@ async fn setting_is_found_by_name_or_description() {
         let target = browser.get(path).await;
         assert!(target.html.contains(&format!(" id=\"{field}\"")), "{link} leads nowhere");
     }
+    assert!(browser.get("/admin/search?q=exclude+group").await.html.contains(">Denied groups</a>"));
     let named = browser.get("/admin/search?q=certificate").await;
     let position = |text: &str| named.html.find(text).unwrap();
     assert!(
@@ -45,6 +46,7 @@ async fn search_ignores_values_and_escapes_the_query() {
     let mut browser = administrator(&world).await;
     let page = browser.get("/admin/search?q=Example+Works").await;
     assert!(page.html.contains("No setting contains “Example Works”."), "{}", page.html);
+    assert!(page.html.contains("value=\"Example Works\">Find a user"));
     let page = browser.get("/admin/search?q=%3Cscript%3E").await;
     assert!(page.html.contains("&#60;script&#62;") && !page.html.contains("<script>"));
     assert!(browser.get("/admin/search").await.html.contains("Type a word"));
@@ -57,6 +59,12 @@ async fn the_words_that_people_use_find_the_right_setting_first() {
     let policy = format!("/admin/policies/{POLICY}");
     for (query, link) in [
         ("service+account", format!("/admin/connections/{CONNECTION}#f-bind-password")),
+        ("ban+a+word", format!("{policy}#f-dictionary-words")),
+        ("weakest", format!("{policy}#f-methods-offered-app")),
+        ("undo", "/admin/history".to_owned()),
+        ("add+node", "/admin/manual?on=nodes#everyday-tasks".to_owned()),
+        ("unregistered", "/admin/reports/show?report=must-register".to_owned()),
+        ("who+reset", "/admin/reports/show?report=resets".to_owned()),
         ("SIEM", "/admin/webhooks".to_owned()),
         ("SMS", "/admin/factors".to_owned()),
         ("MFA", format!("{policy}#f-methods-offered-app")),

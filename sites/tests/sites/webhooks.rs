@@ -140,7 +140,7 @@ async fn input_stays_with_its_webhook_during_concurrent_edits() {
 }
 
 #[tokio::test]
-async fn a_syslog_receiver_needs_no_secret_but_a_flat_format() {
+async fn a_syslog_receiver_needs_no_secret_and_gets_cef_by_default() {
     let world = World::raised();
     let mut browser = administrator(&world).await;
     let mut fields = fields_of(&browser.get(PATH).await);
@@ -149,12 +149,9 @@ async fn a_syslog_receiver_needs_no_secret_but_a_flat_format() {
     for (field, value) in typed {
         set(&mut fields, &format!("general.webhooks[new].{field}"), value);
     }
-    let page = send(&mut browser, PATH, &fields).await;
-    assert!(page.html.contains("webhooks-new--format-problem"), "{}", page.html);
-    set(&mut fields, "general.webhooks[new].format", "ocsf-1.8");
     assert_eq!(send(&mut browser, PATH, &fields).await.status, StatusCode::SEE_OTHER);
     let [log] = webhooks(&world).try_into().unwrap();
-    assert_eq!((log.format, log.has_secret()), (RecordFormat::Ocsf, false));
+    assert_eq!((log.format, log.has_secret()), (RecordFormat::Cef, false));
     assert_eq!(log.details, [RecordDetail::Person].into());
 }
 

@@ -42,7 +42,8 @@ fn format_table(table: &AttackTable, shows_steps: bool) -> Vec<String> {
     let mut rows = vec![Vec::from(table.columns.map(str::to_owned))];
     rows.extend(table.rows.iter().map(cells));
     let mut aligned = align_columns(&rows).into_iter();
-    let mut lines = Vec::from_iter(aligned.next());
+    let mut lines = vec![escape_controls(&table.verdict())];
+    lines.extend(aligned.next());
     for (line, row) in aligned.zip(&table.rows) {
         lines.push(line);
         if shows_steps {
@@ -133,12 +134,14 @@ mod tests {
             rating: "Weak",
             is_weak: true,
             remedy: "Factors".into(),
+            remedy_link: None,
             steps: vec!["reset".into()],
         };
         let table = AttackTable { columns: ["A", "B", "C", "D"], rows: vec![row], notes: Vec::new() };
-        let lines = ["A      B        C     D", "Users  answers  Weak  Factors", "  - reset"];
+        let verdict = "Lowest rating: Weak. For users, an attacker needs answers.";
+        let lines = [verdict, "A      B        C     D", "Users  answers  Weak  Factors", "  - reset"];
         assert_eq!(format_table(&table, true), lines);
-        assert_eq!(format_table(&table, false), lines[..2]);
+        assert_eq!(format_table(&table, false), lines[..3]);
     }
 
     #[test]

@@ -94,7 +94,7 @@ impl AttackAsset {
             Self::PhoneNumber => "the phone number",
             Self::RecoveryCodes => "the recovery codes",
             Self::OutsideAccount => "the account at an identity provider",
-            Self::Device => "the device",
+            Self::Device => "the device with the app or passkey",
             Self::Operator => "one operator",
             Self::PolicyAdministrator => "one policy administrator",
             Self::SecondPerson => "a second person",

@@ -31,6 +31,7 @@ pub async fn warnings(ports: &Ports, current: &RealmConfig, next: &RealmConfig) 
     }));
     messages.extend(next.policies.iter().flat_map(|policy| method_warnings(current, next, policy)));
     messages.extend(attack_path_warnings(ports, current, next));
+    messages.extend(super::scope_warnings::list_added(current, next));
     messages.extend(super::password_warnings::list_added(current, next));
     messages.extend(super::connected_systems::warnings(ports, current, next).await);
     let known = link_warnings(current);
@@ -175,6 +176,7 @@ fn method_warnings(current: &RealmConfig, next: &RealmConfig, policy: &Managemen
 fn shadowing_policy(config: &RealmConfig, id: PolicyId) -> Option<&ManagementPolicy> {
     let policy = config.policy(id).filter(|policy| policy.has_allowed_scope())?;
     let covers = |outer: &UserScope, scope: &UserScope| {
+        let outer = &super::scope_warnings::without_shared_denials(outer, scope);
         let has_group =
             |group: &DistinguishedName| outer.allowed_groups.iter().any(|allowed| allowed.is_same(group));
         let has_ou = |ou: &DistinguishedName| outer.allowed_ous.iter().any(|allowed| ou.is_within(allowed));

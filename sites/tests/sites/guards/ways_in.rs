@@ -157,7 +157,7 @@ fn the_standard_preset_has_no_weak_way_once_staff_need_a_passcode_for_their_firs
         "Users without a strong method | the password | Fair | Safeguards: A deadline for registering by password | register an app in Set up password recovery, reset in Forgot my password",
         "Users without a strong method | one operator | Fair | Safeguards: Approval for callers without a method | reset at the helpdesk",
         "Users with a strong method | the recovery codes | Fair | What a reset needs: one more method | reset in Forgot my password",
-        "Users with a strong method | the device | Fair | What a reset needs: one more method | reset in Forgot my password",
+        "Users with a strong method | the device with the app or passkey | Fair | What a reset needs: one more method | reset in Forgot my password",
         "Users with a strong method | one operator | Fair | Safeguards: Approval for callers without a method | reset at the helpdesk",
         "Staff without a strong method | no way found | Good |  | ",
     ];
@@ -177,6 +177,24 @@ fn the_standard_preset_has_no_weak_way_once_staff_need_a_passcode_for_their_firs
     assert_row(&world, "get a passcode at the helpdesk, reset in I have a passcode");
     let sentences = audit(&world).notes();
     assert!(sentences[0].ends_with("may open or close ways in: Unlock my account."), "{sentences:?}");
+}
+
+#[tokio::test]
+async fn the_table_begins_with_a_verdict_and_links_to_fields_that_exist() {
+    let world = realm();
+    apply(&world, PolicyPreset::Standard);
+    let path = format!("/admin/policies/{}", config(&world).policies[0].id);
+    let html = crate::staff::administrator(&world).await.get(&path).await.html;
+    assert!(html.contains("Lowest rating: Weak. For staff without a strong method"), "{html}");
+    assert!(html.contains("<td><a href=\"#f-methods-needs-methods\">"), "{html}");
+    for field in [
+        "methods-needs-methods",
+        "methods-offered-email-code",
+        "methods-offered-recovery-code",
+        "helpdesk-another-way",
+    ] {
+        assert!(html.contains(&format!("id=\"f-{field}\"")), "{field}");
+    }
 }
 
 #[tokio::test]

@@ -132,11 +132,19 @@ async fn a_changed_text_names_the_translations_that_it_leaves_behind() {
 }
 
 #[tokio::test]
+async fn a_word_to_refuse_turns_its_rule_on() {
+    let world = world(PolicyPreset::Classic);
+    let page = review(&world, &policy_path(&world), &[("dictionary.words", "winter")]).await;
+    assert!(!page.html.contains("select this checkbox"), "{}", page.html);
+    assert!(page.html.contains("name=\"dictionary\" value=\"on\""), "{}", page.html);
+}
+
+#[tokio::test]
 async fn an_entry_below_a_box_that_stays_empty_is_refused_and_kept() {
     let world = world(PolicyPreset::Classic);
     let policy = policy_path(&world);
     for (path, switch, entry, value) in [
-        ("/admin/passwords/policies/new", "dictionary", "dictionary.words", "winter"),
+        ("/admin/passwords/policies/new", "dictionary", "dictionary.beginning", "5"),
         (&policy, "helpdesk.verification", "helpdesk.verification.questions", "3"),
         (&policy, "enforcement.registration", "enforcement.registration.days", "3, 9"),
         ("/admin/general", "general.logon.search", "general.logon.search.most", "7"),

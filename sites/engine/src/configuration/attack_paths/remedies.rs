@@ -34,12 +34,24 @@ impl Remedy {
 
     pub(super) fn label(self) -> String {
         match self {
-            Self::Deadline => "The last day that is already set".to_owned(),
+            Self::Deadline => "Nothing to do: it closes when the grace period ends".to_owned(),
             Self::Safeguard(safeguard) => format!("Safeguards: {}", safeguard.title),
             Self::NoEmailCode => format!("{}: no code by email", OFFERED_METHODS.label),
             Self::OneMoreMethod => "What a reset needs: one more method".to_owned(),
             Self::NoRecoveryCodes => format!("{}: no recovery codes", OFFERED_METHODS.label),
             Self::NoOtherVerification => "Helpdesk: no verification in another way".to_owned(),
+        }
+    }
+
+    /// A page of the Admin site, or a field of the policy's form.
+    pub(super) fn link(self) -> Option<&'static str> {
+        match self {
+            Self::Deadline => None,
+            Self::Safeguard(_) => Some("/admin/safeguards"),
+            Self::NoEmailCode => Some("#f-methods-offered-email-code"),
+            Self::OneMoreMethod => Some("#f-methods-needs-methods"),
+            Self::NoRecoveryCodes => Some("#f-methods-offered-recovery-code"),
+            Self::NoOtherVerification => Some("#f-helpdesk-another-way"),
         }
     }
 

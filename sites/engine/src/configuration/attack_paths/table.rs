@@ -12,11 +12,32 @@ use passquorum_domain::types::time::Span;
 const REMEDY_HORIZON: Span = Span::days(3650);
 const ADMINISTRATORS_NOTE: &str = "Administrators with the full role are left out. They can change any setting, and create passcodes for staff.";
 const RECOVERY_CODES_NOTE: &str = "This policy offers no recovery codes. Codes that a user has from earlier or for the staff sign-in still confirm a change of that user's answers or methods.";
+const EXISTING_CODES_NOTE: &str = "If you stop offering recovery codes, those that users already have still confirm a change of their methods.";
 
 pub struct AttackTable {
     pub columns: [&'static str; 4],
     pub rows: Vec<AttackRow>,
     pub notes: Vec<String>,
+}
+
+impl AttackTable {
+    /// The lowest rating, with the first way that has it.
+    #[must_use]
+    pub fn verdict(&self) -> String {
+        let rank = |row: &&AttackRow| {
+            let ratings = ["Weak", "Fair", "Unknown", "Good"];
+            (ratings.iter().position(|rating| *rating == row.rating), row.steps.is_empty())
+        };
+        match self.rows.iter().min_by_key(rank) {
+            Some(row) if !row.steps.is_empty() => format!(
+                "Lowest rating: {}. For {}, an attacker needs {}.",
+                row.rating,
+                row.who.to_lowercase(),
+                row.needs
+            ),
+            row => format!("Lowest rating: {}.", row.map_or("Unknown", |row| row.rating)),
+        }
+    }
 }
 
 #[derive(Debug)]
@@ -27,6 +48,7 @@ pub struct AttackRow {
     pub is_weak: bool,
     /// Empty if there is no way.
     pub remedy: String,
+    pub remedy_link: Option<&'static str>,
     pub steps: Vec<String>,
 }
 
@@ -38,10 +60,12 @@ impl AttackRow {
             0 | 1 => "Fair",
             _ => "Good",
         };
-        let remedy = if path.needs.contains(&AttackAsset::PolicyAdministrator) {
+        let needs_role = path.needs.contains(&AttackAsset::PolicyAdministrator);
+        let remedy_link = if needs_role { Some("/admin/roles") } else { remedy.and_then(Remedy::link) };
+        let remedy = if needs_role {
             "Roles: no policy administrators".to_owned()
         } else {
-            remedy.map_or_else(|| "No setting found".to_owned(), Remedy::label)
+            remedy.map_or_else(|| "None of the usual settings closes it".to_owned(), Remedy::label)
         };
         Self {
             who,
@@ -49,6 +73,7 @@ impl AttackRow {
             rating,
             is_weak: path.weak,
             remedy,
+            remedy_link,
             steps: path.steps.clone(),
         }
     }
@@ -56,7 +81,15 @@ impl AttackRow {
     fn without_path(who: &'static str, has_unknown: bool) -> Self {
         let rating = if has_unknown { "Unknown" } else { "Good" };
         let needs = "no way found".to_owned();
-        Self { who, needs, rating, is_weak: false, remedy: String::new(), steps: Vec::new() }
+        Self {
+            who,
+            needs,
+            rating,
+            is_weak: false,
+            remedy: String::new(),
+            remedy_link: None,
+            steps: Vec::new(),
+        }
     }
 }
 
@@ -76,10 +109,9 @@ impl AttackPathAnalysis<'_> {
         }
         let mut notes = audit.notes();
         let mut paths = audit.accounts.iter().flat_map(|entry| &entry.paths);
-        if paths.any(|path| path.through.is_none() && path.needs.contains(&AttackAsset::RecoveryCodes))
-            && policy.factors().all(|factor| *factor != Factor::RecoveryCode)
-        {
-            notes.push(RECOVERY_CODES_NOTE.to_owned());
+        if paths.any(|path| path.through.is_none() && path.needs.contains(&AttackAsset::RecoveryCodes)) {
+            let is_offered = policy.factors().any(|factor| *factor == Factor::RecoveryCode);
+            notes.push(if is_offered { EXISTING_CODES_NOTE } else { RECOVERY_CODES_NOTE }.to_owned());
         }
         notes.push(ADMINISTRATORS_NOTE.to_owned());
         AttackTable { columns: ["Who", "The attacker needs", "Rating", "What closes it"], rows, notes }

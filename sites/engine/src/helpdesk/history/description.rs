@@ -140,7 +140,7 @@ fn describe_other(entry: &HistoryEntry, event: Option<&AuditEvent>, actor_name: 
         ("profile.notifications", _) => MessageKey("did-choose-notifications"),
         ("method.add", _) => MessageKey("did-add-method"),
         ("method.remove", _) => MessageKey("did-remove-method"),
-        ("method.use", _) => MessageKey("did-use-method"),
+        ("method.use", _) | ("service.sign-in", EventOutcome::Started) => MessageKey("did-use-method"),
         ("offline.response", EventOutcome::Success) => MessageKey("did-get-response"),
         ("offline.response", _) => MessageKey("did-get-no-response"),
         ("mail.send", EventOutcome::Success) => MessageKey("did-send-mail"),

@@ -7,6 +7,7 @@ use super::labels::{FieldLabel, humanize};
 use crate::admin::form::duration::format_seconds;
 use passquorum_domain::config::{FieldDifference, RealmConfig};
 use passquorum_domain::policy::methods::ListedMethod;
+use passquorum_domain::policy::workflow::Workflow;
 use passquorum_sites_engine::configuration::settings::SettingInput;
 use serde_json::Value;
 use std::collections::BTreeMap;
@@ -78,6 +79,9 @@ impl<'a> ValueFormatter<'a> {
         }
         let text = |member: &str| self.format(&label.enter_member(member), object.get(member)?);
         let name = NAME_MEMBERS.into_iter().find_map(text)?;
+        if label.member == "workflows" && object.get("kind").is_some_and(|kind| kind != "custom") {
+            return Some(Workflow::current_wording(&name).to_owned());
+        }
         Some(match text("language") {
             Some(language) => format!("{name} ({language})"),
             None => name,
