@@ -131,7 +131,7 @@ impl Designer {
         browser.wait_for_text("Failed attempts are counted").await.unwrap();
         browser.fill("Lockout duration", "2 hours").await.unwrap();
         browser.press("Save").await.unwrap();
-        browser.wait_for_text("Denied groups: CN=SSPR-Helpdesk").await.unwrap();
+        browser.wait_for_text("Denied groups not set CN=SSPR-Helpdesk").await.unwrap();
         browser.press("Save these changes").await.unwrap();
         browser.wait_for_text("Saved as revision").await.unwrap();
     }

@@ -212,8 +212,8 @@ async fn an_auditor_finds_nothing_to_change(world: &World) {
     auditor.open(&base, "/admin/sign-in").await;
     let fields = [("name", "hugo"), ("password", &*seeded_password("hugo"))];
     auditor.send(&base, "/admin/sign-in", &fields).await;
-    // The only forms are the sign-out and, on the audit page, the filter and the user search.
-    for (path, expected) in [("/admin/", 1), ("/admin/history", 1), ("/admin/audit", 3)] {
+    // The only forms are the search, the sign-out and, on the audit page, the filter and the user search.
+    for (path, expected) in [("/admin/", 2), ("/admin/history", 2), ("/admin/audit", 4)] {
         assert_eq!(auditor.open(&base, path).await, StatusCode::OK, "{path}");
         let forms = auditor.page().matches("<form").count();
         assert_eq!(forms, expected, "{path} has other forms: {}", auditor.page());
