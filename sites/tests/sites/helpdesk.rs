@@ -1,6 +1,7 @@
 //! The Helpdesk site: who gets in, who can be seen, and how a lock is lifted.
 
 mod history;
+mod own_actions;
 mod search;
 
 use crate::browser::{ANSWERS, Browser, STEP, register, start};

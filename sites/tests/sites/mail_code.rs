@@ -4,11 +4,13 @@
 
 use crate::browser::{ANSWERS, Browser, Page, STEP, register, start, without_task};
 use crate::fakes::World;
+use crate::helpdesk_tasks::{find, hilda};
 use crate::notify::{enable_email, letters};
 use passquorum_domain::config::ConfigChange;
-use passquorum_domain::email::NoticeRecipients;
+use passquorum_domain::email::{EmailResult, NoticeRecipients};
 use passquorum_domain::policy::workflow::*;
 use passquorum_domain::state::audit::AuditEvent;
+use passquorum_domain::state::command::Action;
 use passquorum_domain::types::time::Span;
 
 const CODE: EmailCodeAuthentication =
@@ -98,6 +100,43 @@ async fn email_code_works_once_on_any_node() {
         |event: fn(&AuditEvent) -> bool| state.audit().filter(|record| event(&record.event)).count();
     assert_eq!(count_events(|event| matches!(event, AuditEvent::MailCodeSent { .. })), 2);
     assert_eq!(count_events(|event| matches!(event, AuditEvent::MailCodeSpent)), 1);
+}
+
+#[tokio::test]
+async fn helpdesk_sees_what_became_of_a_code() {
+    for (result, expected) in [
+        (EmailResult::Sent, "An email was sent (Code by email)"),
+        (EmailResult::Expired, "An email could not be sent (Code by email)"),
+        (EmailResult::Refused { code: 550 }, "not be sent (Code by email)</span> <code>SMTP 550"),
+    ] {
+        let world = email_code_world();
+        begin(&world, "alice").await.0.post(STEP, &SEND).await;
+        let mut operator = hilda(&world).await;
+        assert!(find(&mut operator, "alice").await.html.contains("An email was queued (Code by email)"));
+        let state = world.consensus.state();
+        for record in state.audit() {
+            if let AuditEvent::MailQueued(id) = record.event {
+                world.consensus.apply(Action::CloseMail { id, result }).unwrap();
+            }
+        }
+        let html = find(&mut operator, "alice").await.html;
+        assert!(html.contains(expected) && !html.contains("was queued"), "{html}");
+    }
+}
+
+#[tokio::test]
+async fn helpdesk_sees_where_codes_go() {
+    let either = EmailCodeAuthentication { to: CodeAddress::PrivateOrDirectory, ..CODE };
+    for (world, expected) in [
+        (methods(), "alice@corp.example"),
+        (
+            world(Activity::AuthenticateWithMailCode(either)),
+            "The private email address if there is one, otherwise alice@corp.example",
+        ),
+    ] {
+        let html = find(&mut hilda(&world).await, "alice").await.html;
+        assert!(html.contains(&format!("now go to</dt><dd><bdi>{expected}<")), "{html}");
+    }
 }
 
 #[tokio::test]

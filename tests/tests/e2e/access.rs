@@ -159,6 +159,8 @@ impl Inspector {
     /// Checks the Helpdesk site with an unknown name, a list of users, and a reset for one user.
     async fn help(&mut self, person: &str) {
         self.look("helpdesk, find").await;
+        self.open("/helpdesk/my-actions").await;
+        self.look("helpdesk, my actions").await;
         self.open("/helpdesk/approvals").await;
         self.look("helpdesk, approvals").await;
         for (name, page) in [

@@ -3,6 +3,7 @@
 //! Invariants: a sentence holds no part of a record's note but a name; a history store that fails or is slow fails no page.
 
 mod description;
+mod emails;
 mod names;
 
 pub use description::{EventDescription, describe_entry};
@@ -21,7 +22,7 @@ use std::time::Duration;
 /// The rows that it shows on request.
 pub const MAX_HISTORY_ROWS: usize = 1000;
 /// How long a page waits for the history store.
-const HISTORY_TIMEOUT: Duration = Duration::from_secs(2);
+pub(super) const HISTORY_TIMEOUT: Duration = Duration::from_secs(2);
 /// The events whose result is a record of its own, besides attempts.
 const TWO_RECORD_EVENTS: [&str; 12] = [
     "password.reset",
@@ -79,10 +80,18 @@ pub struct HistorySubject<'a> {
 pub async fn load_for_user(ports: &Ports, user: HistorySubject<'_>, limit: usize) -> UserHistory {
     let state = ports.consensus.local_state();
     let mut deduplicator = RecordDeduplicator::default();
-    let mut events: Vec<(HistoryEntry, Option<FlatRecord<'_>>)> = state
-        .audit_of(user.subject)
+    let records: Vec<_> = state.audit_of(user.subject).collect();
+    let mut events: Vec<(HistoryEntry, Option<FlatRecord<'_>>)> = records
+        .iter()
         .map(|record| state.flatten_record(record))
-        .filter(|flat| deduplicator.should_keep(flat.event, flat.outcome, flat.record.subject))
+        .filter(|flat| {
+            let is_kept = deduplicator.should_keep(flat.event, flat.outcome, flat.record.subject);
+            match flat.record.event {
+                // Emails end in any order, so only the id shows which one still waits.
+                AuditEvent::MailQueued(id) => !emails::is_closed(&records, id),
+                _ => is_kept,
+            }
+        })
         .take(limit + 1)
         .map(|flat| (audit_text::history_entry(&*ports.vault, &flat), Some(flat)))
         .collect();
@@ -118,7 +127,11 @@ pub async fn load_for_user(ports: &Ports, user: HistorySubject<'_>, limit: usize
         let threshold = user
             .threshold
             .filter(|_| config_change.is_none_or(|config_change| config_change.seq < entry.seq));
-        (entry.at, describe_entry(entry, flat.as_ref(), &names, threshold))
+        let mut description = describe_entry(entry, flat.as_ref(), &names, threshold);
+        if let Some(flat) = flat {
+            emails::add_details(&mut description, &flat.record.event, &records);
+        }
+        (entry.at, description)
     };
     UserHistory { rows: events.iter().map(row).collect(), has_earlier, is_incomplete }
 }

@@ -69,6 +69,24 @@ impl<'c> ResetProofs<'c> {
         Ok(self)
     }
 
+    pub(crate) fn code_addresses(&self) -> Vec<CodeAddress> {
+        let mut addresses = Vec::new();
+        for step in &self.steps {
+            match step {
+                Activity::AuthenticateWithMailCode(settings) => addresses.push(settings.to),
+                Activity::AuthenticationMethods(methods) => {
+                    for method in &methods.offered {
+                        if let AuthenticationMethod::MailCode(settings) = method {
+                            addresses.push(settings.to);
+                        }
+                    }
+                }
+                _ => {}
+            }
+        }
+        addresses
+    }
+
     pub fn has_same_steps(&self, other: &ResetProofs<'_>) -> bool {
         self.steps == other.steps
     }
