@@ -27,6 +27,7 @@ pub mod objection;
 pub mod operator;
 pub mod outcome;
 pub mod passcode;
+pub mod password_rules;
 mod person_json;
 pub mod person_status;
 pub mod prepared_task;

@@ -26,8 +26,8 @@ use passquorum_sites_engine::helpdesk::outcome::TaskReport;
 use passquorum_sites_engine::helpdesk::person_status::{MethodOption, PersonStatus};
 use passquorum_sites_engine::helpdesk::workflow::{self, WorkflowOffer};
 use passquorum_sites_engine::helpdesk::{
-    intake_form, manual_verification, passcode, person_status, prepared_task, question_verification, reset,
-    user_path,
+    intake_form, manual_verification, passcode, password_rules, person_status, prepared_task,
+    question_verification, reset, user_path,
 };
 use passquorum_sites_engine::locale::{Message, MessageKey, text};
 use passquorum_sites_engine::methods::calls::NUMBER_FIELD;
@@ -45,6 +45,7 @@ struct HelpdeskUserPage {
     problems: FieldErrors,
     user: PersonStatus,
     url: Option<String>,
+    password_rules: Option<Vec<String>>,
     history: UserHistory,
     /// The workflows that the operator may run for the user.
     workflows: Vec<WorkflowOffer>,
@@ -295,6 +296,7 @@ pub(super) async fn render_user_page_with(
     let threshold = Some(user.policy.lockout.threshold);
     let subject = HistorySubject { subject: user.subject, logon_name: &user.name, threshold };
     let history = history::load_for_user(&context.app.ports, subject, max_events).await;
+    let password_rules = password_rules::describe(context, &user).await;
     // The browser's history keeps the title, so it contains no name.
     let page = PageLayout::new(&context.app, &context.request, Site::Helpdesk, MessageKey("account"))?;
     let problems = std::mem::take(&mut report.problems);
@@ -314,6 +316,7 @@ pub(super) async fn render_user_page_with(
         problems,
         user,
         url,
+        password_rules,
         history,
         workflows,
         form_id,

@@ -3,6 +3,7 @@
 use super::UserRules;
 use crate::locale::{Message, MessageKey, Texts};
 use crate::visitor::step_form::RuleText;
+use passquorum_domain::directory::DomainPasswordRules;
 use passquorum_domain::policy::password_policy::{EffectiveRequirement, PasswordPolicy, PolicyRule};
 use passquorum_domain::types::language::Language;
 use passquorum_rules::requirement::{CharacterKind, PasswordRequirement};
@@ -30,6 +31,14 @@ impl UserRules {
             audience,
             texts,
         )
+    }
+
+    /// The lines for a change by the user, with `domain` in place of the directory's rules.
+    pub(crate) fn change_texts(&self, domain: &DomainPasswordRules, texts: &Texts) -> Vec<String> {
+        let requirements = self.enforced.effective_requirements(Some(domain));
+        let strictest = requirements.into_iter().filter(|effective| effective.is_strictest);
+        let lines = render_rules(&self.enforced, strictest, |_| None, RulesAudience::ChangingUser, texts);
+        lines.into_iter().map(|line| line.text).collect()
     }
 }
 

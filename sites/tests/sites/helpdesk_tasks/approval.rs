@@ -1,10 +1,12 @@
 //! A second person's approval: who may give it, what it allows, and how often.
 
 use super::by_method::{
-    add_app, by_factors, edit_policy, is_verified, next_code, reset_by_app, send, subject, take_methods,
+    add_app, begin, by_factors, edit_policy, is_verified, next_code, reset_by_app, send, subject,
+    take_methods,
 };
 use super::*;
 use crate::staff::administrator;
+use passquorum_domain::policy::methods::{ListedMethod, MethodList};
 use passquorum_domain::policy::safeguards::ApproverKind;
 use passquorum_domain::ports::Clock as _;
 use passquorum_domain::state::RealmState;
@@ -88,6 +90,43 @@ async fn an_approval_allows_its_operator_the_named_task_once() {
     assert!(page.html.contains("does not allow this action"), "{}", page.html);
     assert_eq!(reset(&world, &mut operator, "bob", "4").await, StatusCode::OK);
     assert_eq!(reset(&world, &mut operator, "bob", "5").await, StatusCode::FORBIDDEN);
+}
+
+#[tokio::test]
+async fn every_reset_needs_approval_once_another_way_is_the_only_verification() {
+    let world = realm(ApproverKind::Staff);
+    take_methods(&world, 1);
+    let key = add_app(&world, "alice").await;
+    let offer = |method: ListedMethod| {
+        edit_policy(&world, |policy| {
+            policy.set_methods(MethodList { offered: vec![method], ..MethodList::default() })
+        });
+    };
+    offer("app".parse().unwrap());
+    let mut operator = hilda(&world).await;
+    let run = begin(&world, &mut operator, "alice", "app").await;
+    send(&world, &mut operator, "alice", &[("run", &run), ("code", &next_code(&world, &key))]).await;
+    assert_eq!(reset(&world, &mut operator, "alice", "1").await, StatusCode::OK);
+
+    offer(ListedMethod::Questions);
+    for way in [("method", "app"), ("number", "on")] {
+        assert!(send(&world, &mut operator, "alice", &[way]).await.status.is_client_error(), "{way:?}");
+    }
+    let id = request(&world, &mut operator, "alice").await;
+    assert_eq!(reset(&world, &mut operator, "alice", "2").await, StatusCode::FORBIDDEN);
+    assert_eq!(decide(&mut administrator(&world).await, "admin", id, "approve").await, StatusCode::OK);
+    assert_eq!(reset(&world, &mut operator, "alice", "3").await, StatusCode::OK);
+}
+
+#[tokio::test]
+async fn password_rules_need_no_verification_or_approval() {
+    let world = realm(ApproverKind::Staff);
+    *world.directory.minimum_age.lock().unwrap() = Some(Span::days(1));
+    let page = find(&mut hilda(&world).await, "bob").await.html;
+    assert!(!page.contains("/helpdesk/reset"), "{page}");
+    for rule in ["At least 10 characters", "None of the last 24 passwords", "between changes: 24 hours"] {
+        assert!(page.contains(rule), "{rule} is missing in {page}");
+    }
 }
 
 #[tokio::test]

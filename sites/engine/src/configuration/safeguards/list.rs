@@ -101,7 +101,7 @@ pub(super) const SAFEGUARDS: [Safeguard; 18] = [
     Safeguard {
         name: "second-person",
         title: "Approval for callers without a method",
-        effect: "A caller who cannot pass a method waits until another operator or an administrator approves.",
+        effect: "A caller who cannot pass a method waits until another operator or an administrator approves. For a caller who passes one, the operator still acts alone.",
         prerequisites: &[],
         edit: SafeguardEdit::EachPolicy(|policy, _| {
             require_verification(policy);

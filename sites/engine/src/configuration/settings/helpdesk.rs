@@ -97,7 +97,7 @@ pub const CALLER_FACTORS: Setting = setting(
 pub const MANUAL_VERIFICATION: Setting = setting(
     "another_way",
     "Operators may verify a caller in another way",
-    "They give a reason for the audit log. The realm cannot check it.",
+    "They give a reason for the audit log. The realm cannot check it. The Safeguards tab can require that a second person approves.",
     SettingInput::Checkbox,
 );
 

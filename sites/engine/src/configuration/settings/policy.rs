@@ -1,6 +1,6 @@
 //! A management policy, apart from its workflows, password rules and helpdesk.
 
-use super::{Setting, SettingInput, option, setting};
+use super::{Setting, SettingInput, option, option_with_hint, setting};
 
 pub const POLICY_SETTINGS: &[Setting] =
     &[setting("name", "Name", "1 to 100 characters.", SettingInput::Line)];
@@ -101,11 +101,19 @@ pub const IMPOSTOR_SETTINGS: &[Setting] = &[
     ),
     setting(
         "approvers",
-        "Who approves a verification in another way",
-        "One approval is enough. If nobody is named, none is needed.",
+        "Second person for callers verified in another way",
+        "One approval is enough. If nobody is named, none is needed. An operator still acts alone for a caller verified by a method, questions or a number, and if the policy verifies no callers.",
         SettingInput::MultiChoice(&[
-            option("staff", "Another way needs approval: a second operator or an administrator can give it"),
-            option("manager", "Another way needs approval: the user's manager can give it"),
+            option_with_hint(
+                "staff",
+                "A second operator or an administrator approves, only for callers verified in another way",
+                "For a caller verified by a method, questions or a number, one operator still acts alone. To require approval for every reset, turn the number off. On the Helpdesk tab, require verification, allow another way, ask 0 questions and tick no method. On the Methods tab, offer no app, recovery codes, RADIUS or provider of codes or notifications. Users then lose these for self-service too.",
+            ),
+            option_with_hint(
+                "manager",
+                "The user's manager approves, only for callers verified in another way",
+                "This covers the same callers. If both are ticked, one approval is enough.",
+            ),
         ]),
     ),
     setting(
