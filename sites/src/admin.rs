@@ -446,6 +446,9 @@ pub const ROUTES: &[StaffRoute] = &[
     StaffRoute::get(breach::PAGE_PATH, || routing::get(breach::show_form))
         .require_permission(Permission::Respond)
         .require_fresh_proof(),
+    StaffRoute::get("/admin/breach/unregister/{id}/{key}", || routing::get(breach::show_form_for_user))
+        .require_permission(Permission::Respond)
+        .require_fresh_proof(),
     StaffRoute::post(breach::PAGE_PATH, || routing::post(breach::submit_form))
         .require_permission(Permission::Respond)
         .require_fresh_proof(),

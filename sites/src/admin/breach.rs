@@ -11,14 +11,19 @@ use crate::extract::CsrfCheckedForm;
 use crate::page_error::PageError;
 use crate::view::{PageLayout, render, render_with_status};
 use askama::Template;
+use axum::extract::Path;
 use axum::response::{IntoResponse, Redirect, Response};
 use http::StatusCode;
 use passquorum_domain::config::ConfigProblem;
+use passquorum_domain::directory::{ObjectGuid, UserRef};
 use passquorum_domain::ports::random_uuid;
 use passquorum_domain::state::audit::AuditEvent;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::feature_level::FeatureLevel;
-use passquorum_sites_engine::profiles::bulk_task::{self, BulkDryRun, SelectedUser};
+use passquorum_sites_engine::error::AppError;
+use passquorum_sites_engine::profiles::bulk_task::{self, BulkDryRun, RemainingResets, SelectedUser};
+use passquorum_sites_engine::users;
+use passquorum_sites_engine::visitor::FormData;
 use task::BulkTaskSummary;
 use uuid::Uuid;
 
@@ -48,6 +53,7 @@ struct BulkDryRunPage {
     page: PageLayout,
     menu_path: &'static str,
     dry_run: BulkDryRun,
+    remaining: RemainingResets,
     /// The fields of the form, which the buttons send again.
     hidden_fields: Vec<(String, String)>,
     needs_approval: bool,
@@ -111,6 +117,27 @@ pub(super) async fn show_form(context: AdminContext) -> Result<Response, PageErr
     render_form(&context, form::sections(&*context.config().await?), &[]).await
 }
 
+/// The form, filled in to unregister one user. The ids are in the path because a new sign-in drops the query.
+pub(super) async fn show_form_for_user(
+    context: AdminContext,
+    Path((domain, guid)): Path<(String, String)>,
+) -> Result<Response, PageError> {
+    let config = context.config().await?;
+    let mut sections = form::sections(&config);
+    let connection =
+        config.user_connections().map(|connection| connection.id).find(|id| id.to_string() == domain);
+    if let Some((connection, guid)) = connection.zip(guid.parse::<Uuid>().ok()) {
+        let user = UserRef { connection, guid: ObjectGuid(guid.to_bytes_le()), dc: String::new() };
+        let found = users::find_by_ref(&context.app.ports, &config, &user).await.map_err(AppError::from)?;
+        let found = found.ok_or_else(|| AppError::new(ErrorCode::NotFound))?;
+        let mut fields = FormReader::new(FormData::parse(b"unregister=on&lock_for=1+day")?);
+        fields.set("domain", domain);
+        fields.set("users", config.logon_name(connection, &found.first.record.account));
+        refill(&mut sections, &fields);
+    }
+    render_form(&context, sections, &[]).await
+}
+
 /// Shows the dry run. If the administrator has seen the same one and confirms it, requests the task.
 pub(super) async fn submit_form(
     context: AdminContext,
@@ -154,10 +181,12 @@ pub(super) async fn submit_form(
         (TASK_ID_FIELD.to_owned(), random_uuid(&*ports.entropy).to_string()),
         (DIGEST_FIELD.to_owned(), digest),
     ]);
+    let remaining = RemainingResets::find(ports, &dry_run).await;
     render(&BulkDryRunPage {
         page: context.page_layout("Dry run")?,
         menu_path: PAGE_PATH,
         dry_run,
+        remaining,
         hidden_fields,
         needs_approval: config.general.factors.staff.bulk_approval || !context.rights.is_full(),
         has_changed: confirmed.is_some(),

@@ -27,7 +27,7 @@ async fn add_app(browser: &Browser, site: &str, user: &str) -> String {
     browser.fill("Code from the app", &app_code(&key, 0)).await.unwrap();
     browser.fill("Name (optional)", "Work phone").await.unwrap();
     browser.press("Continue").await.unwrap();
-    browser.wait_for_text("Not used yet").await.unwrap();
+    browser.wait_for_text("Not used since").await.unwrap();
     key
 }
 

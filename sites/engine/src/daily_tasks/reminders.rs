@@ -220,7 +220,8 @@ async fn prepare_reminder(
             Some(EmailTemplate::PasswordExpiry)
         }
         DailyTask::Registration(_) => {
-            choose_registration_template(ports, run, policy, rule, matched, candidate).await?
+            let is_staff = assessment.standing.is_staff();
+            choose_registration_template(ports, run, policy, rule, matched, candidate, is_staff).await?
         }
         DailyTask::PasswordExpiry(_)
         | DailyTask::Statistics
@@ -266,6 +267,7 @@ async fn choose_registration_template(
     rule: Option<&ReminderRule>,
     matched: &DirectoryMatch,
     candidate: &ReminderCandidate,
+    is_staff: bool,
 ) -> Result<Option<EmailTemplate>, DirectoryError> {
     let user = &matched.record.user;
     let stored = profile_store::read(ports, &*matched.directory, user).await?;
@@ -274,8 +276,9 @@ async fn choose_registration_template(
     let has_enough = user_methods::has_enough_methods(policy, &state, subject, stored.has_private_address());
     let has_answers = matches!(&stored, StoredProfile::Profile(registered) if registered.has_questions());
     let user = UserRegistration { subject, is_registered: has_answers || has_enough, has_answers };
-    let can_reset =
-        state.config().is_none_or(|config| ResetProofs::new(config, policy).is_satisfied_by(&state, user));
+    let can_reset = state.config().is_none_or(|config| {
+        ResetProofs::new(config, policy).with_staff_needs(is_staff).is_satisfied_by(&state, user)
+    });
     let gap = match stored {
         _ if !can_reset => ProfileGap::Missing,
         _ if has_enough => return Ok(None),

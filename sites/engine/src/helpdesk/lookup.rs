@@ -165,7 +165,9 @@ async fn load_status(
         name: logon_name(config, record),
         guid: record.user.guid.to_string(),
         registration,
-        can_reset: ResetProofs::new(config, policy).is_satisfied_by(state, registrant),
+        can_reset: ResetProofs::new(config, policy)
+            .with_staff_needs(standing.is_staff())
+            .is_satisfied_by(state, registrant),
         can_enforce_update: policy.registers_questions()
             && matches!(
                 &stored,

@@ -52,6 +52,13 @@ impl FactorStatus {
         })
     }
 
+    /// What may remain once the user's credentials are removed.
+    pub(crate) fn without_credentials(self, settings: &FactorSettings) -> Self {
+        let Self::Available(mut factors) = self else { return self };
+        factors.retain(|factor| method_for(factor, settings).is_ok_and(|method| method.is_external_factor()));
+        if factors.is_empty() { Self::Lost } else { Self::Available(factors) }
+    }
+
     pub(crate) fn factors(&self) -> &[Factor] {
         match self {
             Self::Available(factors) => factors,

@@ -4,10 +4,12 @@
 
 mod dry_run;
 mod emails;
+mod remaining_resets;
 mod worker;
 
 pub use dry_run::{BulkDryRun, BulkSelection, SelectedUser, dry_run};
 pub(crate) use emails::{EmailBacklog, notify_later};
+pub use remaining_resets::RemainingResets;
 pub(crate) use worker::advance;
 
 use crate::error::AppError;

@@ -79,6 +79,74 @@ async fn both_sites_give_the_verdict_that_a_reset_then_bears_out() {
 }
 
 #[tokio::test]
+async fn the_verdict_leaves_out_methods_that_are_locked_or_turned_off() {
+    const BLOCKED: &str = "Cannot reset in a new browser";
+    let world = world(PolicyPreset::Standard);
+    edit_policy(&world, |policy| policy.safeguards.max_failures = Some(10));
+    let mut own = alice(&world).await;
+    add_app(&world, &mut own, 0).await;
+    let mut bob = overview(&world, "bob", &world.directory.user("bob").password).await.0;
+    add_app(&world, &mut bob, 0).await;
+    add_passkey(&mut bob, 1).await;
+    let check = async |name: &str, words: &str| {
+        let page = look_up(&mut administrator(&world).await, name).await;
+        assert!(verdict(&page).contains(words), "{words}: {}", verdict(&page));
+    };
+    for after_lock in ["Can reset with an authenticator app", BLOCKED] {
+        for name in ["alice", "bob"].repeat(5) {
+            by(&mut forgot(&world, name).await.0, APP, &[("code", "000000")]).await;
+        }
+        check("alice", BLOCKED).await;
+        check("bob", "Can reset with a passkey. Other methods are locked").await;
+        world.clock.forward(Span::days(2));
+        check("alice", after_lock).await;
+    }
+}
+
+#[tokio::test]
+async fn staff_with_too_few_methods_must_register_and_the_verdict_says_what() {
+    let world = world(PolicyPreset::Standard);
+    let mut admin = administrator(&world).await;
+    add_app(&world, &mut alice(&world).await, 0).await;
+    add_app(&world, &mut overview(&world, "root", "Rita-0ld-Secret").await.0, 0).await;
+    let page = look_up(&mut admin, "root").await;
+    assert!(verdict(&page).contains("It needs 1 more of these: Passkey"), "{}", verdict(&page));
+    let report = admin.get("/admin/reports/show?report=must-register").await;
+    let rows = between(&report, "<tbody", "</tbody>");
+    assert!(rows.contains("EXAMPLE\\root") && !rows.contains("EXAMPLE\\alice"), "{rows}");
+}
+
+#[tokio::test]
+async fn the_dry_run_for_a_leaver_warns_only_if_a_reset_stays_possible() {
+    let world = world(PolicyPreset::Standard);
+    enable_email(&world, NoticeRecipients::default());
+    add_app(&world, &mut alice(&world).await, 0).await;
+    let warns = async || {
+        let mut admin = administrator(&world).await;
+        let page = look_up(&mut admin, "alice").await;
+        let ids = between(&page, "/admin/breach/unregister/", "\"");
+        let mut fields = fields_of(&admin.get(&format!("/admin/breach/unregister/{ids}")).await);
+        set(&mut fields, "reason", "Has left");
+        let dry_run = send(&mut admin, "/admin/breach", &fields).await.html;
+        assert!(dry_run.contains("<dd>Unregister</dd>") && dry_run.contains("EXAMPLE\\alice"), "{dry_run}");
+        dry_run.contains("These users may still reset")
+    };
+    assert!(!warns().await);
+    edit_policy(&world, |policy| {
+        let methods = policy.methods.as_mut().unwrap();
+        methods.offered.push(ListedMethod::EmailCode);
+        methods.needs = ProofRequirement::any(1);
+    });
+    assert!(warns().await);
+    world.directory.edit("alice", |user| user.record.status.disabled = true);
+    assert!(!warns().await);
+
+    give(&world, "bob", AdminRole::ReadOnly);
+    let page = look_up(&mut signed_in(&world, "bob").await, "alice").await.html;
+    assert!(page.contains("Disable the account") && !page.contains("/admin/breach/"), "{page}");
+}
+
+#[tokio::test]
 async fn a_verification_is_one_event_that_names_its_method() {
     let world = world(PolicyPreset::Standard);
     let key = add_app(&world, &mut alice(&world).await, 0).await;
@@ -176,7 +244,7 @@ async fn every_administrator_sees_the_dates_of_a_password_but_only_readers_of_th
         let page = look_up(&mut browser, "alice").await.html;
         assert!(page.contains(&format!("Password expires</dt><dd>{}", text::format_utc(expires))), "{page}");
         assert_eq!(
-            [page.contains("Not used yet"), page.contains("registered a method")],
+            [page.contains("Not used since"), page.contains("registered a method")],
             [sees_all; 2],
             "{page}"
         );

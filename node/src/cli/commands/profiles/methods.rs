@@ -133,7 +133,7 @@ pub(in crate::cli::commands) fn print_credentials(response: Value, outcome: &str
             None => format!(" \"{}\"", escape_controls(&name)),
         };
         let used = last_used
-            .map_or_else(|| "not used yet".to_owned(), |at| format!("last used {}", format_date(at)));
+            .map_or_else(|| "not used since".to_owned(), |at| format!("last used {}", format_date(at)));
         print_line(&format!(
             "{}  {kind}{detail}, added {}, {used}",
             escape_controls(&id),

@@ -11,12 +11,26 @@ use crate::users::standing;
 use passquorum_domain::config::{DomainConnection, RealmConfig};
 use passquorum_domain::directory::{DistinguishedName, ObjectGuid};
 use passquorum_domain::policy::profile::RequirementsDigest;
-use passquorum_domain::policy::scope::{ScopeMemberships, UserScope};
+use passquorum_domain::policy::scope::{RoleScope, ScopeMemberships, UserScope};
 use passquorum_domain::ports::history::CensusUser;
 use passquorum_domain::ports::{Directory, ProfileFilter, UserFilter};
 use passquorum_domain::types::ids::ConnectionId;
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 use tokio::sync::mpsc;
+
+/// In the order of the policies.
+fn reset_proofs(config: &RealmConfig, is_staff: bool) -> Vec<ResetProofs<'_>> {
+    config.policies.iter().map(|policy| ResetProofs::new(config, policy).with_staff_needs(is_staff)).collect()
+}
+
+/// Each group costs a search, so there are none unless a policy treats staff differently.
+fn relevant_staff_groups(config: &RealmConfig) -> Vec<RoleScope> {
+    let differs = config.policies.iter().any(|policy| {
+        let for_staff = ResetProofs::new(config, policy).with_staff_needs(true);
+        config.is_delegated(policy.id) || !ResetProofs::new(config, policy).has_same_steps(&for_staff)
+    });
+    if differs { standing::staff_groups(config) } else { Vec::new() }
+}
 
 pub(super) async fn count_connection(
     counts: &mut UserCount,
@@ -36,9 +50,9 @@ pub(super) async fn count_connection(
         list_mode == UserListMode::All && age::possible_expiries(config, ports.now()).next().is_some();
     let password_scopes =
         || config.password_scopes(connection.id).filter(|_| has_ages).map(|(_, scope)| scope);
-    // Only a delegated policy treats staff differently.
-    let has_delegated = config.policies.iter().any(|policy| config.is_delegated(policy.id));
-    let staff = if has_delegated { standing::staff_groups(config) } else { Vec::new() };
+    let proofs = reset_proofs(config, false);
+    let staff_proofs = reset_proofs(config, true);
+    let staff = relevant_staff_groups(config);
     let local_staff: Vec<_> =
         staff.iter().filter(|role| role.connection == connection.id).map(|role| &role.group).collect();
     let groups = scopes.iter().flat_map(|scope| scope.groups()).chain(local_staff.iter().copied());
@@ -68,7 +82,6 @@ pub(super) async fn count_connection(
     let outdated_for = |index: usize| requirements.get(index).and_then(|digest| outdated.get(digest));
     let state = ports.consensus.local_state();
     let now = ports.now();
-    let proofs: Vec<_> = config.policies.iter().map(|policy| ResetProofs::new(config, policy)).collect();
 
     let with_expiry = list_mode == UserListMode::All;
     let filter = UserFilter { with_expiry, with_disabled_flag: true, ..UserFilter::default() };
@@ -96,7 +109,7 @@ pub(super) async fn count_connection(
                 policy.is_none_or(|policy| user_methods::are_answers_sufficient(policy, &state, subject));
             let is_registered = (has_profile && answers_count) || has_enough;
             let user = UserRegistration { subject, is_registered, has_answers: has_profile };
-            let reset = index.and_then(|index| proofs.get(index));
+            let reset = index.and_then(|index| if is_staff { &staff_proofs } else { &proofs }.get(index));
             let status = UserStatus {
                 registered: is_registered,
                 can_reset: reset.map_or(is_registered, |proofs| proofs.is_satisfied_by(&state, user)),
