@@ -7,4 +7,5 @@ pub mod factors;
 pub mod findings;
 pub mod mirror;
 pub mod points;
+pub mod spare_voters;
 pub mod zones;

@@ -49,6 +49,26 @@ pub(crate) async fn list_resets(
     list_actions(history, users, table, ActionFilter::RESET.events, |_| true).await
 }
 
+pub(crate) async fn summarize_resets(
+    history: &dyn History,
+    users: &UserList<'_>,
+) -> Result<String, HistoryError> {
+    let mut by_users = 0_u64;
+    let mut by_helpdesk = 0_u64;
+    let visit = |entry: &HistoryEntry| {
+        if entry.outcome == EventOutcome::Success
+            && users.selected_subject(entry).is_some()
+            && users.query.words.matches(entry.note.as_deref())
+        {
+            by_users += u64::from(matches!(entry.actor, Actor::User(_)));
+            by_helpdesk += u64::from(matches!(entry.actor, Actor::Helpdesk(_)));
+        }
+        ControlFlow::Continue(())
+    };
+    scan_all(history, &users.history_filter(ActionFilter::RESET.events), visit).await?;
+    Ok(format!("Successful resets: {by_users} by users themselves, {by_helpdesk} by the helpdesk."))
+}
+
 /// Every record, also those about no user. The hashes let a reader check a file against the chain.
 pub(crate) async fn list_audit_records(
     history: &dyn History,

@@ -75,7 +75,12 @@ pub async fn build_report(
             can_reset_outside,
             &mut table,
         ),
-        ReportKind::Resets => actions::list_resets(history, &user_list, &mut table).await?,
+        ReportKind::Resets => {
+            actions::list_resets(history, &user_list, &mut table).await?;
+            if rows.skip == 0 && rows != RowRange::FILE {
+                table.totals = Some(actions::summarize_resets(history, &user_list).await?);
+            }
+        }
         ReportKind::Audit => actions::list_audit_records(history, &user_list, &mut table).await?,
         ReportKind::Registrations => actions::list_registrations(history, &user_list, &mut table).await?,
         ReportKind::UserActions => actions::list_user_actions(history, &user_list, &mut table).await?,

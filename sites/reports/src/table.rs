@@ -38,6 +38,8 @@ pub struct ReportData {
     pub rows: Vec<Vec<ReportCell>>,
     /// Whether the report has rows after these.
     pub has_more: bool,
+    /// A sentence that sums up all pages. Only the first page has it, and no file.
+    pub totals: Option<String>,
     pub calendar: Calendar,
     /// Each domain with the time of its latest census.
     pub census_times: Vec<(String, Timestamp)>,
@@ -59,6 +61,7 @@ impl ReportData {
             columns: Vec::new(),
             rows: Vec::new(),
             has_more: false,
+            totals: None,
             calendar,
             census_times,
             missed_domains: Vec::new(),

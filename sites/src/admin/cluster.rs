@@ -15,6 +15,7 @@ use diagram::ClusterDiagram;
 use passquorum_domain::ports::MemberRole;
 use passquorum_domain::projections::controllers::DomainControllers;
 use passquorum_domain::projections::findings::{self, Finding, FindingCode, LAG_THRESHOLD, Severity};
+use passquorum_domain::projections::spare_voters::describe_spare_voters;
 use passquorum_domain::projections::zones::ZoneLoss;
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::instance::NodeRole;
@@ -57,6 +58,7 @@ pub(super) struct ClusterOverview {
     level: FeatureLevel,
     local_node: String,
     diagram: ClusterDiagram,
+    spare_voters: String,
     zone_loss: String,
     /// Each finding with the CSS class and the label of its severity.
     pub(super) findings: Vec<(&'static str, &'static str, Finding)>,
@@ -140,6 +142,7 @@ pub(super) fn build_overview(context: &AdminContext) -> ClusterOverview {
         local_node: node_label(status.node),
         diagram: ClusterDiagram::layout(status, role_of),
         findings: found.into_iter().map(with_badge).collect(),
+        spare_voters: describe_spare_voters(status),
         zone_loss: ZoneLoss::from_members(&status.members).summary(),
         rows: rows.collect(),
         controllers,

@@ -6,15 +6,13 @@ use super::form::fields::FormReader;
 use super::form::groups::{group_inputs, read_groups};
 use super::form::inputs::FormSection;
 use super::form::lookup;
+use super::form::review::roles::grants;
 use crate::extract::CsrfCheckedForm;
 use crate::page_error::PageError;
 use axum::response::Response;
 use passquorum_domain::config::admin_role::{AdminRole, AdministratorGroup};
 use passquorum_domain::config::{ConfigChange, ConfigProblem, RealmConfig};
-use passquorum_domain::directory::DistinguishedName;
 use passquorum_domain::policy::ManagementPolicy;
-use passquorum_domain::types::ids::{ConnectionId, PolicyId};
-use std::collections::BTreeSet;
 
 const PAGE_PATH: &str = "/admin/roles";
 const ADMINISTRATORS_FIELD: &str = "administrators";
@@ -47,13 +45,13 @@ fn role_sections(config: &RealmConfig) -> Vec<RoleSection> {
             "read-only",
             AdminRole::ReadOnly,
             "Read-only",
-            "They can view the configuration and the cluster, but change nothing. A member of several groups has the rights of all of them.",
+            "They can view the configuration and the cluster, but change nothing. They see neither reports nor the audit log. A member of several groups has the rights of all of them.",
         ),
         section(
             "auditor",
             AdminRole::Auditor,
             "Auditors",
-            "They can view the audit log, the history of the configuration and the cluster, but change nothing.",
+            "They can view the reports, the audit log, the history of the configuration and the cluster, but change nothing.",
         ),
         section(
             "responder",
@@ -123,19 +121,6 @@ fn merge_group(groups: &mut Vec<AdministratorGroup>, group: AdministratorGroup) 
         }
     }
     groups.push(group);
-}
-
-/// The roles of each group, with a separate entry for each policy.
-fn grants(groups: &[AdministratorGroup]) -> BTreeSet<(ConnectionId, &DistinguishedName, AdminRole)> {
-    let policy_role = |id: &PolicyId| AdminRole::PolicyAdministrator([*id].into());
-    let group_roles = |group: &AdministratorGroup| match &group.role {
-        AdminRole::PolicyAdministrator(policies) => policies.iter().map(policy_role).collect(),
-        role => vec![role.clone()],
-    };
-    let grants = groups.iter().flat_map(|group| {
-        group_roles(group).into_iter().map(|role| (group.connection, &group.group, role)).collect::<Vec<_>>()
-    });
-    grants.collect()
 }
 
 pub(super) fn edit_form(config: &RealmConfig) -> EditForm {

@@ -78,7 +78,10 @@ const SYNONYMS: [(&[&str], &[&str]); 16] = [
 ];
 
 /// Jobs whose usual name is on no form: label, place, link, and other words for it.
-const TOPICS: [[&str; 4]; 9] = [
+const TOPICS: [[&str; 4]; 12] = [
+    ["Office network (inside networks)", "General", "/admin/general#f-general-inside-networks", "vpn lan"],
+    ["Someone has left the company", "Find a user", "/admin/users", "leaver offboarding"],
+    ["Stop a node to patch it", "Cluster", "/admin/nodes", "server reboot restart maintenance"],
     ["Undo a change", "History", "/admin/history", "revert rollback roll back revision"],
     ["Add a node", "Manual", "/admin/manual?on=nodes#everyday-tasks", "join voter cluster"],
     ["Unregistered users", "Reports", "/admin/reports/show?report=must-register", "not registered invite"],
@@ -88,6 +91,17 @@ const TOPICS: [[&str; 4]; 9] = [
     ["MFA for staff", "Staff sign-in", "/admin/factors/staff", "2fa totp multi-factor two-factor"],
     ["Single sign-on (SSO) for staff", "Staff sign-in", "/admin/factors/staff", "kerberos"],
     ["Identity providers for SSO", "Strong methods", "/admin/factors", "single sign-on oidc openid entra"],
+];
+
+/// The same for each policy: label, field, and other words.
+const POLICY_TOPICS: [[&str; 3]; 3] = [
+    ["Tries before a lockout", "lockout.threshold", "attempts retries wrong mistyped codes"],
+    [
+        "A second person approves for callers without a method",
+        "safeguards.approvers.staff",
+        "approval four eyes",
+    ],
+    ["More methods from home", "safeguards.outside_methods", "remote outside office network"],
 ];
 
 fn topic_rows(config: &RealmConfig) -> Vec<SettingRow> {
@@ -104,6 +118,10 @@ fn topic_rows(config: &RealmConfig) -> Vec<SettingRow> {
     for policy in &config.policies {
         let link = format!("{}/{}#{}", policy::PAGE_PATH, policy.id, element_id("methods.offered.app"));
         rows.push(SettingRow::from_topic(["The weakest way in", &policy.name, &link, "attacker risk"]));
+        for [label, field, words] in POLICY_TOPICS {
+            let link = format!("{}/{}#{}", policy::PAGE_PATH, policy.id, element_id(field));
+            rows.push(SettingRow::from_topic([label, &policy.name, &link, words]));
+        }
         let label = "MFA for users: authenticator app (TOTP), passkey (FIDO2)";
         rows.push(SettingRow::from_topic([
             label,

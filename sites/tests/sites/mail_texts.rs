@@ -33,6 +33,7 @@ async fn a_text_is_tried_saved_and_taken_away_again() {
     let mut browser = administrator(&world).await;
     let list = browser.get(LIST).await;
     assert!(list.html.contains(&format!("{LIST}/password-reset/de")), "{}", list.html);
+    assert!(list.html.contains(">Deutsch</a>"), "{}", list.html);
     assert!(!list.html.contains("password-reset/fr") && !list.html.contains(">own<"));
     assert!(browser.get(&format!("{LIST}?language=fr")).await.html.contains("password-reset/fr"));
 
@@ -42,6 +43,7 @@ async fn a_text_is_tried_saved_and_taken_away_again() {
     assert_eq!(page.status, StatusCode::OK);
     assert!(page.html.contains("Changé : alice</strong>"), "{}", page.html);
     assert!(page.html.contains("Bonjour Alice Example &#60;b&#62;,\n\nle mot de passe."), "{}", page.html);
+    assert!(page.html.contains("/fr\">Password reset by the helpdesk"), "{}", page.html);
     assert_eq!(texts(&world), Vec::new(), "a preview keeps nothing");
 
     let page = typed(&mut browser, &path, "Changé : {account}", "{code}", "save").await;

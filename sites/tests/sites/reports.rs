@@ -40,6 +40,19 @@ async fn the_report_follows_a_registration_and_a_changed_scope() {
 }
 
 #[tokio::test]
+async fn totals_count_the_successful_resets_of_all_pages() {
+    let world = World::raised();
+    let own = reset_at(&world, world.clock.now(), "");
+    let operator = world.vault.keyed_hash(KeyPurpose::Subject, &[2; 16]).unwrap();
+    let mut entries = vec![own.clone(); 201];
+    entries.push(HistoryEntry { outcome: EventOutcome::Failure, ..own.clone() });
+    entries.push(HistoryEntry { actor: Actor::Helpdesk(operator), ..own });
+    *world.history.older.lock().unwrap() = entries;
+    let html = administrator(&world).await.get(&format!("{SHOW}?report=resets")).await.html;
+    assert!(html.contains("resets: 201 by users themselves, 1 by the helpdesk."), "{html}");
+}
+
+#[tokio::test]
 async fn a_disabled_account_need_not_register() {
     for is_disabled in [false, true] {
         let world = World::raised();

@@ -9,8 +9,10 @@ use crate::cli::client::{ClientError, LocalClient};
 use crate::host::data_dir::DataDir;
 use crate::telemetry::health::{BreachStatus, NodeStatus};
 use http::Method;
+use passquorum_ad_sync::mirror::MirrorStatus;
 use passquorum_domain::ports::{MemberRole, MemberStatus};
 use passquorum_domain::projections::findings::{Finding, MemberHealth, Severity, has_shared_names};
+use passquorum_domain::projections::spare_voters::describe_spare_voters;
 use passquorum_domain::projections::zones::ZoneLoss;
 use passquorum_domain::state::controllers::EnforcementStatus;
 use passquorum_domain::state::instance::NodeRole;
@@ -126,6 +128,10 @@ fn render_json(node_status: &NodeStatus) -> Result<String, CliError> {
 /// One internal role and one DMZ role.
 const ROLE_PER_NETWORK: [NodeRole; 2] = [NodeRole::Voter, NodeRole::DmzLearner];
 
+fn describe_mirror(mirror: &MirrorStatus) -> String {
+    if matches!(mirror, MirrorStatus::Current { .. }) { "current".to_owned() } else { mirror.to_string() }
+}
+
 fn render(node_status: &NodeStatus) -> String {
     let NodeStatus {
         cluster: status, mirror, points, certificates, site_certificate, connected_voters, ..
@@ -133,6 +139,7 @@ fn render(node_status: &NodeStatus) -> String {
     let leader = status.leader.map_or_else(|| "none".to_owned(), |leader| leader.to_string());
     let quorum = if status.quorum { "yes" } else { "NO" };
     let verdict = &node_status.verdict;
+    let mirror = describe_mirror(mirror);
     let term = status.term;
     let revision = status.revision;
     let level = status.level;
@@ -185,6 +192,7 @@ fn render(node_status: &NodeStatus) -> String {
             out.push_str("  tie-breaker");
         }
     }
+    let _ = write!(out, "\n{}", describe_spare_voters(status));
     if level >= FeatureLevel::NINTH {
         let _ = write!(out, "\n{}", ZoneLoss::from_members(&status.members).summary());
     }

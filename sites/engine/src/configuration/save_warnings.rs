@@ -56,7 +56,9 @@ pub async fn warnings(ports: &Ports, current: &RealmConfig, next: &RealmConfig) 
     );
     let known = location_warnings(current);
     messages.extend(location_warnings(next).into_iter().filter(|warning| !known.contains(warning)));
-    if current.general.inside_networks != next.general.inside_networks {
+    if current.general.inside_networks != next.general.inside_networks
+        || next.policies.iter().any(|policy| tightens_location_rules(current, policy))
+    {
         messages.extend(super::safeguards::location_advice(next));
     }
     let known = passcode_warnings(current);
@@ -83,6 +85,16 @@ pub fn unusable_warnings(next: &RealmConfig, describe: impl Fn(&ConfigProblem) -
 pub fn attack_path_warnings(ports: &Ports, current: &RealmConfig, next: &RealmConfig) -> Vec<String> {
     let level = ports.consensus.local_state().level();
     super::attack_paths::review::warnings(current, next, level, ports.now())
+}
+
+fn tightens_location_rules(current: &RealmConfig, policy: &ManagementPolicy) -> bool {
+    let after = &policy.safeguards;
+    let Some(before) = current.policy(policy.id).map(|policy| &policy.safeguards) else {
+        return after.has_location_rules();
+    };
+    after.outside_methods > before.outside_methods
+        || (after.registration_inside_only && !before.registration_inside_only)
+        || !after.inside_only_tasks.is_subset(&before.inside_only_tasks)
 }
 
 fn location_warnings(config: &RealmConfig) -> Vec<String> {

@@ -3,6 +3,7 @@
 pub mod changes;
 pub mod comparison;
 pub mod labels;
+pub(crate) mod roles;
 mod values;
 
 use crate::view::branding::LogoPreview;

@@ -123,8 +123,15 @@ struct EmailTextRow {
     id: String,
     name: &'static str,
     label: &'static str,
-    /// Each language, and whether the text in it is an administrator's.
-    languages: Vec<(Language, bool)>,
+    /// The language of the email settings, the requested one, and those with a custom text.
+    languages: Vec<LanguageLink>,
+    other_languages: Vec<LanguageLink>,
+}
+
+struct LanguageLink {
+    tag: Language,
+    name: String,
+    is_custom: bool,
 }
 
 /// Lists every email in the languages of the pages and of custom texts, and the one in `?language=`.
@@ -139,19 +146,30 @@ pub(crate) async fn list_texts(
     let policy = id.map(|Path(id)| find_policy(&config, &id)).transpose()?;
     let realm_texts = settings.map(|settings| settings.texts.as_slice()).unwrap_or_default();
     let custom_texts = policy.map_or(realm_texts, |policy| policy.email.texts.as_slice());
-    let mut languages: BTreeSet<Language> =
-        context.app.locales().offered().map(|texts| texts.language().clone()).collect();
+    let locales = context.app.locales();
+    let mut languages: BTreeSet<Language> = locales.offered().map(|texts| texts.language().clone()).collect();
     languages.extend(custom_texts.iter().chain(realm_texts).map(|text| text.language.clone()));
-    languages.extend(query.text("language").and_then(|tag| tag.parse().ok()));
+    let requested = query.text("language").and_then(|tag| tag.parse().ok());
+    let unfolded: Vec<Language> =
+        settings.map(|settings| settings.language.clone()).into_iter().chain(requested).collect();
+    languages.extend(unfolded.iter().cloned());
     let row = |template: &EmailTemplate| {
         let is_custom = |language: &Language| {
             custom_texts.iter().any(|text| text.template == *template && text.language == *language)
         };
+        let links = languages.iter().map(|tag| {
+            let texts = locales.offered().find(|texts| texts.language() == tag);
+            let name = texts.map_or_else(|| tag.to_string(), |texts| texts.name().to_owned());
+            LanguageLink { tag: tag.clone(), name, is_custom: is_custom(tag) }
+        });
+        let (languages, other_languages) =
+            links.partition(|link| link.is_custom || unfolded.contains(&link.tag));
         EmailTextRow {
             id: element_id(template.name()),
             name: template.name(),
             label: template_label(*template),
-            languages: languages.iter().map(|language| (language.clone(), is_custom(language))).collect(),
+            languages,
+            other_languages,
         }
     };
     render(&EmailTextListPage {
@@ -184,6 +202,8 @@ struct EmailTextPage {
     inputs: Vec<EditInput>,
     /// The preview with example values. `None` while the text is invalid.
     example: Option<RenderedEmail>,
+    /// The path and label of the email that is sent instead if the helpdesk acts.
+    helpdesk_link: Option<(String, &'static str)>,
     is_custom: bool,
     is_for_policy: bool,
 }
@@ -220,6 +240,16 @@ impl EmailTextContext {
 
     fn path(&self) -> String {
         format!("{}/{}/{}", list_path(self.policy.as_ref()), self.template.name(), self.language)
+    }
+
+    fn helpdesk_link(&self) -> Option<(String, &'static str)> {
+        let template = match self.template {
+            EmailTemplate::PasswordReset => EmailTemplate::HelpdeskReset,
+            EmailTemplate::AccountUnlocked => EmailTemplate::HelpdeskUnlocked,
+            _ => return None,
+        };
+        let path = format!("{}/{}/{}", list_path(self.policy.as_ref()), template.name(), self.language);
+        Some((path, template_label(template)))
     }
 
     fn matches(&self, text: &EmailText) -> bool {
@@ -329,6 +359,7 @@ fn render_page(
         revision,
         inputs: sections.into_iter().flat_map(|section| section.inputs).collect(),
         example,
+        helpdesk_link: text_context.helpdesk_link(),
         is_custom: text_context.is_custom(),
         is_for_policy: policy.is_some(),
     };

@@ -118,9 +118,13 @@ pub(super) fn safeguard_sections(policy: &ManagementPolicy, config: &RealmConfig
         .full_role_only(),
         FormSection::new(
             "Inside and outside",
-            "The inside networks are on the Limits tab of the General page.",
+            "Until inside networks are listed, only visitors of a DMZ node are outside.",
             setting_inputs::inputs("safeguards", LOCATION_SETTINGS, &policy.safeguards),
         )
+        .with_links(vec![(
+            "/admin/general#f-general-inside-networks".to_owned(),
+            "Inside networks".to_owned(),
+        )])
         .full_role_only(),
         FormSection::new(
             "Callers, passcodes and notifications",

@@ -75,6 +75,18 @@ async fn rules_by_location_ask_for_inside_networks() {
 }
 
 #[tokio::test]
+async fn a_new_rule_for_outside_asks_for_inside_networks_once() {
+    let world = world(PolicyPreset::Standard);
+    let current = config(&world);
+    let mut next = current.clone();
+    next.policies[0].safeguards.outside_methods = Some(3);
+    for (before, is_advised) in [(&current, true), (&next, false)] {
+        let review = save_warnings::warnings(&world.ports(), before, &next).await;
+        assert_eq!(review.concat().contains("No inside networks are listed"), is_advised, "{review:?}");
+    }
+}
+
+#[tokio::test]
 async fn the_review_says_that_questions_stop_working_outside() {
     let world = world(PolicyPreset::Classic);
     let review = save_warnings::warnings(&world.ports(), &config(&world), &plan(&world).next).await.concat();

@@ -2,6 +2,7 @@
 
 use super::changes::{ReviewRow, ReviewedObject};
 use super::labels::FieldLabel;
+use super::roles::compare_roles;
 use super::values::{ValueFormatter, variant};
 use passquorum_domain::config::{ObjectChange, RealmConfig};
 use passquorum_sites_engine::configuration::settings::SettingInput;
@@ -26,7 +27,13 @@ pub fn compare_configs(current: &RealmConfig, next: &RealmConfig) -> Vec<Reviewe
     let versions = documents.each_ref();
     let mut comparison = Comparison { values: ValueFormatter::new(next, versions), objects: Vec::new() };
     for (name, versions) in changed_members(versions).into_iter().filter(|(name, _)| *name != "revision") {
-        comparison.compare_object(&FieldLabel::default().enter_member(name), versions);
+        if name == "administrators"
+            && let Some(roles) = compare_roles(current, next)
+        {
+            comparison.objects.push(roles);
+        } else {
+            comparison.compare_object(&FieldLabel::default().enter_member(name), versions);
+        }
     }
     comparison.objects
 }

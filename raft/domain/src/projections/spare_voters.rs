@@ -1,0 +1,61 @@
+//! How many voters may be stopped without losing the majority.
+
+use super::findings::MemberHealth;
+use crate::ports::{ClusterStatus, MemberRole};
+
+/// The words of `status` and the Admin site. A voter that is behind or not known counts as stopped.
+#[must_use]
+pub fn describe_spare_voters(status: &ClusterStatus) -> String {
+    if !status.quorum {
+        return "Do not stop a voter now: no majority is known.".to_owned();
+    }
+    let voters = || status.members.iter().filter(|member| member.role == MemberRole::Voter);
+    let total = voters().count();
+    let majority = total / 2 + 1;
+    let in_sync = voters()
+        .map(|voter| MemberHealth::for_member(voter, status))
+        .filter(|health| matches!(health, MemberHealth::Leader | MemberHealth::InSync))
+        .count();
+    let advice = match in_sync.saturating_sub(majority) {
+        0 => "Do not stop a voter now".to_owned(),
+        1 => "1 voter may be stopped now".to_owned(),
+        spare => format!("{spare} voters may be stopped now"),
+    };
+    format!("{advice}: {in_sync} of {total} in sync, and resets need {majority}.")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use serde_json::json;
+
+    /// One member for each letter: a voter in sync (v), down (d) or behind (b), or a learner (l).
+    fn status(letters: &str, quorum: bool) -> ClusterStatus {
+        let members = letters.chars().enumerate().map(|(index, letter)| {
+            let role = if letter == 'l' { "learner" } else { "voter" };
+            json!({
+                "id": index + 1, "name": "n", "role": role, "leader": index == 0, "site_url": "",
+                "lag": 1, "answers": letter != 'd', "stalled": letter == 'b'
+            })
+        });
+        let members: Vec<_> = members.collect();
+        let status = json!({ "node": 1, "term": 1, "revision": 1, "quorum": quorum, "clock_fit": true, "members": members });
+        serde_json::from_value(status).unwrap()
+    }
+
+    #[test]
+    fn only_voters_in_sync_beyond_the_majority_are_spare() {
+        for (letters, quorum, expected) in [
+            ("vvv", true, "1 voter may be stopped now: 3 of 3 in sync, and resets need 2."),
+            ("vvvv", true, "1 voter may"),
+            ("vvvvv", true, "2 voters may"),
+            ("vll", true, "Do not"),
+            ("vvd", true, "Do not"),
+            ("vvb", true, "Do not"),
+            ("vvvvv", false, "Do not"),
+        ] {
+            let text = describe_spare_voters(&status(letters, quorum));
+            assert!(text.starts_with(expected), "{letters}: {text}");
+        }
+    }
+}
