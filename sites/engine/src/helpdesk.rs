@@ -4,7 +4,8 @@
 //! `caller` says whether a caller is verified, which that check demands; `question_verification` does that by questions, `factor_verification` by a factor and
 //! `manual_verification` on the operator's word; `prepared_task` is one task, run alone or within a `workflow`, which may begin with an
 //! `intake_form`; `api` serves API clients. `search` lists the users who match a search, `user_path` identifies a user's page, and
-//! `history` says what happened to them. The other modules do the tasks.
+//! `history` says what happened to them, `code_destination` where their codes go, and `own_actions` what one operator did.
+//! The other modules do the tasks.
 //!
 //! Invariants: an operator sees and helps only users whom a policy serves and whom this operator may help; a task is bound to the
 //! `objectGUID` that the operator saw, never to a name alone; no task skips the check; the audit names the operator of each task.
@@ -16,6 +17,7 @@ pub mod approval_status;
 mod call_status;
 pub mod caller;
 pub mod caller_dialogue;
+mod code_destination;
 pub mod factor_verification;
 pub mod history;
 pub mod intake_form;
@@ -26,6 +28,7 @@ mod number_verification;
 pub mod objection;
 pub mod operator;
 pub mod outcome;
+pub mod own_actions;
 pub mod passcode;
 pub mod password_rules;
 mod person_json;

@@ -278,6 +278,9 @@ rule-age = { $count ->
    *[other] مضى على كلمة المرور الحالية { $count } يوم على الأقل
 }
 rule-more = قد تنطبق على حسابك قواعد أخرى. نتحقق منها عند إرسال النموذج.
+password-rules = قواعد كلمة المرور
+rule-on-change = عند التغيير، ولكن ليس عند كل إعادة تعيين: { $rule }
+rule-interval = أقل مدة بين تغييرين: { $span }
 rule-same = الإدخالان متطابقان
 strength = القوة
 strength-is = { $score ->
@@ -691,6 +694,9 @@ verdict-inside-only = { $verdict } (داخل شبكة المؤسسة فقط)
 verdict-registration-ended = لا يمكنه إعادة التعيين: انتهت فترة التسجيل ويحتاج المستخدم إلى رمز وصول مؤقت
 verdict-needs-passcode = لا يمكنه إعادة التعيين: فقد المستخدم طرق التحقق الخاصة به ويحتاج إلى رمز وصول مؤقت للتسجيل من جديد
 verdict-unreadable = لا يمكنه إعادة التعيين: تتعذّر قراءة الملف الشخصي في الدليل
+verdict-methods-blocked = لا يمكنه إعادة التعيين في متصفح جديد: الطرق مقفلة أو موقوفة بعد محاولات خاطئة
+verdict-others-blocked = { $verdict }. الطرق الأخرى مقفلة أو موقوفة
+verdict-missing = { $verdict }. عدد الطرق الناقصة: { $count }، من بين: { $methods }
 verdict-too-few = لا يمكنه إعادة التعيين: الطرق المسجّلة لا تكفي لهذا النهج
 passcode-fits = باستخدام رمز الوصول المؤقت يمكن للمستخدم التسجيل واستعادة الوصول إلى حسابه.
 fact-password-set = آخر تعيين لكلمة المرور
@@ -766,6 +772,10 @@ events-table = جدول
 event-who = بواسطة
 event-when = الوقت
 event-what = الحدث
+own-actions = إجراءاتي في آخر 24 ساعة
+codes-go-to = تُرسل رموز إعادة التعيين حاليًا إلى
+codes-no-address = لا يوجد عنوان بريد إلكتروني
+codes-private-or = عنوان البريد الإلكتروني الشخصي إن وُجد، وإلا { $address }
 events-cut = تتعذر قراءة الأحداث السابقة الآن. أعد تحميل الصفحة لاحقًا.
 
 ## ما حدث، في جمل
@@ -828,6 +838,7 @@ did-use-method = تم التحقق من الهوية
 did-get-response = سُلّم رمز استجابة لإعادة التعيين دون اتصال إلى { $who }
 did-get-no-response = رُفض تسليم رمز استجابة لإعادة التعيين دون اتصال إلى { $who }
 did-send-mail = أُرسلت رسالة بريد إلكتروني
+did-not-send-mail = تعذّر إرسال رسالة بريد إلكتروني
 did-queue-mail = وُضعت رسالة بريد إلكتروني في قائمة انتظار الإرسال
 did-sign-in = تم تسجيل الدخول بواسطة { $who }
 did-search = جرى البحث عن مستخدمين بواسطة { $who }
@@ -920,7 +931,7 @@ credential-recovery-codes = رموز الاسترداد
 credential-name = الاسم (اختياري)
 credential-name-hint = اسم يساعدك على تمييز هذه الطريقة لاحقًا، مثل «هاتف العمل».
 credential-used = أُضيف في { $added }. آخر استخدام في { $used }.
-credential-unused = أُضيف في { $added }. لم يُستخدم بعد.
+credential-unused = أُضيف في { $added }. لم يُستخدم منذ ذلك الحين.
 credentials-full = لقد بلغت الحد الأقصى. أزل أحدها أولًا.
 methods-own-title = طرق التحقق الخاصة بك
 methods-own-lead = استخدم هذه الطرق لإثبات هويتك إذا نسيت كلمة مرورك. تسري التغييرات فورًا.

@@ -237,6 +237,9 @@ rule-age = { $count ->
    *[other] Das aktuelle Kennwort ist mindestens { $count } Tage alt
 }
 rule-more = Für Ihr Konto können andere Regeln gelten. Wir prüfen sie, wenn Sie das Formular senden.
+password-rules = Kennwortregeln
+rule-on-change = Beim Ändern, aber nicht bei jedem Zurücksetzen: { $rule }
+rule-interval = Mindestzeit zwischen Änderungen: { $span }
 rule-same = Beide Eingaben stimmen überein
 strength = Stärke
 strength-is = { $score ->
@@ -600,6 +603,9 @@ verdict-inside-only = { $verdict } (nur im Netzwerk der Organisation)
 verdict-registration-ended = Kann nicht zurücksetzen: Die Registrierungsfrist ist abgelaufen, und der Benutzer braucht einen Passcode
 verdict-needs-passcode = Kann nicht zurücksetzen: Der Benutzer hat seine Methoden verloren und braucht einen Passcode, um sich erneut zu registrieren
 verdict-unreadable = Kann nicht zurücksetzen: Das Profil im Verzeichnis ist nicht lesbar
+verdict-methods-blocked = Kann in einem neuen Browser nicht zurücksetzen: Methoden sind nach Fehlversuchen gesperrt oder deaktiviert
+verdict-others-blocked = { $verdict }. Andere Methoden sind gesperrt oder deaktiviert
+verdict-missing = { $verdict }. Sie verlangt noch { $count } von diesen: { $methods }
 verdict-too-few = Kann nicht zurücksetzen: Die registrierten Methoden reichen für diese Richtlinie nicht aus
 passcode-fits = Mit einem Passcode kann sich der Benutzer registrieren und erhält wieder Zugang zu seinem Konto.
 fact-password-set = Kennwort zuletzt festgelegt
@@ -675,6 +681,10 @@ events-table = Tabelle
 event-who = Von
 event-when = Zeitpunkt
 event-what = Ereignis
+own-actions = Meine Aktionen der letzten 24 Stunden
+codes-go-to = Codes zum Zurücksetzen gehen derzeit an
+codes-no-address = Keine E‑Mail-Adresse
+codes-private-or = Die private E‑Mail-Adresse, falls vorhanden, sonst { $address }
 events-cut = Frühere Ereignisse sind gerade nicht lesbar. Laden Sie die Seite später neu.
 
 ## Was geschehen ist, in Sätzen
@@ -740,6 +750,7 @@ did-use-method = Identität bestätigt
 did-get-response = { $who } hat einen Antwortcode für das Offline-Zurücksetzen erhalten
 did-get-no-response = { $who } hat einen Antwortcode für das Offline-Zurücksetzen angefordert, der verweigert wurde
 did-send-mail = Eine E‑Mail wurde gesendet
+did-not-send-mail = Eine E‑Mail konnte nicht gesendet werden
 did-queue-mail = Eine E‑Mail wurde in die Warteschlange gestellt
 did-sign-in = { $who } hat sich angemeldet
 did-search = { $who } hat nach Benutzern gesucht
@@ -834,7 +845,7 @@ credential-recovery-codes = Wiederherstellungscodes
 credential-name = Name (optional)
 credential-name-hint = Ein Name, an dem Sie den Eintrag später erkennen, etwa „Diensttelefon“.
 credential-used = Hinzugefügt: { $added }. Zuletzt verwendet: { $used }.
-credential-unused = Hinzugefügt: { $added }. Noch nicht verwendet.
+credential-unused = Hinzugefügt: { $added }. Seitdem nicht verwendet.
 credentials-full = Sie haben die Höchstzahl erreicht. Entfernen Sie zuerst einen Eintrag.
 methods-own-title = Ihre Methoden
 methods-own-lead = Mit diesen Methoden bestätigen Sie Ihre Identität, wenn Sie Ihr Kennwort vergessen haben. Änderungen gelten sofort.

@@ -226,6 +226,9 @@ rule-age = { $count ->
    *[other] The current password is at least { $count } days old
 }
 rule-more = Your account may have other rules. We check them when you send the form.
+password-rules = Password rules
+rule-on-change = On a change, but not on every reset: { $rule }
+rule-interval = Minimum time between changes: { $span }
 rule-same = Both entries are the same
 strength = Strength
 strength-is = { $score ->
@@ -576,6 +579,9 @@ verdict-inside-only = { $verdict } (only in the organisation's network)
 verdict-registration-ended = Cannot reset: the registration period has ended, and the user needs a passcode
 verdict-needs-passcode = Cannot reset: the user has lost their methods and needs a passcode to register again
 verdict-unreadable = Cannot reset: the profile in the directory cannot be read
+verdict-methods-blocked = Cannot reset in a new browser: methods are locked or turned off after wrong attempts
+verdict-others-blocked = { $verdict }. Other methods are locked or turned off
+verdict-missing = { $verdict }. It needs { $count } more of these: { $methods }
 verdict-too-few = Cannot reset: the registered methods are not enough for this policy
 passcode-fits = With a passcode the user can register and get back into the account.
 fact-password-set = Password last set
@@ -652,6 +658,10 @@ events-table = Table
 event-who = By
 event-when = When
 event-what = Event
+own-actions = My actions in the last 24 hours
+codes-go-to = Codes for a reset now go to
+codes-no-address = No email address
+codes-private-or = The private email address if there is one, otherwise { $address }
 events-cut = Earlier events cannot be read now. Load the page again later.
 
 ## What happened, in sentences. Each "to-" text completes the three texts that take $task
@@ -717,6 +727,7 @@ did-use-method = Identity verified
 did-get-response = { $who } got a response for an offline reset
 did-get-no-response = { $who } was refused a response for an offline reset
 did-send-mail = An email was sent
+did-not-send-mail = An email could not be sent
 did-queue-mail = An email was queued
 did-sign-in = { $who } signed in
 did-search = { $who } searched for users
@@ -811,7 +822,7 @@ credential-recovery-codes = Recovery codes
 credential-name = Name (optional)
 credential-name-hint = Something that helps you recognise it later, such as “work phone”.
 credential-used = Added { $added }. Last used { $used }.
-credential-unused = Added { $added }. Not used yet.
+credential-unused = Added { $added }. Not used since.
 credentials-full = You have reached the limit. Remove one first.
 methods-own-title = Your methods
 methods-own-lead = Use these to verify your identity if you forget your password. Changes apply immediately.

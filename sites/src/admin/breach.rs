@@ -59,6 +59,7 @@ struct BulkDryRunPage {
     needs_approval: bool,
     /// Whether the users differ from those of the dry run before.
     has_changed: bool,
+    level: FeatureLevel,
 }
 
 impl BulkDryRunPage {
@@ -190,5 +191,6 @@ pub(super) async fn submit_form(
         hidden_fields,
         needs_approval: config.general.factors.staff.bulk_approval || !context.rights.is_full(),
         has_changed: confirmed.is_some(),
+        level: context.app.ports.consensus.local_state().level(),
     })
 }

@@ -2983,7 +2983,7 @@ components:
         outside_methods: {type: [integer, 'null'], title: 'Methods that a reset or unlock needs outside', description: '2 or more. A passkey alone is enough if it is enough inside.'}
         inside_only_tasks: {type: array, items: {enum: [forgot-password, unlock-account, manage-passwords, register, manage-profile, use-passcode, notifications, custom]}, title: 'Workflows that are closed outside'}
         verify_by_number: {type: boolean, title: 'Operators can verify a caller by a number', description: 'The caller enters it on the Self-Service site and passes one of their methods. This requires caller verification.'}
-        approvers: {type: array, items: {enum: [staff, manager]}, title: 'Who approves a verification in another way', description: 'One approval is enough. If nobody is named, none is needed.'}
+        approvers: {type: array, items: {enum: [staff, manager]}, title: 'Second person for callers verified in another way', description: 'One approval is enough. If nobody is named, none is needed. An operator still acts alone for a caller verified by a method, questions or a number, and if the policy verifies no callers.'}
         send_passcodes: {type: boolean, title: 'Email helpdesk passcodes instead of showing them', description: 'The passcode goes to an address that the password alone cannot change once the user has a strong method. A user without such an address gets no passcode.'}
         passcode_delay: {$ref: '#/components/schemas/Span', title: 'Delay of a helpdesk passcode', description: 'It works only after this time, so that the user can object. 1 minute to 72 hours, or 0 for no delay.'}
         objection_link: {type: boolean, title: 'Notifications have the link “This was not me”', description: 'With it the user locks their self-service for a day and alerts the administrators.'}
@@ -3023,7 +3023,7 @@ components:
         must_change: {enum: [always, operator-chooses], default: always, title: 'After an operator has set a password'}
         verification: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/Verification'}], title: 'Operators must verify the caller first', description: 'The caller uses a registered method. Operators then cannot help users who have not registered, unless you allow another way.'}
         caller_factors: {type: array, maxItems: 8, items: {$ref: '#/components/schemas/Factor'}, title: 'Strong method that verifies a caller', description: 'The caller reads out a code or approves a notification. If none is chosen, the policy''s methods apply.'}
-        another_way: {type: boolean, title: 'Operators may verify a caller in another way', description: 'They give a reason for the audit log. The realm cannot check it.'}
+        another_way: {type: boolean, title: 'Operators may verify a caller in another way', description: 'They give a reason for the audit log. The realm cannot check it. The Safeguards tab can require that a second person approves.'}
         offline: {type: boolean, title: 'Operators may reset passwords offline', description: 'With a new password they get a response for the caller''s computer. Name the groups of computers under General.'}
         passcode_hours: {type: [integer, 'null'], title: 'Maximum lifetime of a passcode, in hours', description: '1 to 168. Without it operators choose up to 168, and 24 is the default. It does not limit passcodes from administrators.'}
     Verification:

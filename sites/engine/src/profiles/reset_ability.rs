@@ -1,6 +1,6 @@
 //! Whether a user can pass their policy's *Forgot my password*.
 //!
-//! Counts do not ask the directory about each user. They assume a mailbox, the outside factors and the needs of ordinary users.
+//! Counts do not ask the directory about each user. They assume a mailbox, the outside factors, and that only staff are privileged.
 
 use crate::methods::factor_status::{self, FactorStatus};
 use crate::ports::Ports;
@@ -35,6 +35,21 @@ pub struct UserRegistration {
     pub has_answers: bool,
 }
 
+/// What a user lacks at the first step that they cannot pass.
+pub(super) struct MissingMethods {
+    pub(super) count: usize,
+    pub(super) suitable: Vec<ListedMethod>,
+}
+
+fn to_listed(method: &AuthenticationMethod) -> Option<ListedMethod> {
+    match method {
+        AuthenticationMethod::Questions(_) => Some(ListedMethod::Questions),
+        AuthenticationMethod::Factor(factor) => Some(ListedMethod::Factor(factor.clone())),
+        AuthenticationMethod::MailCode(_) => Some(ListedMethod::EmailCode),
+        AuthenticationMethod::Password(_) => None,
+    }
+}
+
 impl<'c> ResetProofs<'c> {
     /// For counts, in which questions that users are moving away from do not count.
     pub fn new(config: &'c RealmConfig, policy: &'c ManagementPolicy) -> Self {
@@ -48,6 +63,20 @@ impl<'c> ResetProofs<'c> {
             .unwrap_or_default();
         steps.retain(Activity::authenticates);
         Self { config, policy, steps, factors: None }
+    }
+
+    /// Adds what privileged users need, if the user is a member of staff.
+    pub(crate) fn with_staff_needs(mut self, is_staff: bool) -> Self {
+        for step in &mut self.steps {
+            if is_staff
+                && let Activity::AuthenticationMethods(choice) = step
+                && let Some(needs) = choice.privileged.as_ref().map(|privileged| privileged.needs)
+            {
+                choice.needs = choice.needs.combine(needs);
+                choice.questions_suffice = false;
+            }
+        }
+        self
     }
 
     /// Adds one user's factors, and what they need if they are privileged.
@@ -105,7 +134,7 @@ impl<'c> ResetProofs<'c> {
     /// A user with neither a registration nor a factor never counts, although a code by email might reach them.
     pub fn is_satisfied_by(&self, state: &RealmState, user: UserRegistration) -> bool {
         (user.is_registered || self.presumes_factor(state, user.subject))
-            && self.usable_methods(state, user, |_| true).is_some()
+            && self.usable_methods(state, user, |_| true, |_| false).is_ok()
     }
 
     /// The user's methods that count for the reset, if they are enough.
@@ -114,7 +143,8 @@ impl<'c> ResetProofs<'c> {
         state: &RealmState,
         user: UserRegistration,
         receives_email: impl Fn(CodeAddress) -> bool,
-    ) -> Option<Vec<ListedMethod>> {
+        is_blocked: impl Fn(&ListedMethod) -> bool,
+    ) -> Result<Vec<ListedMethod>, MissingMethods> {
         let has_factor = |factor: &Factor| match &self.factors {
             Some(status) => status.factors().contains(factor),
             None => factor_status::is_presumed_available(
@@ -124,44 +154,58 @@ impl<'c> ResetProofs<'c> {
                 factor,
             ),
         };
-        let if_available = |method: &AuthenticationMethod| match method {
-            AuthenticationMethod::Questions(_) => user.has_answers.then_some(ListedMethod::Questions),
-            AuthenticationMethod::Factor(factor) => {
-                has_factor(factor).then(|| ListedMethod::Factor(factor.clone()))
+        let has_method = |method: &AuthenticationMethod| match method {
+            AuthenticationMethod::Questions(_) => user.has_answers,
+            AuthenticationMethod::Factor(factor) => has_factor(factor),
+            AuthenticationMethod::MailCode(code) => receives_email(code.to),
+            AuthenticationMethod::Password(_) => false,
+        };
+        let require = |method: ListedMethod, is_available: bool| {
+            if is_available && !is_blocked(&method) {
+                Ok(method)
+            } else {
+                Err(MissingMethods { count: 1, suitable: vec![method] })
             }
-            AuthenticationMethod::MailCode(code) => {
-                receives_email(code.to).then_some(ListedMethod::EmailCode)
-            }
-            AuthenticationMethod::Password(_) => None,
         };
         let mut usable = Vec::new();
         for step in &self.steps {
             match step {
                 Activity::AuthenticationMethods(choice) => {
                     let has_faded = choice.questions_fade && self.ever_had_factor(state, user.subject);
-                    let (strengths, methods): (Vec<_>, Vec<_>) = (choice.offered.iter())
-                        .filter_map(|method| Some((method.strength(), if_available(method)?)))
-                        .filter(|(_, method)| !(has_faded && *method == ListedMethod::Questions))
+                    let offered = (choice.offered.iter())
+                        .filter_map(|method| Some((method, to_listed(method)?)))
+                        .filter(|(_, listed)| !(has_faded && *listed == ListedMethod::Questions));
+                    let (strengths, methods): (Vec<_>, Vec<_>) = offered
+                        .clone()
+                        .filter(|(method, listed)| has_method(method) && !is_blocked(listed))
+                        .map(|(method, listed)| (method.strength(), listed))
                         .unzip();
                     let questions_suffice =
                         choice.questions_suffice && methods.contains(&ListedMethod::Questions);
-                    if !questions_suffice && choice.needs.missing_count(&strengths) > 0 {
-                        return None;
+                    let count = choice.needs.missing_count(&strengths);
+                    if !questions_suffice && count > 0 {
+                        let helps = |method: &AuthenticationMethod| {
+                            let mut passed = strengths.clone();
+                            passed.push(method.strength());
+                            !has_method(method) && choice.needs.missing_count(&passed) < count
+                        };
+                        let suitable =
+                            offered.filter_map(|(method, listed)| helps(method).then_some(listed)).collect();
+                        return Err(MissingMethods { count, suitable });
                     }
                     usable.extend(methods);
                 }
                 Activity::AuthenticateWithQuestions(_) => {
-                    usable.push(user.has_answers.then_some(ListedMethod::Questions)?)
+                    usable.push(require(ListedMethod::Questions, user.has_answers)?)
                 }
                 Activity::AuthenticateWithMailCode(code) => {
-                    usable.push(receives_email(code.to).then_some(ListedMethod::EmailCode)?)
+                    usable.push(require(ListedMethod::EmailCode, receives_email(code.to))?)
                 }
-                Activity::AuthenticateWithFactor(proof) => {
-                    usable.push(if_available(&AuthenticationMethod::Factor(proof.factor.clone()))?)
-                }
+                Activity::AuthenticateWithFactor(proof) => usable
+                    .push(require(ListedMethod::Factor(proof.factor.clone()), has_factor(&proof.factor))?),
                 _ => {}
             }
         }
-        Some(usable)
+        Ok(usable)
     }
 }
