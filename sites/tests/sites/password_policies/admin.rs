@@ -75,7 +75,7 @@ async fn an_administrator_adds_a_list_and_a_policy_before_the_others_and_reads_e
     for expected in [
         "Must be changed after 90 days; from 16 characters, after 365 days",
         "25000 words",
-        "Users of the policy Everyone",
+        "Users of this policy",
     ] {
         assert!(page.html.contains(expected), "{expected}: {}", page.html);
     }
