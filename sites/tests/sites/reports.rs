@@ -32,6 +32,8 @@ async fn the_report_follows_a_registration_and_a_changed_scope() {
     let names = column(&mut root, "must-register", 0).await.concat();
     assert!(names.contains("bob") && !names.contains("alice"), "{names}");
     world.clock.forward(Span::minutes(1));
+    // `configure` takes the time of the latest command, which is this sign-in.
+    let mut root = administrator(&world).await;
     let mut policy = world.consensus.state().config().unwrap().policies[0].clone();
     let scope = &mut policy.scope[0];
     scope.denied_groups.clone_from(&scope.allowed_groups);

@@ -311,8 +311,8 @@ async fn no_page_has_a_fault_that_axe_finds_and_none_is_wider_than_a_phone() {
     messages.sort();
     assert!(messages.is_empty(), "{} faults:\n{}", messages.len(), messages.join("\n"));
     browser.stop().await.unwrap();
-    cluster.stop().await.unwrap();
     server.stop().await.unwrap();
+    cluster.stop().await.unwrap();
 }
 
 #[test]

@@ -204,6 +204,10 @@ impl PersonStatus {
             (_, Registered | Outdated | OtherMethods) if !self.can_reset => {
                 (MessageKey("user-methods"), MessageKey("registered-too-few"))
             }
+            // A code by email needs no registration.
+            (_, NotRegistered | OtherMethods) if self.can_reset && self.credentials.is_empty() => {
+                (MessageKey("user-methods"), MessageKey("not-registered"))
+            }
             (_, NotRegistered) if self.can_reset => (MessageKey("user-methods"), MessageKey("registered")),
             (true, registration) => (MessageKey("fact-questions"), registration.message_key()),
             (false, OtherMethods) => (MessageKey("user-methods"), MessageKey("registered")),

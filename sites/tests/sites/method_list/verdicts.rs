@@ -117,6 +117,20 @@ async fn staff_with_too_few_methods_must_register_and_the_verdict_says_what() {
 }
 
 #[tokio::test]
+async fn a_code_by_email_is_no_registration() {
+    let world = world(PolicyPreset::Standard);
+    enable_email(&world, NoticeRecipients::default());
+    edit_policy(&world, |policy| {
+        let methods = policy.methods.as_mut().unwrap();
+        methods.offered.push(ListedMethod::EmailCode);
+        methods.needs = ProofRequirement::any(1);
+    });
+    let page = find(&mut hilda(&world).await, "alice").await;
+    assert!(verdict(&page).contains("Can reset"), "{}", verdict(&page));
+    assert!(page.html.contains("<dt>Methods</dt><dd>Not registered</dd>"), "{}", page.html);
+}
+
+#[tokio::test]
 async fn the_dry_run_for_a_leaver_warns_only_if_a_reset_stays_possible() {
     let world = world(PolicyPreset::Standard);
     enable_email(&world, NoticeRecipients::default());

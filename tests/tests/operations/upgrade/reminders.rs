@@ -30,20 +30,24 @@ pub(super) async fn enable_invitations(site: &Site) -> SmtpServer {
     server
 }
 
+async fn read_last_run(site: &Site, node: u64) -> Option<Value> {
+    let overview = site.json(node, &["tasks", "show", "--json"]).await;
+    let mut tasks = overview["tasks"].as_array()?.iter();
+    Some(tasks.find(|task| task["task"] == "registration" && task["domain"] == DOMAIN)?["run"].clone())
+}
+
 /// Waits until a run of the invitations with a number above `after` has ended, and returns it.
 async fn wait_for_run(site: &Site, node: u64, after: u64) -> Value {
     wait::until("a run of the invitations has ended", LIMIT, || async {
-        let overview = site.json(node, &["tasks", "show", "--json"]).await;
-        let mut tasks = overview["tasks"].as_array()?.iter();
-        let run = &tasks.find(|task| task["task"] == "registration" && task["domain"] == DOMAIN)?["run"];
-        (run["number"].as_u64()? > after && !run["ended_at"].is_null()).then(|| run.clone())
+        let run = read_last_run(site, node).await?;
+        (run["number"].as_u64()? > after && !run["ended_at"].is_null()).then_some(run)
     })
     .await
     .unwrap()
 }
 
 async fn run_invitations(site: &Site, node: u64) -> Value {
-    let last = wait_for_run(site, node, 0).await["number"].as_u64().unwrap();
+    let last = read_last_run(site, node).await.and_then(|run| run["number"].as_u64()).unwrap_or(0);
     site.run_cli(&site.new, node, &["tasks", "run", "registration", "--domain", DOMAIN]).await.unwrap();
     wait_for_run(site, node, last).await
 }
