@@ -202,7 +202,7 @@ def capture_tour(browser: Browser, tour: dict[str, Any]) -> None:
     browser.save("caller-number", width=960)
 
     browser.sign_in("/admin/", "ada", passwords["ada"], "users have registered")
-    browser.save("dashboard", height=806)
+    browser.save("dashboard", height=922)
     browser.open("/admin/nodes")
     browser.save("cluster")
     browser.open("/admin/policies")
