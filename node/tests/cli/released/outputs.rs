@@ -88,6 +88,8 @@ const COMMANDS: &[&str] = &[
     "policy show Everyone",
     "policy users --names",
     "profiles import answers.csv",
+    "profiles list",
+    "profiles show alice",
     "replace 1",
     "reports list",
     "reports show resets",
