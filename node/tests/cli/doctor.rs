@@ -122,6 +122,8 @@ async fn doctor_guides_setup_and_reports_an_invalid_controller() {
     assert!(added.err.contains("passquorum access set --site admin --alias CORP"), "{added:?}");
     node.done("access set --site admin --alias CORP --group CN=Admins,DC=a");
     assert_eq!(next(), None);
+    let config = node.done("config show").out;
+    assert!(config.contains("What is the middle name of your oldest cousin?"), "import files name it");
 }
 
 #[tokio::test]

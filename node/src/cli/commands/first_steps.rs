@@ -11,13 +11,19 @@ use passquorum_domain::config::admin_role::{AdminRole, AdministratorGroup};
 use passquorum_domain::config::{ConfigChange, RealmConfig};
 use passquorum_domain::directory::DistinguishedName;
 use passquorum_domain::policy::preset::PolicyPreset;
+use passquorum_domain::policy::qa::{QuestionKind, SecurityQuestion};
 use passquorum_domain::policy::scope::{RoleScope, UserScope};
+use passquorum_domain::ports::random_uuid;
+use passquorum_domain::types::ids::QuestionId;
 use passquorum_sites_engine::configuration::default_policy;
 use serde_json::{Value, json};
 use std::fmt;
 
 /// The configuration as this host's node has it. Reading it needs no majority.
 pub(super) const LOCAL_CONFIG_PATH: &str = "/api/v1/config?consistency=local";
+
+/// A default question up to release 0.2. A script may add a policy and then import answers to it, which name it by its text.
+const FORMER_DEFAULT_QUESTION: &str = "What is the middle name of your oldest cousin?";
 
 /// What a realm still lacks, and the command that adds it.
 pub(super) struct NextStep {
@@ -78,6 +84,12 @@ pub(super) async fn add_policy(args: PolicyArgs) -> Result<(), CliError> {
         denied_ous: Vec::new(),
     };
     let mut policy = default_policy::build(&name, scope, &SystemEntropy);
+    let question_id = QuestionId(random_uuid(&SystemEntropy));
+    policy.qa.questions.push(SecurityQuestion::new(
+        question_id,
+        QuestionKind::Optional,
+        FORMER_DEFAULT_QUESTION,
+    ));
     let helpdesk_dns = parse_dn_list("--helpdesk-group", &helpdesk_groups)?.into_iter();
     policy.helpdesk.groups = helpdesk_dns.map(|group| RoleScope { connection, group }).collect();
     let mut factors = (*config.general.factors).clone();
