@@ -5,17 +5,17 @@ mod checker;
 #[cfg(test)]
 mod directory;
 #[cfg(test)]
+mod fixed_seeds;
+#[cfg(test)]
 mod form;
 #[cfg(test)]
 mod mails_delivered;
 #[cfg(test)]
 mod membership;
 #[cfg(test)]
+mod planted_bugs;
+#[cfg(test)]
 mod rogue;
-#[cfg(test)]
-mod seeds;
-#[cfg(test)]
-mod users;
 
 use passquorum_simulation::domain_run::simulator;
 

@@ -1,4 +1,4 @@
-//! Runs the program `simulate` with fixed seeds, saved seeds and planted bugs.
+//! Runs the program `simulate` with fixed seeds and saved seeds.
 
 use passquorum_simulation::runner::{SeedCase, SeedResult};
 use passquorum_simulation::saved_seeds;
@@ -6,7 +6,7 @@ use passquorum_simulation::scenario::Scenario;
 use std::collections::BTreeSet;
 use std::process::{Command, Output};
 
-fn simulate(arguments: &[&str]) -> Output {
+pub(crate) fn simulate(arguments: &[&str]) -> Output {
     let out = env!("CARGO_TARGET_TMPDIR");
     Command::new(env!("CARGO_BIN_EXE_simulate")).args(["--out", out]).args(arguments).output().unwrap()
 }
@@ -18,13 +18,13 @@ fn line(seed: u64) -> SeedResult {
 
 #[test]
 fn the_same_seed_gives_the_same_trace_in_two_processes() {
-    for seed in [3, 13] {
+    let [one, other] = [3, 13].map(|seed| {
         let first = line(seed);
-        let second = line(seed);
         assert!(first.operations > 0 && !first.trace.is_empty());
-        assert_eq!(first, second);
-    }
-    assert_ne!(line(3).trace, line(4).trace);
+        assert_eq!(first, line(seed));
+        first.trace
+    });
+    assert_ne!(one, other);
 }
 
 #[test]
@@ -73,44 +73,8 @@ fn a_saved_seed_has_a_reason_and_no_planted_bug() {
     }
 }
 
-/// Each planted bug with the seeds to try. At present the first one or the second catches it.
-const PLANTS: [(&str, &str); 11] = [
-    ("ack-before-flush", "1..40"),
-    ("skip-vote-flush", "21..60"),
-    ("lose-log-tail", "1..20"),
-    ("mirror-without-fence", "0..40"),
-    ("snapshot-without-membership", "0..40"),
-    ("apply-reads-clock", "0..5"),
-    ("no-request-dedup", "0..20"),
-    ("replay-ticket", "0..30"),
-    ("read-without-read-index", "23..60"),
-    ("ignore-learner-role", "4..40"),
-    ("promote-learner", "0..20"),
-];
-
-#[test]
-fn every_planted_bug_is_caught() {
-    for (plant, seeds) in PLANTS {
-        let output = simulate(&["--unmixed", "--plant", plant, "--seeds", seeds]);
-        assert_eq!(output.status.code(), Some(1), "{plant} was not caught in {seeds}");
-    }
-}
-
 #[test]
 fn each_operation_survives_its_faults() {
     let output = simulate(&["--operations", "--keep-going", "--seeds", "0..5"]);
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stdout));
-}
-
-#[test]
-fn the_planted_bugs_of_operations_are_caught() {
-    for (plant, invariant) in [
-        ("demote-keeps-vote", "membership"),
-        ("ignore-recovered-learner", "one-realm"),
-        ("drop-ca-early", "mutual-trust"),
-    ] {
-        let output = simulate(&["--plant", plant, "--jobs", "1", "--seeds", "0..3"]);
-        let stdout = String::from_utf8_lossy(&output.stdout);
-        assert!(stdout.contains(&format!(": {invariant}: ")), "{plant}: {stdout}");
-    }
 }

@@ -1,0 +1,81 @@
+//! Each planted bug must be caught by the invariant that is meant for it.
+
+use crate::fixed_seeds::simulate;
+use passquorum_simulation::injected_bug::InjectedBug;
+use passquorum_simulation::runner::SeedResult;
+use std::collections::BTreeSet;
+
+const MAX_SEEDS: u64 = 120;
+
+/// A seed takes seconds, so the search begins with a short run that catches the bug. A change of the simulation makes it another
+/// run: if the test has become slow, `--show-output` names the seed to begin with.
+fn assert_caught(bug: &str, invariant: &str, first_seed: u64, arguments: &[&str]) {
+    let is_caught = |seed: &u64| {
+        let output =
+            simulate(&[&["--json", "--plant", bug, "--seed", &seed.to_string()], arguments].concat());
+        let result: SeedResult =
+            serde_json::from_slice(&output.stdout).unwrap_or_else(|error| panic!("{error}: {output:?}"));
+        result.broken.is_some_and(|(broken, _)| broken == invariant)
+    };
+    let seed = (first_seed..first_seed + MAX_SEEDS).find(is_caught);
+    eprintln!("seed {} catches {bug}", seed.unwrap_or_else(|| panic!("{bug} does not break {invariant}")));
+}
+
+/// Each row has a bug, its invariant, the first seed to try, and arguments for `simulate`.
+macro_rules! caught {
+    ($($bug:ident: $invariant:literal, $first_seed:literal $(, $argument:literal)?;)*) => {
+        const TESTED: &[&str] = &[$(stringify!($bug)),*];
+        $(
+            #[test]
+            fn $bug() {
+                assert_caught(&stringify!($bug).replace('_', "-"), $invariant, $first_seed, &[$($argument)?]);
+            }
+        )*
+    };
+}
+
+caught! {
+    ack_before_flush: "liveness", 1, "--unmixed";
+    answer_again: "answered-once", 91, "--unmixed";
+    any_code: "nobody-elses-code", 19, "--unmixed";
+    apply_reads_clock: "state-match", 0, "--unmixed";
+    approve_own_task: "bulk-exact", 0, "--unmixed";
+    bulk_skips_user: "bulk-exact", 1, "--unmixed";
+    challenge_of_any_run: "factor-once", 33, "--unmixed";
+    code_of_any_run: "code-in-its-run", 62, "--unmixed";
+    copy_skips_entry: "history-complete", 0, "--unmixed";
+    count_after_check: "guesses-bounded", 62, "--unmixed";
+    demote_keeps_vote: "membership", 0;
+    drop_ca_early: "mutual-trust", 0;
+    endless_codes: "codes-bounded", 4, "--unmixed";
+    forget_ends: "ended-runs", 14;
+    forget_passwords: "no-password-twice", 91, "--unmixed";
+    ignore_learner_role: "liveness", 4, "--unmixed";
+    ignore_recovered_learner: "one-realm", 0;
+    keep_erased_notes: "history-complete", 0, "--unmixed";
+    keep_revoked_proofs: "safeguards-hold", 1;
+    lose_log_tail: "liveness", 1, "--unmixed";
+    lose_mail: "mails-delivered", 62, "--unmixed";
+    mirror_without_fence: "mirror-fenced", 0, "--unmixed";
+    no_request_dedup: "at-most-once", 91, "--unmixed";
+    panic_in_request: "no-panic", 0;
+    promote_learner: "learners-refused", 0, "--unmixed";
+    read_without_read_index: "linearizability", 26, "--unmixed";
+    repeat_exchange: "asked-once", 7, "--unmixed";
+    replay_ticket: "one-change-per-ticket", 91, "--unmixed";
+    reset_by_name: "reset-of-the-proved", 91, "--unmixed";
+    reuse_app_code: "factor-once", 30, "--unmixed";
+    reuse_code: "code-in-its-run", 62, "--unmixed";
+    reuse_passcode: "passcode-once", 91, "--unmixed";
+    reuse_recovery_code: "factor-once", 10, "--unmixed";
+    send_unclaimed: "mails-delivered", 1;
+    skip_vote_flush: "election-safety", 22, "--unmixed";
+    snapshot_without_membership: "membership", 0, "--unmixed";
+}
+
+#[test]
+fn only_the_rarest_bug_has_no_test() {
+    let tested: BTreeSet<_> = TESTED.iter().map(|bug| bug.replace('_', "-")).collect();
+    let bugs = InjectedBug::ALL.into_iter().map(|(name, _)| name);
+    assert_eq!(bugs.filter(|bug| !tested.contains(*bug)).collect::<Vec<_>>(), ["vote-for-the-leaving"]);
+}
