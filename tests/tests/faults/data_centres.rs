@@ -1,8 +1,8 @@
 //! A lost site, a replaced CA and a switch between two servers, each under a load of real resets.
 
-use crate::TURN;
 use crate::resets::ResetLoad;
 use crate::servers::{Servers, TIMEOUT, site_address, site_url};
+use crate::{MAX_TRIALS, TURNS};
 use passquorum_tests::faults::api::{Api, Reply};
 use passquorum_tests::faults::history::{Condition, Op, OperationResult, Written};
 use passquorum_tests::faults::{audit, sandbox};
@@ -46,7 +46,7 @@ sandboxed! {
 
 /// Starts the test again in a sandbox, and prints its report.
 async fn run_in_sandbox(test: &str) {
-    let _guard = TURN.lock().await;
+    let _turns = TURNS.acquire_many(MAX_TRIALS).await.unwrap();
     let files = sandbox::Files::make().unwrap();
     let arguments = [format!("data_centres::{test}"), "--exact".to_owned(), "--nocapture".to_owned()];
     let mut command = sandbox::command(&arguments).unwrap();

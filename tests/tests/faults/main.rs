@@ -1,7 +1,8 @@
 //! Real faults on real nodes, each in a short form: the tool of the long runs is started as an operator starts it, and
 //! its line is judged. `docs/benchmarks.md` has the long runs.
 //!
-//! The tests take turns, since each needs the machine's two cores for elections to be about faults and not about load.
+//! A short trial mostly waits, so a few run at a time. The scenarios of `data_centres` each run alone: they need the machine's two
+//! cores for elections to be about faults and not about load.
 
 #![allow(
     clippy::unwrap_used,
@@ -20,9 +21,10 @@ use serde_json::Value;
 use std::process::Stdio;
 use std::time::Duration;
 use tokio::process::Command;
-use tokio::sync::Mutex;
+use tokio::sync::Semaphore;
 
-static TURN: Mutex<()> = Mutex::const_new(());
+const MAX_TRIALS: u32 = 3;
+static TURNS: Semaphore = Semaphore::const_new(MAX_TRIALS as usize);
 const SHORT: &str = "3";
 const LIMIT: Duration = Duration::from_secs(60);
 
@@ -34,7 +36,7 @@ fn tool() -> Command {
 
 /// What is wrong with the words of a report is seen by whoever reads the failed test.
 async fn passes(fault: &str) -> Value {
-    let _guard = TURN.lock().await;
+    let _turn = TURNS.acquire().await.unwrap();
     let output = tool().arg(fault).output().await.unwrap();
     let stdout = String::from_utf8_lossy(&output.stdout);
     let errors = String::from_utf8_lossy(&output.stderr);
@@ -104,7 +106,7 @@ async fn a_fault_that_does_not_exist_is_refused_and_those_that_do_are_named() {
 
 #[tokio::test]
 async fn interrupted_run_cleans_up() {
-    let _guard = TURN.lock().await;
+    let _turn = TURNS.acquire().await.unwrap();
     let mut run = tool().arg("kill-all").stdout(Stdio::null()).spawn().unwrap();
     let pid = run.id().unwrap().cast_signed();
     let dir = std::env::temp_dir().join(format!("passquorum-faults-{pid}"));
