@@ -101,13 +101,6 @@ step() {
     current=''
 }
 
-# Runs a command in what time the tests leave of the processors. Linux shares them among sessions first, and only within each by
-# niceness (sched(7), "The autogroup feature"): so it gets a session of its own, which is as nice as it.
-aside() {
-    setsid --wait nice -n 19 \
-        bash -c '{ echo 19 >/proc/self/autogroup; } 2>/dev/null || true; exec "$@"' aside "$@"
-}
-
 # cargo-deny comes from conda-forge, or else is built once: its seconds of work are not worth minutes of optimising.
 deny_tool=target/deny/bin/cargo-deny
 prepare_deny() {
@@ -115,7 +108,7 @@ prepare_deny() {
     rm -rf target/deny
     if ! micromamba create --yes --quiet --prefix "$PWD/target/deny" --override-channels --channel conda-forge \
         "cargo-deny=$deny_version" >/dev/null 2>&1; then
-        aside env --unset=RUSTC_WORKSPACE_WRAPPER CARGO_PROFILE_DEV_DEBUG=false \
+        ops/aside.sh env --unset=RUSTC_WORKSPACE_WRAPPER CARGO_PROFILE_DEV_DEBUG=false \
             cargo install cargo-deny --version "=$deny_version" --locked --debug --quiet --root target/deny
     fi
 }
@@ -162,7 +155,7 @@ prepare_seeds() {
     first=$((16#${commit:0:8}))
     echo "== fresh seeds of this commit; again with:" \
         "cargo run -p passquorum-simulation --bin simulate -- --seeds $first..$((first + fresh_seeds))"
-    aside target/debug/simulate --keep-going --seeds "$first..$((first + fresh_seeds))"
+    ops/aside.sh target/debug/simulate --keep-going --seeds "$first..$((first + fresh_seeds))"
 }
 
 seeds() {
@@ -216,12 +209,21 @@ run_tests() {
 # own it leaves them half of the processors.
 run_quick_tests() {
     local runner="$runner, 'setsid', '--wait', '$PWD/ops/unprivileged.sh'"
-    if is_skipped planted-bugs; then cargo_test -- --skip _caught; else cargo_test --; fi
+    cargo_test -- --skip fixed_seeds:: --skip planted_bugs::
 }
 
-quick_tests() {
-    wait "$quick_tested" || failed+=("$current")
-    tee --append "$test_log" <target/quick.log
+# The rest of that command. No delay changes a simulated run, so these tests take whatever time the others leave.
+run_simulation_tests() {
+    local runner="$runner, '$PWD/ops/aside.sh', '$PWD/ops/unprivileged.sh'"
+    local -a modules=(fixed_seeds::)
+    is_skipped planted-bugs || modules+=(planted_bugs::)
+    cargo_test --test simulation -- "${modules[@]}"
+}
+
+# await_tests PID LOG
+await_tests() {
+    wait "$1" || failed+=("$current")
+    tee --append "$test_log" <"$2"
 }
 
 # Its programs are built while the other tests run. If that fails, the test builds them again and shows why.
@@ -232,10 +234,10 @@ windows() {
 step 'lint and build' build
 prepare_seeds >target/fresh-seeds.log 2>&1 &
 seeds_tried=$!
-aside ops/previous-release.sh &
+ops/aside.sh ops/previous-release.sh &
 previous_built=$!
 if ! is_skipped windows; then
-    CROSS_LINT=yes aside ops/windows.sh build target/windows/early >target/windows.log 2>&1 &
+    CROSS_LINT=yes ops/aside.sh ops/windows.sh build target/windows/early >target/windows.log 2>&1 &
     windows_built=$!
 fi
 prepare_deny &
@@ -244,15 +246,18 @@ deny_prepared=$!
 step 'end to end' run_tests --test e2e -- --test-threads 4
 step 'operations' run_tests --test operations -- --skip "$upgrade_test"
 step 'named failures' run_tests --test failures -- --show-output
-step 'real faults' run_tests --test faults --
+run_simulation_tests >target/simulation.log 2>&1 &
+simulation_tested=$!
+step 'real faults' run_tests --test faults -- --test-threads 4
 run_quick_tests >target/quick.log 2>&1 &
 quick_tested=$!
 step 'directories and servers' run_tests --test rig --
 is_skipped laptop || step 'laptop' run_tests --test laptop --
 is_skipped login-screen || step 'login screen' run_tests --test window --
 is_skipped windows || step 'filter, agent and client for Windows' windows
-step 'cargo test, without privileges' quick_tests
+step 'cargo test, without privileges' await_tests "$quick_tested" target/quick.log
 step 'upgrade from the release before' upgrade
+step 'fixed seeds and planted bugs' await_tests "$simulation_tested" target/simulation.log
 step 'fresh seeds of the simulation' seeds
 step 'licences, bans and sources' deny
 step 'advisories' advisories
