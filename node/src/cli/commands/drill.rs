@@ -14,6 +14,7 @@ mod journal;
 mod live;
 mod load;
 mod lock;
+mod ports;
 mod relay;
 mod report;
 mod restore_check;

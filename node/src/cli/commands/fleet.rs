@@ -23,7 +23,7 @@ use tokio::time::{Instant, timeout};
 
 /// A node that has not stopped within this time is killed.
 const STOP_TIMEOUT: Duration = Duration::from_secs(20);
-const PEER_PORT_OFFSET: u16 = 100;
+pub(super) const PEER_PORT_OFFSET: u16 = 100;
 /// The file of the embedded directory, which exists before any node.
 pub(super) const DIRECTORY_FILE: &str = "directory.json";
 

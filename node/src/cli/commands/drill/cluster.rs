@@ -3,6 +3,7 @@
 
 use super::journal::DrillJournal;
 use super::load::{LoadGenerator, LoadSettings, LoadTarget, LoadWrite, SharedBalancer, send_with_retry};
+use super::ports::PortReservation;
 use super::report::DrillReport;
 use super::{STEP_TIMEOUT, run_cli_for_node, run_program};
 use crate::cli::args::DrillName;
@@ -16,10 +17,10 @@ use crate::host::env::SystemEntropy;
 use crate::host::secret_file;
 use crate::keys::sealed_file::generate_passphrase;
 use crate::telemetry::health::NodeStatus;
-use passquorum_domain::ports::{ClusterStatus, Entropy as _};
+use passquorum_domain::ports::ClusterStatus;
 use secrecy::ExposeSecret as _;
 use std::collections::BTreeSet;
-use std::net::{SocketAddr, TcpListener};
+use std::net::SocketAddr;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use tokio::process::Command;
@@ -41,13 +42,15 @@ pub(super) struct DrillCluster {
     loss_window: Option<(Instant, Option<Instant>)>,
     /// Whether a write that fails is a fault.
     forbids_failures: bool,
+    _ports: PortReservation,
 }
 
 impl DrillCluster {
     /// Plans the cluster on free ports: so many voters, and places for other nodes.
     pub(super) fn plan(dir: &Path, voters: u16, extra_nodes: u16) -> Result<Self, CliError> {
         let nodes = voters.saturating_add(extra_nodes);
-        let fleet = NodeFleet::plan(dir, nodes, free_base_port(nodes)?)?;
+        let ports = PortReservation::acquire(nodes)?;
+        let fleet = NodeFleet::plan(dir, nodes, ports.base_port)?;
         let token = String::new();
         let journal = DrillJournal::new();
         Ok(Self {
@@ -59,6 +62,7 @@ impl DrillCluster {
             load: None,
             loss_window: None,
             forbids_failures: false,
+            _ports: ports,
         })
     }
 
@@ -303,19 +307,4 @@ impl DrillCluster {
         drop(self.load);
         self.fleet.stop_all().await;
     }
-}
-
-/// Finds a free port, with free ports beside it for the other nodes. The range lies below the ports that the system
-/// gives to outgoing connections: one of those could take the port while a node is down.
-pub(super) fn free_base_port(nodes: u16) -> Result<u16, CliError> {
-    let is_free = |port: u16| TcpListener::bind(("127.0.0.1", port)).is_ok();
-    for _ in 0..100 {
-        let mut random = [0; 2];
-        SystemEntropy.fill(&mut random);
-        let port = 10_000 + u16::from_be_bytes(random) % 20_000;
-        if (0..nodes).all(|n| is_free(port + n) && is_free(port + 100 + n)) {
-            return Ok(port);
-        }
-    }
-    Err(CliError::unavailable("no ports are free on loopback"))
 }
