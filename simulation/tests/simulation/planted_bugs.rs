@@ -4,11 +4,12 @@ use crate::fixed_seeds::simulate;
 use passquorum_simulation::injected_bug::InjectedBug;
 use passquorum_simulation::runner::SeedResult;
 use std::collections::BTreeSet;
+use std::io::Write as _;
 
 const MAX_SEEDS: u64 = 120;
 
 /// A seed takes seconds, so the search begins with a short run that catches the bug. A change of the simulation makes it another
-/// run: if the test has become slow, `--show-output` names the seed to begin with.
+/// run, and the search longer: the test then names the seed to begin with.
 fn assert_caught(bug: &str, invariant: &str, first_seed: u64, arguments: &[&str]) {
     let is_caught = |seed: &u64| {
         let output =
@@ -17,8 +18,13 @@ fn assert_caught(bug: &str, invariant: &str, first_seed: u64, arguments: &[&str]
             serde_json::from_slice(&output.stdout).unwrap_or_else(|error| panic!("{error}: {output:?}"));
         result.broken.is_some_and(|(broken, _)| broken == invariant)
     };
-    let seed = (first_seed..first_seed + MAX_SEEDS).find(is_caught);
-    eprintln!("seed {} catches {bug}", seed.unwrap_or_else(|| panic!("{bug} does not break {invariant}")));
+    let found = (first_seed..first_seed + MAX_SEEDS).find(is_caught);
+    let seed = found.unwrap_or_else(|| panic!("{bug} does not break {invariant}"));
+    if seed != first_seed {
+        // The test harness would hide what `eprintln` prints.
+        writeln!(std::io::stderr(), "{bug}: to save time, change its first seed in {} to {seed}", file!())
+            .unwrap();
+    }
 }
 
 /// Each row has a bug, its invariant, the first seed to try, and arguments for `simulate`.
