@@ -76,17 +76,33 @@ fn a_drill_refuses_a_directory_that_is_not_empty_and_the_options_of_other_drills
     let folder = tempfile::tempdir().unwrap();
     std::fs::write(folder.path().join("mine"), "").unwrap();
     let dir = folder.path().to_str().unwrap();
-    let wrong: [(&[&str], &str); 5] = [
+    let wrong: [(&[&str], &str); 4] = [
         (&["kill-leader", "--dir", dir], "is not empty"),
         (&["kill-leader", "--earlier", "program"], "--earlier is for rolling-upgrade"),
         (&["kill-leader", "--nodes", "4"], "use 3 or 5"),
         (&["kill-leader", "--yes"], "--live"),
-        (&["rolling-upgrade", "--earlier", "/nowhere/passquorum"], "/nowhere/passquorum: No such file"),
     ];
     for (arguments, why) in wrong {
         let output = command().arg("drill").args(arguments).env("TMPDIR", dir).output().unwrap();
         let stderr = String::from_utf8(output.stderr).unwrap();
         assert_eq!(output.status.code(), Some(64), "{arguments:?}: {stderr}");
         assert!(stderr.contains(why), "{arguments:?}: {stderr}");
+    }
+}
+
+#[test]
+fn a_drill_that_cannot_start_names_the_path_and_leaves_nothing() {
+    let folder = tempfile::tempdir().unwrap();
+    let cases = [
+        (["kill-leader", "--report", "/dev/null/report.json"], 1, "choose another --report"),
+        (["kill-leader", "--dir", "/dev/null/cluster"], 1, "choose another --dir"),
+        (["rolling-upgrade", "--earlier", "/nowhere/passquorum"], 64, "No such file"),
+    ];
+    for (arguments, exit_code, message) in cases {
+        let output = command().arg("drill").args(arguments).env("TMPDIR", folder.path()).output().unwrap();
+        let stderr = String::from_utf8(output.stderr).unwrap();
+        assert_eq!(output.status.code(), Some(exit_code), "{arguments:?}: {stderr}");
+        assert!(stderr.contains(arguments[2]) && stderr.contains(message), "{arguments:?}: {stderr}");
+        assert_eq!(std::fs::read_dir(folder.path()).unwrap().count(), 0, "{arguments:?}: {stderr}");
     }
 }

@@ -25,7 +25,7 @@ mod upgrade;
 use super::{CliError, CliExitCode, eprint_line, print_line};
 use crate::cli::args::{DrillArgs, DrillName};
 use crate::host::env::SystemEntropy;
-use crate::host::secret_file;
+use crate::host::secret_file::{self, NewSecretFile};
 use crate::server::supervise;
 use cluster::DrillCluster;
 use passquorum_domain::ports::random_uuid;
@@ -50,31 +50,46 @@ pub(super) async fn run(args: DrillArgs) -> Result<(), CliError> {
     }
     let signal = supervise::stop_signal()?;
     let dir = prepare_dir(args.dir.as_deref())?;
+    match rehearse(&dir, &args, signal).await {
+        Ok(()) if args.dir.is_none() => Ok(std::fs::remove_dir_all(&dir)?),
+        Ok(()) => Ok(()),
+        Err(failure) if !is_empty(&dir)? => Err(CliError {
+            message: format!("{}\nthe nodes' logs are in {}", failure.message, dir.display()),
+            ..failure
+        }),
+        Err(failure) => {
+            if args.dir.is_none() {
+                std::fs::remove_dir(&dir)?;
+            }
+            Err(failure)
+        }
+    }
+}
+
+async fn rehearse(dir: &Path, args: &DrillArgs, stop_signal: impl Future) -> Result<(), CliError> {
+    check_report_file(args)?;
+    let extra_nodes = u16::from(matches!(args.drill, DrillName::PartitionDmz | DrillName::LoseSite));
+    let mut cluster = DrillCluster::plan(dir, args.nodes, extra_nodes)?;
     if !args.json {
         eprint_line(&format!("Starting a cluster in {} …", dir.display()));
     }
-    let extra_nodes = u16::from(matches!(args.drill, DrillName::PartitionDmz | DrillName::LoseSite));
-    let mut cluster = DrillCluster::plan(&dir, args.nodes, extra_nodes)?;
     let result = tokio::select! {
-        result = run_drill(&mut cluster, &args) => result,
-        _ = signal => Err(CliError::unavailable("the drill was stopped")),
+        result = run_drill(&mut cluster, args) => result,
+        _ = stop_signal => Err(CliError::unavailable("the drill was stopped")),
     };
     cluster.stop().await;
     if args.own_mounts {
-        full_disk::unmount(&dir);
+        full_disk::unmount(dir);
     }
-    let report = result.map_err(|failure| CliError {
-        message: format!("{}\nthe nodes' logs are in {}", failure.message, dir.display()),
-        ..failure
-    })?;
-    save_report(&report, &dir.join("report.json"), &args)?;
-    if !report.is_ok() {
-        return Err(drill_error(format!("the drill failed; the nodes' logs are in {}", dir.display())));
-    }
-    if args.dir.is_none() {
-        std::fs::remove_dir_all(&dir)?;
-    }
-    Ok(())
+    let report = result?;
+    save_report(&report, &dir.join("report.json"), args)?;
+    if report.is_ok() { Ok(()) } else { Err(drill_error("the drill failed".to_owned())) }
+}
+
+/// Fails before the drill if its report could not be written afterwards.
+fn check_report_file(args: &DrillArgs) -> Result<(), CliError> {
+    let file = args.report.as_deref().map(NewSecretFile::create).transpose();
+    file.map(drop).map_err(|error| drill_error(format!("{error}; choose another --report")))
 }
 
 fn save_report(report: &DrillReport, file: &Path, args: &DrillArgs) -> Result<(), CliError> {
@@ -101,14 +116,18 @@ fn prepare_dir(requested: Option<&Path>) -> Result<PathBuf, CliError> {
             std::env::temp_dir().join(format!("passquorum-drill-{}", name.get(..8).unwrap_or(&name)))
         }
     };
-    std::fs::create_dir_all(&dir)?;
-    if dir.read_dir()?.next().is_some() {
+    let dir_error = |error| drill_error(format!("{}: {error}; choose another --dir", dir.display()));
+    if !std::fs::create_dir_all(&dir).and_then(|()| is_empty(&dir)).map_err(dir_error)? {
         return Err(CliError::usage(format!(
             "{} is not empty; empty it, or choose another --dir",
             dir.display()
         )));
     }
     Ok(dir)
+}
+
+fn is_empty(dir: &Path) -> std::io::Result<bool> {
+    Ok(dir.read_dir()?.next().is_none())
 }
 
 async fn run_drill(cluster: &mut DrillCluster, args: &DrillArgs) -> Result<DrillReport, CliError> {

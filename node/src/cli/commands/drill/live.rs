@@ -9,7 +9,7 @@ use super::conditions::{LiveRealm, unreachable_voter, wait_for_abort};
 use super::journal::DrillJournal;
 use super::load::{LoadGenerator, LoadResults, LoadSettings, LoadTarget, send_with_retry};
 use super::lock::DrillLock;
-use super::{STEP_TIMEOUT, drill_error, first_line, restore_check, rotation, save_report};
+use super::{STEP_TIMEOUT, check_report_file, drill_error, first_line, restore_check, rotation, save_report};
 use crate::cli::args::{DrillArgs, DrillName};
 use crate::cli::client::LocalClient;
 use crate::cli::commands::fleet::poll_until;
@@ -71,6 +71,8 @@ pub(super) async fn run(args: DrillArgs) -> Result<(), CliError> {
     if !args.yes {
         confirm::require_name("the realm's name", &realm.name, "--yes")?;
     }
+    DataDir::new(&data.drills_dir()).create()?;
+    check_report_file(&args)?;
     let lock = DrillLock::acquire(&client, drill, realm.status.node).await?;
     let mut journal = DrillJournal::new();
     let start_event = json!({ "event": "begun", "drill": drill.as_str() });
@@ -104,7 +106,6 @@ pub(super) async fn run(args: DrillArgs) -> Result<(), CliError> {
         journal.add_remark(format!("node {voter} did not answer the last check"));
     }
     let report = journal.into_report(drill, true, realm.voter_count(), results, lost);
-    DataDir::new(&data.drills_dir()).create()?;
     save_report(&report, &data.drills_dir().join(report.file_name()), &args)?;
     if report.is_ok() { Ok(()) } else { Err(drill_error("the drill failed".to_owned())) }
 }
