@@ -3,9 +3,11 @@
 # wait_until SECONDS WHAT COMMAND...: polls COMMAND until it succeeds. At the deadline it fails and reports that WHAT
 # did not happen. It fails at once if COMMAND returns 2, which means that it will never succeed.
 wait_until() {
-    local seconds=$1 what=$2 code
+    local seconds=$1 what=$2 code uptime
     shift 2
-    local deadline=$((SECONDS + seconds))
+    # Not SECONDS: it follows the wall clock, which jumps when a virtual machine resumes.
+    IFS=. read -r uptime _ </proc/uptime
+    local deadline=$((uptime + seconds))
     while true; do
         code=0
         "$@" >/dev/null 2>&1 || code=$?
@@ -14,7 +16,8 @@ wait_until() {
             echo "rig: the process ended, so never: $what" >&2
             return 1
         fi
-        if ((SECONDS >= deadline)); then
+        IFS=. read -r uptime _ </proc/uptime
+        if ((uptime >= deadline)); then
             echo "rig: not within $seconds s: $what" >&2
             return 1
         fi

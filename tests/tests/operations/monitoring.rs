@@ -125,9 +125,14 @@ async fn prometheus_reads_every_node_and_finds_each_metric_that_alerts_and_dashb
         let groups = answer["data"]["groups"].as_array()?.clone();
         let rules: Vec<Value> =
             groups.iter().flat_map(|group| group["rules"].as_array().cloned()).flatten().collect();
-        rules.iter().all(|rule| rule["health"] != "unknown").then_some(rules)
+        // This alert is active from before the first scrape until the next evaluation.
+        let no_quorum = rules.iter().find(|rule| rule["name"] == "PassquorumNoQuorum")?;
+        let has_quorum = no_quorum["state"] == "inactive";
+        (has_quorum && rules.iter().all(|rule| rule["health"] != "unknown")).then_some(rules)
     };
-    let rules = wait::until("Prometheus has looked at every alert", LIMIT, evaluated).await.unwrap();
+    let rules = wait::until("Prometheus has evaluated every alert and sees a quorum", LIMIT, evaluated)
+        .await
+        .unwrap();
     assert!(rules.len() > 20, "{rules:?}");
     for rule in &rules {
         assert_eq!(rule["health"], "ok", "{rule}");

@@ -5,3 +5,4 @@ mod controllers;
 mod page;
 mod peers;
 mod samba;
+mod scripts;
