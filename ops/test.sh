@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Runs every check of the project, from a fresh Debian 12 machine with a Rust toolchain to the end-to-end tests
-# on the real rig. Ends with the time of each step and the slowest tests. Needs root for the rig.
+# on the real rig. Ends with the time of each step, the slowest tests and the failed ones. Needs root for the rig.
 #
 #   ops/test.sh               everything
 #   ops/test.sh --since REV   skips the slow suites whose inputs are as at REV (ops/changed-inputs.sh), and names them
@@ -54,6 +54,13 @@ summary() {
     echo "== slowest tests, in seconds"
     sed -n 's/^test \([^ ]*\) \.\.\. .*<\([0-9]*\)\.[0-9]*s>$/\2 \1/p' "$test_log" | sort --numeric-sort --reverse |
         awk 'NR <= 20 { printf "%6d  %s\n", $1, $2 }'
+    # Repeated here, since a CI service may keep only the end of the output.
+    awk '/^(successes|failures):$/ { in_failures = /^failures/; lines = 0; next }
+        /^test result: / { in_failures = 0 }
+        in_failures && /^---- .* stdout ----$/ { print "== failed test: " $2; next }
+        in_failures && /panicked at|^Error: / { lines = 10 }
+        /^stack backtrace:|^note: run with|^$/ { lines = 0 }
+        in_failures && lines-- > 0 { print substr($0, 1, 500) }' "$test_log"
 }
 
 finish() {
