@@ -95,6 +95,10 @@ impl NewSecretFile {
         temp_path.push(".new");
         let temp_path = PathBuf::from(temp_path);
         let result = (|| {
+            // Otherwise only `persist` would fail, after the work is done.
+            if path.symlink_metadata().is_ok_and(|metadata| metadata.is_dir()) {
+                return Err(rustix::io::Errno::ISDIR.into());
+            }
             match std::fs::remove_file(&temp_path) {
                 Err(error) if error.kind() != io::ErrorKind::NotFound => return Err(error),
                 _ => {}

@@ -93,8 +93,10 @@ fn a_drill_refuses_a_directory_that_is_not_empty_and_the_options_of_other_drills
 #[test]
 fn a_drill_that_cannot_start_names_the_path_and_leaves_nothing() {
     let folder = tempfile::tempdir().unwrap();
+    let report_folder = tempfile::tempdir().unwrap();
     let cases = [
         (["kill-leader", "--report", "/dev/null/report.json"], 1, "choose another --report"),
+        (["kill-leader", "--report", report_folder.path().to_str().unwrap()], 1, "choose another --report"),
         (["kill-leader", "--dir", "/dev/null/cluster"], 1, "choose another --dir"),
         (["rolling-upgrade", "--earlier", "/nowhere/passquorum"], 64, "No such file"),
     ];
