@@ -95,10 +95,7 @@ impl NewSecretFile {
         temp_path.push(".new");
         let temp_path = PathBuf::from(temp_path);
         let result = (|| {
-            // Otherwise only `persist` would fail, after the work is done.
-            if path.symlink_metadata().is_ok_and(|metadata| metadata.is_dir()) {
-                return Err(rustix::io::Errno::ISDIR.into());
-            }
+            check_replaceable(path)?;
             match std::fs::remove_file(&temp_path) {
                 Err(error) if error.kind() != io::ErrorKind::NotFound => return Err(error),
                 _ => {}
@@ -127,6 +124,16 @@ impl NewSecretFile {
         })();
         result.map_err(SecretFileError::io(&self.path))
     }
+}
+
+/// Renaming would fail on a folder only after the work is done, and would replace a pipe or a device.
+fn check_replaceable(path: &Path) -> io::Result<()> {
+    // `/dev/stdout` leads to a regular file when the output is redirected.
+    let is_device = path.parent() == Some(Path::new("/dev"));
+    if is_device || path.metadata().is_ok_and(|metadata| !metadata.is_file()) {
+        return Err(io::Error::other("this is a folder, a pipe or a device, not a regular file"));
+    }
+    Ok(())
 }
 
 /// Makes a new or changed name in a folder durable.
@@ -186,6 +193,23 @@ mod tests {
         );
         assert!(check_permissions(path, 0o400, 0, 8).is_ok());
         assert!(check_permissions(path, 0o600, 8, 8).is_ok());
+    }
+
+    #[test]
+    fn only_a_regular_file_is_replaced() {
+        let folder = tempfile::tempdir().unwrap();
+        let pipe = folder.path().join("pipe");
+        rustix::fs::mkfifoat(rustix::fs::CWD, &pipe, rustix::fs::Mode::RWXU).unwrap();
+        let link = folder.path().join("link");
+        std::os::unix::fs::symlink(folder.path(), &link).unwrap();
+        for path in [folder.path(), &pipe, &link] {
+            let error = write(path, b"report").unwrap_err().to_string();
+            assert!(
+                error.starts_with(path.to_str().unwrap()) && error.contains("not a regular file"),
+                "{error}"
+            );
+        }
+        assert!(check_replaceable(Path::new("/dev/no-such-device")).is_err());
     }
 
     #[test]
