@@ -108,3 +108,25 @@ fn a_drill_that_cannot_start_names_the_path_and_leaves_nothing() {
         assert_eq!(std::fs::read_dir(folder.path()).unwrap().count(), 0, "{arguments:?}: {stderr}");
     }
 }
+
+#[test]
+fn a_refused_drill_removes_only_the_folders_that_it_created() {
+    let folder = tempfile::tempdir().unwrap();
+    let arguments = ["drill", "kill-leader", "--dir", "new/cluster", "--report", "missing/report.json"];
+    let output = command().args(arguments).current_dir(&folder).output().unwrap();
+    assert_eq!(output.status.code(), Some(1), "{output:?}");
+    assert_eq!(std::fs::read_dir(folder.path()).unwrap().count(), 0);
+}
+
+#[test]
+fn a_report_that_cannot_be_saved_afterwards_is_printed_and_its_copy_is_named() {
+    let folder = tempfile::tempdir().unwrap();
+    // The first node's data directory takes this name while the drill runs.
+    let arguments = ["drill", "kill-leader", "--json", "--dir", ".", "--report", "node-1"];
+    let output = command().args(arguments).current_dir(&folder).output().unwrap();
+    let stderr = String::from_utf8(output.stderr).unwrap();
+    assert_eq!(output.status.code(), Some(1), "{stderr}");
+    let copy = stderr.split_once("take it from ").unwrap().1.lines().next().unwrap();
+    let saved: Value = serde_json::from_slice(&std::fs::read(copy).unwrap()).unwrap();
+    assert_eq!(serde_json::from_slice::<Value>(&output.stdout).unwrap(), saved);
+}

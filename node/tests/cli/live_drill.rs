@@ -108,6 +108,14 @@ async fn live_drills_leave_the_realm_as_it_was() {
     assert_eq!(unconfirmed.code, 64, "{}", unconfirmed.err);
     assert!(unconfirmed.err.contains("nothing was changed; confirm with --yes"), "{}", unconfirmed.err);
 
+    // A folder at the name of the temporary file blocks writing, also for root.
+    let obstacle = std::path::Path::new(&dir).join("drills/report.json.new");
+    std::fs::create_dir_all(&obstacle).unwrap();
+    let unwritable = drill_when_healthy("rotate-keys", &dir, &["--yes"]).await;
+    assert_eq!((unwritable.code, unwritable.out.as_str()), (1, ""), "{}", unwritable.err);
+    assert!(unwritable.err.contains(&format!("Make {dir}/drills a folder")), "{}", unwritable.err);
+    std::fs::remove_dir(&obstacle).unwrap();
+
     // The label says that another drill is running.
     let now = std::time::SystemTime::now().duration_since(std::time::UNIX_EPOCH).unwrap().as_millis() as u64;
     let mark = |until: u64| json!({ "drill": "rotate-keys", "node": 3, "until": until }).to_string();

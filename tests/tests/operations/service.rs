@@ -1,6 +1,6 @@
 //! One node as a service: its notifications to systemd, its log, the logging rules, and watching its status.
 
-use crate::{LIMIT, TURN, shipped};
+use crate::{LIMIT, TURN, demo, shipped};
 use passquorum_tests::rig::cluster::binary;
 use passquorum_tests::rig::https::Trust;
 use passquorum_tests::rig::process::{Group, Output, signal};
@@ -8,6 +8,7 @@ use passquorum_tests::rig::{command_line, https};
 use passquorum_tests::{ports, wait};
 use rustix::process::Signal;
 use serde_json::{Value, json};
+use std::os::unix::fs::MetadataExt as _;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use std::time::SystemTime;
@@ -228,6 +229,24 @@ async fn root_gets_instructions_for_another_users_node() {
     );
     assert!(!stderr.contains("chown"), "{stderr}");
     assert_eq!(written(&data), before);
+}
+
+#[tokio::test]
+async fn a_live_drill_by_root_gives_its_folder_to_the_nodes_user() {
+    let _guard = TURN.lock().await;
+    let folder = tempfile::Builder::new().prefix("passquorum-ops-").tempdir().unwrap();
+    let realm = demo(folder.path()).await;
+    let data = folder.path().join("demo/node-1");
+    std::os::unix::fs::chown(&data, Some(65_534), None).unwrap();
+    let mut drill = Command::new(binary().unwrap());
+    // The refused report ends the drill as soon as it has made its folder.
+    drill.args(["drill", "kill-leader", "--live", "--yes", "--dir"]).arg(&data).arg("--report").arg(&data);
+    let drills = wait::until("the realm is healthy enough for a drill", LIMIT, || {
+        drill.output().unwrap();
+        std::future::ready(data.join("drills").metadata().ok())
+    });
+    assert_eq!(drills.await.unwrap().uid(), 65_534);
+    realm.stop().await.unwrap();
 }
 
 #[test]

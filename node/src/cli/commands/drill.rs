@@ -17,15 +17,15 @@ mod lock;
 mod ports;
 mod relay;
 mod report;
+mod report_file;
 mod restore_check;
 mod rotation;
 mod site_loss;
 mod upgrade;
 
-use super::{CliError, CliExitCode, eprint_line, print_line};
+use super::{CliError, CliExitCode, eprint_line};
 use crate::cli::args::{DrillArgs, DrillName};
 use crate::host::env::SystemEntropy;
-use crate::host::secret_file::{self, NewSecretFile};
 use crate::server::supervise;
 use cluster::DrillCluster;
 use passquorum_domain::ports::random_uuid;
@@ -49,25 +49,30 @@ pub(super) async fn run(args: DrillArgs) -> Result<(), CliError> {
         return Err(full_disk::exec_in_mount_namespace());
     }
     let signal = supervise::stop_signal()?;
-    let dir = prepare_dir(args.dir.as_deref())?;
-    match rehearse(&dir, &args, signal).await {
-        Ok(()) if args.dir.is_none() => Ok(std::fs::remove_dir_all(&dir)?),
-        Ok(()) => Ok(()),
-        Err(failure) if !is_empty(&dir)? => Err(CliError {
-            message: format!("{}\nthe nodes' logs are in {}", failure.message, dir.display()),
-            ..failure
-        }),
-        Err(failure) => {
-            if args.dir.is_none() {
-                std::fs::remove_dir(&dir)?;
-            }
-            Err(failure)
-        }
+    let dir = choose_dir(args.dir.as_deref())?;
+    let new_dirs: Vec<&Path> = dir.ancestors().take_while(|dir| !dir.exists()).collect();
+    let result = match prepare_dir(&dir, &args) {
+        Ok(()) => rehearse(&dir, &args, signal).await.map_err(|failure| name_logs(failure, &dir)),
+        Err(failure) => Err(failure),
+    };
+    if result.is_ok() && args.dir.is_none() {
+        std::fs::remove_dir_all(&dir)?;
     }
+    for dir in new_dirs {
+        // This fails for a folder that holds logs or a report, which is to stay.
+        drop(std::fs::remove_dir(dir));
+    }
+    result
+}
+
+fn name_logs(failure: CliError, dir: &Path) -> CliError {
+    if is_empty(dir).unwrap_or(true) {
+        return failure;
+    }
+    CliError { message: format!("{}\nthe nodes' logs are in {}", failure.message, dir.display()), ..failure }
 }
 
 async fn rehearse(dir: &Path, args: &DrillArgs, stop_signal: impl Future) -> Result<(), CliError> {
-    check_report_file(args)?;
     let extra_nodes = u16::from(matches!(args.drill, DrillName::PartitionDmz | DrillName::LoseSite));
     let mut cluster = DrillCluster::plan(dir, args.nodes, extra_nodes)?;
     if !args.json {
@@ -82,21 +87,8 @@ async fn rehearse(dir: &Path, args: &DrillArgs, stop_signal: impl Future) -> Res
         full_disk::unmount(dir);
     }
     let report = result?;
-    save_report(&report, &dir.join("report.json"), args)?;
+    report_file::save(&report, &dir.join(report_file::FILE_NAME), args)?;
     if report.is_ok() { Ok(()) } else { Err(drill_error("the drill failed".to_owned())) }
-}
-
-/// Fails before the drill if its report could not be written afterwards.
-fn check_report_file(args: &DrillArgs) -> Result<(), CliError> {
-    let file = args.report.as_deref().map(NewSecretFile::create).transpose();
-    file.map(drop).map_err(|error| drill_error(format!("{error}; choose another --report")))
-}
-
-fn save_report(report: &DrillReport, file: &Path, args: &DrillArgs) -> Result<(), CliError> {
-    for file in std::iter::once(file).chain(args.report.as_deref()) {
-        secret_file::write(file, report.to_json().as_bytes())?;
-    }
-    print_line(&if args.json { report.to_json() } else { report.to_text() })
 }
 
 /// The error text without its remedy.
@@ -108,22 +100,27 @@ fn drill_error(message: String) -> CliError {
     CliError { exit: CliExitCode::Failed, message }
 }
 
-fn prepare_dir(requested: Option<&Path>) -> Result<PathBuf, CliError> {
-    let dir = match requested {
-        Some(dir) => std::path::absolute(dir)?,
-        None => {
-            let name = random_uuid(&SystemEntropy).simple().to_string();
-            std::env::temp_dir().join(format!("passquorum-drill-{}", name.get(..8).unwrap_or(&name)))
-        }
+fn choose_dir(requested: Option<&Path>) -> std::io::Result<PathBuf> {
+    if let Some(dir) = requested {
+        return std::path::absolute(dir);
+    }
+    let name = random_uuid(&SystemEntropy).simple().to_string();
+    Ok(std::env::temp_dir().join(format!("passquorum-drill-{}", name.get(..8).unwrap_or(&name))))
+}
+
+fn prepare_dir(dir: &Path, args: &DrillArgs) -> Result<(), CliError> {
+    let remedy = match args.dir {
+        Some(_) => "choose another --dir: a new or empty folder that this user can write to",
+        None => "set TMPDIR to a folder that this user can write to, or use --dir",
     };
-    let dir_error = |error| drill_error(format!("{}: {error}; choose another --dir", dir.display()));
-    if !std::fs::create_dir_all(&dir).and_then(|()| is_empty(&dir)).map_err(dir_error)? {
+    let dir_error = |error| drill_error(format!("{}: {error}; {remedy}", dir.display()));
+    if !std::fs::create_dir_all(dir).and_then(|()| is_empty(dir)).map_err(dir_error)? {
         return Err(CliError::usage(format!(
             "{} is not empty; empty it, or choose another --dir",
             dir.display()
         )));
     }
-    Ok(dir)
+    report_file::check(dir, remedy, args)
 }
 
 fn is_empty(dir: &Path) -> std::io::Result<bool> {

@@ -9,7 +9,7 @@ use super::conditions::{LiveRealm, unreachable_voter, wait_for_abort};
 use super::journal::DrillJournal;
 use super::load::{LoadGenerator, LoadResults, LoadSettings, LoadTarget, send_with_retry};
 use super::lock::DrillLock;
-use super::{STEP_TIMEOUT, check_report_file, drill_error, first_line, restore_check, rotation, save_report};
+use super::{STEP_TIMEOUT, drill_error, first_line, report_file, restore_check, rotation};
 use crate::cli::args::{DrillArgs, DrillName};
 use crate::cli::client::LocalClient;
 use crate::cli::commands::fleet::poll_until;
@@ -71,8 +71,7 @@ pub(super) async fn run(args: DrillArgs) -> Result<(), CliError> {
     if !args.yes {
         confirm::require_name("the realm's name", &realm.name, "--yes")?;
     }
-    DataDir::new(&data.drills_dir()).create()?;
-    check_report_file(&args)?;
+    prepare_report(&data, &args)?;
     let lock = DrillLock::acquire(&client, drill, realm.status.node).await?;
     let mut journal = DrillJournal::new();
     let start_event = json!({ "event": "begun", "drill": drill.as_str() });
@@ -106,8 +105,18 @@ pub(super) async fn run(args: DrillArgs) -> Result<(), CliError> {
         journal.add_remark(format!("node {voter} did not answer the last check"));
     }
     let report = journal.into_report(drill, true, realm.voter_count(), results, lost);
-    save_report(&report, &data.drills_dir().join(report.file_name()), &args)?;
+    report_file::save(&report, &data.drills_dir().join(report.file_name()), &args)?;
     if report.is_ok() { Ok(()) } else { Err(drill_error("the drill failed".to_owned())) }
+}
+
+fn prepare_report(data: &DataDir, args: &DrillArgs) -> Result<(), CliError> {
+    let dir = data.drills_dir();
+    let remedy = format!(
+        "nothing was changed. Make {} a folder that the node's user owns and can write to",
+        dir.display()
+    );
+    report_file::create_drills_dir(data).map_err(|error| drill_error(format!("{error}; {remedy}")))?;
+    report_file::check(&dir, &remedy, args)
 }
 
 /// Adds a record to the audit and returns whether that worked.

@@ -54,7 +54,6 @@ impl PrivateTempDir {
                 metadata.ino()
             )));
         }
-        DataDir::new(&data.drills_dir()).create()?;
         Ok(data.drills_dir().join("rehearsal"))
     }
 

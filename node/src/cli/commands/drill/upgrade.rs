@@ -99,7 +99,12 @@ async fn restart_with(cluster: &mut DrillCluster, node_id: u64, program: &Path) 
 
 async fn program_version(program: &Path) -> Result<String, CliError> {
     let output = Command::new(program).arg("--version").stdin(Stdio::null()).output().await;
-    let output = output.map_err(|error| CliError::usage(format!("{}: {error}", program.display())))?;
+    let output = output.map_err(|error| {
+        CliError::usage(format!(
+            "{}: {error}; --earlier needs the path of a release's program",
+            program.display()
+        ))
+    })?;
     Ok(String::from_utf8_lossy(&output.stdout).trim().to_owned())
 }
 
