@@ -7,6 +7,7 @@ mod line_format;
 pub(super) mod words;
 
 use super::BreachFile;
+use crate::host::secret_file::check_replaceable;
 use passquorum_rules::breaches::{BreachListHeader, HEADER_BYTES, HashAlgorithm};
 use passquorum_text::{DecodeTextError, LineError, LineReader, RawLine};
 use std::fs::File;
@@ -102,6 +103,7 @@ pub fn build(
     output: &Path,
     on_progress: &mut dyn FnMut(u64, u64),
 ) -> Result<BuildSummary, BuildError> {
+    check_replaceable(output).map_err(BuildError::io(output))?;
     let mut source = ListSource::open(list, on_progress)?;
     let temp_path = output.with_added_extension("new");
     let identity = |path: &Path| path.metadata().ok().map(|file| (file.dev(), file.ino()));

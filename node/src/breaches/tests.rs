@@ -208,6 +208,18 @@ fn a_list_is_never_replaced_by_the_file_that_is_built_from_it() {
 }
 
 #[test]
+fn a_pipe_is_not_replaced_by_the_built_file() {
+    let folder = tempfile::tempdir().unwrap();
+    let list = folder.path().join("list");
+    std::fs::write(&list, "dragon\n").unwrap();
+    let pipe = folder.path().join("pipe");
+    rustix::fs::mkfifoat(rustix::fs::CWD, &pipe, rustix::fs::Mode::RWXU).unwrap();
+    let message = build(&list, ListFormat::Words, &pipe, &mut |_, _| {}).unwrap_err().to_string();
+    assert!(message.contains("not a regular file"), "{message}");
+    assert!(!pipe.is_file());
+}
+
+#[test]
 fn a_doubtful_list_gets_a_warning_and_a_line_of_spaces_among_hashes_is_empty() {
     let reading = |list: &str| made_of(list.as_bytes(), ListFormat::Words).unwrap().0.notes.concat();
     assert!(reading("dragon:120\nmonkey:80\nshadow\nmaster\n").starts_with("warning"));

@@ -127,7 +127,7 @@ impl NewSecretFile {
 }
 
 /// Renaming would fail on a folder only after the work is done, and would replace a pipe or a device.
-fn check_replaceable(path: &Path) -> io::Result<()> {
+pub(crate) fn check_replaceable(path: &Path) -> io::Result<()> {
     // `/dev/stdout` leads to a regular file when the output is redirected.
     let is_device = path.parent() == Some(Path::new("/dev"));
     if is_device || path.metadata().is_ok_and(|metadata| !metadata.is_file()) {
