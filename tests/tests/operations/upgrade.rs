@@ -3,10 +3,10 @@
 //!
 //! `ops/previous-release.sh` builds the previous release. Without it these tests fail.
 
+mod commands;
 mod directories;
-mod new_commands;
-mod new_settings;
 mod reminders;
+mod settings;
 
 use crate::{LIMIT, TURN, ca_file};
 use passquorum_tests::rig::cluster::{self, Cluster};
@@ -24,7 +24,7 @@ use tokio::process::Command;
 use tokio::task::JoinSet;
 
 /// The feature level of the previous release.
-const OLD_LEVEL: u64 = 8;
+const OLD_LEVEL: u64 = 9;
 const READERS: u64 = 3;
 const WRITERS: u64 = 2;
 /// Labels of one writer, which it writes in turn.
@@ -290,12 +290,10 @@ async fn a_realm_is_upgraded_under_load_and_a_node_can_go_back_until_the_level_r
             refusal.contains("PQ-UPGRADE-NOT-READY") && refusal.contains(&format!("node {back} ")),
             "{refusal}"
         );
-        new_settings::check_refusals(&site, via, back).await;
-        new_commands::check_refusals(&site, via, back).await;
-        new_commands::check_manual_backups(&site, &[via, back]).await;
     } else {
         assert!(obstacles.is_empty(), "{status}");
     }
+    commands::check_manual_backups(&site, &[via, back]).await;
     site.change(back, &new).await;
     load.more(50).await;
 
@@ -319,15 +317,22 @@ async fn a_realm_is_upgraded_under_load_and_a_node_can_go_back_until_the_level_r
     assert_eq!(raised, (2..=new_level).map(|level| json!({ "LevelRaised": level })).collect::<Vec<_>>());
 
     if new_level > OLD_LEVEL {
-        new_commands::check_results(&site, via, back).await;
         keeps_the_old_program_out(&mut site, back).await;
-        // Last, since the old program would refuse a backup for these settings before it looks at the level.
-        new_settings::check_results(&site, via, back).await;
     } else {
         site.change(back, &old).await;
         site.continues(&direct, &of_new).await;
     }
     balancer.stop().await.unwrap();
+    site.realm.stop().await.unwrap();
+}
+
+#[tokio::test]
+async fn both_releases_apply_the_commands_and_settings_of_the_old_level() {
+    let _guard = TURN.lock().await;
+    let mut site = Site::of_the_release_before().await;
+    site.change(2, &site.new.clone()).await;
+    commands::check_results(&site, 2, 3).await;
+    settings::check_results(&site, 2, 3).await;
     site.realm.stop().await.unwrap();
 }
 

@@ -30,7 +30,7 @@ impl FeatureLevel {
     /// The level of release 8474ecdc. Adds revocations, stored cookies, what issuers must assure, RADIUS servers that fail
     /// open, and lists of methods.
     pub const EIGHTH: Self = Self(8);
-    /// Adds the owners of user ids, staff by an issuer's claim, and the record that a user had a factor.
+    /// The level of release 0df1c4b8. Adds the owners of user ids, staff by an issuer's claim, and the record that a user had a factor.
     pub const NINTH: Self = Self(9);
     /// The highest level that this program supports.
     pub const CURRENT: Self = Self::NINTH;

@@ -140,20 +140,13 @@ async fn a_realm_is_upgraded_with_two_directories_and_keeps_all_methods() {
     // The seeded accounts are as old as the cached domain, and the invitations must skip a new one.
     domain.crowd(1).await.unwrap();
     let mail = reminders::enable_invitations(&site).await;
-    reminders::check_refusals(&site, 2, 1).await;
+    reminders::check_run_in_mixed_realm(&site, 2, 1).await;
 
     for node in [1, 3] {
         site.change(node, &new).await;
     }
     wait::until("the upgrade is finished", LIMIT, || async {
         site.run_cli(&new, 1, &["upgrade", "finalise"]).await.ok()
-    })
-    .await
-    .unwrap();
-    let url = format!("{}/audit?after=0&limit=1000", site.realm.node(1).unwrap().api);
-    wait::until("the owners of ids are recorded", LIMIT, || async {
-        let response = client.get(&url).bearer_auth(&site.token).send().await.ok()?;
-        response.text().await.ok()?.contains("IdOwnersRecorded").then_some(())
     })
     .await
     .unwrap();

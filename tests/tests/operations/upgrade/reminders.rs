@@ -1,7 +1,7 @@
-//! The steps of daily tasks that need feature level 9, before and after the upgrade is finished.
+//! The steps of daily tasks that need feature level 9, during and after an upgrade.
 
 use super::Site;
-use super::new_settings::{export, write_changed};
+use super::settings::{export, write_changed};
 use crate::LIMIT;
 use passquorum_tests::rig::mail::{SmtpServer, header};
 use passquorum_tests::rig::visitor::Visitor;
@@ -52,17 +52,16 @@ async fn run_invitations(site: &Site, node: u64) -> Value {
     wait_for_run(site, node, last).await
 }
 
-/// Invites the users of a report on the Admin site, and returns the next page.
-async fn invite_now(site: &Site, node: u64) -> String {
+/// Invites the users of a report on the Admin site.
+async fn invite_now(site: &Site, node: u64) {
     let base = &site.realm.node(node).unwrap().health;
     let mut visitor = Visitor::new();
     visitor.open(base, "/admin/sign-in").await;
     visitor.send(base, "/admin/sign-in", &[("name", "DEMO\\ada"), ("password", site.password("ada"))]).await;
     visitor.send(base, "/admin/reports/remind", &[("url", "/admin/reports/show?report=must-register")]).await;
-    visitor.page().to_owned()
 }
 
-pub(super) async fn check_refusals(site: &Site, new_node: u64, old_node: u64) {
+pub(super) async fn check_run_in_mixed_realm(site: &Site, new_node: u64, old_node: u64) {
     // Only the leader runs daily tasks.
     let target = new_node.to_string();
     wait::until("the new program leads", LIMIT, || async {
@@ -72,9 +71,7 @@ pub(super) async fn check_refusals(site: &Site, new_node: u64, old_node: u64) {
     .await
     .unwrap();
     let run = run_invitations(site, new_node).await;
-    assert!(!run["note"].to_string().contains("too new"), "{run}");
-    let page = invite_now(site, new_node).await;
-    assert!(page.contains("needs feature level 9"), "{page}");
+    assert!(run["note"].to_string().contains("too new"), "{run}");
     let previous = run["number"].as_u64().unwrap() - 1;
     assert_eq!(wait_for_run(site, old_node, previous).await["ended_at"], run["ended_at"]);
 }

@@ -1,4 +1,4 @@
-//! The settings that need feature level 9, before and after the upgrade is finished.
+//! The settings that need feature level 9, in a realm of two releases.
 
 use super::Site;
 use passquorum_tests::rig::command_line;
@@ -50,20 +50,6 @@ pub(super) fn write_changed(site: &Site, mut config: Value, settings: Vec<(&str,
 }
 
 const LIMIT_TOKENS: [&str; 5] = ["safeguards", "--apply", "--only", "token-lifetime", "--yes"];
-
-pub(super) async fn check_refusals(site: &Site, new_node: u64, old_node: u64) {
-    let before = export(site, old_node).await;
-    for (pointer, value) in settings() {
-        let file = write_changed(site, before.clone(), vec![(pointer, value)]);
-        let refusal = site.refusal(&site.new, new_node, &["config", "import", &file]).await;
-        assert!(refusal.contains("PQ-UPGRADE-UNFINISHED"), "{pointer}: {refusal}");
-    }
-    let refusal = site.refusal(&site.new, old_node, &["safeguards"]).await;
-    assert!(refusal.contains("runs an older release"), "{refusal}");
-    let review = site.refusal(&site.new, new_node, &LIMIT_TOKENS).await;
-    assert!(review.contains("Finish the upgrade"), "{review}");
-    assert_eq!(export(site, new_node).await, before, "both programs show the unchanged configuration");
-}
 
 pub(super) async fn check_results(site: &Site, via: u64, other: u64) {
     let file = write_changed(site, export(site, via).await, settings());

@@ -1,4 +1,4 @@
-//! The commands that need feature level 9, before and after the upgrade is finished.
+//! The commands that need feature level 9, in a realm of two releases.
 
 use super::Site;
 
@@ -15,28 +15,6 @@ async fn create_recipient(site: &Site, key: &str) -> String {
     site.run_cli(&site.new, 1, &["backup", "keygen", key]).await.unwrap().trim().to_owned()
 }
 
-async fn list_commands(site: &Site, node: u64, key_name: &str) -> Vec<String> {
-    let recipient = create_recipient(site, &path(site, key_name)).await;
-    vec![
-        format!("node set-zone {node} berlin"),
-        format!("node set-role {node} site-learner"),
-        "keys rotate-ca".to_owned(),
-        format!("backup schedule set --recipient {recipient} --folder {}", path(site, "backups")),
-    ]
-}
-
-pub(super) async fn check_refusals(site: &Site, new_node: u64, old_node: u64) {
-    let mut commands = list_commands(site, old_node, "refused.key").await;
-    commands.push(format!("node set-tie-breaker {old_node}"));
-    commands.push(format!("node switch --to {old_node}"));
-    for command in commands {
-        let refusal = site.refusal(&site.new, new_node, &words(&command)).await;
-        assert!(refusal.contains("PQ-UPGRADE-UNFINISHED"), "{command}: {refusal}");
-        // The old node does not know the route.
-        site.refusal(&site.new, old_node, &words(&command)).await;
-    }
-}
-
 /// The old program must read each of them, since the realm can still go back.
 pub(super) async fn check_manual_backups(site: &Site, nodes: &[u64]) {
     let key = path(site, "mixed.key");
@@ -50,14 +28,18 @@ pub(super) async fn check_manual_backups(site: &Site, nodes: &[u64]) {
 
 /// Leaves three voters under a new CA, and no backup under way. `node switch` needs a realm with fewer voters.
 pub(super) async fn check_results(site: &Site, via: u64, other: u64) {
-    let mut commands = list_commands(site, other, "scheduled.key").await;
-    commands.extend([
+    let recipient = create_recipient(site, &path(site, "scheduled.key")).await;
+    let commands = [
+        format!("node set-zone {other} berlin"),
+        format!("node set-role {other} site-learner"),
+        "keys rotate-ca".to_owned(),
+        format!("backup schedule set --recipient {recipient} --folder {}", path(site, "backups")),
         "backup schedule run".to_owned(),
         "backup schedule off".to_owned(),
         "keys rotate-ca --continue".to_owned(),
         format!("node set-role {other} voter"),
         format!("node set-tie-breaker {other}"),
-    ]);
+    ];
     for command in commands {
         site.run_cli(&site.new, via, &words(&command)).await.unwrap();
     }
