@@ -136,7 +136,7 @@ impl ListenerContext {
         {
             let client =
                 with_handshake_timeout(proxy_protocol::read_client_address(&mut stream), &mut stop).await;
-            peer = client.inspect_err(|error| warn_missing_proxy_header(peer, error))?.unwrap_or(peer);
+            peer = client.inspect_err(|error| warn_missing_proxy_header(peer, error))?;
         }
         let Some(_connection_permit) = self.limiter.admit(permit, peer) else { return Ok(()) };
         match &self.protocol {

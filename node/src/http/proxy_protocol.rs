@@ -1,5 +1,6 @@
 //! Reads the header of the PROXY protocol, version 1 or 2, in which a layer-4 load balancer names its client.
 
+use passquorum_sites_engine::visitor::origin::UNKNOWN_ADDRESS;
 use ppp::{HeaderResult, v1, v2};
 use std::io;
 use std::net::IpAddr;
@@ -11,8 +12,9 @@ const MAX_LINE_LEN: usize = 107;
 /// The most bytes of addresses and extensions in version 2.
 const MAX_PAYLOAD_LEN: usize = 4096;
 
-/// The client's address, or `None` for the balancer's own connection, such as a health check. It reads nothing after the header.
-pub(crate) async fn read_client_address(stream: &mut (impl AsyncRead + Unpin)) -> io::Result<Option<IpAddr>> {
+/// The client's address, or [`UNKNOWN_ADDRESS`] if the header has none. Balancers send such a header for their health checks, but
+/// also for clients that did not come by TCP. It reads nothing after the header.
+pub(crate) async fn read_client_address(stream: &mut (impl AsyncRead + Unpin)) -> io::Result<IpAddr> {
     let mut header = vec![0; MIN_HEADER_LEN];
     stream.read_exact(&mut header).await?;
     if header.starts_with(v2::PROTOCOL_PREFIX) {
@@ -28,17 +30,17 @@ pub(crate) async fn read_client_address(stream: &mut (impl AsyncRead + Unpin)) -
     source.ok_or_else(|| io::Error::other("it sent no header of the PROXY protocol"))
 }
 
-fn parse_source(header: &[u8]) -> Option<Option<IpAddr>> {
+fn parse_source(header: &[u8]) -> Option<IpAddr> {
     Some(match HeaderResult::parse(header) {
         HeaderResult::V1(header) => match header.ok()?.addresses {
-            v1::Addresses::Tcp4(addresses) => Some(addresses.source_address.into()),
-            v1::Addresses::Tcp6(addresses) => Some(addresses.source_address.into()),
-            v1::Addresses::Unknown => None,
+            v1::Addresses::Tcp4(addresses) => addresses.source_address.into(),
+            v1::Addresses::Tcp6(addresses) => addresses.source_address.into(),
+            v1::Addresses::Unknown => UNKNOWN_ADDRESS,
         },
         HeaderResult::V2(header) => match header.map(|header| (header.command, header.addresses)).ok()? {
-            (v2::Command::Proxy, v2::Addresses::IPv4(addresses)) => Some(addresses.source_address.into()),
-            (v2::Command::Proxy, v2::Addresses::IPv6(addresses)) => Some(addresses.source_address.into()),
-            _ => None,
+            (v2::Command::Proxy, v2::Addresses::IPv4(addresses)) => addresses.source_address.into(),
+            (v2::Command::Proxy, v2::Addresses::IPv6(addresses)) => addresses.source_address.into(),
+            _ => UNKNOWN_ADDRESS,
         },
     })
 }
@@ -64,7 +66,7 @@ mod tests {
             let mut stream = sent.as_slice();
             assert_eq!(
                 read_client_address(&mut stream).await.unwrap(),
-                named.map(|text| text.parse().unwrap())
+                named.map_or(UNKNOWN_ADDRESS, |text| text.parse().unwrap())
             );
             assert_eq!(stream, b"next");
         }

@@ -10,7 +10,7 @@ pub use form::FormData;
 
 use crate::error::AppError;
 use crate::ports::Ports;
-use origin::{Intermediary, VisitorOrigin};
+use origin::{Intermediary, UNKNOWN_ADDRESS, VisitorOrigin};
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::policy::safeguards::Location;
 use passquorum_domain::ports::random_uuid;
@@ -105,8 +105,8 @@ impl Visitor {
     /// The address that a DMZ node reports does not count, since that node is not trusted.
     pub fn location(&self, config: &RealmConfig) -> Location {
         let networks = &config.general.inside_networks;
-        let has_inside_address =
-            networks.is_empty() || networks.iter().any(|network| network.contains(self.source));
+        let has_inside_address = self.source != UNKNOWN_ADDRESS
+            && (networks.is_empty() || networks.iter().any(|network| network.contains(self.source)));
         match self.via {
             Some(Intermediary::Node(_)) => Location::Outside,
             _ if self.is_program || has_inside_address => Location::Inside,

@@ -5,6 +5,7 @@ use passquorum_domain::state::RealmState;
 use passquorum_domain::state::instance::Instance;
 use passquorum_domain::types::address::HostPort;
 use passquorum_domain::types::ids::NodeId;
+use passquorum_sites_engine::visitor::origin::UNKNOWN_ADDRESS;
 use std::net::IpAddr;
 
 /// Whether a source may read the status and the metrics.
@@ -22,9 +23,10 @@ pub(super) fn can_monitor_dmz_node(state: &RealmState, node: NodeId, source: IpA
 }
 
 fn is_listed(state: &RealmState, source: IpAddr) -> bool {
-    state
-        .config()
-        .is_some_and(|config| config.general.monitors.iter().any(|network| network.contains(source)))
+    source != UNKNOWN_ADDRESS
+        && state
+            .config()
+            .is_some_and(|config| config.general.monitors.iter().any(|network| network.contains(source)))
 }
 
 fn cluster_ip(instance: &Instance) -> Option<IpAddr> {

@@ -3,6 +3,7 @@
 use http::{HeaderMap, Request, Response, Uri};
 use passquorum_domain::rate_limit::LimitKind;
 use passquorum_sites_engine::ports::SiteSettings;
+use passquorum_sites_engine::visitor::origin::UNKNOWN_ADDRESS;
 use std::net::{IpAddr, Ipv4Addr, SocketAddr};
 use std::sync::Once;
 
@@ -30,7 +31,8 @@ pub struct PeerAddress(pub IpAddr);
 pub struct LocalOperator;
 
 /// The source address of a request: the peer, or the client that a trusted proxy reports. `X-Forwarded-For` is read
-/// from the right, so that entries which a client prepends do not count.
+/// from the right, so that entries which a client prepends do not count. An unreadable entry gives [`UNKNOWN_ADDRESS`],
+/// since the proxy's own address is usually inside.
 pub fn client_ip<B>(request: &Request<B>, settings: &SiteSettings) -> IpAddr {
     let peer =
         request.extensions().get::<PeerAddress>().map_or(IpAddr::V4(Ipv4Addr::UNSPECIFIED), |peer| peer.0);
@@ -41,36 +43,36 @@ pub fn client_ip<B>(request: &Request<B>, settings: &SiteSettings) -> IpAddr {
         }
         let Some(address) = parse_hop(hop) else {
             warn_once(source, hop);
-            break;
+            return UNKNOWN_ADDRESS;
         };
         source = address;
     }
     source
 }
 
-/// The entries of `X-Forwarded-For`, nearest hop first.
-fn forwarded_hops(headers: &HeaderMap) -> impl Iterator<Item = &str> {
+/// The entries of `X-Forwarded-For`, nearest hop first. They are split as bytes, since a client's part of a line may be no text.
+fn forwarded_hops(headers: &HeaderMap) -> impl Iterator<Item = &[u8]> {
     let lines = headers.get_all("x-forwarded-for").iter().rev();
-    lines.flat_map(|value| value.to_str().unwrap_or("?").rsplit(',')).map(str::trim)
+    lines.flat_map(|value| value.as_bytes().rsplit(|byte| *byte == b',')).map(<[u8]>::trim_ascii)
 }
 
 /// Parses an address that a proxy reports. Some proxies append the client's port and put IPv6 addresses in brackets.
-fn parse_hop(hop: &str) -> Option<IpAddr> {
-    let hop = hop.trim_matches('"');
+fn parse_hop(hop: &[u8]) -> Option<IpAddr> {
+    let hop = str::from_utf8(hop).ok()?.trim_matches('"');
     let bare = hop.strip_prefix('[').and_then(|hop| hop.strip_suffix(']')).unwrap_or(hop);
     let address = bare.parse::<IpAddr>().or_else(|_| hop.parse::<SocketAddr>().map(|socket| socket.ip()));
-    address.ok().map(|address| address.to_canonical())
+    address.ok().map(|address| address.to_canonical()).filter(|address| !address.is_unspecified())
 }
 
-/// Warns that all clients of a proxy count as one. Logs only once per process, since a busy proxy would flood the log.
-fn warn_once(proxy: IpAddr, hop: &str) {
+/// Logs only once per process, since a busy proxy would flood the log.
+fn warn_once(proxy: IpAddr, hop: &[u8]) {
     static WARN_ONCE: Once = Once::new();
     WARN_ONCE.call_once(|| {
-        let hop: String = hop.chars().take(64).collect();
+        let hop: String = String::from_utf8_lossy(hop).chars().take(64).collect();
         tracing::warn!(
             %proxy,
             says = ?hop,
-            "a trusted proxy's X-Forwarded-For holds no address, so everybody who comes through it counts as one; this is said once"
+            "a trusted proxy's X-Forwarded-For holds no address, so such visitors are outside and share one rate limit; this is said once"
         );
     });
 }

@@ -2,6 +2,7 @@
 
 use crate::ports::Ports;
 use crate::visitor::Visitor;
+use crate::visitor::origin::UNKNOWN_ADDRESS;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::projections::findings::{Finding, FindingCode};
 use std::net::IpAddr;
@@ -27,11 +28,23 @@ impl VisitorAddresses {
             last.filter(|(previous, _)| *previous == address).map_or(1, |(_, count)| count.saturating_add(1));
         *last = Some((address, count));
         let mut findings = Vec::new();
-        if count >= MIN_TASKS && !config.general.inside_networks.is_empty() {
-            let message = format!(
-                "The last {MIN_TASKS} workflows on this node all came from {address}. If that is a load balancer, the node cannot tell inside from outside."
-            );
-            let remedy = "Let the balancer report each visitor's address, and name it in site.trusted_proxies, as docs/proxies.md describes.";
+        let is_unknown = address == UNKNOWN_ADDRESS;
+        if count >= MIN_TASKS && (is_unknown || !config.general.inside_networks.is_empty()) {
+            let (message, remedy) = if is_unknown {
+                (
+                    format!(
+                        "A load balancer reported no readable address for the last {MIN_TASKS} workflows on this node, so their visitors were outside."
+                    ),
+                    "Let the balancer report each visitor's IP address and nothing else, as docs/proxies.md describes.",
+                )
+            } else {
+                (
+                    format!(
+                        "The last {MIN_TASKS} workflows on this node all came from {address}. If that is a load balancer, the node cannot tell inside from outside."
+                    ),
+                    "Let the balancer report each visitor's address, and name it in site.trusted_proxies, as docs/proxies.md describes.",
+                )
+            };
             let node = ports.consensus.status().node;
             findings.push(Finding::new(FindingCode::OneVisitorAddress, message, remedy).on(node));
         }

@@ -3,7 +3,10 @@
 use passquorum_domain::types::ids::{ApiTokenId, NodeId};
 use serde::{Deserialize, Serialize};
 use std::fmt;
-use std::net::IpAddr;
+use std::net::{IpAddr, Ipv6Addr};
+
+/// Stands for a visitor whose address a proxy did not report in a readable form. It is outside, and no monitor.
+pub const UNKNOWN_ADDRESS: IpAddr = IpAddr::V6(Ipv6Addr::UNSPECIFIED);
 
 /// The address of a visitor: as this node saw it, or as a DMZ node or a program reported it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

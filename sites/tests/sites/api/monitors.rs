@@ -73,6 +73,22 @@ async fn a_client_behind_a_proxy_on_this_host_is_not_this_host() {
 }
 
 #[tokio::test]
+async fn a_visitor_without_a_readable_address_is_no_monitor() {
+    let api = watched();
+    let general = api.consensus.state().config().unwrap().general.clone();
+    let monitors = vec!["192.0.2.0/24".parse().unwrap(), "::/64".parse().unwrap()];
+    api.consensus.configure(ConfigChange::SetGeneral(GeneralSettings { monitors, ..general }));
+    assert_eq!(api.send(from("192.0.2.1")).await.status.as_u16(), 200);
+    for header in ["é, 203.0.113.9", "é", "unknown", ""] {
+        let mut request = from("192.0.2.1");
+        request.headers_mut().insert("x-forwarded-for", header.as_bytes().try_into().unwrap());
+        api.send(request).await.problem(401, "PQ-UNAUTHENTICATED");
+    }
+    // After a header of the PROXY protocol without an address.
+    api.send(from("::")).await.problem(401, "PQ-UNAUTHENTICATED");
+}
+
+#[tokio::test]
 async fn a_dmz_node_admits_only_monitors_that_connect_directly() {
     let mut api = Api::new();
     let metrics = Router::new().route("/metrics", get(|| async { "told" }));

@@ -9,7 +9,7 @@ use passquorum_domain::ports::Clock as _;
 use passquorum_domain::projections::findings::FindingCode;
 use passquorum_domain::state::audit::AuditEvent;
 use passquorum_domain::types::utc::Date;
-use passquorum_sites::PeerAddress;
+use passquorum_sites::{PeerAddress, SiteSettings, Sites};
 use passquorum_sites_engine::visitor::Visitor;
 use std::net::IpAddr;
 
@@ -43,6 +43,40 @@ async fn the_address_decides_except_for_dmz_nodes_and_programs() {
     assert_eq!(locations(), [Inside, Inside, Inside, Outside]);
     set_networks(&world);
     assert_eq!(locations(), [Inside, Outside, Inside, Outside]);
+}
+
+#[tokio::test]
+async fn only_a_readable_address_from_the_proxy_is_inside() {
+    let world = with_defaults();
+    edit_policy(&world, |policy| {
+        policy.safeguards.inside_only_tasks = [WorkflowKind::ForgotPassword].into();
+    });
+    let mut settings = SiteSettings::new("n1");
+    settings.trusted_proxies = vec!["10.0.0.0/30".parse().unwrap()];
+    let node = Sites::new(world.ports(), settings).router();
+    let is_inside = async |header: &[u8]| {
+        let mut browser = Browser::new(node.clone());
+        let request = browser
+            .request("GET", "/self-service/")
+            .header("x-forwarded-for", header)
+            .extension(PeerAddress([10, 0, 0, 1].into()));
+        let page = browser.send(request.body(axum::body::Body::empty()).unwrap()).await;
+        assert_eq!(page.status, 200);
+        page.html.contains("start/forgot-password")
+    };
+    assert!(is_inside(b"203.0.113.9").await && !is_inside(b"unknown").await);
+    set_networks(&world);
+    let bytes = (b' '..=u8::MAX).filter(|byte| *byte != 0x7f).map(|byte| vec![byte]);
+    let words = ["", "é", "unknown", "0.0.0.0", "::", "10.1.2.3é", "10.1.2.3,"].map(Vec::from);
+    for sent in bytes.chain(words) {
+        // The last address is that of a second proxy.
+        for (appended, expected) in
+            [("", false), (", 203.0.113.9", false), (", 10.1.2.3", true), (", 10.0.0.2", false)]
+        {
+            let header = [&sent, appended.as_bytes()].concat();
+            assert_eq!(is_inside(&header).await, expected, "{}", header.escape_ascii());
+        }
+    }
 }
 
 #[tokio::test]
