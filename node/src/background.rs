@@ -10,5 +10,6 @@ pub(crate) mod file_check;
 pub mod handover;
 pub mod history;
 pub(crate) mod mirror_monitor;
+pub(crate) mod readiness_probe;
 pub(crate) mod service_probe;
 pub(crate) mod webhooks;

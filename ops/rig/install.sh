@@ -38,7 +38,7 @@ packages=(
     zbar-tools                                                            # to read the Windows client's QR code
     python3-argon2 python3-cryptography                                   # to answer its challenge
     etcd-server etcd-client                                               # the peer of the benchmark
-    iproute2 iptables                                                     # the networks that the faults cut
+    iproute2 iptables e2fsprogs                                           # the networks and disks of the faults
     openssl util-linux procps gcc libc6-dev make                          # certificates, namespaces, to build C
     shellcheck python3-venv                                               # to lint the scripts
     "$@"

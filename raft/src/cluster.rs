@@ -218,6 +218,7 @@ impl Cluster {
             refusals,
             board: Arc::default(),
             last_report: watch::Sender::new(None),
+            probe_passed_at: watch::Sender::new(None),
             snapshot_receiver: Default::default(),
             snapshot_damaged,
             is_transferring: AtomicBool::new(false),

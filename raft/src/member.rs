@@ -9,6 +9,7 @@ pub(crate) mod internal;
 pub(crate) mod leader_contact;
 pub(crate) mod proposals;
 pub(crate) mod read_index;
+mod readiness;
 mod roles;
 pub(crate) mod size_limits;
 pub(crate) mod status;
@@ -78,6 +79,8 @@ pub(crate) struct Member {
     pub(crate) refusals: Arc<RefusalCounters>,
     pub(crate) board: Arc<FindingBoard>,
     pub(crate) last_report: watch::Sender<Option<ReceivedReport>>,
+    /// When the probe of [`readiness`] last passed.
+    pub(crate) probe_passed_at: watch::Sender<Option<Instant>>,
     pub(crate) snapshot_receiver: snapshot_stream::SnapshotReceiver,
     /// True while the stored snapshot waits for its replacement.
     pub(crate) snapshot_damaged: watch::Sender<bool>,

@@ -10,7 +10,7 @@ pub use member::start_cluster;
 
 use crate::background::extensions::NodeExtensions;
 use crate::background::file_check::FileChecker;
-use crate::background::handover;
+use crate::background::{handover, readiness_probe};
 use crate::breaches::BreachFile;
 use crate::config::NodeConfig;
 use crate::host::data_dir::DataDir;
@@ -229,6 +229,8 @@ impl Node {
             wrap_key,
         };
         tasks.spawn(named_task("the check of files", run_until_stopped(files.run(), stop.clone())));
+        let probe = readiness_probe::run(Arc::clone(&cluster), config.data.store_dir());
+        tasks.spawn(named_task("the readiness probe", run_until_stopped(probe, stop.clone())));
         let scrub = Arc::clone(&cluster).scrub_snapshots();
         tasks.spawn(named_task("the check of snapshots", run_until_stopped(scrub, stop.clone())));
         if identity.role.holds_keys() {

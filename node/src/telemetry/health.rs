@@ -1,8 +1,7 @@
 //! The health of a node, and what load balancers request: `/live` and `/ready`.
 //!
-//! A node is ready if it knows a leader with a quorum, has applied nearly all of the log, holds the realm key if its
-//! role needs it, and is not stopping. A DMZ node must also reach a voter. Being the leader is not
-//! enough, because a leader that lost its quorum may take a while to notice.
+//! A node is ready if it [keeps up](Consensus::is_keeping_up) with the realm, holds the realm key if its role needs it, and is not
+//! stopping. A DMZ node must also reach a voter.
 
 mod collector;
 
@@ -38,8 +37,6 @@ use std::time::Duration;
 use tokio::sync::watch;
 use tokio::time::sleep;
 
-/// A node that is further behind is not ready.
-const MAX_READY_LAG: u64 = 1000;
 const COLLECT_INTERVAL: Duration = Duration::from_secs(1);
 
 /// The sources from which the health of the node is determined.
@@ -191,11 +188,19 @@ impl HealthChecker {
     /// Whether the node should get requests, and if not, the reasons.
     #[must_use]
     pub fn readiness(&self) -> Readiness {
-        let status = self.consensus.status();
-        let holds_key = self.keyring.has_keys() || !self.role.holds_keys();
-        let draining = self.is_draining();
-        let is_isolated = self.connected_voters.as_ref().is_some_and(|voters| voters.borrow().is_empty());
-        evaluate_readiness(&status, holds_key, draining, is_isolated)
+        let conditions = NodeConditions {
+            keeps_up: self.consensus.is_keeping_up(),
+            holds_key: self.keyring.has_keys() || !self.role.holds_keys(),
+            is_draining: self.is_draining(),
+            is_isolated: self.connected_voters.as_ref().is_some_and(|voters| voters.borrow().is_empty()),
+        };
+        evaluate_readiness(&self.consensus.status(), conditions)
+    }
+
+    /// A node that is behind leaves steps to the other voters. Without a quorum it takes them, so that users read that reason.
+    pub(crate) fn accepts_forwarded_steps(&self) -> bool {
+        let is_behind = !self.consensus.is_keeping_up() && self.consensus.status().quorum;
+        self.keyring.has_keys() && !self.is_draining() && !is_behind
     }
 
     /// The status, after the board was brought up to date.
@@ -280,22 +285,25 @@ impl fmt::Display for Readiness {
     }
 }
 
-fn evaluate_readiness(
-    status: &ClusterStatus,
+#[derive(Clone, Copy)]
+struct NodeConditions {
+    keeps_up: bool,
     holds_key: bool,
-    draining: bool,
+    is_draining: bool,
     is_isolated: bool,
-) -> Readiness {
-    let lag =
-        status.members.iter().find(|member| member.id == status.node).map(|member| member.lag.unwrap_or(0));
+}
+
+fn evaluate_readiness(status: &ClusterStatus, conditions: NodeConditions) -> Readiness {
+    let NodeConditions { keeps_up, holds_key, is_draining, is_isolated } = conditions;
+    let is_member = status.members.iter().any(|member| member.id == status.node);
     // Monitoring systems compare these texts, so they keep their words.
     let checks = [
-        (draining, FindingCode::NodeStopping, "the node is stopping"),
+        (is_draining, FindingCode::NodeStopping, "the node is stopping"),
         (is_isolated, FindingCode::NoVoter, "no voter can be reached (PQ-NO-VOTER)"),
-        (status.leader.is_none(), FindingCode::NoQuorum, "no leader is known"),
-        (!status.quorum, FindingCode::NoQuorum, "no quorum stands behind the leader"),
-        (lag.is_none(), FindingCode::NotMember, "the node is not a member of the realm"),
-        (lag.is_some_and(|lag| lag > MAX_READY_LAG), FindingCode::NodeBehind, "the node is behind the log"),
+        (!keeps_up && status.leader.is_none(), FindingCode::NoQuorum, "no leader is known"),
+        (!keeps_up && !status.quorum, FindingCode::NoQuorum, "no quorum stands behind the leader"),
+        (!is_member, FindingCode::NotMember, "the node is not a member of the realm"),
+        (!keeps_up && status.quorum, FindingCode::NodeBehind, "the node is behind the log"),
         (!holds_key, FindingCode::KeysUnavailable, "the realm key has not arrived"),
         (!status.takes_part, FindingCode::NotWelcomed, "the voters have not welcomed the node yet"),
         (
@@ -363,34 +371,32 @@ mod tests {
         }
     }
 
+    const SOUND: NodeConditions =
+        NodeConditions { keeps_up: true, holds_key: true, is_draining: false, is_isolated: false };
+    const BEHIND: NodeConditions = NodeConditions { keeps_up: false, ..SOUND };
+
     #[test]
     fn a_node_is_ready_only_with_quorum_log_key_and_voters_and_no_stop_under_way() {
-        assert!(evaluate_readiness(&status(), true, false, false).ready);
-        let mut no_quorum = status();
-        no_quorum.quorum = false;
-        let mut behind = status();
-        behind.members[0].lag = Some(MAX_READY_LAG + 1);
-        let mut outside = status();
-        outside.members.clear();
-        let mut wrong_clock = status();
-        wrong_clock.clock_fit = false;
-        let mut unwelcome = status();
-        unwelcome.takes_part = false;
-        let mut leaderless = status();
-        leaderless.leader = None;
-        for (status, holds_key, draining, is_isolated) in [
-            (no_quorum, true, false, false),
-            (behind, true, false, false),
-            (outside, true, false, false),
-            (leaderless, true, false, false),
-            (wrong_clock, true, false, false),
-            (unwelcome, true, false, false),
-            (status(), false, false, false),
-            (status(), true, true, false),
-            (status(), true, false, true),
+        assert!(evaluate_readiness(&status(), SOUND).ready);
+        for (status, conditions, code) in [
+            (ClusterStatus { quorum: false, ..status() }, BEHIND, FindingCode::NoQuorum),
+            (status(), BEHIND, FindingCode::NodeBehind),
+            (ClusterStatus { members: Vec::new(), ..status() }, SOUND, FindingCode::NotMember),
+            (ClusterStatus { clock_fit: false, ..status() }, SOUND, FindingCode::ClockSkew),
+            (ClusterStatus { takes_part: false, ..status() }, SOUND, FindingCode::NotWelcomed),
+            (status(), NodeConditions { holds_key: false, ..SOUND }, FindingCode::KeysUnavailable),
+            (status(), NodeConditions { is_draining: true, ..SOUND }, FindingCode::NodeStopping),
+            (status(), NodeConditions { is_isolated: true, ..SOUND }, FindingCode::NoVoter),
         ] {
-            let readiness = evaluate_readiness(&status, holds_key, draining, is_isolated);
-            assert_eq!((readiness.ready, readiness.reasons.len()), (false, 1));
+            let readiness = evaluate_readiness(&status, conditions);
+            assert_eq!((readiness.ready, readiness.codes), (false, vec![code]));
         }
+    }
+
+    #[test]
+    fn a_missing_leader_counts_only_once_the_probe_fails() {
+        let election = ClusterStatus { leader: None, quorum: false, ..status() };
+        assert!(evaluate_readiness(&election, SOUND).ready);
+        assert!(evaluate_readiness(&election, BEHIND).reasons.contains(&"no leader is known"));
     }
 }

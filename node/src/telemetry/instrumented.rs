@@ -135,6 +135,10 @@ impl Consensus for InstrumentedConsensus {
         self.inner.status()
     }
 
+    fn is_keeping_up(&self) -> bool {
+        self.inner.is_keeping_up()
+    }
+
     fn board(&self) -> Arc<FindingBoard> {
         self.inner.board()
     }

@@ -168,6 +168,11 @@ pub trait Consensus: Send + Sync {
     /// The cluster as this node sees it.
     fn status(&self) -> ClusterStatus;
 
+    /// Whether this node has shown, within the last seconds, that it can read and apply commits in time.
+    fn is_keeping_up(&self) -> bool {
+        self.status().quorum
+    }
+
     /// This node's findings, and those that the other nodes have reported. The default keeps nothing.
     fn board(&self) -> Arc<FindingBoard> {
         Arc::default()

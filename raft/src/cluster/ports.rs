@@ -49,6 +49,10 @@ impl Consensus for Cluster {
         self.member.status()
     }
 
+    fn is_keeping_up(&self) -> bool {
+        self.member.is_keeping_up()
+    }
+
     fn board(&self) -> Arc<FindingBoard> {
         Arc::clone(&self.member.board)
     }
@@ -173,6 +177,11 @@ impl Cluster {
     /// Returns `None` if the voter does not answer in time, or cannot read its history now.
     pub async fn request_history(&self, voter: NodeId, request: Vec<u8>) -> Option<Vec<u8>> {
         self.member.request_history(voter, request).await
+    }
+
+    /// Keeps [`Consensus::is_keeping_up`] current, until it is dropped. `sync_disk` makes one durable write to the store's disk.
+    pub async fn probe_readiness<F: Future<Output = ()>>(&self, sync_disk: impl Fn() -> F) {
+        self.member.probe_readiness(sync_disk).await;
     }
 
     /// Exchanges findings with the other members, until it is dropped.

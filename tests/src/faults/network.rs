@@ -95,6 +95,16 @@ impl Network {
         self.inside(to, &["iptables", "-w", "-A", "INPUT", "-s", &address(from), "-j", "DROP"]).await
     }
 
+    /// Drops what arrives at one TCP port of a place. The node's own connections to others stay.
+    ///
+    /// # Errors
+    /// As [`Network::cut`].
+    pub async fn close_port(&self, slot: u64, port: u16) -> Result<(), RigError> {
+        let port = port.to_string();
+        self.inside(slot, &["iptables", "-w", "-A", "INPUT", "-p", "tcp", "--dport", &port, "-j", "DROP"])
+            .await
+    }
+
     /// Cuts every node of one side from every node of the other, both ways.
     ///
     /// # Errors

@@ -1,64 +1,30 @@
 //! A lost site, a replaced CA and a switch between two servers, each under a load of real resets.
 
 use crate::resets::ResetLoad;
+use crate::scenario::sandboxed;
 use crate::servers::{Servers, TIMEOUT, site_address, site_url};
-use crate::{MAX_TRIALS, TURNS};
 use passquorum_tests::faults::api::{Api, Reply};
+use passquorum_tests::faults::audit;
 use passquorum_tests::faults::history::{Condition, Op, OperationResult, Written};
-use passquorum_tests::faults::{audit, sandbox};
+use passquorum_tests::rig::command_line;
 use passquorum_tests::rig::haproxy::HaProxy;
 use passquorum_tests::rig::https::{self, Trust};
-use passquorum_tests::rig::{command_line, process};
 use passquorum_tests::wait;
 use serde_json::json;
 use std::cell::Cell;
 use std::fs;
-use std::io::Write as _;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::time::Instant;
 
-/// Set only inside the sandbox.
-const DIR_VARIABLE: &str = "PASSQUORUM_SANDBOX_DIR";
 const MAIN_SITE: [u64; 3] = [1, 2, 3];
 const LEARNER: u64 = 4;
 /// Keeps all writes within the audit window.
 const MAX_LABELS_PER_SWITCH: usize = 2000;
 
-macro_rules! sandboxed {
-    ($($test:ident: $scenario:ident,)*) => {
-        $(
-            #[tokio::test]
-            async fn $test() {
-                match std::env::var_os(DIR_VARIABLE).map(PathBuf::from) {
-                    Some(dir) => fs::write(dir.join("report"), Box::pin($scenario(&dir)).await).unwrap(),
-                    None => run_in_sandbox(stringify!($test)).await,
-                }
-            }
-        )*
-    };
-}
-
 sandboxed! {
     a_lost_main_site_returns_without_a_second_realm: lose_main_site,
     a_ca_is_replaced_without_a_failed_request: replace_ca,
     a_switch_between_two_servers_loses_nothing: switch_servers,
-}
-
-/// Starts the test again in a sandbox, and prints its report.
-async fn run_in_sandbox(test: &str) {
-    let _turns = TURNS.acquire_many(MAX_TRIALS).await.unwrap();
-    let files = sandbox::Files::make().unwrap();
-    let arguments = [format!("data_centres::{test}"), "--exact".to_owned(), "--nocapture".to_owned()];
-    let mut command = sandbox::command(&arguments).unwrap();
-    // Visitors panic during an outage, and a backtrace would stall the test.
-    command.env(DIR_VARIABLE, files.path()).env("RUST_BACKTRACE", "0");
-    let result = command_line::run_within(4 * TIMEOUT, command, test, None).await;
-    process::none_left(files.path()).await.unwrap();
-    let error = result.err().map(|error| error.to_string()).unwrap_or_default();
-    assert!(error.is_empty(), "{error}\nthe logs are in {:?}", files.keep(test));
-    let report = fs::read_to_string(files.path().join("report")).unwrap();
-    // The test harness would hide what `eprintln` prints.
-    std::io::stderr().write_all(format!("{test}: {report}\n").as_bytes()).unwrap();
 }
 
 async fn lose_main_site(dir: &Path) -> String {
@@ -164,7 +130,7 @@ async fn replace_ca(dir: &Path) -> String {
 }
 
 /// It trusts the CAs that node 1 has in its file now.
-async fn start_proxy(dir: &Path, servers: &Servers) -> HaProxy {
+pub(crate) async fn start_proxy(dir: &Path, servers: &Servers) -> HaProxy {
     let sites = MAIN_SITE.map(site_address);
     HaProxy::as_shipped(&dir.join("haproxy"), 18443, &sites, &servers.ca_file(1)).await.unwrap()
 }

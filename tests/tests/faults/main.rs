@@ -1,7 +1,7 @@
 //! Real faults on real nodes, each in a short form: the tool of the long runs is started as an operator starts it, and
 //! its line is judged. `docs/benchmarks.md` has the long runs.
 //!
-//! A short trial mostly waits, so a few run at a time. The scenarios of `data_centres` each run alone: they need the machine's two
+//! A short trial mostly waits, so a few run at a time. The scenarios of `data_centres` and `readiness` each run alone: they need the machine's two
 //! cores for elections to be about faults and not about load.
 
 #![allow(
@@ -11,7 +11,9 @@
 )]
 
 mod data_centres;
+mod readiness;
 mod resets;
+mod scenario;
 mod servers;
 
 use passquorum_tests::faults::verdict::LINEARIZABLE;

@@ -74,6 +74,12 @@ impl ResetLoad {
         );
     }
 
+    /// Lets the present users finish, and returns the failures so far.
+    pub(crate) async fn take_failures(&self) -> Vec<String> {
+        let _pause = self.pause().await;
+        std::mem::take(&mut self.state.outcomes.lock().await.failures)
+    }
+
     /// Lets the present users finish, and holds the next ones back.
     pub(crate) async fn pause(&self) -> RwLockWriteGuard<'_, ()> {
         self.state.gate.write().await

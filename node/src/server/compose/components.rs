@@ -208,13 +208,12 @@ impl NodeComponents<'_> {
         };
         let notice_ports = ports.clone();
         let sites = Sites::new(ports, self.site_settings());
-        let keyring = Arc::clone(self.keyring);
         let clock = Arc::clone(&self.env.clock);
         let engine = sites.self_service();
         let failover = Arc::new(FailoverService { cluster: Arc::clone(cluster), engine });
         let sites = sites.with_self_service(Arc::clone(&failover) as _);
         let gateway_health = Arc::clone(&health);
-        let can_serve = move || keyring.has_keys() && !gateway_health.is_draining();
+        let can_serve = move || gateway_health.accepts_forwarded_steps();
         cluster.open_gateway(Arc::new(GatewayServer::new(failover, can_serve, clock, cluster.refusals())));
         let daily = sites.daily_tasks(cluster.leadership(), Arc::clone(cluster) as _);
         let router = |served_sites: &[ServedSite]| {

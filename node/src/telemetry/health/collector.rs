@@ -6,7 +6,7 @@ use passquorum_ad_sync::mirror::MirrorStatus;
 use passquorum_domain::ports::{ClusterStatus, Consensus, MemberStatus};
 use passquorum_domain::projections::expiries;
 use passquorum_domain::projections::findings::{
-    Finding, FindingCode, Severity, clock_finding, leader_unreachable_finding, node_label,
+    Finding, FindingCode, NODE_BEHIND_REMEDY, Severity, clock_finding, leader_unreachable_finding, node_label,
 };
 use passquorum_domain::state::RealmState;
 use passquorum_domain::types::health_report::{Expiry, ExpiryKind};
@@ -125,8 +125,8 @@ fn readiness_finding(code: FindingCode, cluster: &ClusterStatus) -> Option<Findi
             "Let the voters reach its cluster port. If passquorum node list on a voter lacks it, use passquorum rejoin --force.",
         ),
         FindingCode::NodeBehind => (
-            format!("{label} is too far behind the log to serve users."),
-            "It catches up by itself. If this lasts, look at its disk, its network and its log.",
+            format!("{label} does not receive or store the leader's entries in time, so it is not ready."),
+            NODE_BEHIND_REMEDY,
         ),
         FindingCode::KeysUnavailable => (
             format!("{label} does not have the realm's keys."),
@@ -251,8 +251,8 @@ fn early_certificate_findings(status: &NodeStatus, now: Timestamp) -> Vec<Findin
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::telemetry::health::evaluate_readiness;
     use crate::telemetry::health::tests::status;
+    use crate::telemetry::health::{NodeConditions, evaluate_readiness};
     use serde_json::{Value, json};
 
     fn status_with(fields: &Value) -> NodeStatus {
@@ -308,11 +308,12 @@ mod tests {
 
     #[test]
     fn every_reason_for_not_being_ready_is_a_finding() {
-        let mut behind =
+        let cut_off =
             ClusterStatus { leader: None, quorum: false, takes_part: false, clock_fit: false, ..status() };
-        behind.members[0].lag = Some(u64::MAX);
-        for cluster in [behind, ClusterStatus { members: Vec::new(), ..status() }] {
-            for code in evaluate_readiness(&cluster, false, true, true).codes {
+        let conditions =
+            NodeConditions { keeps_up: false, holds_key: false, is_draining: true, is_isolated: true };
+        for cluster in [cut_off, ClusterStatus { members: Vec::new(), ..status() }] {
+            for code in evaluate_readiness(&cluster, conditions).codes {
                 assert_eq!(readiness_finding(code, &cluster).unwrap().node, Some(cluster.node), "{code}");
             }
         }

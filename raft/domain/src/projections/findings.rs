@@ -67,6 +67,8 @@ pub fn has_shared_names(status: &ClusterStatus) -> bool {
     status.level >= FeatureLevel::SEVENTH
 }
 
+pub const NODE_BEHIND_REMEDY: &str = "After a start, wait until it has caught up. Otherwise check that its disk answers, and that the leader \
+     reaches its cluster address: the firewall, the DNS record, and listen under [cluster] in its node.toml.";
 /// What to do while no majority runs.
 const NO_QUORUM_REMEDY: &str = "Start the nodes that do not answer, or repair the network between them. If their cluster addresses have changed, \
      stop each node and give it the new ones with passquorum node set-peers. Run passquorum recover only if a majority is lost \
@@ -183,8 +185,7 @@ fn member_finding(member: &MemberStatus, status: &ClusterStatus) -> Option<Findi
         MemberHealth::Lagging(lag) => warn(
             FindingCode::NodeBehind,
             format!("{label} is {lag} entries behind."),
-            "It catches up by itself. If the number grows, look at its disk, its network and its log."
-                .to_owned(),
+            NODE_BEHIND_REMEDY.to_owned(),
         ),
         // This happens just after a change of leader, for example.
         MemberHealth::Unknown if status.quorum => Some(

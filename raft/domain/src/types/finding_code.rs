@@ -67,7 +67,7 @@ finding_codes! {
     ClockSkew, "clock-skew", Bad, NODE_IMPACT;
     NodeUnresponsive, "node-unresponsive", Warning, NODE_IMPACT;
     NodeNotReached, "node-not-reached", Warning, NODE_IMPACT;
-    NodeBehind, "node-behind", Warning, "Users may wait longer on this node.";
+    NodeBehind, "node-behind", Warning, "Steps on this node may be slow or fail. Load balancers avoid it while it is not ready.";
     NoSpareVoter, "no-spare-voter", Warning, NO_IMPACT;
     NodeStopping, "node-stopping", Note, "Load balancers send users to the other nodes.";
     NodeUnknown, "node-unknown", Note, "It is not known what users notice on this node.";

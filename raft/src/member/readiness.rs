@@ -1,0 +1,50 @@
+//! Probes whether this node can serve a user's step, by doing what a step needs: a read, the leader's entries and the disk.
+//!
+//! A passed probe stays valid for longer than an election takes, because steps wait through one too.
+
+use crate::member::{LeaderLocation, Member};
+use std::time::Duration;
+use tokio::time::{Instant, sleep};
+
+const PROBE_INTERVAL: Duration = Duration::from_secs(1);
+const RETRY_DELAY: Duration = Duration::from_millis(100);
+/// Voters do the steps of a DMZ node, so its own state may be this many entries old.
+const MAX_DMZ_LAG: u64 = 1000;
+
+impl Member {
+    /// Runs until it is dropped.
+    pub(crate) async fn probe_readiness<F: Future<Output = ()>>(&self, sync_disk: impl Fn() -> F) {
+        let mut since = Instant::now();
+        loop {
+            if self.passes_probe(since, &sync_disk).await {
+                since = Instant::now();
+                self.probe_passed_at.send_replace(Some(since));
+                sleep(PROBE_INTERVAL).await;
+            } else {
+                sleep(RETRY_DELAY).await;
+            }
+        }
+    }
+
+    async fn passes_probe<F: Future<Output = ()>>(&self, since: Instant, sync_disk: impl Fn() -> F) -> bool {
+        let status = self.status();
+        // In an idle realm a read also passes on a node that the leader cannot reach, or whose disk hangs.
+        let is_reached = self.is_leader() || self.leader_contact.last() > since;
+        if !status.quorum || !is_reached {
+            return false;
+        }
+        if self.role().holds_keys() {
+            return tokio::join!(self.read_linearizable(), sync_disk()).0.is_ok();
+        }
+        let own = status.members.iter().find(|member| member.id == self.node);
+        own.and_then(|member| member.lag).is_some_and(|lag| lag <= MAX_DMZ_LAG)
+    }
+
+    pub(crate) fn is_keeping_up(&self) -> bool {
+        let time_limit = self.tuning.request_timeout;
+        // If all nodes are slow, the leader stays for as long as steps can pass. The others leave before steps fail.
+        let leads = matches!(self.leader_location(), LeaderLocation::Local) && self.has_quorum();
+        let max_age = PROBE_INTERVAL + if leads { time_limit } else { time_limit * 3 / 5 };
+        self.integrity.is_serving() && self.probe_passed_at.borrow().is_some_and(|at| at.elapsed() <= max_age)
+    }
+}
