@@ -184,9 +184,9 @@ impl Cluster {
         self.member.probe_readiness(sync_disk).await;
     }
 
-    /// Exchanges findings with the other members, until it is dropped.
+    /// Exchanges findings and supported feature levels with the other members, until it is dropped.
     pub async fn exchange_health(&self) {
-        self.member.exchange_health().await;
+        tokio::join!(self.member.exchange_health(), self.member.report_unfinished_upgrade());
     }
 
     /// The voters that a DMZ node can reach.

@@ -18,6 +18,7 @@ use futures::future::join_all;
 use passquorum_domain::ports::{
     LevelSupport, MembershipError, NodeSupport, ProposeError, ReadError, UpgradeStatus,
 };
+use passquorum_domain::projections::findings::upgrade_finding;
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::Action;
@@ -37,6 +38,7 @@ const SHARED_NAME_LEVEL: FeatureLevel = FeatureLevel::SEVENTH;
 const RENEWAL_TIMEOUT: Duration = Duration::from_secs(30);
 /// The pause between two checks of the certificates.
 const POLL_INTERVAL: Duration = Duration::from_secs(1);
+const NOTICE_INTERVAL: Duration = Duration::from_secs(2);
 
 pub(crate) fn local_support() -> LevelResponse {
     LevelResponse { level: FeatureLevel::CURRENT, version: env!("CARGO_PKG_VERSION").to_owned() }
@@ -64,6 +66,18 @@ impl Member {
         }
         let state = self.read_linearizable().await.map_err(from_read_error)?;
         Ok(self.query_all_levels(&state).await)
+    }
+
+    /// Keeps the notice of an unfinished upgrade current, until it is dropped. Learners get it with the voters' findings.
+    pub(crate) async fn report_unfinished_upgrade(&self) {
+        loop {
+            let mut finding = None;
+            if self.state().level() < FeatureLevel::CURRENT && self.role() == NodeRole::Voter {
+                finding = upgrade_finding(&self.query_all_levels(&self.state()).await);
+            }
+            self.board.set("upgrade", finding.into_iter().collect());
+            sleep(NOTICE_INTERVAL).await;
+        }
     }
 
     async fn query_all_levels(&self, state: &RealmState) -> UpgradeStatus {

@@ -1,7 +1,9 @@
 //! The exchange of findings between members.
 
 use crate::rig::{Disk, Rig, eventually};
-use passquorum_domain::ports::Consensus;
+use passquorum_domain::ports::{Consensus, UpgradeAdmin};
+use passquorum_domain::projections::findings;
+use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::instance::NodeRole;
 use passquorum_domain::types::finding::{Finding, FindingCode, Severity};
 use passquorum_domain::types::health_report::BindObservation;
@@ -73,5 +75,22 @@ async fn a_dmz_node_can_only_warn_about_itself() {
     let marked = Finding { remedy: format!("DMZ node {dmz} advises: remedy"), ..finding() };
     assert_eq!(report.findings, [marked.on(dmz).with_severity(Severity::Warning)]);
     assert_eq!(board.last_bind(&REFUSED_BIND.credential), None);
+    rig.stop().await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn an_upgrade_is_reported_while_it_can_be_finished() {
+    let mut rig = Rig::wired().await;
+    let learner = rig.join(NodeRole::SiteLearner, Disk::memory()).await.0;
+    let is_reported = |rig: &Rig, id| {
+        findings::current(&*rig.node(id)).iter().any(|finding| finding.code == FindingCode::UpgradeUnfinished)
+    };
+    exchange_until(&rig, || is_reported(&rig, learner).then_some(())).await;
+    let silent = rig.crash(NodeId(3)).await;
+    exchange_until(&rig, || (!is_reported(&rig, learner)).then_some(())).await;
+    rig.restart(silent).await;
+    exchange_until(&rig, || is_reported(&rig, 1).then_some(())).await;
+    rig.node(1).finalise_upgrade(Actor::Realm).await.unwrap();
+    assert!(!is_reported(&rig, 1));
     rig.stop().await;
 }

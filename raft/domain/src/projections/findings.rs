@@ -8,7 +8,7 @@ mod summary;
 pub use crate::types::finding::{Finding, FindingCode, Severity};
 pub use summary::{current, verdict};
 
-use crate::ports::{ClusterStatus, MemberRole, MemberStatus};
+use crate::ports::{ClusterStatus, MemberRole, MemberStatus, UpgradeStatus};
 use crate::state::instance::NodeRole;
 use crate::types::error_code::ErrorCode;
 use crate::types::feature_level::FeatureLevel;
@@ -85,14 +85,23 @@ pub fn findings(status: &ClusterStatus) -> Vec<Finding> {
     found.extend((!status.clock_fit).then(|| clock_finding(status)));
     found.extend(status.members.iter().filter_map(|member| member_finding(member, status)));
     found.extend(fault_tolerance_finding(status));
-    if !has_shared_names(status) {
-        found.push(Finding::new(
-            FindingCode::UpgradeUnfinished, "Load balancers identify each node by its number (node-ID.passquorum), and refuse a node that replaces another.",
-            "When every node runs this program, run passquorum upgrade finalise. Then you can use ops/haproxy/haproxy.cfg of this release, which needs no numbers.",
-        ));
-    }
     found.sort_by_key(|finding| finding.severity);
     found
+}
+
+/// For a realm whose nodes all support a higher feature level than it uses.
+#[must_use]
+pub fn upgrade_finding(status: &UpgradeStatus) -> Option<Finding> {
+    status.next_level().filter(|_| status.blockers().is_empty())?;
+    let mut message = format!(
+        "The realm uses feature level {}, and all its nodes support a higher one. It lacks the functions and protections of the later levels.",
+        status.level
+    );
+    if status.level < FeatureLevel::SEVENTH {
+        message.push_str(" Load balancers identify each node by its number (node-ID.passquorum), and refuse a node that replaces another.");
+    }
+    let remedy = "Run passquorum upgrade finalise on a voter. Afterwards no node can go back to the old release (ops/runbooks/upgrade.md).";
+    Some(Finding::new(FindingCode::UpgradeUnfinished, message, remedy))
 }
 
 /// A node's name and number, for texts.
@@ -351,11 +360,23 @@ mod tests {
     }
 
     #[test]
-    fn new_node_needs_balancer_update_until_upgrade_finishes() {
-        let status = ClusterStatus { level: FeatureLevel::SIXTH, ..status(3) };
-        let found = findings(&status);
-        assert_eq!((found.len(), found[0].severity), (1, Severity::Note));
-        assert!(found[0].what.contains("node-ID.passquorum") && found[0].remedy.contains("upgrade finalise"));
+    fn an_upgrade_is_unfinished_once_all_nodes_support_a_higher_level() {
+        use crate::ports::{LevelSupport, NodeSupport};
+        let finding = |level: u32, peer_level: u32| {
+            let supports = LevelSupport::Known { level: peer_level.into(), version: "1".to_owned() };
+            let peer =
+                NodeSupport { node: NodeId(2), name: "n2".to_owned(), role: NodeRole::DmzLearner, supports };
+            upgrade_finding(&UpgradeStatus { level: level.into(), supported: 10.into(), nodes: vec![peer] })
+        };
+        for level in 6..10 {
+            assert_eq!(finding(level, level), None);
+            let note = finding(level, level + 1).unwrap();
+            assert_eq!(
+                (note.severity, note.what.contains("node-ID.passquorum")),
+                (Severity::Note, level == 6)
+            );
+        }
+        assert_eq!(finding(10, 11), None);
     }
 
     #[test]

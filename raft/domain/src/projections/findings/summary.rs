@@ -2,6 +2,7 @@
 
 use super::{Finding, FindingCode, Severity, findings, node_label};
 use crate::ports::{ClusterStatus, Consensus, MemberStatus};
+use crate::types::feature_level::FeatureLevel;
 use crate::types::finding::merge_findings;
 use crate::types::finding_board::FindingBoard;
 use crate::types::ids::{ConnectionId, NodeId};
@@ -36,6 +37,10 @@ fn combine(mut status: ClusterStatus, board: &FindingBoard) -> Vec<Finding> {
     }
     let mut local = findings(&status);
     let mut listed = board.list();
+    // The reports from before the end of an upgrade last some seconds.
+    listed.retain(|finding| {
+        finding.code != FindingCode::UpgradeUnfinished || status.level < FeatureLevel::CURRENT
+    });
     let own_severity = |code: FindingCode| {
         let finding = listed.iter().find(|finding| finding.code == code && finding.node == Some(status.node));
         finding.map(|finding| finding.severity)
