@@ -10,7 +10,7 @@ set -euo pipefail
 script=$(realpath "${BASH_SOURCE[0]}")
 cd "$(dirname "$script")/.."
 # These start servers or nodes, or take minutes.
-readonly system_suites=' cli e2e faults laptop operations processes rig simulation window '
+readonly system_suites=' cli e2e failover failures faults laptop operations processes rig seeds simulation window '
 
 if (($# < 1 || $# > 2)) || [[ $1 == -* ]]; then
     sed -n '2,/^set/{/^set/d;s/^# \{0,1\}//;p}' "$script" >&2

@@ -1,9 +1,10 @@
 #!/usr/bin/env bash
-# Runs every check of the project, from a fresh Debian 12 machine with a Rust toolchain to the end-to-end tests
-# on the real rig. Ends with the time of each step, the slowest tests and the failed ones. Needs root for the rig.
+# Runs the project's checks, from a fresh Debian 12 machine with a Rust toolchain. Ends with the time of each step, the slowest tests
+# and the failed ones. Needs root for the rig. docs/testing.md describes the suites.
 #
-#   ops/test.sh               everything
-#   ops/test.sh --since REV   skips the slow suites whose inputs are as at REV (ops/changed-inputs.sh), and names them
+#   ops/test.sh             the standard suites, as continuous integration does
+#   ops/test.sh --all       those and the slow ones
+#   ops/test.sh SUITE...    only these
 #
 # Cargo.lock is held against RustSec's advisories. They come from GitHub, or else from ADVISORY_DB: a folder with a copy of that
 # database (github.com/RustSec/advisory-db), a clone or only its files. Without either the end says that it was left out.
@@ -14,22 +15,37 @@ readonly deny_version=0.19.0
 readonly fresh_seeds=25
 readonly test_log=target/test.log
 
-skipped=()
-if (($# == 2)) && [[ $1 == --since ]]; then
-    if ! git rev-parse --verify --quiet "$2^{commit}" >/dev/null; then
-        echo "ops/test.sh: this clone has no revision $2; name a commit or a branch, such as main" >&2
+# The suite NAME is the function suite_NAME.
+readonly standard_suites=(lints quick cli journeys failures faults upgrade features licences advisories)
+readonly slow_suites=(e2e proxies operations rig laptop window windows seeds slow-failures)
+# The tests of tests/tests/e2e that make up `journeys`. The suite `e2e` has the rest.
+readonly journeys=(
+    attempts:: backup::a_scheduled factors:: first_password:: helpdesk_methods:: impostor:: journey:: mail_code::
+    mirror::the_container perimeter:: setup:: staff_sign_in:: tour::
+)
+
+# contains WORD LIST...
+contains() {
+    local item
+    for item in "${@:2}"; do
+        if [[ $item == "$1" ]]; then return 0; fi
+    done
+    return 1
+}
+
+case $#:${1:-} in
+    0:) chosen=("${standard_suites[@]}") ;;
+    1:--all) chosen=("${standard_suites[@]}" "${slow_suites[@]}") ;;
+    *) chosen=("$@") ;;
+esac
+for suite in "${chosen[@]}"; do
+    if ! contains "$suite" "${standard_suites[@]}" "${slow_suites[@]}"; then
+        printf '%s\n' "ops/test.sh: there is no suite '$suite'" "usage: ops/test.sh [--all | SUITE...]" \
+            "standard suites: ${standard_suites[*]}" "slow suites: ${slow_suites[*]}" >&2
         exit 64
     fi
-    for suite in windows laptop login-screen planted-bugs; do
-        changed=$(ops/changed-inputs.sh "$2" "$suite")
-        if [[ -z $changed ]]; then skipped+=("$suite"); fi
-    done
-    echo "== skipped, since their inputs are as at $2: ${skipped[*]:-nothing}"
-elif (($# != 0)); then
-    echo "usage: ops/test.sh [--since REV]" >&2
-    exit 64
-fi
-is_skipped() { [[ " ${skipped[*]} " == *" $1 "* ]]; }
+done
+is_chosen() { contains "$1" "${chosen[@]}"; }
 
 # Every process that descends from this run carries the mark in its environment, daemons too.
 export PASSQUORUM_TEST_RUN="$$-$RANDOM$RANDOM"
@@ -78,7 +94,7 @@ finish() {
         ((code != 0)) || code=1
     fi
     if ((code == 0)); then
-        echo "== all passed in $SECONDS s${skipped[*]:+, WITHOUT: ${skipped[*]}}${without_upgrade:+, WITHOUT the test of an upgrade}${without_advisories:+, WITHOUT a look at advisories}"
+        echo "== all passed in $SECONDS s (${chosen[*]})${without_upgrade:+, WITHOUT the test of an upgrade}${without_advisories:+, WITHOUT a look at advisories}"
     else
         echo "== FAILED ${failed[*]:+in: $(printf '%s, ' "${failed[@]}")}after $SECONDS s" >&2
     fi
@@ -108,6 +124,21 @@ step() {
     current=''
 }
 
+declare -A background
+# aside NAME COMMAND...: starts work that a later suite needs, while earlier ones wait for their servers.
+aside() {
+    "${@:2}" >"target/$1.log" 2>&1 &
+    background[$1]=$!
+}
+
+# Prints the output of that work, and returns its status.
+await() {
+    local code=0
+    wait "${background[$1]}" || code=$?
+    tee --append "$test_log" <"target/$1.log"
+    return "$code"
+}
+
 # cargo-deny comes from conda-forge, or else is built once: its seconds of work are not worth minutes of optimising.
 deny_tool=target/deny/bin/cargo-deny
 prepare_deny() {
@@ -120,16 +151,17 @@ prepare_deny() {
     fi
 }
 
-deny() {
-    wait "$deny_prepared"
+suite_licences() {
+    await deny
     "$deny_tool" --locked check bans licenses sources
 }
 
 # cargo-deny clones the database from GitHub, and knows no other place: so git is told to take the given copy instead. Files without a
 # history get one for that.
-advisories() {
+suite_advisories() {
     local at=$PWD/target/advisories copy
     local -a instead=()
+    await deny
     mkdir -p "$at"
     if [[ -n ${ADVISORY_DB:-} ]]; then
         rm -rf "$at"
@@ -155,46 +187,9 @@ advisories() {
     env "${instead[@]}" "$deny_tool" --locked check --config "$at/deny.toml" advisories
 }
 
-# Besides the seeds that the tests always run, each commit tries others, and the same ones each time.
-prepare_seeds() {
-    local commit first
-    commit=$(git rev-parse HEAD 2>/dev/null || sha1sum Cargo.lock)
-    first=$((16#${commit:0:8}))
-    echo "== fresh seeds of this commit; again with:" \
-        "cargo run -p passquorum-simulation --bin simulate -- --seeds $first..$((first + fresh_seeds))"
-    ops/aside.sh target/debug/simulate --keep-going --seeds "$first..$((first + fresh_seeds))"
-}
-
-seeds() {
-    local code=0
-    wait "$seeds_tried" || code=$?
-    cat target/fresh-seeds.log
-    return "$code"
-}
-
-# The test of an upgrade starts the program of the release before too. That is built from the history while the other tests
-# run, which leave processor time where they wait.
-upgrade_test=a_realm_is_upgraded_
-upgrade() {
-    local code=0
-    wait "$previous_built" || code=$?
-    if ((code == 2)); then
-        without_upgrade=yes
-        echo "== !!! THE TEST OF AN UPGRADE IS LEFT OUT: this clone does not hold the release before (git fetch --unshallow)" >&2
-        return 0
-    elif ((code != 0)); then
-        return "$code"
-    fi
-    run_tests --test operations -- "$upgrade_test"
-}
-
-step 'install the rig' ops/rig/install.sh
-step 'format' cargo fmt --all --check
-step 'lint the scripts' ops/lint-scripts.sh
-step 'build the book' ops/book.py
-export RUSTC_WORKSPACE_WRAPPER=$PWD/ops/lint-and-compile.sh
 # All is built at once, and so each dependency once. The simulation needs bugs that it can plant, so the other programs have their
 # places too, where nobody plants any. What ships is built without them.
+export RUSTC_WORKSPACE_WRAPPER=$PWD/ops/lint-and-compile.sh
 tested=(--workspace --locked)
 build() {
     cargo test "${tested[@]}" --no-run --timings
@@ -207,65 +202,103 @@ cargo_test() {
     cargo --config "target.'cfg(unix)'.runner = [$runner]" test "${tested[@]}" --no-fail-fast "$@" -Zunstable-options --report-time
 }
 
-# A failed test does not keep the later steps from running.
-run_tests() {
-    cargo_test "$@" | tee --append "$test_log" || failed+=("$current")
+# A failed test does not keep the later suites from running.
+run_tests() { cargo_test "$@" | tee --append "$test_log" || failed+=("$current"); }
+
+run_unprivileged() {
+    local runner="$runner, '$PWD/ops/unprivileged.sh'"
+    run_tests "$@"
 }
 
-# The README's first test command. It has a network of its own, so it can run beside the suites that mostly wait. With a session of its
-# own it leaves them half of the processors.
-run_quick_tests() {
-    local runner="$runner, 'setsid', '--wait', '$PWD/ops/unprivileged.sh'"
-    cargo_test -- --skip fixed_seeds:: --skip planted_bugs::
+suite_lints() {
+    cargo fmt --all --check
+    ops/lint-scripts.sh
+    env --unset=RUSTC_WORKSPACE_WRAPPER ops/book.py
 }
 
-# The rest of that command. No delay changes a simulated run, so these tests take whatever time the others leave.
-run_simulation_tests() {
-    local runner="$runner, '$PWD/ops/aside.sh', '$PWD/ops/unprivileged.sh'"
-    local -a modules=(fixed_seeds::)
-    is_skipped planted-bugs || modules+=(planted_bugs::)
-    cargo_test --test simulation -- "${modules[@]}"
+suite_quick() { run_unprivileged --; }
+suite_cli() { run_unprivileged --test cli --test processes --; }
+
+# These tests wait most of their time, so more of them are begun than there are processors.
+suite_journeys() { run_tests --test e2e -- --test-threads 4 "${journeys[@]}"; }
+suite_e2e() { run_tests --test e2e -- --test-threads 4 "${journeys[@]/#/--skip=}"; }
+suite_faults() { run_tests --test faults -- --test-threads 4; }
+
+suite_failures() { run_tests --test failures -- --show-output; }
+suite_operations() { run_tests --test operations -- --skip upgrade::; }
+suite_rig() { run_tests --test rig --; }
+suite_laptop() { run_tests --test laptop --; }
+suite_window() { run_tests --test window --; }
+suite_features() { await features || failed+=("$current"); }
+suite_seeds() { await seeds || failed+=("$current"); }
+
+suite_upgrade() {
+    local code=0
+    await previous || code=$?
+    if ((code == 2)); then
+        without_upgrade=yes
+        echo "== !!! THE TEST OF AN UPGRADE IS LEFT OUT: this clone does not hold the release before (git fetch --unshallow)" >&2
+        return 0
+    elif ((code != 0)); then
+        return "$code"
+    fi
+    run_tests --test operations -- upgrade::
 }
 
-# await_tests PID LOG
-await_tests() {
-    wait "$1" || failed+=("$current")
-    tee --append "$test_log" <"$2"
+suite_slow-failures() {
+    # Only the test of the idle cost needs this program, and it fails without it.
+    await previous || true
+    PASSQUORUM_FAILURES=${PASSQUORUM_FAILURES:-all} run_tests --test failures -- --show-output
 }
 
-# Its programs are built while the other tests run. If that fails, the test builds them again and shows why.
-windows() {
-    wait "$windows_built" || true
-    ops/windows.sh test
+# The suite `e2e` takes the same journey behind nginx.
+suite_proxies() {
+    local proxy
+    ops/rig/install.sh apache2-bin caddy
+    for proxy in apache2 caddy haproxy; do
+        PASSQUORUM_TEST_PROXY=$proxy run_tests --test e2e -- proxies::
+    done
 }
-step 'lint and build' build
-prepare_seeds >target/fresh-seeds.log 2>&1 &
-seeds_tried=$!
-ops/aside.sh ops/previous-release.sh &
-previous_built=$!
-if ! is_skipped windows; then
-    CROSS_LINT=yes ops/aside.sh ops/windows.sh build target/windows/early >target/windows.log 2>&1 &
-    windows_built=$!
-fi
-prepare_deny &
-deny_prepared=$!
-# Each end-to-end test waits most of its time, so more of them are begun than there are processors.
-step 'end to end' run_tests --test e2e -- --test-threads 4
-step 'operations' run_tests --test operations -- --skip "$upgrade_test"
-step 'named failures' run_tests --test failures -- --show-output
-run_simulation_tests >target/simulation.log 2>&1 &
-simulation_tested=$!
-step 'real faults' run_tests --test faults -- --test-threads 4
-run_quick_tests >target/quick.log 2>&1 &
-quick_tested=$!
-step 'directories and servers' run_tests --test rig --
-is_skipped laptop || step 'laptop' run_tests --test laptop --
-is_skipped login-screen || step 'login screen' run_tests --test window --
-is_skipped windows || step 'filter, agent and client for Windows' windows
-step 'cargo test, without privileges' await_tests "$quick_tested" target/quick.log
-step 'upgrade from the release before' upgrade
-step 'fixed seeds and planted bugs' await_tests "$simulation_tested" target/simulation.log
-step 'fresh seeds of the simulation' seeds
-step 'licences, bans and sources' deny
-step 'advisories' advisories
+
+# If the early build has failed, the test builds the programs again and shows why.
+suite_windows() {
+    await windows >/dev/null || true
+    ops/windows.sh test || failed+=("$current")
+}
+
+# No delay changes a simulated run. Besides the fixed seeds, each commit tries others, and the same ones each time.
+run_seeds() {
+    local runner="$runner, '$PWD/ops/aside.sh'" commit first code=0
+    commit=$(git rev-parse HEAD 2>/dev/null || sha1sum Cargo.lock)
+    first=$((16#${commit:0:8}))
+    cargo_test --test seeds -- || code=$?
+    echo "== fresh seeds of this commit; again with:" \
+        "cargo run -p passquorum-simulation --bin simulate -- --seeds $first..$((first + fresh_seeds))"
+    ops/aside.sh target/debug/simulate --keep-going --seeds "$first..$((first + fresh_seeds))"
+    return "$code"
+}
+
+run_chosen() {
+    local suite
+    for suite in "$@"; do
+        if is_chosen "$suite"; then step "$suite" "suite_$suite"; fi
+    done
+}
+
+step 'install the rig' ops/rig/install.sh
+# A wrong format shows before the long build.
+run_chosen lints
+for suite in "${chosen[@]}"; do
+    if ! contains "$suite" lints features licences advisories; then
+        step 'build with Clippy' build
+        break
+    fi
+done
+if is_chosen upgrade || is_chosen slow-failures; then aside previous ops/aside.sh ops/previous-release.sh; fi
+if is_chosen features; then aside features ops/aside.sh ops/check-features.sh; fi
+if is_chosen licences || is_chosen advisories; then aside deny prepare_deny; fi
+run_chosen "${standard_suites[@]:1}"
+if is_chosen windows; then aside windows env CROSS_LINT=yes ops/aside.sh ops/windows.sh build target/windows/early; fi
+if is_chosen seeds; then aside seeds run_seeds; fi
+run_chosen "${slow_suites[@]}"
 completed=yes

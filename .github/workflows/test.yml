@@ -1,4 +1,4 @@
-# The two test commands of the README.
+# The two test commands of the README, and all suites each night.
 #
 # This workflow has never run on GitHub. It passes actionlint, but a hosted runner's disk, kernel or time limit may need changes.
 name: Test
@@ -7,13 +7,15 @@ on:
   push:
     branches: [main]
   pull_request:
+  schedule:
+    - cron: "17 2 * * *"
   workflow_dispatch:
 
 permissions:
   contents: read
 
 concurrency:
-  group: ${{ github.workflow }}-${{ github.ref }}
+  group: ${{ github.workflow }}-${{ github.event_name }}-${{ github.ref }}
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
 jobs:
@@ -32,10 +34,10 @@ jobs:
         run: rustup toolchain install
       - run: cargo test --workspace --locked
 
-  full:
-    name: Full check
+  check:
+    name: Check
     runs-on: ubuntu-24.04
-    timeout-minutes: 150
+    timeout-minutes: 180
     container:
       # Debian 12 with rustup and git, as root.
       image: rust:bookworm
@@ -58,4 +60,4 @@ jobs:
         with:
           path: ${{ env.XDG_CACHE_HOME }}/passquorum
           key: previous-release-bookworm-${{ runner.arch }}-${{ hashFiles('ops/previous-release') }}
-      - run: .ci/run
+      - run: .ci/run ${{ github.event_name == 'schedule' && '--all' || '' }}

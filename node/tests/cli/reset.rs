@@ -1,49 +1,15 @@
-//! A password reset on three real node processes: while one of them fails, and in the verbose log.
+//! A password reset on three real node processes: while one of them lacks its directory, and in the verbose log.
 
 use crate::joined::Joined;
 use crate::realm::{Realm, until};
 use crate::visitor::Visitor;
 use reqwest::Method;
-use serde_json::Value;
 use std::path::Path;
 
 const NEW_PASSWORD: &str = "Failover-Passw0rd-31";
 
-async fn find_leader(realm: &Realm, id: u64) -> Option<u64> {
-    let (_, status) = realm.request(Method::GET, id, "/status", "").await;
-    serde_json::from_str::<Value>(&status).unwrap()["leader"].as_u64()
-}
-
 fn site_url(realm: &Realm, id: u64) -> String {
     realm.node(id).health.clone()
-}
-
-#[tokio::test]
-async fn a_reset_continues_on_another_node_after_the_leader_is_killed() {
-    let folder = tempfile::tempdir().unwrap();
-    let mut realm = Realm::start(&folder.path().join("realm")).await;
-    let alice = realm.line["accounts"][0].clone();
-    let leader = until("a leader is elected", || find_leader(&realm, 1)).await;
-    let follower = leader % 3 + 1;
-
-    let mut visitor = Visitor::new(&site_url(&realm, leader), Path::new(&realm.data_dir(leader)));
-    assert_eq!(visitor.start("forgot-password", "alice").await, 200, "{}", visitor.page());
-    assert_eq!(visitor.answer_questions(&alice).await, 200, "{}", visitor.page());
-
-    realm.kill(leader).await;
-    until("another node leads", || async { find_leader(&realm, follower).await.filter(|id| *id != leader) })
-        .await;
-    visitor.site = site_url(&realm, follower);
-    visitor.step(&[("new", NEW_PASSWORD), ("confirm", NEW_PASSWORD)]).await;
-    assert!(visitor.page().contains("Your password has been changed"), "{}", visitor.page());
-
-    realm.restart(leader).await;
-    visitor.site = site_url(&realm, leader);
-    for (password, status) in [(alice["password"].as_str().unwrap(), 422), (NEW_PASSWORD, 200)] {
-        assert_eq!(visitor.start("manage-profile", "alice").await, 200, "{}", visitor.page());
-        assert_eq!(visitor.step(&[("password", password)]).await, status, "{}", visitor.page());
-    }
-    assert_eq!(realm.stop().await, 0);
 }
 
 #[tokio::test]

@@ -1,15 +1,10 @@
-//! Runs the program `simulate` with fixed seeds and saved seeds.
+//! Runs the program `simulate` with a few seeds, and checks how seeds are planned and saved.
 
+use crate::program::simulate;
 use passquorum_simulation::runner::{SeedCase, SeedResult};
 use passquorum_simulation::saved_seeds;
 use passquorum_simulation::scenario::Scenario;
 use std::collections::BTreeSet;
-use std::process::{Command, Output};
-
-pub(crate) fn simulate(arguments: &[&str]) -> Output {
-    let out = env!("CARGO_TARGET_TMPDIR");
-    Command::new(env!("CARGO_BIN_EXE_simulate")).args(["--out", out]).args(arguments).output().unwrap()
-}
 
 fn line(seed: u64) -> SeedResult {
     let output = simulate(&["--json", "--seed", &seed.to_string()]);
@@ -21,6 +16,7 @@ fn the_same_seed_gives_the_same_trace_in_two_processes() {
     let [one, other] = [3, 13].map(|seed| {
         let first = line(seed);
         assert!(first.operations > 0 && !first.trace.is_empty());
+        assert_eq!(first.broken, None);
         assert_eq!(first, line(seed));
         first.trace
     });
@@ -40,21 +36,6 @@ fn each_fault_comes_alone_in_some_seed_and_the_workloads_in_every_combination() 
 }
 
 #[test]
-fn fresh_seeds_are_clean() {
-    let output = simulate(&["--seeds", "0..10"]);
-    assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stdout));
-}
-
-#[test]
-fn every_saved_seed_is_clean() {
-    let output = simulate(&["--saved"]);
-    let stdout = String::from_utf8_lossy(&output.stdout);
-    assert!(output.status.success(), "{stdout}");
-    let number = saved_seeds::cases().unwrap().len();
-    assert!(number > 0 && stdout.contains(&format!("{number} seeds, 0 failed")), "{stdout}");
-}
-
-#[test]
 fn a_saved_seed_has_a_reason_and_no_planted_bug() {
     let case = |seed, arguments: &[&str]| SeedCase {
         seed,
@@ -71,10 +52,4 @@ fn a_saved_seed_has_a_reason_and_no_planted_bug() {
             "{wrong}"
         );
     }
-}
-
-#[test]
-fn each_operation_survives_its_faults() {
-    let output = simulate(&["--operations", "--keep-going", "--seeds", "0..5"]);
-    assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stdout));
 }

@@ -1,4 +1,4 @@
-//! Runs a fixed set of seeds, and tests that the same seed gives the same run and that every planted bug is caught.
+//! Tests the simulation's parts, and that a few seeds are clean and give the same run twice.
 
 #[cfg(test)]
 mod checker;
@@ -13,7 +13,8 @@ mod mails_delivered;
 #[cfg(test)]
 mod membership;
 #[cfg(test)]
-mod planted_bugs;
+#[path = "../shared/program.rs"]
+mod program;
 #[cfg(test)]
 mod rogue;
 

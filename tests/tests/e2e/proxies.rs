@@ -1,4 +1,4 @@
-//! The sites behind a reverse proxy with its shipped configuration, under a path prefix, in one browser profile. `ops/proxies/test.sh` names
+//! The sites behind a reverse proxy with its shipped configuration, under a path prefix, in one browser profile. `ops/test.sh proxies` names
 //! the proxies other than nginx.
 
 use crate::demo::{data_of, leader, put, reconfigure_nodes};

@@ -1,6 +1,6 @@
 //! Causes each failure for real, and checks that all five places name it and that the named fix works.
 //!
-//! The quick rows run by default. `ops/failures.sh` sets `PASSQUORUM_FAILURES` to `all`, or to parts of names with `|` between them.
+//! The quick rows run by default. `PASSQUORUM_FAILURES` chooses others: `all`, or parts of names with `|` between them.
 
 #![allow(
     clippy::unwrap_used,

@@ -85,6 +85,9 @@ fn continuous_integration_runs_the_test_command_of_the_readme() -> std::io::Resu
     let command = readme.lines().map(str::trim).find(|line| line.ends_with("ops/test.sh"));
     assert!(command.is_some(), "README.md has no line with the test command");
     let integration = std::fs::read_to_string(root().join(".ci/run"))?;
-    assert!(integration.lines().any(|line| Some(line.trim()) == command), ".ci/run does not run {command:?}");
+    assert!(
+        integration.lines().any(|line| line.strip_suffix(" \"$@\"") == command),
+        ".ci/run does not run {command:?}"
+    );
     Ok(())
 }

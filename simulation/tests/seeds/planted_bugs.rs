@@ -1,6 +1,6 @@
 //! Each planted bug must be caught by the invariant that is meant for it.
 
-use crate::fixed_seeds::simulate;
+use crate::program::simulate;
 use passquorum_simulation::injected_bug::InjectedBug;
 use passquorum_simulation::runner::SeedResult;
 use std::collections::BTreeSet;

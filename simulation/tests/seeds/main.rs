@@ -1,0 +1,31 @@
+//! The long runs of the simulation: fixed seeds, saved seeds, operations and planted bugs.
+
+#[cfg(test)]
+mod planted_bugs;
+#[cfg(test)]
+#[path = "../shared/program.rs"]
+mod program;
+
+use passquorum_simulation::saved_seeds;
+use program::simulate;
+
+#[test]
+fn fresh_seeds_are_clean() {
+    let output = simulate(&["--seeds", "0..10"]);
+    assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stdout));
+}
+
+#[test]
+fn every_saved_seed_is_clean() {
+    let output = simulate(&["--saved"]);
+    let stdout = String::from_utf8_lossy(&output.stdout);
+    assert!(output.status.success(), "{stdout}");
+    let number = saved_seeds::cases().unwrap().len();
+    assert!(number > 0 && stdout.contains(&format!("{number} seeds, 0 failed")), "{stdout}");
+}
+
+#[test]
+fn each_operation_survives_its_faults() {
+    let output = simulate(&["--operations", "--keep-going", "--seeds", "0..5"]);
+    assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stdout));
+}
