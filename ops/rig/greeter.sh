@@ -9,7 +9,7 @@
 #
 # `serve` trusts DIR/ca.crt, and its `passquorum-client link` prints DIR/link.json. It writes DIR/display, DIR/xauthority,
 # DIR/window.log, the greeter's DIR/home, and DIR/session once `alice` has logged on with the password `wonderland`.
-# A logon writes DIR/held and waits while DIR/hold exists.
+# A logon writes DIR/held and waits while DIR/hold exists. LightDM's greeter waits while DIR/hold-greeter exists.
 #
 # RIG_WINDOW is the program (target/debug/passquorum-window; empty: only the setting is left of the package).
 # RIG_LANG is the screen's locale, and RIG_IDLE the window's idle time in seconds.
@@ -96,6 +96,7 @@ furnish() {
 
 run_lightdm() {
     rm -rf /etc/lightdm/lightdm.conf.d
+    script /usr/local/bin/hold-greeter 'while [[ -e /run/rig/hold-greeter ]]; do /bin/sleep 0.05; done; exec "$@"'
     cat >/etc/lightdm/lightdm.conf <<EOF
 [LightDM]
 minimum-display-number=$number
@@ -103,6 +104,7 @@ log-directory=/run/rig/log
 [Seat:*]
 xserver-command=/usr/local/bin/X
 greeter-session=lightdm-gtk-greeter
+greeter-wrapper=/usr/local/bin/hold-greeter
 user-session=rig
 session-wrapper=/usr/bin/env
 EOF

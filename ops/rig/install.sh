@@ -31,6 +31,7 @@ packages=(
     fonts-droid-fallback                                                  # its Chinese and Japanese letters
     oathtool                                                              # an authenticator app
     lightdm lightdm-gtk-greeter dbus xvfb fonts-dejavu-core               # a login screen
+    dbus-x11                                                              # its session bus, as on many desktops
     libwebkit2gtk-4.1-0 bubblewrap ca-certificates                        # the locked window on it
     xauth xdotool x11-apps netpbm                                         # to click there, and for pictures
     gcc-mingw-w64-x86-64-win32 wine wine64                                # to build for Windows, and to run that

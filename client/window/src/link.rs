@@ -15,6 +15,9 @@ const TICK_INTERVAL: Duration = Duration::from_millis(250);
 /// A new computer learns its site some time after the login screen appears.
 const REFRESH_INTERVAL: Duration = Duration::from_secs(30);
 
+/// A greeter may never take the keyboard. This outlasts one that hangs for the 25 s of a D-Bus call.
+const GREETER_TIMEOUT: Duration = Duration::from_secs(30);
+
 struct GreeterLink {
     frame: ObjectRef,
     button: ObjectRef,
@@ -24,6 +27,11 @@ struct GreeterLink {
 }
 
 enum GreeterLinkState {
+    /// A greeter raises itself as it takes the keyboard. It would cover an earlier link, and a window opened from that.
+    WaitingForGreeter {
+        deadline: Instant,
+        is_logged: bool,
+    },
     /// The client names no site yet.
     Hidden {
         problem: String,
@@ -42,7 +50,8 @@ pub(crate) fn show(idle_timeout: Duration) -> Result<(), String> {
     let frame = layout.get("frame")?;
     let button = layout.get("button")?;
     let label = layout.get("label")?;
-    let state = GreeterLinkState::Hidden { problem: String::new(), retry_at: Instant::now() };
+    let state =
+        GreeterLinkState::WaitingForGreeter { deadline: Instant::now() + GREETER_TIMEOUT, is_logged: false };
     let link =
         Rc::new(RefCell::new(GreeterLink { frame, button: button.clone(), label, idle_timeout, state }));
     let clicked = Rc::clone(&link);
@@ -58,6 +67,19 @@ pub(crate) fn show(idle_timeout: Duration) -> Result<(), String> {
 impl GreeterLink {
     fn tick(&mut self) {
         match &mut self.state {
+            GreeterLinkState::WaitingForGreeter { deadline, is_logged } => {
+                let is_ready = KeyboardFocus::current().is_on_window();
+                if is_ready || Instant::now() > *deadline {
+                    if !is_ready {
+                        crate::log("the greeter has not taken the keyboard; the link waits no longer");
+                    }
+                    self.state =
+                        GreeterLinkState::Hidden { problem: String::new(), retry_at: Instant::now() };
+                } else if !*is_logged {
+                    crate::log("the link waits for the greeter to take the keyboard");
+                    *is_logged = true;
+                }
+            }
             GreeterLinkState::Hidden { retry_at, .. } if Instant::now() < *retry_at => {}
             GreeterLinkState::Hidden { problem: previous, retry_at } => match LinkedSite::query_client() {
                 Ok(site) => {

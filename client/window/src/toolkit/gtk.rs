@@ -9,6 +9,8 @@ use super::{Pointer, from_c_string, to_c_string};
 
 const APPLICATION_PRIORITY: c_uint = 600;
 const REVERT_TO_PARENT: c_int = 2;
+const NO_FOCUS: c_ulong = 0;
+const POINTER_ROOT: c_ulong = 1;
 
 #[link(name = "libgtk-3.so.0", modifiers = "+verbatim")]
 unsafe extern "C" {
@@ -208,6 +210,10 @@ impl KeyboardFocus {
         // SAFETY: `init` has opened the display.
         unsafe { XGetInputFocus(gdk_x11_get_default_xdisplay(), &mut window, &mut revert) };
         Self(window)
+    }
+
+    pub(crate) fn is_on_window(&self) -> bool {
+        !matches!(self.0, NO_FOCUS | POINTER_ROOT)
     }
 
     pub(crate) fn restore(&self) {

@@ -66,6 +66,25 @@ fn the_window_runs_without_privileges_and_ends_with_the_greeter() {
 }
 
 #[test]
+fn the_link_waits_for_a_slow_greeter_and_takes_the_first_click() {
+    let broken = Server::broken();
+    let screen = Screen::start_without_greeter(&create_ca(), &broken.url("/"), &[]);
+    screen.until("the link starts", || screen.logged("waits for the greeter") > 0 || screen.shows(&[LINK]));
+    assert_eq!(screen.windows(), [""; 0]);
+    screen.start_greeter();
+    screen.open();
+    screen.escape();
+    assert_eq!(screen.logged("has not taken the keyboard"), 0);
+}
+
+#[test]
+fn a_greeter_that_never_takes_the_keyboard_still_gets_the_link() {
+    let screen = Screen::start_without_greeter(&create_ca(), "https://localhost/", &[]);
+    screen.until_logged("has not taken the keyboard");
+    screen.until("the link appears", || screen.shows(&[LINK]));
+}
+
+#[test]
 fn idle_window_closes() {
     let authority = create_ca();
     let site = Server::site(&authority, &plain_page(), "");

@@ -35,14 +35,25 @@ pub(crate) struct Screen {
 impl Screen {
     /// Starts a screen that trusts the CA in `trusted`.
     pub(crate) fn start(trusted: &TempDir, url: &str, settings: &[(&str, &str)]) -> Self {
+        let screen = Self::start_without_greeter(trusted, url, settings);
+        screen.start_greeter();
+        screen
+    }
+
+    /// The greeter's process runs, but shows nothing before `start_greeter`.
+    pub(crate) fn start_without_greeter(trusted: &TempDir, url: &str, settings: &[(&str, &str)]) -> Self {
         let dir = tempfile::tempdir().unwrap();
+        fs::write(dir.path().join("hold-greeter"), "").unwrap();
         fs::copy(trusted.path().join("ca.crt"), dir.path().join("ca.crt")).unwrap();
         fs::write(dir.path().join("link.json"), link(url).to_string()).unwrap();
         let mut rig = rig();
         rig.arg("serve").arg(dir.path()).env("RIG_WINDOW", env!("CARGO_BIN_EXE_passquorum-window"));
-        let screen = Self { rig: rig.envs(settings.iter().copied()).spawn().unwrap(), dir };
-        screen.until("the greeter has the keyboard", || screen.has_keyboard(GREETER));
-        screen
+        Self { rig: rig.envs(settings.iter().copied()).spawn().unwrap(), dir }
+    }
+
+    pub(crate) fn start_greeter(&self) {
+        fs::remove_file(self.dir.path().join("hold-greeter")).unwrap();
+        self.until("the greeter has the keyboard", || self.has_keyboard(GREETER));
     }
 
     pub(crate) fn set_link(&self, link: &Value) {
