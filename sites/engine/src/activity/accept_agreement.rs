@@ -8,10 +8,9 @@ use crate::locale::{MessageKey, Texts, text};
 use crate::run::{RunContext, StepResult};
 use crate::visitor::FormData;
 use crate::visitor::step_form::{InputKind, Paragraph, StepField, StepForm};
-use async_trait::async_trait;
+use futures::future::BoxFuture;
 use passquorum_domain::policy::workflow::{AcceptAgreement, AgreementParameter};
 
-#[async_trait]
 impl ActivityHandler for AcceptAgreement {
     fn label(&self) -> &'static str {
         "Display user agreement"
@@ -29,13 +28,13 @@ impl ActivityHandler for AcceptAgreement {
         Some(MessageKey("part-agreement"))
     }
 
-    async fn show(
-        &self,
-        context: &RunContext<'_>,
-        _: Option<&FormData>,
-        texts: &Texts,
-    ) -> Result<StepForm, AppError> {
-        Ok(build_form(split_paragraphs(&render_text(context, self).await?), texts))
+    fn show<'a>(
+        &'a self,
+        context: &'a RunContext<'_>,
+        _: Option<&'a FormData>,
+        texts: &'a Texts,
+    ) -> BoxFuture<'a, Result<StepForm, AppError>> {
+        Box::pin(async move { Ok(build_form(split_paragraphs(&render_text(context, self).await?), texts)) })
     }
 
     fn example(&self, context: &PreviewContext<'_>) -> Option<StepForm> {
@@ -48,13 +47,19 @@ impl ActivityHandler for AcceptAgreement {
         Some(build_form(split_paragraphs(&text), context.texts))
     }
 
-    async fn submit(&self, _: &RunContext<'_>, form: &FormData) -> Result<StepResult, AppError> {
-        if form.text("accept").is_some() {
-            return Ok(StepResult::passed());
-        }
-        let mut problems = FieldErrors::default();
-        problems.add("accept", text::ACCEPT_FIRST);
-        Ok(StepResult::retry(problems))
+    fn submit<'a>(
+        &'a self,
+        _: &'a RunContext<'_>,
+        form: &'a FormData,
+    ) -> BoxFuture<'a, Result<StepResult, AppError>> {
+        Box::pin(async move {
+            if form.text("accept").is_some() {
+                return Ok(StepResult::passed());
+            }
+            let mut problems = FieldErrors::default();
+            problems.add("accept", text::ACCEPT_FIRST);
+            Ok(StepResult::retry(problems))
+        })
     }
 }
 

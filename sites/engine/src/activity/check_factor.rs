@@ -9,10 +9,9 @@ use crate::methods::{MethodOutcome, method_for};
 use crate::run::{ActivityState, RunContext, StepResult};
 use crate::visitor::FormData;
 use crate::visitor::step_form::StepForm;
-use async_trait::async_trait;
+use futures::future::BoxFuture;
 use passquorum_domain::policy::workflow::{FactorAuthentication, MethodStrength};
 
-#[async_trait]
 impl ActivityHandler for FactorAuthentication {
     fn label(&self) -> &'static str {
         "Authenticate with a strong method"
@@ -41,32 +40,45 @@ impl ActivityHandler for FactorAuthentication {
         Some(MessageKey("part-methods"))
     }
 
-    async fn show(
-        &self,
-        context: &RunContext<'_>,
-        _: Option<&FormData>,
-        _: &Texts,
-    ) -> Result<StepForm, AppError> {
-        let method = method_for(&self.factor, &context.config().general.factors)?;
-        method.build_form(&context.identity_claim(&self.factor)).await
+    fn show<'a>(
+        &'a self,
+        context: &'a RunContext<'_>,
+        _: Option<&'a FormData>,
+        _: &'a Texts,
+    ) -> BoxFuture<'a, Result<StepForm, AppError>> {
+        Box::pin(async move {
+            let method = method_for(&self.factor, &context.config().general.factors)?;
+            method.build_form(&context.identity_claim(&self.factor)).await
+        })
     }
 
     fn example(&self, context: &PreviewContext<'_>) -> Option<StepForm> {
         Some(method_for(&self.factor, context.factors).ok()?.preview(context.texts))
     }
 
-    async fn submit(&self, context: &RunContext<'_>, form: &FormData) -> Result<StepResult, AppError> {
-        let method = method_for(&self.factor, &context.config().general.factors)?;
-        let outcome = methods::submit(&*method, &context.identity_claim(&self.factor), form).await?;
-        Ok(step_result(context, outcome, MethodStrength::for_factor(&self.factor), StepResult::passed()))
+    fn submit<'a>(
+        &'a self,
+        context: &'a RunContext<'_>,
+        form: &'a FormData,
+    ) -> BoxFuture<'a, Result<StepResult, AppError>> {
+        Box::pin(async move {
+            let method = method_for(&self.factor, &context.config().general.factors)?;
+            let outcome = methods::submit(&*method, &context.identity_claim(&self.factor), form).await?;
+            Ok(step_result(context, outcome, MethodStrength::for_factor(&self.factor), StepResult::passed()))
+        })
     }
 
-    async fn obstacle(&self, context: &RunContext<'_>) -> Result<Option<&'static str>, AppError> {
-        let Ok(method) = method_for(&self.factor, &context.config().general.factors) else {
-            return Ok(Some("This method is not set up."));
-        };
-        let is_registered = method.is_registered(context.identity_claim(&self.factor).owner()).await?;
-        Ok((!is_registered).then_some("The user has not registered this method."))
+    fn obstacle<'a>(
+        &'a self,
+        context: &'a RunContext<'_>,
+    ) -> BoxFuture<'a, Result<Option<&'static str>, AppError>> {
+        Box::pin(async move {
+            let Ok(method) = method_for(&self.factor, &context.config().general.factors) else {
+                return Ok(Some("This method is not set up."));
+            };
+            let is_registered = method.is_registered(context.identity_claim(&self.factor).owner()).await?;
+            Ok((!is_registered).then_some("The user has not registered this method."))
+        })
     }
 }
 

@@ -7,10 +7,9 @@ use crate::locale::Texts;
 use crate::run::{RunContext, StepResult};
 use crate::visitor::FormData;
 use crate::visitor::step_form::StepForm;
-use async_trait::async_trait;
+use futures::future::BoxFuture;
 use passquorum_domain::policy::workflow::{PolicyMethodsAuthentication, RegisterPolicyMethods};
 
-#[async_trait]
 impl ActivityHandler for PolicyMethodsAuthentication {
     fn label(&self) -> &'static str {
         "Authenticate with the policy's methods"
@@ -24,20 +23,28 @@ impl ActivityHandler for PolicyMethodsAuthentication {
         "Asks for the methods on the policy's Methods tab."
     }
 
-    async fn show(&self, _: &RunContext<'_>, _: Option<&FormData>, _: &Texts) -> Result<StepForm, AppError> {
-        Err(no_page_error())
+    fn show<'a>(
+        &'a self,
+        _: &'a RunContext<'_>,
+        _: Option<&'a FormData>,
+        _: &'a Texts,
+    ) -> BoxFuture<'a, Result<StepForm, AppError>> {
+        Box::pin(async move { Err(no_page_error()) })
     }
 
     fn example(&self, _: &PreviewContext<'_>) -> Option<StepForm> {
         None
     }
 
-    async fn submit(&self, _: &RunContext<'_>, _: &FormData) -> Result<StepResult, AppError> {
-        Err(no_page_error())
+    fn submit<'a>(
+        &'a self,
+        _: &'a RunContext<'_>,
+        _: &'a FormData,
+    ) -> BoxFuture<'a, Result<StepResult, AppError>> {
+        Box::pin(async move { Err(no_page_error()) })
     }
 }
 
-#[async_trait]
 impl ActivityHandler for RegisterPolicyMethods {
     fn label(&self) -> &'static str {
         "Register the policy's methods"
@@ -51,15 +58,24 @@ impl ActivityHandler for RegisterPolicyMethods {
         "Lets the user register the methods on the policy's Methods tab, until they can pass a reset."
     }
 
-    async fn show(&self, _: &RunContext<'_>, _: Option<&FormData>, _: &Texts) -> Result<StepForm, AppError> {
-        Err(no_page_error())
+    fn show<'a>(
+        &'a self,
+        _: &'a RunContext<'_>,
+        _: Option<&'a FormData>,
+        _: &'a Texts,
+    ) -> BoxFuture<'a, Result<StepForm, AppError>> {
+        Box::pin(async move { Err(no_page_error()) })
     }
 
     fn example(&self, _: &PreviewContext<'_>) -> Option<StepForm> {
         None
     }
 
-    async fn submit(&self, _: &RunContext<'_>, _: &FormData) -> Result<StepResult, AppError> {
-        Err(no_page_error())
+    fn submit<'a>(
+        &'a self,
+        _: &'a RunContext<'_>,
+        _: &'a FormData,
+    ) -> BoxFuture<'a, Result<StepResult, AppError>> {
+        Box::pin(async move { Err(no_page_error()) })
     }
 }
