@@ -1,10 +1,11 @@
 #!/usr/bin/env python3
-"""Lets a release's program write `data/` and `data-sled/` of its golden files: write_data.py PROGRAM FOLDER"""
+"""Lets a release's program write `data/`, `data-learner/` and `data-sled/` of its golden files: write_data.py PROGRAM FOLDER"""
 
 import base64
 import hmac
 import http.client
 import json
+import os
 import re
 import shutil
 import socket
@@ -13,18 +14,23 @@ import subprocess
 import sys
 import tempfile
 import time
+import tomllib
 from collections.abc import Callable
 from pathlib import Path
 from typing import Any
 
 # What these print must stay when a later release opens the data.
 COMMANDS = ["connected-system list --json", "methods list bob --json", "offline status --json", "token list --json"]
+# The realm stores the absolute paths of backups. This one leads each process to its own working directory, on any host.
+WORKING_DIR = Path("/proc/self/cwd")
 
-program = sys.argv[1]
-golden = Path(sys.argv[2])
+program = Path(sys.argv[1]).resolve()
+golden = Path(sys.argv[2]).resolve()
 temporary = tempfile.TemporaryDirectory()
 demo = Path(temporary.name) / "demo"
 node = demo / "node-1"
+os.chdir(temporary.name)
+recipient = subprocess.check_output([program, "backup", "keygen", "backup.key"], text=True).strip()
 
 
 def run(*words: str | Path, text: str | None = None) -> str:
@@ -88,6 +94,22 @@ def configure_eighth_level() -> None:
     run("token", "create", "--api", "--name", "hr", "--scope", "first-password,reports")
 
 
+def configure_ninth_level() -> None:
+    config = json.loads(run("config", "show"))
+    full = json.loads((golden / "config/config.json").read_text())
+    config["general"]["inside_networks"] = full["general"]["inside_networks"]
+    policy = config["policies"][0]
+    policy["mail"] = full["policies"][0]["mail"]
+    # Rules by location would close the workflows that the tests take.
+    for name in ["approvers", "limit_links", "objection_link", "passcode_delay", "verify_by_number"]:
+        policy["safeguards"][name] = full["policies"][0]["safeguards"][name]
+    import_config(config)
+    run("keys", "rotate-ca")
+    run("keys", "rotate-ca", "--continue")
+    run("keys", "rotate-ca")
+    run("backup", "schedule", "set", "--recipient", recipient, "--folder", WORKING_DIR / "backups", "--every", "30d", "--history")
+
+
 def register_app() -> None:
     turn = ask("POST", "workflows/run", {"workflow": "register", "name": "bob"})
 
@@ -102,8 +124,8 @@ def register_app() -> None:
     step({"code": f"{code:06}", "name": "Work phone"})
 
 
-def is_ready() -> bool:
-    return subprocess.run([program, "history", "verify", "--dir", node], check=False, capture_output=True).returncode == 0
+def succeeds(*words: str) -> bool:
+    return subprocess.run([program, *words, "--dir", node], check=False, capture_output=True).returncode == 0
 
 
 def extent() -> Any:
@@ -115,9 +137,8 @@ def while_running(words: list[str | Path], work: Callable[[], None]) -> None:
     try:
         if words[0] == "demo" and process.stdout:
             process.stdout.readline()
-        until(is_ready)
+        until(lambda: succeeds("history", "verify"))
         work()
-        until(lambda: (extent()["last"] or {}).get("seq") == audit()[-1]["seq"])
     finally:
         process.terminate()
         process.wait()
@@ -127,27 +148,38 @@ def fill_new_realm() -> None:
     configure()
     register_app()
     configure_eighth_level()
+    configure_ninth_level()
     ask("PUT", "labels/in-snapshot", "one")
 
 
 def upgrade() -> None:
     run("upgrade", "finalise")
     configure_eighth_level()
+    configure_ninth_level()
 
 
 def audit() -> Any:
     return ask("GET", "audit?limit=1000")["records"]
 
 
+def wait_for_history() -> None:
+    until(lambda: (extent()["last"] or {}).get("seq") == audit()[-1]["seq"])
+
+
+def node_id() -> str:
+    return str(json.loads(run("status", "--json"))["node"])
+
+
 def record(target: Path, engine: str) -> None:
     ask("PUT", "labels/in-log", "two")
+    run("node", "set-zone", node_id(), "berlin")
+    run("backup", "schedule", "run")
     passcode = json.loads(run("methods", "passcode", "bob", "--json"))["passcode"]
     run("tasks", "run", "statistics")
     until(lambda: extent()["users"] > 0 and "DailyTaskEnded" in str(audit()[-1]))
-    if target.name == "data":
-        run("backup", target / "realm.backup", "--passphrase-file", "-", text="a long enough passphrase\n")
     held = {
         "audit": audit(),
+        "ca": json.loads(run("keys", "status", "--json"))["ca"]["certificates"],
         "config": json.loads(run("config", "show")),
         "engine": engine,
         "outputs": {command: json.loads(run(*command.split())) for command in COMMANDS},
@@ -156,6 +188,13 @@ def record(target: Path, engine: str) -> None:
         "written": audit()[-1]["at"],
     }
     (target / "held.json").write_text(json.dumps(held) + "\n")
+    if target.name == "data":
+        run("backup", WORKING_DIR / "realm.backup", "--passphrase-file", "-", text="a long enough passphrase\n")
+        status = json.loads(run("backup", "schedule", "run", "--json"))
+        shutil.copy(status["nodes"][0]["backups"]["scheduled"]["file"]["path"], target / "scheduled.backup")
+        shutil.copy("realm.backup", target)
+        shutil.copy("backup.key", target)
+    wait_for_history()
 
 
 def save(target: Path, engine: str) -> None:
@@ -163,13 +202,42 @@ def save(target: Path, engine: str) -> None:
     # A recovery writes a snapshot. Otherwise that takes 5,000 entries.
     run("recover", "--yes-i-accept-data-loss")
     while_running(["run", "--dir", node], lambda: record(target, engine))
+    copy_node(target)
+
+
+def copy_node(target: Path) -> None:
     for part in ["keys", "store", "history"]:
         shutil.copytree(node / part, target / "node" / part, ignore=shutil.ignore_patterns("*-shm"))
     shutil.copy(demo / "directory.json", target)
 
 
+def save_learner(target: Path) -> None:
+    """Lets the voter change roles with a new site learner."""
+    second = demo / "node-2"
+    second_id = ""
+
+    def switch() -> None:
+        until(lambda: succeeds("node", "switch", "--to", second_id))
+        wait_for_history()
+
+    def join() -> None:
+        nonlocal second_id
+        second_id = str(int(node_id()) + 1)
+        token = run("token", "create", "--role", "site-learner").strip()
+        url = tomllib.loads((node / "node.toml").read_text())["site"]["url"]
+        flags = f"--name node-2 --cluster-address 127.0.0.1:31490 --site-address 127.0.0.1:31491 --server {url} --token {token}"
+        subprocess.run([program, "join", *flags.split(), "--dir", second], check=True)
+        while_running(["run", "--dir", second], switch)
+
+    while_running(["run", "--dir", node], join)
+    run("node", "set-peers", f"{second_id}=127.0.0.1:9")
+    copy_node(target)
+    shutil.copy(golden / "data/held.json", target)
+
+
 while_running(["demo", "--nodes", "1", "--json", "--base-port", "31400", "--dir", demo], fill_new_realm)
 save(golden / "data", "journal")
+save_learner(golden / "data-learner")
 
 # Only a history store that 13072faf created keeps the first format.
 settings = (node / "node.toml").read_text()

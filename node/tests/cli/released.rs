@@ -4,6 +4,7 @@ mod api;
 mod commands;
 mod data;
 mod directory;
+mod maintenance;
 mod metrics;
 mod mock_node;
 mod openapi;

@@ -12,8 +12,8 @@ use passquorum_domain::types::ids::KeyedHash;
 use serde_json::{Value, json};
 
 /// Every setting of the level.
-const CONFIG: &str = include_str!("../../../tests/golden/8474ecdc/config/config.json");
-const POLICY: &str = "00000000-0000-4000-8000-000000000002";
+pub(crate) const CONFIG: &str = include_str!("../../../tests/golden/8474ecdc/config/config.json");
+pub(crate) const POLICY: &str = "00000000-0000-4000-8000-000000000002";
 /// The policy's maximum of failures in a row.
 const MAX_FAILURES: u8 = 10;
 
@@ -46,7 +46,7 @@ fn realm() -> Vec<Step> {
     ]
 }
 
-fn email(number: u128) -> Value {
+pub(crate) fn email(number: u128) -> Value {
     json!({ "id": id(number), "content": sealed(1) })
 }
 

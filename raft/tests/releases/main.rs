@@ -10,6 +10,7 @@ mod daily_tasks;
 mod eighth;
 mod mail_codes;
 mod mails;
+mod ninth;
 mod refused;
 mod seventh;
 mod webhooks;
@@ -142,8 +143,8 @@ async fn the_log_and_the_snapshot_of_the_first_release_are_read() {
 }
 
 /// The commands of each level after the first release, with whether the realm accepts them.
-fn later_levels() -> [(u32, Vec<(Command, bool)>); 2] {
-    [(7, seventh::all()), (8, eighth::all())]
+fn later_levels() -> [(u32, Vec<(Command, bool)>); 3] {
+    [(7, seventh::all()), (8, eighth::all()), (9, ninth::all())]
 }
 
 #[tokio::test]

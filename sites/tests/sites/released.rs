@@ -3,6 +3,7 @@
 
 #![expect(clippy::unwrap_used, clippy::indexing_slicing, reason = "what a test reads must be there")]
 
+mod ninth_level;
 mod recording;
 
 use crate::browser::{ANSWERS, Browser, Page, STEP, start};
@@ -24,7 +25,7 @@ use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
 use std::path::{Path, PathBuf};
 
-const RELEASES: [&str; 2] = ["13072faf", "8474ecdc"];
+const RELEASES: [&str; 3] = ["13072faf", "8474ecdc", "0df1c4b8"];
 const NEW: [(&str, &str); 2] = [("new", "Correct-Horse-7"), ("confirm", "Correct-Horse-7")];
 const FACTOR: &str = "/admin/sign-in/factor";
 

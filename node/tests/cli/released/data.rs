@@ -2,12 +2,12 @@
 
 use super::openapi::{entries, items};
 use crate::golden::{golden, parts, read_json};
-use crate::program::{free_address, run, run_with_input, start_node};
+use crate::program::{command, free_address, run, run_with_input};
 use crate::realm::until;
 use http::Method;
 use passquorum_node::cli::client::LocalClient;
 use passquorum_node::host::data_dir::DataDir;
-use passquorum_tests::rig::process::Group;
+use passquorum_tests::rig::process::{Group, Output};
 use serde_json::{Value, json};
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -30,8 +30,8 @@ pub(super) struct Node {
 }
 
 impl Node {
-    /// Starts the node in `folder` on free ports. Its clock shows the time of the writing, so nothing has expired.
-    pub(super) async fn start(folder: &Path, held: &Value) -> Self {
+    /// Gives the node in `folder` free ports. Its clock shows the time of the writing, so nothing has expired.
+    pub(super) fn write_settings(folder: &Path, held: &Value) {
         let site = free_address();
         let cluster = free_address();
         let now = i64::try_from(SystemTime::UNIX_EPOCH.elapsed().unwrap().as_millis()).unwrap();
@@ -42,9 +42,17 @@ impl Node {
             "name = 'node-1'\ncluster.address = '{cluster}'\nsite.address = '{site}'\nsite.url = 'https://{site}'\n\
              demo.directory = {directory:?}\ndrill.clock_offset_ms = {offset}\n{engine}"
         );
+        std::fs::write(folder.join("node/node.toml"), settings).unwrap();
+    }
+
+    pub(super) async fn start(folder: &Path, held: &Value) -> Self {
+        Self::write_settings(folder, held);
         let dir = folder.join("node");
-        std::fs::write(dir.join("node.toml"), settings).unwrap();
-        let node = Self { _process: start_node(&dir), dir };
+        let mut command = command();
+        // A stored schedule writes its backups below the working directory.
+        command.args(["run", "--dir"]).arg(&dir).current_dir(folder);
+        let process = Group::start(command, &dir.with_extension("log"), Output::Log).unwrap();
+        let node = Self { _process: process, dir };
         until("the node answers", || node.request(Method::GET, "config", String::new())).await;
         node
     }
@@ -64,7 +72,7 @@ impl Node {
         serde_json::from_str(&self.request(Method::POST, path, body.to_string()).await.unwrap()).unwrap()
     }
 
-    fn run(&self, words: &str) -> Value {
+    pub(super) fn run(&self, words: &str) -> Value {
         let words: Vec<_> = words.split(' ').chain(["--dir", self.dir.to_str().unwrap()]).collect();
         let ran = run(&words);
         assert_eq!(ran.code, 0, "{words:?}: {}{}", ran.out, ran.err);
@@ -81,7 +89,7 @@ impl Node {
     }
 
     /// Compares the state with what the release held. Bob's app and Alice's profile open only with the realm's keys.
-    async fn assert_whole(&self, held: &Value) {
+    pub(super) async fn assert_whole(&self, held: &Value) {
         assert_eq!([self.get("labels/in-snapshot").await, self.get("labels/in-log").await], ["one", "two"]);
         self.assert_config_and_audit(held).await;
         let methods = self.run("methods list bob --json").to_string();
@@ -116,7 +124,7 @@ impl Node {
 }
 
 /// A copy of a golden folder that a node may use, and what the release said that it holds.
-fn copy_of(data: &Path) -> (TempDir, Value) {
+pub(super) fn copy_of(data: &Path) -> (TempDir, Value) {
     let folder = tempfile::tempdir().unwrap();
     let succeeds = |command: &mut Command| assert!(command.arg(folder.path()).status().unwrap().success());
     succeeds(Command::new("cp").arg("-R").arg(data.join(".")));

@@ -1,6 +1,6 @@
 //! Writes `cookies.json` of a new release.
 
-use super::{FACTOR, alice, call, enter_app_code, fields, golden, typed};
+use super::{FACTOR, alice, call, enter_app_code, fields, golden, ninth_level, typed};
 use crate::browser::{ANSWERS, Browser, STEP, register, start};
 use crate::factors::{add_app, add_codes, code, overview, registering};
 use crate::fakes::World;
@@ -18,7 +18,7 @@ use uuid::Uuid;
 
 const PASSWORD: &str = "Rita-0ld-Secret";
 
-fn held(browser: &Browser) -> Value {
+pub(super) fn held(browser: &Browser) -> Value {
     json!([browser.cookies, browser.csrf, browser.step])
 }
 
@@ -83,6 +83,7 @@ pub(super) async fn write_if_requested() {
 
     all["first password"] = record_first_password().await;
     all["known browser"] = record_known_browser().await;
+    all["level 9"] = ninth_level::record().await;
     std::fs::write(golden(&release), add_realm(&world, all).to_string() + "\n").unwrap();
 }
 
@@ -109,7 +110,7 @@ async fn record_known_browser() -> Value {
     )
 }
 
-fn add_realm(world: &World, mut record: Value) -> Value {
+pub(super) fn add_realm(world: &World, mut record: Value) -> Value {
     let state = world.consensus.state();
     record["state"] = state.cell_keys().map(|key| json!([key, state.cell(&key)])).collect();
     record["now"] = json!(world.clock.now());

@@ -5,7 +5,7 @@ use super::*;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-const RELEASES: [&str; 2] = ["13072faf", "8474ecdc"];
+const RELEASES: [&str; 3] = ["13072faf", "8474ecdc", "0df1c4b8"];
 
 fn golden(release: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/golden").join(release).join("controllers")
