@@ -10,7 +10,7 @@ use std::collections::BTreeSet;
 /// its wrong clock.
 #[tokio::test(start_paused = true)]
 async fn a_leader_whose_clock_goes_wrong_gives_leadership_up_and_writes_go_on() {
-    let rig = Rig::wired().await;
+    let rig = Rig::three().await;
     let wrong = rig.leader().await;
     let other = rig.nodes.values().find(|node| node.id != wrong).unwrap();
     rig.nodes[&wrong].clock.shift(90_000);
@@ -32,7 +32,7 @@ async fn a_leader_whose_clock_goes_wrong_gives_leadership_up_and_writes_go_on() 
     rig.stop().await;
 }
 
-#[tokio::test(flavor = "multi_thread")]
+#[tokio::test(start_paused = true)]
 async fn a_member_with_a_wrong_clock_is_not_elected() {
     let mut rig = Rig::three().await;
     let leader = rig.leader().await;

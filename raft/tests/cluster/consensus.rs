@@ -8,7 +8,7 @@ use passquorum_domain::state::instance::NodeRole;
 use passquorum_domain::state::outcome::CommandEffect;
 use passquorum_raft::RaftTuning;
 
-#[tokio::test(flavor = "multi_thread")]
+#[tokio::test(start_paused = true)]
 async fn every_node_reads_every_nodes_writes() {
     let rig = Rig::three().await;
     for node in rig.nodes.values() {
@@ -35,7 +35,7 @@ async fn every_node_reads_every_nodes_writes() {
     rig.stop().await;
 }
 
-#[tokio::test(flavor = "multi_thread")]
+#[tokio::test(start_paused = true)]
 async fn a_repeated_request_changes_nothing_and_gets_the_same_answer() {
     let rig = Rig::three().await;
     let command = put("once", "value");
@@ -49,7 +49,7 @@ async fn a_repeated_request_changes_nothing_and_gets_the_same_answer() {
     rig.stop().await;
 }
 
-#[tokio::test(flavor = "multi_thread")]
+#[tokio::test(start_paused = true)]
 async fn many_writers_on_every_node_lose_nothing() {
     let rig = Rig::three().await;
     let mut writers = tokio::task::JoinSet::new();
@@ -77,7 +77,7 @@ fn patient() -> RaftTuning {
 }
 
 /// Runs on one thread, so that all proposals arrive before the leader handles the first.
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn flood_gets_busy_errors_and_accepted_writes_commit() {
     const FLOOD: usize = 6000;
     let rig = Rig::first(patient(), Disk::memory()).await;
@@ -107,7 +107,7 @@ async fn flood_gets_busy_errors_and_accepted_writes_commit() {
 }
 
 /// Runs on one thread, so that all proposals arrive before the node forwards the first.
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn flood_on_a_follower_gets_busy_errors() {
     const FLOOD: usize = 3000;
     let mut rig = Rig::first(patient(), Disk::memory()).await;
@@ -127,7 +127,7 @@ async fn flood_on_a_follower_gets_busy_errors() {
 /// Runs on the paused clock, so that the leader changes only when the test crashes it.
 #[tokio::test(start_paused = true)]
 async fn only_the_leader_reads_as_the_leader_and_tells_its_term_and_index() {
-    let mut rig = Rig::wired().await;
+    let mut rig = Rig::three().await;
     let mut last = (0, 0);
     for round in ["one", "two"] {
         assert!(matches!(commit(&rig.any(), put(round, "value")).await, Ok(CommandEffect::Label(_))));

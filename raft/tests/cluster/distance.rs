@@ -107,7 +107,7 @@ async fn far_voters_replace_their_leader() {
 
 #[tokio::test(start_paused = true)]
 async fn a_member_that_lacks_one_entry_for_seconds_is_behind() {
-    let mut rig = Rig::wired().await;
+    let mut rig = Rig::three().await;
     let follower = rig.follower().await;
     rig.crash(follower).await;
     commit(&rig.any(), put("missed", "1")).await.unwrap();
@@ -122,7 +122,7 @@ async fn a_member_that_lacks_one_entry_for_seconds_is_behind() {
 
 #[tokio::test(start_paused = true)]
 async fn a_member_without_news_from_the_leader_does_not_claim_to_keep_up() {
-    let mut rig = Rig::found(RaftTuning::default(), Disk::memory(), Some(Wires::default())).await;
+    let mut rig = Rig::first(RaftTuning::default(), Disk::memory()).await;
     let id = rig.join(NodeRole::SiteLearner, Disk::memory()).await;
     let learner = rig.node(id.0);
     eventually("it knows itself", || learner.local_state().instance(id).map(|_| ())).await;

@@ -51,7 +51,7 @@ fn phase(rig: &Rig, id: NodeId) -> MemberPhase {
     *rig.nodes[&id].cluster.phase().borrow()
 }
 
-#[tokio::test(flavor = "multi_thread")]
+#[tokio::test(start_paused = true)]
 async fn a_member_whose_state_was_damaged_leaves_for_good_and_keeps_the_evidence() {
     let mut rig = Rig::three().await;
     write_everywhere(&rig, "victim").await;
@@ -80,6 +80,7 @@ async fn a_member_whose_state_was_damaged_leaves_for_good_and_keeps_the_evidence
     rig.node(rig.leader().await.0).remove(damaged, RemovalMode::Safe, Actor::Realm).await.unwrap();
     let id = rig.join(NodeRole::Voter, Disk::memory()).await;
     rig.wait_for_voter(id).await;
+    eventually("the new node serves", || rig.node(id.0).status().quorum.then_some(())).await;
     let state = rig.node(id.0).read(Consistency::Linearizable).await.unwrap();
     assert_eq!(label(&state, "victim").as_deref(), Some("1"));
     rig.stop().await;
@@ -89,7 +90,7 @@ async fn a_member_whose_state_was_damaged_leaves_for_good_and_keeps_the_evidence
 /// the third node is back.
 #[tokio::test(start_paused = true)]
 async fn a_leader_that_differs_hands_over_and_leaves() {
-    let mut rig = Rig::wired().await;
+    let mut rig = Rig::three().await;
     write_everywhere(&rig, "victim").await;
     let damaged = rig.follower().await;
     let third = *rig.nodes.keys().find(|id| **id != damaged).unwrap();
@@ -112,7 +113,7 @@ async fn a_leader_that_differs_hands_over_and_leaves() {
     rig.stop().await;
 }
 
-#[tokio::test(flavor = "multi_thread")]
+#[tokio::test(start_paused = true)]
 async fn restarts_snapshots_and_membership_changes_are_no_divergence() {
     let tuning = RaftTuning { snapshot_every: 40, keep_entries: 10, ..tuning() };
     let mut rig = Rig::first(tuning, Disk::memory()).await;

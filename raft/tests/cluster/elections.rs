@@ -28,7 +28,7 @@ async fn opens_a_term(cluster: &Cluster) -> bool {
 
 #[tokio::test(start_paused = true)]
 async fn a_voter_that_reaches_no_majority_opens_no_term_and_takes_part_again() {
-    let mut rig = Rig::wired().await;
+    let mut rig = Rig::three().await;
     let alone = rig.follower().await;
     let crashed = isolate(&mut rig, alone).await;
     assert!(!opens_a_term(&rig.node(alone.0)).await);
@@ -41,7 +41,7 @@ async fn a_voter_that_reaches_no_majority_opens_no_term_and_takes_part_again() {
 
 #[tokio::test(start_paused = true)]
 async fn a_learner_never_opens_a_term() {
-    let mut rig = Rig::wired().await;
+    let mut rig = Rig::three().await;
     let learner = rig.join(NodeRole::SiteLearner, Disk::memory()).await;
     let cluster = rig.node(learner.0);
     assert!(matches!(commit(&cluster, put("before", "1")).await, Ok(CommandEffect::Label(_))));
@@ -50,7 +50,7 @@ async fn a_learner_never_opens_a_term() {
     rig.stop().await;
 }
 
-#[tokio::test(flavor = "multi_thread")]
+#[tokio::test(start_paused = true)]
 async fn a_dead_leader_is_replaced_long_before_a_silent_one_would_be() {
     let election_max = Duration::from_secs(3000);
     let tuning = RaftTuning { election_max, request_timeout: election_max * 3, ..tuning() };
@@ -67,7 +67,7 @@ async fn a_dead_leader_is_replaced_long_before_a_silent_one_would_be() {
     rig.stop().await;
 }
 
-#[tokio::test(flavor = "multi_thread")]
+#[tokio::test(start_paused = true)]
 async fn a_node_whose_disk_is_slower_than_its_next_try_is_elected() {
     let mut rig = Rig::first(tuning(), Disk::memory()).await;
     let crashed = rig.crash(NodeId(1)).await;

@@ -40,7 +40,7 @@ async fn expect_only_a_finding(rig: Rig, newer: &Cluster) {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_caller_of_a_newer_epoch_stops_nobody() {
-    let mut rig = Rig::three().await;
+    let mut rig = Rig::three_on_loopback().await;
     let node = rig.crash(NodeId(3)).await;
     let newer = start_in_next_epoch(&rig, &node, "127.0.0.1:0").await;
     expect_only_a_finding(rig, &newer).await;
@@ -48,7 +48,7 @@ async fn a_caller_of_a_newer_epoch_stops_nobody() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_newer_epoch_at_the_address_of_a_dmz_node_stops_nobody() {
-    let mut rig = Rig::first(tuning(), Disk::memory()).await;
+    let mut rig = Rig::on_loopback(tuning(), Disk::memory()).await;
     let id = rig.join(NodeRole::DmzLearner, Disk::memory()).await;
     // With an empty disk it calls nobody.
     let node = Node { disk: Disk::memory(), ..rig.crash(id).await };
@@ -58,7 +58,7 @@ async fn a_newer_epoch_at_the_address_of_a_dmz_node_stops_nobody() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_voter_with_its_majority_does_not_start_beside_a_recovered_site_learner() {
-    let mut rig = Rig::first(tuning(), Disk::memory()).await;
+    let mut rig = Rig::on_loopback(tuning(), Disk::memory()).await;
     let id = rig.join(NodeRole::SiteLearner, Disk::memory()).await;
     // The disk learns of a commit with the next entry.
     commit(&rig.node(1), put("before", "1")).await.unwrap();

@@ -22,7 +22,7 @@ impl Gateway for OversizedGateway {
     }
 }
 
-#[tokio::test(flavor = "multi_thread")]
+#[tokio::test(start_paused = true)]
 async fn a_step_whose_answer_is_too_large_runs_once() {
     let mut rig = Rig::three().await;
     let gateway = Arc::new(OversizedGateway(AtomicUsize::new(0)));
@@ -39,7 +39,7 @@ async fn a_step_whose_answer_is_too_large_runs_once() {
     rig.stop().await;
 }
 
-#[tokio::test(flavor = "multi_thread")]
+#[tokio::test(start_paused = true)]
 async fn a_leader_rewrites_its_damaged_snapshot_for_a_new_member() {
     let often = RaftTuning { snapshot_every: 1, keep_entries: 0, ..tuning() };
     let mut rig = Rig::first(often, Disk::memory()).await;

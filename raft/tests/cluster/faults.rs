@@ -11,7 +11,7 @@ use passquorum_storage::engine::WriteFault;
 use std::time::Duration;
 use tokio::time::timeout;
 
-#[tokio::test(flavor = "multi_thread")]
+#[tokio::test(start_paused = true)]
 async fn a_crashed_leader_is_replaced_and_takes_part_again_when_it_is_back() {
     let mut rig = Rig::three().await;
     assert!(matches!(commit(&rig.any(), put("before", "1")).await, Ok(CommandEffect::Label(_))));
@@ -32,7 +32,7 @@ async fn a_crashed_leader_is_replaced_and_takes_part_again_when_it_is_back() {
     rig.stop().await;
 }
 
-#[tokio::test(flavor = "multi_thread")]
+#[tokio::test(start_paused = true)]
 async fn writes_fail_without_a_quorum_until_it_returns() {
     let mut rig = Rig::three().await;
     assert!(matches!(commit(&rig.any(), put("before", "1")).await, Ok(CommandEffect::Label(_))));
@@ -61,7 +61,7 @@ async fn writes_fail_without_a_quorum_until_it_returns() {
     rig.stop().await;
 }
 
-#[tokio::test(flavor = "multi_thread")]
+#[tokio::test(start_paused = true)]
 async fn a_member_whose_disk_is_full_leaves_service() {
     let mut rig = Rig::three().await;
     let full = rig.leader().await;
@@ -76,7 +76,7 @@ async fn a_member_whose_disk_is_full_leaves_service() {
     rig.stop().await;
 }
 
-#[tokio::test(flavor = "multi_thread")]
+#[tokio::test(start_paused = true)]
 async fn a_member_whose_disk_is_full_lets_its_callers_go_however_patient_they_are() {
     let rig = Rig::first(RaftTuning { request_timeout: LIMIT * 60, ..tuning() }, Disk::memory()).await;
     let Disk::Memory(disk) = rig.nodes[&NodeId(1)].disk.clone() else { panic!("not in memory") };
@@ -91,7 +91,7 @@ async fn a_member_whose_disk_is_full_lets_its_callers_go_however_patient_they_ar
     rig.stop().await;
 }
 
-#[tokio::test(flavor = "multi_thread")]
+#[tokio::test(start_paused = true)]
 async fn a_command_from_a_wrong_clock_is_refused_wherever_it_comes_in() {
     let rig = Rig::three().await;
     for node in rig.nodes.values() {
@@ -105,7 +105,7 @@ async fn a_command_from_a_wrong_clock_is_refused_wherever_it_comes_in() {
     rig.stop().await;
 }
 
-#[tokio::test(flavor = "multi_thread")]
+#[tokio::test(start_paused = true)]
 async fn a_command_that_is_too_large_is_refused_before_the_log() {
     let rig = Rig::first(tuning(), Disk::memory()).await;
     let answer = rig.any().propose(put("large", &"x".repeat(2 << 20))).await;
@@ -118,7 +118,7 @@ async fn a_command_that_is_too_large_is_refused_before_the_log() {
 async fn acknowledged_writes_are_on_disk_after_every_member_went_down() {
     let directory = tempfile::tempdir().unwrap();
     let disk = |n: u32| Disk::Directory(directory.path().join(format!("node-{n}")));
-    let mut rig = Rig::first(tuning(), disk(1)).await;
+    let mut rig = Rig::on_loopback(tuning(), disk(1)).await;
     for n in 2..=3 {
         let id = rig.join(NodeRole::Voter, disk(n)).await;
         rig.wait_for_voter(id).await;

@@ -28,7 +28,7 @@ async fn exchange_until<T>(rig: &Rig, lookup: impl FnMut() -> Option<T>) -> T {
 
 #[tokio::test(start_paused = true)]
 async fn a_voter_passes_a_refused_bind_on() {
-    let rig = Rig::wired().await;
+    let rig = Rig::three().await;
     rig.node(2).board().record_bind(REFUSED_BIND);
     exchange_until(&rig, || rig.node(3).board().last_bind(&REFUSED_BIND.credential)).await;
     rig.stop().await;
@@ -36,7 +36,7 @@ async fn a_voter_passes_a_refused_bind_on() {
 
 #[tokio::test(start_paused = true)]
 async fn a_silent_node_is_reported_as_unanswered() {
-    let mut rig = Rig::wired().await;
+    let mut rig = Rig::three().await;
     rig.crash(NodeId(3)).await;
     exchange_until(&rig, || rig.node(2).board().peers().remove(&NodeId(1))?.unanswered.take(&NodeId(3)))
         .await;
@@ -45,7 +45,7 @@ async fn a_silent_node_is_reported_as_unanswered() {
 
 #[tokio::test(start_paused = true)]
 async fn a_dmz_node_gets_no_diagnostic_bind_or_account_name() {
-    let mut rig = Rig::wired().await;
+    let mut rig = Rig::three().await;
     let dmz = rig.join(NodeRole::DmzLearner, Disk::memory()).await;
     for id in [1, 2] {
         let finding = Finding::new(FindingCode::SharedId, "alice", "").with_diagnostic("alice");
@@ -62,7 +62,7 @@ async fn a_dmz_node_gets_no_diagnostic_bind_or_account_name() {
 
 #[tokio::test(start_paused = true)]
 async fn a_dmz_node_can_only_warn_about_itself() {
-    let mut rig = Rig::wired().await;
+    let mut rig = Rig::three().await;
     let dmz = rig.join(NodeRole::DmzLearner, Disk::memory()).await;
     let finding = || Finding::new(FindingCode::DiskFailed, "what", "remedy");
     rig.node(dmz.0).board().set("test", vec![finding(), finding().on(NodeId(2)), finding().on(dmz)]);
@@ -80,7 +80,7 @@ async fn a_dmz_node_can_only_warn_about_itself() {
 
 #[tokio::test(start_paused = true)]
 async fn an_upgrade_is_reported_while_it_can_be_finished() {
-    let mut rig = Rig::wired().await;
+    let mut rig = Rig::three().await;
     let learner = rig.join(NodeRole::SiteLearner, Disk::memory()).await.0;
     let is_reported = |rig: &Rig, id| {
         findings::current(&*rig.node(id)).iter().any(|finding| finding.code == FindingCode::UpgradeUnfinished)

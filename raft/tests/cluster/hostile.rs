@@ -24,7 +24,7 @@ async fn goes_on(rig: &Rig) {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn connections_require_a_certificate_of_this_realm() {
-    let rig = Rig::first(tuning(), Disk::memory()).await;
+    let rig = Rig::on_loopback(tuning(), Disk::memory()).await;
     let address = rig.nodes[&NodeId(1)].address.clone();
     let server = NodeId(1);
 
@@ -59,7 +59,7 @@ async fn silent(address: &str) -> TcpStream {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn silent_streams_of_one_address_leave_room_for_the_others() {
-    let rig = Rig::first(tuning(), Disk::memory()).await;
+    let rig = Rig::on_loopback(tuning(), Disk::memory()).await;
     let address = rig.nodes[&NodeId(1)].address.clone();
     let refusals = rig.any().refusals();
     let mut held = Vec::new();
@@ -79,7 +79,7 @@ async fn silent_streams_of_one_address_leave_room_for_the_others() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_removed_node_is_refused_at_once_on_open_and_on_new_streams() {
-    let mut rig = Rig::three().await;
+    let mut rig = Rig::three_on_loopback().await;
     let leader = rig.leader().await;
     let leaving = rig.follower().await;
     let address = rig.nodes[&leader].address.clone();
@@ -108,7 +108,7 @@ async fn a_removed_node_is_refused_at_once_on_open_and_on_new_streams() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn an_absurd_length_and_an_unknown_tag_end_the_stream_and_nothing_else() {
-    let rig = Rig::first(tuning(), Disk::memory()).await;
+    let rig = Rig::on_loopback(tuning(), Disk::memory()).await;
     let address = rig.nodes[&NodeId(1)].address.clone();
     for (length, tag) in [(u32::MAX, VOTE), (u32::MAX, 1), (0, 77), (1, PING), (0, WELCOME)] {
         let certificate = rig.ca.issue(&identity(NodeId(9), NodeRole::Voter));
@@ -123,7 +123,7 @@ async fn an_absurd_length_and_an_unknown_tag_end_the_stream_and_nothing_else() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_learner_that_asks_for_a_vote_is_refused_before_its_payload_is_read() {
-    let rig = Rig::first(tuning(), Disk::memory()).await;
+    let rig = Rig::on_loopback(tuning(), Disk::memory()).await;
     let address = rig.nodes[&NodeId(1)].address.clone();
     let before = rig.any().leadership().borrow().term;
     let id = rig.admit(NodeRole::SiteLearner, "127.0.0.1:1").await;
@@ -143,7 +143,7 @@ async fn a_learner_that_asks_for_a_vote_is_refused_before_its_payload_is_read() 
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_dropped_ca_keeps_no_connection() {
-    let rig = Rig::first(tuning(), Disk::memory()).await;
+    let rig = Rig::on_loopback(tuning(), Disk::memory()).await;
     let node = &rig.nodes[&NodeId(1)];
     let other = TestCa::new();
     let certificate = other.issue(&identity(NodeId(9), NodeRole::Voter));

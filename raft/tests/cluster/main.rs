@@ -1,5 +1,5 @@
-//! Tests the cluster through its public interface, with several members in one process over real TLS. They use real
-//! sockets, unless a test runs on tokio's paused clock.
+//! Tests the cluster through its public interface, with several members in one process over real TLS. They run on tokio's
+//! paused clock, so that the host's speed causes no election, unless a test needs real sockets or files.
 
 #[cfg(test)]
 mod clocks;

@@ -11,7 +11,7 @@ use passquorum_domain::types::ids::NodeId;
 use passquorum_raft::{MemberPhase, RaftTuning};
 use std::time::Duration;
 
-#[tokio::test(flavor = "multi_thread")]
+#[tokio::test(start_paused = true)]
 async fn leadership_moves_to_the_requested_node() {
     // The timeouts are so long that no node starts an election on its own, however slow the machine is.
     let election_min = Duration::from_secs(10);
@@ -31,7 +31,7 @@ async fn leadership_moves_to_the_requested_node() {
     rig.stop().await;
 }
 
-#[tokio::test(flavor = "multi_thread")]
+#[tokio::test(start_paused = true)]
 async fn a_leader_that_stops_in_good_order_hands_over_first() {
     let mut rig = Rig::three().await;
     let leader = rig.leader().await;
@@ -47,7 +47,7 @@ async fn a_leader_that_stops_in_good_order_hands_over_first() {
     rig.stop().await;
 }
 
-#[tokio::test(flavor = "multi_thread")]
+#[tokio::test(start_paused = true)]
 async fn a_learner_reads_and_writes_through_the_leader_but_never_votes() {
     let mut rig = Rig::three().await;
     let id = rig.join(NodeRole::SiteLearner, Disk::memory()).await;
@@ -71,7 +71,7 @@ async fn a_learner_reads_and_writes_through_the_leader_but_never_votes() {
     rig.stop().await;
 }
 
-#[tokio::test(flavor = "multi_thread")]
+#[tokio::test(start_paused = true)]
 async fn a_removed_node_stops_and_the_realm_goes_on_without_it() {
     let mut rig = Rig::three().await;
     let leaving = rig.follower().await;
@@ -95,7 +95,7 @@ async fn a_removed_node_stops_and_the_realm_goes_on_without_it() {
     rig.stop().await;
 }
 
-#[tokio::test(flavor = "multi_thread")]
+#[tokio::test(start_paused = true)]
 async fn a_leader_can_be_removed_and_another_takes_over() {
     let mut rig = Rig::three().await;
     let leader = rig.leader().await;
@@ -113,7 +113,7 @@ async fn a_leader_can_be_removed_and_another_takes_over() {
 /// Runs on the paused clock, so that the winner gets the request before it has heard from any peer.
 #[tokio::test(start_paused = true)]
 async fn a_change_that_waited_for_an_election_is_made_by_who_wins_it() {
-    let mut rig = Rig::wired().await;
+    let mut rig = Rig::three().await;
     let dead = rig.leader().await;
     drop(rig.crash(dead).await);
     let known = rig.nodes.values().next().unwrap();
@@ -124,7 +124,7 @@ async fn a_change_that_waited_for_an_election_is_made_by_who_wins_it() {
     rig.stop().await;
 }
 
-#[tokio::test(flavor = "multi_thread")]
+#[tokio::test(start_paused = true)]
 async fn a_removal_that_would_leave_no_majority_is_refused() {
     let mut rig = Rig::three().await;
     let down = rig.follower().await;
@@ -143,7 +143,7 @@ async fn a_removal_that_would_leave_no_majority_is_refused() {
     rig.stop().await;
 }
 
-#[tokio::test(flavor = "multi_thread")]
+#[tokio::test(start_paused = true)]
 async fn a_wiped_node_comes_back_under_a_new_id_by_snapshot() {
     let tuning = RaftTuning { snapshot_every: 30, keep_entries: 5, ..tuning() };
     let mut rig = Rig::first(tuning, Disk::memory()).await;
@@ -186,7 +186,7 @@ async fn wait_for_move(rig: &Rig, node: NodeId, address: &str) {
     .await;
 }
 
-#[tokio::test(flavor = "multi_thread")]
+#[tokio::test(start_paused = true)]
 async fn a_node_that_comes_back_at_another_address_tells_the_others() {
     let mut rig = Rig::three().await;
     let moved = rig.follower().await;
@@ -202,7 +202,7 @@ async fn a_node_that_comes_back_at_another_address_tells_the_others() {
     rig.stop().await;
 }
 
-#[tokio::test(flavor = "multi_thread")]
+#[tokio::test(start_paused = true)]
 async fn operator_sets_a_dmz_nodes_address() {
     let mut rig = Rig::three().await;
     let moved = rig.join(NodeRole::DmzLearner, Disk::memory()).await;
@@ -215,7 +215,7 @@ async fn operator_sets_a_dmz_nodes_address() {
     rig.stop().await;
 }
 
-#[tokio::test(flavor = "multi_thread")]
+#[tokio::test(start_paused = true)]
 async fn a_learner_is_called_silent_once_it_is_and_not_before() {
     let mut rig = Rig::three().await;
     let dmz = rig.join(NodeRole::DmzLearner, Disk::memory()).await;

@@ -45,7 +45,7 @@ async fn is_refused(rig: &mut Rig, id: NodeId, disk: Disk) {
     assert!(rig.nodes.values().all(|node| *node.cluster.phase().borrow() == MemberPhase::Running));
 }
 
-#[tokio::test(flavor = "multi_thread")]
+#[tokio::test(start_paused = true)]
 async fn a_member_takes_no_part_before_a_majority_has_welcomed_it() {
     let mut rig = Rig::three().await;
     let id = rig.follower().await;
@@ -63,7 +63,7 @@ async fn a_member_takes_no_part_before_a_majority_has_welcomed_it() {
     rig.stop().await;
 }
 
-#[tokio::test(flavor = "multi_thread")]
+#[tokio::test(start_paused = true)]
 async fn a_copy_from_before_the_last_start_is_refused() {
     let mut rig = Rig::three().await;
     write_everywhere(&rig, "before").await;
@@ -80,7 +80,7 @@ async fn a_copy_from_before_the_last_start_is_refused() {
     rig.stop().await;
 }
 
-#[tokio::test(flavor = "multi_thread")]
+#[tokio::test(start_paused = true)]
 async fn a_learner_that_is_ahead_of_the_voters_names_the_rollback() {
     // After one start the old disk leads the same term again, and after two a later one.
     for starts in [1, 2] {
@@ -117,7 +117,7 @@ async fn a_learner_that_is_ahead_of_the_voters_names_the_rollback() {
     }
 }
 
-#[tokio::test(flavor = "multi_thread")]
+#[tokio::test(start_paused = true)]
 async fn a_copy_of_a_running_member_that_confirmed_more_afterwards_is_refused() {
     let mut rig = Rig::three().await;
     let id = rig.follower().await;
@@ -127,7 +127,7 @@ async fn a_copy_of_a_running_member_that_confirmed_more_afterwards_is_refused() 
     rig.stop().await;
 }
 
-#[tokio::test(flavor = "multi_thread")]
+#[tokio::test(start_paused = true)]
 async fn a_leaders_old_copy_is_refused_even_if_it_comes_back_before_anybody_stands_for_election() {
     let mut rig = Rig::three().await;
     let id = rig.leader().await;
@@ -146,7 +146,7 @@ async fn a_leaders_old_copy_is_refused_even_if_it_comes_back_before_anybody_stan
     rig.stop().await;
 }
 
-#[tokio::test(flavor = "multi_thread")]
+#[tokio::test(start_paused = true)]
 async fn an_emptied_disk_under_the_same_id_is_refused() {
     let mut rig = Rig::three().await;
     write_everywhere(&rig, "before").await;
@@ -155,7 +155,7 @@ async fn an_emptied_disk_under_the_same_id_is_refused() {
     rig.stop().await;
 }
 
-#[tokio::test(flavor = "multi_thread")]
+#[tokio::test(start_paused = true)]
 async fn a_copy_that_lacks_nothing_is_as_good_as_the_disk() {
     let mut rig = Rig::three().await;
     write_everywhere(&rig, "before").await;

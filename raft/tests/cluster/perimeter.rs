@@ -78,7 +78,7 @@ async fn until_lent_by(node: &Cluster, voters: &[NodeId]) {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn steps_go_to_voters_over_the_streams_that_they_lend_and_to_another_when_one_is_gone() {
-    let mut rig = Rig::three().await;
+    let mut rig = Rig::three_on_loopback().await;
     let voters: Vec<_> = rig.nodes.keys().copied().collect();
     let echoes = open_gateways(&rig);
     // The rig does not let DMZ nodes dial.
@@ -123,7 +123,7 @@ async fn steps_go_to_voters_over_the_streams_that_they_lend_and_to_another_when_
 
 #[tokio::test(flavor = "multi_thread")]
 async fn repeatable_requests_fail_over_to_the_connected_voter() {
-    let mut rig = Rig::three().await;
+    let mut rig = Rig::three_on_loopback().await;
     let echoes = open_gateways(&rig);
     let id = rig.join(NodeRole::DmzLearner, Disk::memory()).await;
     let node = rig.node(id.0);
@@ -154,7 +154,7 @@ impl Gateway for Slow {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn flood_from_the_dmz_does_not_stall_voters() {
-    let mut rig = Rig::three().await;
+    let mut rig = Rig::three_on_loopback().await;
     let voters: Vec<_> = rig.nodes.keys().copied().collect();
     let slow = Arc::new(Slow(Semaphore::new(0)));
     for node in rig.nodes.values() {
@@ -188,7 +188,7 @@ async fn flood_from_the_dmz_does_not_stall_voters() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn dmz_certificate_permits_only_visitor_requests() {
-    let rig = Rig::first(tuning(), Disk::memory()).await;
+    let rig = Rig::on_loopback(tuning(), Disk::memory()).await;
     open_gateways(&rig);
     let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
     let id = rig.admit(NodeRole::DmzLearner, &listener.local_addr().unwrap().to_string()).await;
@@ -215,7 +215,7 @@ async fn dmz_certificate_permits_only_visitor_requests() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn dmz_streams_are_accepted_only_from_voters() {
-    let mut rig = Rig::three().await;
+    let mut rig = Rig::three_on_loopback().await;
     let id = rig.join(NodeRole::DmzLearner, Disk::memory()).await;
     until_lent_by(&rig.node(id.0), &[NodeId(1), NodeId(2), NodeId(3)]).await;
     let learner = rig.admit(NodeRole::SiteLearner, "127.0.0.1:1").await;
@@ -239,7 +239,7 @@ async fn dmz_streams_are_accepted_only_from_voters() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn removed_dmz_node_loses_its_streams() {
-    let mut rig = Rig::three().await;
+    let mut rig = Rig::three_on_loopback().await;
     open_gateways(&rig);
     let id = rig.join(NodeRole::DmzLearner, Disk::memory()).await;
     let node = rig.node(id.0);

@@ -1,7 +1,6 @@
 //! Which members keep up during faults, elections and load, on the paused clock.
 
 use crate::rig::{Disk, Rig, commit, eventually, put};
-use crate::wires::Wires;
 use passquorum_domain::ports::Consensus;
 use passquorum_domain::state::instance::NodeRole;
 use passquorum_domain::types::ids::NodeId;
@@ -17,7 +16,7 @@ const DETECTION_TIME: Duration = Duration::from_secs(5);
 /// Three voters, of which node 1 leads, a site learner and a DMZ node.
 async fn start_realm() -> Rig {
     let tuning = RaftTuning { snapshot_every: 20, ..RaftTuning::default() };
-    let mut rig = Rig::found(tuning, Disk::memory(), Some(Wires::default())).await.with_two_more().await;
+    let mut rig = Rig::first(tuning, Disk::memory()).await.with_two_more().await;
     for role in [NodeRole::SiteLearner, NodeRole::DmzLearner] {
         rig.join(role, Disk::memory()).await;
     }

@@ -41,7 +41,7 @@ fn recorded(rig: &Rig, node: NodeId) -> Vec<(Actor, AuditEvent)> {
     records.map(|record| (record.actor.clone(), record.event.clone())).collect()
 }
 
-#[tokio::test(flavor = "multi_thread")]
+#[tokio::test(start_paused = true)]
 async fn a_removal_outlives_the_leader_that_decided_it() {
     let mut rig = voters(tuning(), 5).await;
     let leader = rig.leader().await;
@@ -70,7 +70,7 @@ async fn a_removal_outlives_the_leader_that_decided_it() {
     rig.stop().await;
 }
 
-#[tokio::test(flavor = "multi_thread")]
+#[tokio::test(start_paused = true)]
 async fn a_node_that_was_away_does_not_wait_for_a_voter_that_was_removed_meanwhile() {
     let mut rig = Rig::first(tuning(), Disk::memory()).await;
     let second = rig.join(NodeRole::Voter, Disk::memory()).await;
@@ -94,7 +94,7 @@ async fn a_node_that_was_away_does_not_wait_for_a_voter_that_was_removed_meanwhi
 
 #[tokio::test(start_paused = true)]
 async fn a_node_that_waits_for_a_majority_learns_of_a_voter_that_joins_meanwhile() {
-    let mut rig = Rig::wired().await;
+    let mut rig = Rig::three().await;
     let reachable = rig.leader().await;
     let replaced = rig.follower().await;
     let away = rig.join(NodeRole::SiteLearner, Disk::memory()).await;
@@ -117,7 +117,7 @@ async fn a_node_that_waits_for_a_majority_learns_of_a_voter_that_joins_meanwhile
 
 #[tokio::test(start_paused = true)]
 async fn a_node_that_started_beside_a_dead_voter_stops_dialing_it_once_it_is_removed() {
-    let mut rig = Rig::wired().await;
+    let mut rig = Rig::three().await;
     let learner = rig.join(NodeRole::SiteLearner, Disk::memory()).await;
     eventually("the learner knows the voters", || {
         (rig.node(learner.0).progress().voters.len() == 3).then_some(())
@@ -138,7 +138,7 @@ async fn a_node_that_started_beside_a_dead_voter_stops_dialing_it_once_it_is_rem
     rig.stop().await;
 }
 
-#[tokio::test(flavor = "multi_thread")]
+#[tokio::test(start_paused = true)]
 async fn the_last_spare_voter_is_given_up_by_force_only() {
     let mut rig = voters(tuning(), 4).await;
     let leader = rig.leader().await;
@@ -161,7 +161,7 @@ async fn the_last_spare_voter_is_given_up_by_force_only() {
     rig.stop().await;
 }
 
-#[tokio::test(flavor = "multi_thread")]
+#[tokio::test(start_paused = true)]
 async fn a_voter_that_is_silent_for_too_long_is_removed_when_three_are_left() {
     let tuning = RaftTuning {
         dead_voter_after: Some(Duration::from_secs(1)),
@@ -181,7 +181,7 @@ async fn a_voter_that_is_silent_for_too_long_is_removed_when_three_are_left() {
     rig.stop().await;
 }
 
-#[tokio::test(flavor = "multi_thread")]
+#[tokio::test(start_paused = true)]
 async fn a_learner_that_is_silent_for_too_long_is_removed_and_silent_voters_are_not() {
     let tuning = RaftTuning { dead_learner_after: Some(Duration::from_secs(1)), ..tuning() };
     let mut rig = voters(tuning, 4).await;
@@ -200,7 +200,7 @@ async fn a_learner_that_is_silent_for_too_long_is_removed_and_silent_voters_are_
     rig.stop().await;
 }
 
-#[tokio::test(flavor = "multi_thread")]
+#[tokio::test(start_paused = true)]
 async fn new_node_replaces_a_dead_voter() {
     let mut rig = Rig::three().await;
     let dead = rig.follower().await;

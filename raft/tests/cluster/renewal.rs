@@ -35,7 +35,7 @@ fn certify_everywhere(rig: &Rig) {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn every_role_gets_a_certificate_for_the_name_that_it_has() {
-    let mut rig = Rig::three().await;
+    let mut rig = Rig::three_on_loopback().await;
     let site = rig.join(NodeRole::SiteLearner, Disk::memory()).await;
     let dmz = rig.join(NodeRole::DmzLearner, Disk::memory()).await;
     certify_everywhere(&rig);
@@ -59,7 +59,7 @@ async fn every_role_gets_a_certificate_for_the_name_that_it_has() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_dmz_node_cannot_renew_in_the_name_of_another_actor() {
-    let mut rig = Rig::three().await;
+    let mut rig = Rig::three_on_loopback().await;
     let dmz = rig.join(NodeRole::DmzLearner, Disk::memory()).await;
     certify_everywhere(&rig);
     let leader = rig.leader().await;
@@ -72,7 +72,7 @@ async fn a_dmz_node_cannot_renew_in_the_name_of_another_actor() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_node_that_was_removed_gets_none() {
-    let mut rig = Rig::three().await;
+    let mut rig = Rig::three_on_loopback().await;
     certify_everywhere(&rig);
     let leaving = rig.follower().await;
     rig.node(rig.leader().await.0).remove(leaving, RemovalMode::Safe, Actor::Realm).await.unwrap();
@@ -87,7 +87,7 @@ async fn a_node_that_was_removed_gets_none() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn streams_stay_open_while_every_node_changes_its_certificate_and_new_ones_use_it() {
-    let mut rig = Rig::three().await;
+    let mut rig = Rig::three_on_loopback().await;
     for round in 0..2 {
         for node in rig.nodes.values() {
             let (chain, key) = rig.ca.issue(&identity(node.id, node.role));
@@ -115,7 +115,7 @@ async fn streams_stay_open_while_every_node_changes_its_certificate_and_new_ones
 
 #[tokio::test(flavor = "multi_thread")]
 async fn certificate_with_wrong_identity_or_ca_is_rejected() {
-    let rig = Rig::first(tuning(), Disk::memory()).await;
+    let rig = Rig::on_loopback(tuning(), Disk::memory()).await;
     let node = &rig.nodes[&NodeId(1)];
     let (chain, key) = rig.ca.issue(&identity(NodeId(2), NodeRole::Voter));
     assert!(matches!(node.tls.prepare_renewal(&chain, &key), Err(PeerTlsError::OtherIdentity { .. })));

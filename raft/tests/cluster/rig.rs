@@ -189,8 +189,13 @@ pub(crate) fn tuning() -> RaftTuning {
 }
 
 impl Rig {
-    /// Starts one member, which creates the realm.
+    /// Starts one member, which creates the realm. The network is in memory, for a test on the paused clock (`start_paused`).
     pub(crate) async fn first(tuning: RaftTuning, disk: Disk) -> Self {
+        Self::found(tuning, disk, Some(Wires::default())).await
+    }
+
+    /// The same for a test that needs real sockets or files, and so the real clock.
+    pub(crate) async fn on_loopback(tuning: RaftTuning, disk: Disk) -> Self {
         Self::found(tuning, disk, None).await
     }
 
@@ -224,9 +229,8 @@ impl Rig {
         Self::first(tuning, Disk::memory()).await.with_two_more().await
     }
 
-    /// Three voters on a network in memory, for a test on the paused clock (`start_paused`).
-    pub(crate) async fn wired() -> Self {
-        Self::found(tuning(), Disk::memory(), Some(Wires::default())).await.with_two_more().await
+    pub(crate) async fn three_on_loopback() -> Self {
+        Self::on_loopback(tuning(), Disk::memory()).await.with_two_more().await
     }
 
     pub(crate) async fn with_two_more(mut self) -> Self {

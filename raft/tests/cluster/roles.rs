@@ -2,7 +2,6 @@
 
 use crate::rig::{Disk, Node, Rig, command, commit, eventually, identity, label, put, tuning};
 use crate::stranger::{FORBIDDEN, REFUSED, RawPeer, WELCOME};
-use crate::wires::Wires;
 use passquorum_domain::ports::{
     Consensus, MembershipAdmin, MembershipError, ProposeError, RemovalMode, RoleChange, UpgradeAdmin,
 };
@@ -22,7 +21,7 @@ const STANDBY: NodeId = NodeId(2);
 const SWITCH: RoleChange = RoleChange::SwitchTo(STANDBY);
 
 async fn two_servers() -> Rig {
-    let mut rig = Rig::found(tuning(), Disk::memory(), Some(Wires::default())).await;
+    let mut rig = Rig::first(tuning(), Disk::memory()).await;
     rig.any().finalise_upgrade(Actor::Realm).await.unwrap();
     join(&mut rig, NodeRole::SiteLearner).await;
     rig
@@ -161,7 +160,7 @@ async fn a_disk_from_before_a_switch_starts_no_second_realm() {
 #[tokio::test(flavor = "multi_thread")]
 async fn a_demoted_node_is_refused_on_its_open_connection() {
     const EXPEL: u8 = 14;
-    let rig = Rig::first(tuning(), Disk::memory()).await;
+    let rig = Rig::on_loopback(tuning(), Disk::memory()).await;
     rig.any().finalise_upgrade(Actor::Realm).await.unwrap();
     let silent = TcpListener::bind("127.0.0.1:0").await.unwrap();
     let id = rig.admit(NodeRole::Voter, &silent.local_addr().unwrap().to_string()).await;
@@ -176,7 +175,7 @@ async fn a_demoted_node_is_refused_on_its_open_connection() {
 
 #[tokio::test(start_paused = true)]
 async fn roles_are_fixed_below_the_ninth_level() {
-    let mut rig = Rig::found(tuning(), Disk::memory(), Some(Wires::default())).await;
+    let mut rig = Rig::first(tuning(), Disk::memory()).await;
     join(&mut rig, NodeRole::SiteLearner).await;
     let refused = order(&rig, MAIN, SWITCH).await;
     assert!(matches!(refused, Err(MembershipError::Propose(ProposeError::LevelTooLow { .. }))));

@@ -6,7 +6,7 @@ use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::Action;
 use passquorum_domain::state::placement::PlacementChange;
 
-#[tokio::test(flavor = "multi_thread")]
+#[tokio::test(start_paused = true)]
 async fn tie_breakers_lead_if_nobody_else_can() {
     let mut rig = Rig::three().await;
     let leader = rig.leader().await;

@@ -23,7 +23,7 @@ fn memory(disk: &Disk) -> MemoryDisk {
     }
 }
 
-#[tokio::test(flavor = "multi_thread")]
+#[tokio::test(start_paused = true)]
 async fn unsynced_leader_entries_are_neither_acknowledged_nor_visible() {
     // The timeouts are so long that no election starts before this test has made its checks.
     let election_min = Duration::from_secs(3);
@@ -78,7 +78,7 @@ async fn unsynced_leader_entries_are_neither_acknowledged_nor_visible() {
     rig.stop().await;
 }
 
-#[tokio::test(flavor = "multi_thread")]
+#[tokio::test(start_paused = true)]
 async fn followers_learn_of_a_commit_as_soon_as_the_leaders_disk_has_it() {
     let rig = Rig::three().await;
     let leader = rig.leader().await;
@@ -100,7 +100,7 @@ async fn a_leader_whose_followers_have_slow_disks_keeps_its_term_and_acknowledge
     // This latency is longer than half of the possible election timeouts.
     let RaftTuning { election_min, election_max, .. } = tuning();
     let slow = (election_min + election_max) / 2;
-    let rig = Rig::wired().await;
+    let rig = Rig::three().await;
     let leader = rig.leader().await;
     let before = *rig.node(leader.0).leadership().borrow();
     for node in rig.nodes.values().filter(|node| node.id != leader) {
@@ -119,7 +119,7 @@ async fn a_leader_whose_followers_have_slow_disks_keeps_its_term_and_acknowledge
 /// Runs on the paused clock too.
 #[tokio::test(start_paused = true)]
 async fn one_election_is_enough_though_every_disk_is_slow() {
-    let mut rig = Rig::wired().await;
+    let mut rig = Rig::three().await;
     let dead = rig.leader().await;
     let term = rig.node(dead.0).leadership().borrow().term;
     // A vote takes two syncs in a row. That is longer than a candidate waits before it may stand again.
@@ -145,7 +145,7 @@ async fn a_leader_is_elected_though_the_needed_vote_is_slow() {
     for latency in [tuning().election_min * 3 / 4, tuning().election_min * 3 / 2] {
         // Chance decides whether the slow voter stands first, which needs no vote from its disk.
         for _ in 0..5 {
-            let mut rig = Rig::wired().await;
+            let mut rig = Rig::three().await;
             let dead = rig.leader().await;
             let slow = rig.nodes.values().find(|node| node.id != dead).unwrap();
             memory(&slow.disk).raft.set_latency(latency);
@@ -158,7 +158,7 @@ async fn a_leader_is_elected_though_the_needed_vote_is_slow() {
     }
 }
 
-#[tokio::test(flavor = "multi_thread")]
+#[tokio::test(start_paused = true)]
 async fn a_member_alone_elects_itself_again_after_it_lost_its_tail() {
     let mut rig = Rig::first(tuning(), Disk::memory()).await;
     assert!(matches!(commit(&rig.any(), put("before", "1")).await, Ok(CommandEffect::Label(_))));
@@ -180,7 +180,7 @@ async fn a_member_alone_elects_itself_again_after_it_lost_its_tail() {
     rig.stop().await;
 }
 
-#[tokio::test(flavor = "multi_thread")]
+#[tokio::test(start_paused = true)]
 async fn a_leader_whose_disk_has_stopped_is_replaced() {
     let rig = Rig::three().await;
     let leader = rig.leader().await;
@@ -196,6 +196,8 @@ async fn a_leader_whose_disk_has_stopped_is_replaced() {
     let reads: JoinHandle<()> = tokio::spawn(async move {
         loop {
             timeout(Duration::from_millis(20), reader.read(Consistency::Linearizable)).await.ok();
+            // The paused clock moves only while every task waits.
+            sleep(Duration::from_millis(1)).await;
         }
     });
     assert!(matches!(commit(&elsewhere, put("goes-on", "2")).await, Ok(CommandEffect::Label(_))));
@@ -208,7 +210,7 @@ async fn a_leader_whose_disk_has_stopped_is_replaced() {
 /// Runs on the paused clock, so that the transfer ends after the leader has stopped its heartbeats.
 #[tokio::test(start_paused = true)]
 async fn a_leader_whose_disk_has_stopped_is_replaced_though_it_refused_a_transfer() {
-    let rig = Rig::wired().await;
+    let rig = Rig::three().await;
     let leader = rig.leader().await;
     let others: Vec<NodeId> = rig.nodes.keys().copied().filter(|id| *id != leader).collect();
     let unfit = others[0];

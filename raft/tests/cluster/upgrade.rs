@@ -31,7 +31,7 @@ fn too_low() -> ProposeError {
     ProposeError::LevelTooLow { needs: FeatureLevel::SEVENTH, level: FeatureLevel::START }
 }
 
-#[tokio::test(flavor = "multi_thread")]
+#[tokio::test(start_paused = true)]
 async fn next_level_commands_are_refused_until_the_upgrade() {
     let mut rig = Rig::three().await;
     let site = rig.join(NodeRole::SiteLearner, Disk::memory()).await;
@@ -81,7 +81,7 @@ async fn next_level_commands_are_refused_until_the_upgrade() {
     rig.stop().await;
 }
 
-#[tokio::test(flavor = "multi_thread")]
+#[tokio::test(start_paused = true)]
 async fn a_node_that_is_not_there_is_named_and_does_no_harm_once_it_was_removed() {
     let rig = Rig::three().await;
     let silent = rig.admit(NodeRole::SiteLearner, "127.0.0.1:1").await;
@@ -101,7 +101,7 @@ fn too_high() -> FeatureLevel {
     FeatureLevel::CURRENT.next()
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn a_program_that_is_too_old_for_the_disk_does_not_start_on_it() {
     assert_eq!(
         passquorum_storage::format::MAX_VERSION,
@@ -150,7 +150,7 @@ async fn a_log_that_rises_too_high(address: &str) -> MemoryDisk {
     disk
 }
 
-#[tokio::test(flavor = "multi_thread")]
+#[tokio::test(start_paused = true)]
 async fn a_member_whose_realm_rises_above_its_program_leaves_and_does_not_come_back() {
     let mut rig = Rig::first(tuning(), Disk::memory()).await;
     let mut node = rig.crash(NodeId(1)).await;
