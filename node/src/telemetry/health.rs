@@ -215,10 +215,15 @@ impl HealthChecker {
         }
     }
 
-    /// Keeps the board up to date, until it is dropped.
+    /// Keeps the board up to date and logs changes of readiness, until it is dropped.
     pub(crate) async fn run_collector(self: Arc<Self>) {
+        let mut was_ready = false;
         loop {
             self.collect_findings();
+            let readiness = self.readiness();
+            if std::mem::replace(&mut was_ready, readiness.ready) != readiness.ready {
+                tracing::info!("the node is {readiness}");
+            }
             sleep(COLLECT_INTERVAL).await;
         }
     }

@@ -254,7 +254,7 @@ pub struct MemberStatus {
     /// `None` until then.
     #[serde(rename = "answers", default)]
     pub is_responsive: Option<bool>,
-    /// Whether it lacks an entry that the leader has had for some seconds.
+    /// Whether it lacks an entry that the leader has had for some seconds, or its disk could store none.
     #[serde(rename = "stalled", default, skip_serializing_if = "std::ops::Not::not")]
     pub is_stalled: bool,
     /// The engine that it last reported to this node. Programs of earlier releases report none.

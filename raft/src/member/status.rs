@@ -5,6 +5,7 @@ use crate::transport::request::PeerRequestKind;
 use crate::wire::{EmptyMessage, LeaderReport};
 use openraft::LogId;
 use passquorum_domain::ports::{ClusterStatus, Leadership, LogPositions, MemberRole, MemberStatus};
+use passquorum_domain::types::finding::FindingCode;
 use passquorum_domain::types::ids::NodeId;
 use std::collections::BTreeMap;
 use std::sync::Weak;
@@ -170,7 +171,8 @@ impl Member {
                 site_url: instance.site_url.clone(),
                 applied: reached,
                 lag: last_log.zip(reached).map(|(last, reached)| last.saturating_sub(reached)),
-                is_stalled: due.zip(reached).is_some_and(|(due, reached)| reached < due.index),
+                is_stalled: due.zip(reached).is_some_and(|(due, reached)| reached < due.index)
+                    || self.board.is_reported(FindingCode::DiskFailed, id),
                 is_responsive: responsive.get(&id).copied(),
                 engine: if id == self.node {
                     self.own_engine()

@@ -2531,7 +2531,7 @@ components:
         site_url: {type: string}
         applied: {$ref: '#/components/schemas/CountOrNone'}
         lag: {$ref: '#/components/schemas/CountOrNone'}
-        stalled: {type: boolean, description: 'Present while it lacks an entry that the leader has had for some seconds.'}
+        stalled: {type: boolean, description: 'Present while it lacks an entry that the leader has had for some seconds, or its disk could store none.'}
         answers: {type: [boolean, 'null']}
         engine: {enum: [journal, sled, null], description: 'What holds its log. Null until it has told this node; earlier releases never do.'}
         zone: {type: [string, 'null']}

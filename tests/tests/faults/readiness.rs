@@ -41,6 +41,14 @@ async fn fail_follower(dir: &Path) -> String {
     wait::until("the realm knows the follower by its name", TIMEOUT, has_name).await.unwrap();
 
     let proxy = start_proxy(dir, &servers).await;
+    // Without a load, no commit shows that the disk hangs.
+    await_ready_nodes(&proxy, 3).await;
+    let frozen = FrozenDisk::freeze(data.clone());
+    await_ready_nodes(&proxy, 2).await;
+    await_status(&servers, 1, &["The disk of node 3 hangs", "Do not stop a voter"]).await;
+    drop(frozen);
+    await_status(&servers, 1, &["1 voter may be stopped"]).await;
+
     let load = ResetLoad::start(&servers.directory, vec![proxy.url(), site_url(DMZ_NODE)]).await;
     await_ready_nodes(&proxy, 3).await;
 
@@ -59,11 +67,7 @@ async fn fail_follower(dir: &Path) -> String {
     servers.nodes.cluster.kill9(FOLLOWER).await.unwrap();
     servers.nodes.cluster.launch(FOLLOWER).unwrap();
     let wrong_record = await_recovery(&proxy, &load).await;
-    let is_named = || async {
-        let status = servers.nodes.command(FOLLOWER, &["status", "--json"], None).await.ok()?;
-        status.contains("node-behind").then_some(())
-    };
-    wait::until("the follower reports that it is behind", TIMEOUT, is_named).await.unwrap();
+    await_status(&servers, FOLLOWER, &["node-behind"]).await;
     await_recovery(&proxy, &load).await;
     set_record(&network::address(FOLLOWER));
     await_ready_nodes(&proxy, 3).await;
@@ -82,6 +86,14 @@ async fn await_recovery(proxy: &HaProxy, load: &ResetLoad) -> String {
     load.await_resets().await;
     assert_eq!(load.take_failures().await, Vec::<String>::new());
     format!("dropped after {seconds:.1} s, {interrupted} users interrupted")
+}
+
+async fn await_status(servers: &Servers, slot: u64, texts: &[&str]) {
+    let probe = || async {
+        let status = servers.nodes.command(slot, &["status"], None).await.ok()?;
+        texts.iter().all(|text| status.contains(text)).then_some(())
+    };
+    wait::until(&format!("the status of node {slot} says {texts:?}"), TIMEOUT, probe).await.unwrap();
 }
 
 async fn await_ready_nodes(proxy: &HaProxy, count: usize) {

@@ -61,6 +61,16 @@ impl MemberHealth {
     }
 }
 
+/// The words for [`MemberHealth::Lagging`].
+#[must_use]
+pub fn describe_lag(lag: u64) -> String {
+    match lag {
+        0 => "stalled".to_owned(),
+        1 => "1 entry behind".to_owned(),
+        _ => format!("{lag} entries behind"),
+    }
+}
+
 /// Whether every node's certificate includes the shared name, which load balancers can use to verify nodes.
 #[must_use]
 pub fn has_shared_names(status: &ClusterStatus) -> bool {
@@ -193,7 +203,7 @@ fn member_finding(member: &MemberStatus, status: &ClusterStatus) -> Option<Findi
         ),
         MemberHealth::Lagging(lag) => warn(
             FindingCode::NodeBehind,
-            format!("{label} is {lag} entries behind."),
+            format!("{label} is {}.", describe_lag(lag)),
             NODE_BEHIND_REMEDY.to_owned(),
         ),
         // This happens just after a change of leader, for example.

@@ -13,6 +13,7 @@ pub fn describe_spare_voters(status: &ClusterStatus) -> String {
     let total = voters().count();
     let majority = total / 2 + 1;
     let in_sync = voters()
+        .filter(|voter| !voter.is_stalled)
         .map(|voter| MemberHealth::for_member(voter, status))
         .filter(|health| matches!(health, MemberHealth::Leader | MemberHealth::InSync))
         .count();
@@ -46,6 +47,7 @@ mod tests {
     #[test]
     fn only_voters_in_sync_beyond_the_majority_are_spare() {
         for (letters, quorum, expected) in [
+            ("bvv", true, "Do not stop a voter now: 2 of 3 in sync, and resets need 2."),
             ("vvv", true, "1 voter may be stopped now: 3 of 3 in sync, and resets need 2."),
             ("vvvv", true, "1 voter may"),
             ("vvvvv", true, "2 voters may"),

@@ -76,6 +76,14 @@ impl FindingBoard {
         self.lock().findings.contains_key(source)
     }
 
+    /// Whether any node has reported this about `node`.
+    #[must_use]
+    pub fn is_reported(&self, code: FindingCode, node: NodeId) -> bool {
+        let state = self.lock();
+        let reported = state.peers.values().flat_map(|peer| &peer.report.findings);
+        state.own_findings().chain(reported).any(|finding| finding.code == code && finding.node == Some(node))
+    }
+
     /// Replaces the findings that each node derives for itself. They are listed, but not reported to other nodes.
     pub fn set_derived(&self, findings: Vec<Finding>) {
         self.lock().derived = findings;

@@ -2,7 +2,7 @@
 //! module computes only positions and labels. The template draws them, and the style sheet colours them.
 
 use passquorum_domain::ports::{ClusterStatus, MemberStatus};
-use passquorum_domain::projections::findings::MemberHealth;
+use passquorum_domain::projections::findings::{MemberHealth, describe_lag};
 use passquorum_domain::types::ids::NodeId;
 
 const MARGIN: usize = 12;
@@ -57,7 +57,7 @@ fn health_style(health: MemberHealth) -> (&'static str, &'static str) {
 
 fn health_label(health: MemberHealth) -> String {
     match health {
-        MemberHealth::Lagging(lag) => format!("{lag} entries behind"),
+        MemberHealth::Lagging(lag) => describe_lag(lag),
         other => other.as_str().to_owned(),
     }
 }

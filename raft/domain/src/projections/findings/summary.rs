@@ -76,6 +76,7 @@ fn with_remedy_of_cause(symptom: &Finding, all: &[Finding]) -> Finding {
             FindingCode::LeaderUnreachable | FindingCode::NodeBehind | FindingCode::NodeUnknown
         ),
         FindingCode::NodeUnresponsive | FindingCode::NodeNotReached => code.explains_silence(),
+        FindingCode::NodeBehind => matches!(code, FindingCode::DiskFailed | FindingCode::InboundBlocked),
         FindingCode::NoVoter | FindingCode::NotWelcomed => code == FindingCode::NodeCertificateExpired,
         _ => false,
     };
