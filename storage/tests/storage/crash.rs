@@ -41,8 +41,8 @@ async fn child_that_writes_until_it_is_killed() {
 }
 
 fn acknowledge(what: &str, number: u64) {
-    let mut out = std::io::stderr().lock();
-    writeln!(out, "acknowledged {what} {number}").unwrap();
+    // One write, or the kill could cut the line.
+    std::io::stderr().write_all(format!("acknowledged {what} {number}\n").as_bytes()).unwrap();
 }
 
 #[tokio::test]
