@@ -4,7 +4,10 @@
 use crate::error::StoreError;
 
 /// Runs the work on a blocking thread if it blocks, and otherwise in place.
-pub(crate) async fn spawn_if_blocking<T: Send + 'static>(
+///
+/// # Errors
+/// That of the work, or [`StoreError::Stopped`] if its thread ends early.
+pub async fn spawn_if_blocking<T: Send + 'static>(
     is_blocking: bool,
     work: impl FnOnce() -> Result<T, StoreError> + Send + 'static,
 ) -> Result<T, StoreError> {

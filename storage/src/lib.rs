@@ -36,6 +36,7 @@ pub mod state;
 pub mod state_machine;
 pub mod store;
 
+pub use blocking::spawn_if_blocking;
 pub use codec::{CodecError, PayloadKind, decode, encode};
 pub use digest::CellsDigest;
 pub use engine::{Durability, EngineKind, EngineProbe};

@@ -120,6 +120,12 @@ impl<C: RaftConfig> LogStore<C> {
         DurabilityWatch::new(self.shared.progress.subscribe())
     }
 
+    /// Whether a write may wait for a disk.
+    #[must_use]
+    pub fn is_blocking(&self) -> bool {
+        matches!(self.writer, LogWriter::Thread { .. })
+    }
+
     /// The records that the member stores beside its log.
     #[must_use]
     pub fn records(&self) -> MemberRecords {

@@ -11,9 +11,10 @@ use crate::wire::member_list::MemberList;
 use openraft::{Entry, RaftLogReader};
 use passquorum_storage::codec::PayloadKind;
 use passquorum_storage::log::LogReader;
-use passquorum_storage::{Durability, LogStore, MemberRecords, StoreError};
+use passquorum_storage::{Durability, LogStore, MemberRecords, StoreError, spawn_if_blocking};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
+use std::sync::Arc;
 use tokio::sync::Mutex;
 
 const EXPULSION_KIND: PayloadKind = PayloadKind::new(140, 1);
@@ -92,74 +93,85 @@ struct StorageHandles {
 }
 
 /// The records of a running member.
-pub(crate) struct IntegrityStore(Mutex<Option<StorageHandles>>);
+pub(crate) struct IntegrityStore {
+    handles: Arc<Mutex<Option<StorageHandles>>>,
+    is_blocking: bool,
+}
 
 impl IntegrityStore {
     pub(crate) async fn open(log: &mut LogStore<TypeConfig>) -> Self {
         let records = log.records();
+        let is_blocking = log.is_blocking();
         let log = openraft::storage::RaftLogStorage::get_log_reader(log).await;
-        Self(Mutex::new(Some(StorageHandles { records, log })))
+        Self { handles: Arc::new(Mutex::new(Some(StorageHandles { records, log }))), is_blocking }
+    }
+
+    /// Returns none once the member has stopped. A hung disk must not hold a thread of the runtime, which may be the one that polls
+    /// all sockets.
+    async fn write<T: Send + 'static>(
+        &self,
+        work: impl FnOnce(&MemberRecords) -> Result<T, StoreError> + Send + 'static,
+    ) -> Result<Option<T>, StoreError> {
+        let handles = Arc::clone(&self.handles).lock_owned().await;
+        spawn_if_blocking(self.is_blocking, move || {
+            handles.as_ref().map(|handles| work(&handles.records)).transpose()
+        })
+        .await
     }
 
     /// Stores durably that this member must not start again.
     pub(crate) async fn save_expulsion(&self, reason: ExpulsionReason) -> Result<(), StoreError> {
-        match &*self.0.lock().await {
-            Some(handles) => {
-                handles.records.write(EXPULSION_KIND, EXPULSION_NAME, &reason, Durability::Synced)
-            }
-            None => Err(StoreError::Stopped("the member has stopped".into())),
-        }
+        self.write(move |records| records.write(EXPULSION_KIND, EXPULSION_NAME, &reason, Durability::Synced))
+            .await?
+            .ok_or_else(|| StoreError::Stopped("the member has stopped".into()))
     }
 
     /// Stores durably that a newer epoch has stopped this member. Returns false if the operator has overridden that epoch.
     pub(crate) async fn save_supersession(&self, epoch: u32) -> Result<bool, StoreError> {
-        let Some(handles) = &*self.0.lock().await else { return Ok(false) };
-        let mut record = SupersessionRecord::load(&handles.records)?;
-        if record.ignored.contains(&epoch) {
-            return Ok(false);
-        }
-        record.stopped_by = Some(epoch);
-        record.save(&handles.records).map(|()| true)
+        let save = move |records: &MemberRecords| {
+            let mut record = SupersessionRecord::load(records)?;
+            if record.ignored.contains(&epoch) {
+                return Ok(false);
+            }
+            record.stopped_by = Some(epoch);
+            record.save(records).map(|()| true)
+        };
+        Ok(self.write(save).await?.unwrap_or(false))
     }
 
     /// Stores what [`load_is_ahead`] reads.
     pub(crate) async fn save_is_ahead(&self) -> Result<(), StoreError> {
-        match &*self.0.lock().await {
-            Some(handles) => handles.records.write(AHEAD_KIND, AHEAD_NAME, &true, Durability::Synced),
-            None => Ok(()),
-        }
+        self.write(|records| records.write(AHEAD_KIND, AHEAD_NAME, &true, Durability::Synced)).await.map(drop)
     }
 
     /// An entry of the log. `None` if it is purged or unreadable.
     pub(crate) async fn read_entry(&self, index: u64) -> Option<Entry<TypeConfig>> {
-        let mut handles = self.0.lock().await;
+        let mut handles = self.handles.lock().await;
         handles.as_mut()?.log.try_get_log_entries(index..=index).await.ok()?.pop()
     }
 
     /// Stores the list of members that this member has received. At its next start, the sender may be gone, and this
     /// member's own log may not contain other members.
     pub(crate) async fn save_member_list(&self, members: &MemberList) -> Result<(), StoreError> {
-        match &*self.0.lock().await {
-            Some(handles) => {
-                handles.records.write(MEMBER_LIST_KIND, MEMBER_LIST_NAME, members, Durability::Synced)
-            }
-            None => Ok(()),
-        }
+        let members = members.clone();
+        self.write(move |records| {
+            records.write(MEMBER_LIST_KIND, MEMBER_LIST_NAME, &members, Durability::Synced)
+        })
+        .await
+        .map(drop)
     }
 
     pub(crate) async fn save_address_overrides(
         &self,
         overrides: &AddressOverrides,
     ) -> Result<(), StoreError> {
-        match &*self.0.lock().await {
-            Some(handles) => save_address_overrides(&handles.records, overrides),
-            None => Ok(()),
-        }
+        let overrides = overrides.clone();
+        self.write(move |records| save_address_overrides(records, &overrides)).await.map(drop)
     }
 
     /// The stored list of members.
     pub(crate) async fn load_member_list(&self) -> Result<Option<MemberList>, StoreError> {
-        match &*self.0.lock().await {
+        match &*self.handles.lock().await {
             Some(handles) => handles.records.read(MEMBER_LIST_KIND, MEMBER_LIST_NAME),
             None => Ok(None),
         }
@@ -167,16 +179,14 @@ impl IntegrityStore {
 
     /// Saves new observations about the other members.
     pub(crate) async fn save_witnesses(&self, witnesses: &WitnessTable) -> Result<(), StoreError> {
-        match &*self.0.lock().await {
-            Some(handles) => witnesses.save(&handles.records),
-            None => Ok(()),
-        }
+        let Some(save) = witnesses.prepare_save() else { return Ok(()) };
+        self.write(save).await.map(drop)
     }
 
     /// The last entries of the log after an index, each encoded.
     pub(crate) async fn read_log_tail(&self, after: u64, last: u64) -> Vec<Vec<u8>> {
         let from = after.max(last.saturating_sub(MAX_EVIDENCE_ENTRIES));
-        let Some(handles) = &mut *self.0.lock().await else { return Vec::new() };
+        let Some(handles) = &mut *self.handles.lock().await else { return Vec::new() };
         match handles.log.try_get_log_entries(from..=last).await {
             Ok(entries) => {
                 entries.iter().filter_map(|entry| entry.encode().ok()).map(|bytes| bytes.to_vec()).collect()
@@ -190,6 +200,6 @@ impl IntegrityStore {
 
     /// Releases the storage.
     pub(crate) async fn close(&self) {
-        drop(self.0.lock().await.take());
+        drop(self.handles.lock().await.take());
     }
 }

@@ -43,16 +43,15 @@ impl WitnessTable {
         Ok(Self(Mutex::new(WitnessTableState { peers, ..WitnessTableState::default() })))
     }
 
-    /// Writes new information. The next durable write of the log includes it.
-    pub(crate) fn save(&self, records: &MemberRecords) -> Result<(), StoreError> {
-        let peers = {
-            let mut state = self.lock();
-            if !std::mem::take(&mut state.unsaved) {
-                return Ok(());
-            }
-            state.peers.clone()
-        };
-        records.write(PEERS_KIND, PEERS_NAME, &peers, Durability::Buffered)
+    /// The write of new information, if there is any. The next durable write of the log includes it.
+    pub(crate) fn prepare_save(
+        &self,
+    ) -> Option<impl FnOnce(&MemberRecords) -> Result<(), StoreError> + use<>> {
+        let mut state = self.lock();
+        let peers = std::mem::take(&mut state.unsaved).then(|| state.peers.clone())?;
+        Some(move |records: &MemberRecords| {
+            records.write(PEERS_KIND, PEERS_NAME, &peers, Durability::Buffered)
+        })
     }
 
     fn lock(&self) -> MutexGuard<'_, WitnessTableState> {

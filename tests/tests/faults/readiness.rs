@@ -57,8 +57,16 @@ async fn fail_follower(dir: &Path) -> String {
     servers.nodes.network.heal().await.unwrap();
     await_ready_nodes(&proxy, 3).await;
 
-    let frozen = FrozenDisk::freeze(data);
+    let frozen = FrozenDisk::freeze(data.clone());
     let hung_disk = await_recovery(&proxy, &load).await;
+    drop(frozen);
+    await_ready_nodes(&proxy, 3).await;
+
+    // A leader also writes what it learns about its peers, and must still answer.
+    servers.run(1, &["node", "transfer-leader", "--to", &FOLLOWER.to_string()]).await;
+    let frozen = FrozenDisk::freeze(data);
+    await_status(&servers, FOLLOWER, &["The disk of node 3 hangs"]).await;
+    await_recovery(&proxy, &load).await;
     drop(frozen);
     await_ready_nodes(&proxy, 3).await;
 
