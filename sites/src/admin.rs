@@ -125,7 +125,7 @@ static SITE_MAP: SiteMap = SiteMap {
     is_permitted: |method, address, rights| staff::is_permitted(ROUTES, method, address, rights),
 };
 
-/// Every route of the site, with the permission that it needs.
+/// Every route of the site, with the permission that it needs. A POST needs a recent sign-in unless it is marked as harmless.
 pub const ROUTES: &[StaffRoute] = &[
     StaffRoute::public(Method::GET, "/admin/sign-in", || {
         routing::get(|State(app): State<App>, request: RequestContext| {
@@ -154,7 +154,8 @@ pub const ROUTES: &[StaffRoute] = &[
     StaffRoute::get(setup::finish::PAGE_PATH, || routing::get(setup::finish::show_page))
         .require_permission(Permission::Administer),
     StaffRoute::post(setup::finish::PAGE_PATH, || routing::post(setup::finish::submit_check))
-        .require_permission(Permission::Administer),
+        .require_permission(Permission::Administer)
+        .harmless(),
     StaffRoute::post("/admin/sign-out", || {
         routing::post(
             |State(app): State<App>, request: RequestContext, CsrfCheckedForm(form): CsrfCheckedForm| {
@@ -162,7 +163,8 @@ pub const ROUTES: &[StaffRoute] = &[
             },
         )
     })
-    .require_permission(Permission::Enter),
+    .require_permission(Permission::Enter)
+    .harmless(),
     StaffRoute::get("/admin/", || routing::get(dashboard::show_dashboard))
         .require_permission(Permission::Enter),
     StaffRoute::get(reports::PAGE_PATH, || routing::get(reports::list_reports))
@@ -170,10 +172,10 @@ pub const ROUTES: &[StaffRoute] = &[
     StaffRoute::get(reports::REPORT_PATH, || routing::get(reports::show_report))
         .require_permission(Permission::ViewAudit),
     StaffRoute::post(reports::REPORT_PATH, || routing::post(reports::submit_report))
-        .require_permission(Permission::ViewAudit),
+        .require_permission(Permission::ViewAudit)
+        .harmless(),
     StaffRoute::post(reports::REMIND_PATH, || routing::post(reports::submit_reminders))
-        .require_permission(Permission::Administer)
-        .require_fresh_proof(),
+        .require_permission(Permission::Administer),
     StaffRoute::get(reports::settings::PAGE_PATH, || routing::get(reports::settings::show_form))
         .require_permission(Permission::ViewSettings),
     StaffRoute::post(reports::settings::PAGE_PATH, || routing::post(reports::settings::submit_form))
@@ -188,8 +190,7 @@ pub const ROUTES: &[StaffRoute] = &[
         .require_permission(Permission::Administer)
         .require_fresh_proof(),
     StaffRoute::post("/admin/instances/{id}", || routing::post(node_url::submit_form))
-        .require_permission(Permission::Administer)
-        .require_fresh_proof(),
+        .require_permission(Permission::Administer),
     StaffRoute::get("/admin/policies", || routing::get(policy_list::list_policies))
         .require_permission(Permission::ViewPolicies),
     StaffRoute::get("/admin/policies/new", || routing::get(policy::show_new_form))
@@ -201,12 +202,13 @@ pub const ROUTES: &[StaffRoute] = &[
     StaffRoute::get(users::PAGE_PATH, || routing::get(users::show_search))
         .require_permission(Permission::ViewSettings),
     StaffRoute::post(users::PAGE_PATH, || routing::post(users::find_user))
-        .require_permission(Permission::ViewSettings),
+        .require_permission(Permission::ViewSettings)
+        .harmless(),
     StaffRoute::post("/admin/users/forget-claim", || routing::post(users::delete_claim))
-        .require_permission(Permission::Administer)
-        .require_fresh_proof(),
+        .require_permission(Permission::Administer),
     StaffRoute::post("/admin/policies/explain", || routing::post(users::find_user))
-        .require_permission(Permission::ViewSettings),
+        .require_permission(Permission::ViewSettings)
+        .harmless(),
     StaffRoute::post("/admin/policies/{id}/earlier", || routing::post(policy_list::move_up))
         .require_permission(Permission::Administer),
     StaffRoute::post("/admin/policies/{id}/later", || routing::post(policy_list::move_down))
@@ -216,7 +218,8 @@ pub const ROUTES: &[StaffRoute] = &[
     StaffRoute::post("/admin/policies/{id}/remove", || routing::post(policy::delete_policy))
         .require_permission(Permission::Administer),
     StaffRoute::post("/admin/policies/{id}/count", || routing::post(policy_list::count_users))
-        .require_permission(Permission::ViewPolicy),
+        .require_permission(Permission::ViewPolicy)
+        .harmless(),
     StaffRoute::get("/admin/policies/{id}/questions", || routing::get(questions::list_questions))
         .require_permission(Permission::ViewPolicy),
     StaffRoute::post("/admin/policies/{id}/questions", || routing::post(questions::add_question))
@@ -234,7 +237,8 @@ pub const ROUTES: &[StaffRoute] = &[
     StaffRoute::get("/admin/policies/{id}/workflows/new", || routing::get(designer::show_new_workflow))
         .require_permission(Permission::EditPolicy),
     StaffRoute::post("/admin/policies/{id}/workflows/export", || routing::post(bundles::export_workflows))
-        .require_permission(Permission::EditPolicy),
+        .require_permission(Permission::EditPolicy)
+        .harmless(),
     StaffRoute::get("/admin/policies/{id}/workflows/import", || routing::get(bundles::show_import))
         .require_permission(Permission::EditPolicy),
     StaffRoute::post("/admin/policies/{id}/workflows/import", || routing::post(bundles::import_workflows))
@@ -242,7 +246,8 @@ pub const ROUTES: &[StaffRoute] = &[
     StaffRoute::get("/admin/policies/{id}/workflows/{workflow}", || routing::get(designer::show_workflow))
         .require_permission(Permission::ViewPolicy),
     StaffRoute::post("/admin/policies/{id}/workflows/{workflow}", || routing::post(designer::submit_action))
-        .require_permission(Permission::EditPolicy),
+        .require_permission(Permission::EditPolicy)
+        .harmless_if(designer::is_draft_action),
     StaffRoute::post("/admin/policies/{id}/workflows/{workflow}/remove", || {
         routing::post(workflows::delete_workflow)
     })
@@ -250,7 +255,8 @@ pub const ROUTES: &[StaffRoute] = &[
     StaffRoute::get(passwords::PAGE_PATH, || routing::get(passwords::show_overview))
         .require_permission(Permission::ViewSettings),
     StaffRoute::post("/admin/passwords/explain", || routing::post(passwords::show_user_rules))
-        .require_permission(Permission::ViewSettings),
+        .require_permission(Permission::ViewSettings)
+        .harmless(),
     StaffRoute::get(passwords::policy::NEW_POLICY_PATH, || routing::get(passwords::policy::show_new_form))
         .require_permission(Permission::Administer),
     StaffRoute::get("/admin/passwords/policies/{id}", || routing::get(passwords::policy::show_form))
@@ -283,21 +289,18 @@ pub const ROUTES: &[StaffRoute] = &[
         .require_permission(Permission::ViewSettings)
         .require_fresh_proof(),
     StaffRoute::post("/admin/passwords/systems/{id}", || routing::post(passwords::systems::submit_form))
-        .require_permission(Permission::Administer)
-        .require_fresh_proof(),
+        .require_permission(Permission::Administer),
     StaffRoute::post("/admin/passwords/systems/{id}/remove", || {
         routing::post(passwords::systems::delete_system)
     })
-    .require_permission(Permission::Administer)
-    .require_fresh_proof(),
+    .require_permission(Permission::Administer),
     StaffRoute::post("/admin/passwords/check-system", || routing::post(system_list::check_system))
         .require_permission(Permission::Administer),
     StaffRoute::get(safeguards::PAGE_PATH, || routing::get(safeguards::show_list))
         .require_permission(Permission::ViewSettings)
         .require_fresh_proof(),
     StaffRoute::post(safeguards::PAGE_PATH, || routing::post(safeguards::submit_form))
-        .require_permission(Permission::Administer)
-        .require_fresh_proof(),
+        .require_permission(Permission::Administer),
     StaffRoute::get("/admin/scripts", || routing::get(scripts::list_runs))
         .require_permission(Permission::ViewPolicies),
     StaffRoute::get("/admin/connections", || routing::get(connections::list_connections))
@@ -309,22 +312,17 @@ pub const ROUTES: &[StaffRoute] = &[
         .require_permission(Permission::ViewSettings)
         .require_fresh_proof(),
     StaffRoute::post("/admin/connections/{id}", || routing::post(connections::save_connection))
-        .require_permission(Permission::Administer)
-        .require_fresh_proof(),
+        .require_permission(Permission::Administer),
     StaffRoute::post("/admin/connections/{id}/test", || routing::post(connections::test_connection))
-        .require_permission(Permission::Administer)
-        .require_fresh_proof(),
+        .require_permission(Permission::Administer),
     StaffRoute::post("/admin/connections/{id}/remove", || routing::post(connections::remove_connection))
-        .require_permission(Permission::Administer)
-        .require_fresh_proof(),
+        .require_permission(Permission::Administer),
     StaffRoute::get("/admin/directory", || routing::get(legacy::show_directory))
         .require_permission(Permission::ViewSettings),
     StaffRoute::post("/admin/directory/remove", || routing::post(legacy::remove_point))
-        .require_permission(Permission::Administer)
-        .require_fresh_proof(),
+        .require_permission(Permission::Administer),
     StaffRoute::post("/admin/directory/rebuild", || routing::post(legacy::rebuild_container))
-        .require_permission(Permission::Administer)
-        .require_fresh_proof(),
+        .require_permission(Permission::Administer),
     StaffRoute::get("/admin/general", || routing::get(general::show_form))
         .require_permission(Permission::ViewSettings),
     StaffRoute::post("/admin/general", || routing::post(general::submit_form))
@@ -333,35 +331,31 @@ pub const ROUTES: &[StaffRoute] = &[
         .require_permission(Permission::Administer)
         .require_fresh_proof(),
     StaffRoute::post(passcode::PAGE_PATH, || routing::post(passcode::assign_passcode))
-        .require_permission(Permission::Administer)
-        .require_fresh_proof(),
+        .require_permission(Permission::Administer),
     StaffRoute::get(test_page::PAGE_PATH, || routing::get(test_page::show_test))
         .require_permission(Permission::Administer)
         .require_fresh_proof(),
     StaffRoute::post(test_page::PAGE_PATH, || routing::post(test_page::submit_test))
-        .require_permission(Permission::Administer)
-        .require_fresh_proof(),
+        .require_permission(Permission::Administer),
     StaffRoute::get(BRANDING_PATH, || routing::get(branding::show_form))
         .require_permission(Permission::ViewSettings),
     StaffRoute::post(BRANDING_PATH, || routing::post(branding::submit_form))
-        .require_permission(Permission::Administer),
+        .require_permission(Permission::Administer)
+        .harmless(),
     StaffRoute::get("/admin/roles", || routing::get(roles::show_form))
         .require_permission(Permission::ViewSettings)
         .require_fresh_proof(),
     StaffRoute::post("/admin/roles", || routing::post(roles::submit_form))
-        .require_permission(Permission::Administer)
-        .require_fresh_proof(),
+        .require_permission(Permission::Administer),
     StaffRoute::get(factors::PAGE_PATH, || routing::get(factors::show_overview))
         .require_permission(Permission::ViewSettings),
     StaffRoute::get("/admin/factors/{id}", || routing::get(factors::show_form))
         .require_permission(Permission::ViewSettings)
         .require_fresh_proof(),
     StaffRoute::post("/admin/factors/{id}", || routing::post(factors::save_form))
-        .require_permission(Permission::Administer)
-        .require_fresh_proof(),
+        .require_permission(Permission::Administer),
     StaffRoute::post("/admin/factors/{id}/remove", || routing::post(factors::remove_entry))
-        .require_permission(Permission::Administer)
-        .require_fresh_proof(),
+        .require_permission(Permission::Administer),
     StaffRoute::get("/admin/mail", || routing::get(mail::show_form))
         .require_permission(Permission::ViewSettings),
     StaffRoute::post("/admin/mail", || routing::post(mail::submit_form))
@@ -383,7 +377,8 @@ pub const ROUTES: &[StaffRoute] = &[
     StaffRoute::post("/admin/languages/{language}/texts/{key}", || {
         routing::post(languages::texts::submit_form)
     })
-    .require_permission(Permission::Administer),
+    .require_permission(Permission::Administer)
+    .harmless(),
     StaffRoute::get("/admin/languages/{language}/download", || {
         routing::get(languages::file::download_catalogue)
     })
@@ -391,17 +386,20 @@ pub const ROUTES: &[StaffRoute] = &[
     StaffRoute::get("/admin/languages/{language}/upload", || routing::get(languages::file::show_form))
         .require_permission(Permission::ViewSettings),
     StaffRoute::post("/admin/languages/{language}/upload", || routing::post(languages::file::submit_form))
-        .require_permission(Permission::Administer),
+        .require_permission(Permission::Administer)
+        .harmless(),
     StaffRoute::get("/admin/mail/texts", || routing::get(email_texts::list_texts))
         .require_permission(Permission::ViewSettings),
     StaffRoute::get("/admin/mail/texts/{template}/{language}", || routing::get(email_texts::show_form))
         .require_permission(Permission::ViewSettings),
     StaffRoute::post("/admin/mail/texts/{template}/{language}", || routing::post(email_texts::submit_form))
-        .require_permission(Permission::Administer),
+        .require_permission(Permission::Administer)
+        .harmless(),
     StaffRoute::post("/admin/mail/texts/{template}/{language}/remove", || {
         routing::post(email_texts::delete_text)
     })
-    .require_permission(Permission::Administer),
+    .require_permission(Permission::Administer)
+    .harmless(),
     StaffRoute::get("/admin/mail/policies/{id}", || routing::get(policy_email::show_form))
         .require_permission(Permission::ViewSettings),
     StaffRoute::post("/admin/mail/policies/{id}", || routing::post(policy_email::submit_form))
@@ -415,11 +413,13 @@ pub const ROUTES: &[StaffRoute] = &[
     StaffRoute::post("/admin/mail/policies/{id}/texts/{template}/{language}", || {
         routing::post(email_texts::submit_form)
     })
-    .require_permission(Permission::Administer),
+    .require_permission(Permission::Administer)
+    .harmless(),
     StaffRoute::post("/admin/mail/policies/{id}/texts/{template}/{language}/remove", || {
         routing::post(email_texts::delete_text)
     })
-    .require_permission(Permission::Administer),
+    .require_permission(Permission::Administer)
+    .harmless(),
     StaffRoute::get("/admin/webhooks", || routing::get(webhooks::show_form))
         .require_permission(Permission::Administer),
     StaffRoute::post("/admin/webhooks", || routing::post(webhooks::submit_form))
@@ -428,21 +428,17 @@ pub const ROUTES: &[StaffRoute] = &[
         .require_permission(Permission::Administer)
         .require_fresh_proof(),
     StaffRoute::post(tokens::PAGE_PATH, || routing::post(tokens::create_token))
-        .require_permission(Permission::Administer)
-        .require_fresh_proof(),
+        .require_permission(Permission::Administer),
     StaffRoute::post("/admin/tokens/{id}/revoke", || routing::post(tokens::revoke_token))
-        .require_permission(Permission::Administer)
-        .require_fresh_proof(),
+        .require_permission(Permission::Administer),
     StaffRoute::get("/admin/tasks", || routing::get(tasks::list_tasks))
         .require_permission(Permission::ViewSettings),
     StaffRoute::post("/admin/tasks/run", || routing::post(tasks::submit_run))
-        .require_permission(Permission::Administer)
-        .require_fresh_proof(),
+        .require_permission(Permission::Administer),
     StaffRoute::get(approvals::PAGE_PATH, || routing::get(approvals::show_list))
         .require_permission(Permission::Administer),
     StaffRoute::post(approvals::PAGE_PATH, || routing::post(approvals::submit_decision))
-        .require_permission(Permission::Administer)
-        .require_fresh_proof(),
+        .require_permission(Permission::Administer),
     StaffRoute::get(breach::PAGE_PATH, || routing::get(breach::show_form))
         .require_permission(Permission::Respond)
         .require_fresh_proof(),
@@ -450,43 +446,43 @@ pub const ROUTES: &[StaffRoute] = &[
         .require_permission(Permission::Respond)
         .require_fresh_proof(),
     StaffRoute::post(breach::PAGE_PATH, || routing::post(breach::submit_form))
-        .require_permission(Permission::Respond)
-        .require_fresh_proof(),
+        .require_permission(Permission::Respond),
     StaffRoute::get("/admin/breach/{id}", || routing::get(breach::task::show_task))
         .require_permission(Permission::Respond),
     StaffRoute::get("/admin/breach/{id}/progress", || routing::get(breach::task::show_progress))
         .require_permission(Permission::Respond),
     StaffRoute::post("/admin/breach/{id}/approve", || routing::post(breach::task::approve_task))
-        .require_permission(Permission::Administer)
-        .require_fresh_proof(),
+        .require_permission(Permission::Administer),
     StaffRoute::post("/admin/breach/{id}/stop", || routing::post(breach::task::stop_task))
-        .require_permission(Permission::Respond),
+        .require_permission(Permission::Respond)
+        .harmless(),
     StaffRoute::get("/admin/history", || routing::get(history::list_revisions))
         .require_permission(Permission::ViewHistory),
     StaffRoute::get("/admin/history/{id}", || routing::get(history::show_rollback))
         .require_permission(Permission::ViewHistory),
     StaffRoute::post("/admin/history/{id}/rollback", || routing::post(history::submit_rollback))
-        .require_permission(Permission::Revert)
-        .require_fresh_proof(),
+        .require_permission(Permission::Revert),
     StaffRoute::get("/admin/history/{id}/undo", || routing::get(history::show_undo))
         .require_permission(Permission::ViewHistory)
         .require_fresh_proof(),
     StaffRoute::post("/admin/history/{id}/undo", || routing::post(history::submit_undo))
-        .require_permission(Permission::Revert)
-        .require_fresh_proof(),
+        .require_permission(Permission::Revert),
     StaffRoute::get("/admin/manual/{picture}", || routing::get(manual::serve_file))
         .require_permission(Permission::Enter),
     StaffRoute::get("/admin/manual", || routing::get(manual::show_page))
         .require_permission(Permission::Enter),
     StaffRoute::post("/admin/lookup", || routing::post(lookup::suggest_names))
-        .require_permission(Permission::LookUp),
+        .require_permission(Permission::LookUp)
+        .harmless(),
     StaffRoute::post("/admin/policies/{id}/lookup", || routing::post(lookup::suggest_names))
-        .require_permission(Permission::EditPolicy),
+        .require_permission(Permission::EditPolicy)
+        .harmless(),
     StaffRoute::get("/admin/search", || routing::get(search::search_settings))
         .require_permission(Permission::Enter),
     StaffRoute::get("/admin/audit", || routing::get(audit::show_audit))
         .require_permission(Permission::ViewAudit),
     // A POST, so that no user name appears in a URL.
     StaffRoute::post("/admin/audit", || routing::post(audit::find_user))
-        .require_permission(Permission::ViewAudit),
+        .require_permission(Permission::ViewAudit)
+        .harmless(),
 ];

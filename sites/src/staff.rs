@@ -5,6 +5,7 @@
 //! ends when its account becomes unusable or loses its role: see `session_cache`.
 
 pub(crate) mod factor;
+mod kept_form;
 pub(crate) mod kerberos;
 pub(crate) mod openid;
 pub(crate) mod reauthentication;
@@ -37,6 +38,7 @@ use passquorum_sites_engine::staff::sign_in::SessionCheck;
 use passquorum_sites_engine::visitor::FormData;
 use passquorum_sites_engine::visitor::session::StaffSession;
 use session_cache::SessionCheckCache;
+use std::ops::ControlFlow;
 
 const CLUSTER_PAGE_PATH: &str = "/admin/nodes";
 
@@ -70,8 +72,10 @@ pub struct StaffRoute {
     pub access: RouteAccess,
     /// The permission that the route needs on the Admin site.
     pub permission: Option<Permission>,
-    /// Whether an administrator must have proved who they are a short time ago.
+    /// Whether an administrator must have proved who they are a short time ago. The Helpdesk site ignores it.
     pub needs_fresh_proof: bool,
+    /// Recognises the forms that need no such proof, on a route that also takes others.
+    is_harmless: Option<fn(&FormData) -> bool>,
     handler: fn() -> MethodRouter<App>,
 }
 
@@ -84,6 +88,7 @@ impl StaffRoute {
             access: RouteAccess::SignedIn,
             permission: None,
             needs_fresh_proof: false,
+            is_harmless: None,
             handler,
         }
     }
@@ -95,7 +100,8 @@ impl StaffRoute {
             path,
             access: RouteAccess::SignedIn,
             permission: None,
-            needs_fresh_proof: false,
+            needs_fresh_proof: true,
+            is_harmless: None,
             handler,
         }
     }
@@ -112,6 +118,7 @@ impl StaffRoute {
             access: RouteAccess::Public,
             permission: None,
             needs_fresh_proof: false,
+            is_harmless: None,
             handler,
         }
     }
@@ -122,7 +129,19 @@ impl StaffRoute {
         self
     }
 
-    /// Demands a fresh proof. On a GET route this asks for it before the user fills in the page's form.
+    /// Lets a POST route work without a fresh proof.
+    pub(crate) const fn harmless(mut self) -> Self {
+        self.needs_fresh_proof = false;
+        self
+    }
+
+    /// The same for some of its forms.
+    pub(crate) const fn harmless_if(mut self, is_harmless: fn(&FormData) -> bool) -> Self {
+        self.is_harmless = Some(is_harmless);
+        self
+    }
+
+    /// Makes a GET route ask for a fresh proof before the user fills in the page's form.
     pub(crate) const fn require_fresh_proof(mut self) -> Self {
         self.needs_fresh_proof = true;
         self
@@ -229,16 +248,20 @@ async fn require_session(
                 return PageError(deny_access(app, &staff, &action).await).into_response();
             }
             Ok(rights) => {
-                // The page that reports a saved change must not turn into the sign-in page.
-                let is_report =
-                    is_read && request.uri().query().is_some_and(|query| query.starts_with("saved="));
-                if route.needs_fresh_proof
-                    && !is_report
-                    && let Some(response) =
-                        reauthentication::require_fresh_proof(app, &request_context, &staff, &rights, route)
-                            .await
-                {
-                    return response;
+                if route.needs_fresh_proof {
+                    let checked = reauthentication::require_fresh_proof(
+                        app,
+                        &request_context,
+                        &staff,
+                        &rights,
+                        route,
+                        request,
+                    );
+                    request = match checked.await {
+                        Ok(ControlFlow::Continue(request)) => request,
+                        Ok(ControlFlow::Break(response)) => return response,
+                        Err(error) => return error.into_response(),
+                    };
                 }
                 request.extensions_mut().insert(rights);
             }

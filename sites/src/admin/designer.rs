@@ -13,6 +13,8 @@ mod question_settings;
 mod shared_activities;
 mod submit;
 
+pub(super) use submit::is_draft_action;
+
 use super::context::AdminContext;
 use super::form::edit::{EditForm, PageNotice, SubmittedEdit};
 use super::form::fields::{FormReader, refill};

@@ -3957,7 +3957,7 @@ components:
         second_factor_roles: {type: array, items: {enum: [full, read-only, auditor, responder, policy-administrator, helpdesk]}, title: 'Roles that need a second factor'}
         second_factors: {type: array, maxItems: 8, items: {$ref: '#/components/schemas/Factor'}, title: 'Second factor', description: 'Staff who have none register an app or a passkey when they sign in, with an administrator''s passcode.'}
         passkeys: {type: boolean, title: 'Sign-in with a passkey alone'}
-        fresh_for: {$ref: '#/components/schemas/Span', title: 'Require reauthentication after', description: 'After this time an administrator must sign in again before they change roles, tokens, nodes or sign-ins, or start bulk tasks. At most an hour.'}
+        fresh_for: {$ref: '#/components/schemas/Span', title: 'Require reauthentication after', description: 'After this time an administrator must sign in again before they change anything but texts and appearance. At most an hour.'}
         bulk_approval: {type: boolean, title: 'A second administrator approves each bulk task', description: 'Two-person approval for the tasks of full administrators on the After a breach page. Tasks of responders always need an approval.'}
         passcode_needs_password: {type: boolean, title: 'A passcode for staff works only after their password', description: 'For roles that need a second factor. It then lasts at most an hour, and the Self-Service site refuses it.'}
         max_token_days: {type: [integer, 'null'], minimum: 1, maximum: 3650, title: 'Maximum lifetime of new API tokens, in days', description: '1 to 3650. A token that is created without a lifetime gets this one. Existing tokens keep theirs.'}

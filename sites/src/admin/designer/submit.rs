@@ -2,7 +2,7 @@
 
 use super::draft::WorkflowDraft;
 use super::shared_activities::SharedActivityIndex;
-use super::{DesignerContext, DesignerPageState, draft, dry_run, render_page};
+use super::{DesignerAction, DesignerContext, DesignerPageState, draft, dry_run, render_page};
 use crate::admin::context::AdminContext;
 use crate::admin::form::confirm;
 use crate::admin::form::edit::{EditOutcome, SubmittedEdit, redirect_saved, review_change};
@@ -14,6 +14,7 @@ use http::StatusCode;
 use passquorum_domain::config::{ConfigChange, ConfigProblem};
 use passquorum_domain::directory::LoginName;
 use passquorum_sites_engine::locale::{Message, text};
+use passquorum_sites_engine::visitor::FormData;
 
 /// Starts a dry run of the draft, if it is valid.
 pub(super) async fn start_dry_run(
@@ -109,4 +110,19 @@ pub(super) async fn save_workflow(
             render_page(context, designer, draft, state)
         }
     }
+}
+
+/// Whether the form only edits or previews the draft. A dry run does more: it runs scripts.
+pub(crate) fn is_draft_action(form: &FormData) -> bool {
+    matches!(
+        form.text("do").and_then(DesignerAction::parse),
+        Some(
+            DesignerAction::Preview(_)
+                | DesignerAction::Copy(..)
+                | DesignerAction::Show
+                | DesignerAction::Add(..)
+                | DesignerAction::Move { .. }
+                | DesignerAction::Remove(_)
+        )
+    )
 }

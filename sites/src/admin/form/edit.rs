@@ -9,7 +9,6 @@ use super::review::{ChangeReview, labels};
 use super::{confirm, lockout_warnings};
 use crate::admin::context::AdminContext;
 use crate::page_error::PageError;
-use crate::staff;
 use crate::staff::deny_access;
 use crate::view::{PageLayout, render_with_status};
 use askama::Template;
@@ -444,7 +443,6 @@ impl AdminContext {
         };
         if let Some(next) = &draft.next {
             self.authorize_edit(&draft.current, next).await?;
-            staff::reauthentication::authorize_edit(&self.app, &self.staff, &draft.current, next).await?;
         }
         let validated = match draft.validate(ports).await {
             Ok(validated) => validated,

@@ -1,33 +1,47 @@
-//! Changes that could hand over the realm need a recent sign-in.
+//! Changes on the Admin site need a recent sign-in.
 
 use super::second_factor::{PASSWORD, SESSION, is_in, notes};
 use crate::fakes::{CONNECTION, POLICY, World};
+use crate::roles::give;
 use crate::staff::{administrator, concrete, fields_of, location, look, send, set, sign_in};
 use http::{Method, StatusCode};
+use passquorum_domain::config::admin_role::AdminRole;
 use passquorum_domain::ports::Clock as _;
 use passquorum_domain::state::audit::{AuditEvent, Site};
 use passquorum_domain::types::time::Span;
+use passquorum_sites::RouteAccess;
 use passquorum_sites::admin::ROUTES;
 use passquorum_sites_engine::visitor::session::{BrowserId, SealedCookie};
 
-const SECTIONS: [&str; 9] =
-    ["roles", "tokens", "instances", "connections", "factors", "history", "tasks", "directory", "breach"];
+/// Below `/admin/`, besides the routes of texts.
+const HARMLESS: [&str; 14] = [
+    "setup/finish",
+    "sign-out",
+    "reports/show",
+    "users",
+    "policies/explain",
+    "policies/{id}/count",
+    "policies/{id}/workflows/export",
+    "policies/{id}/lookup",
+    "passwords/explain",
+    "looks",
+    "languages/{language}/upload",
+    "breach/{id}/stop",
+    "lookup",
+    "audit",
+];
 const STALE: &str = "this needs a recent sign-in";
 
 #[tokio::test]
-async fn after_ten_minutes_no_form_of_these_sections_changes_anything() {
+async fn after_ten_minutes_only_harmless_forms_are_accepted() {
     let world = World::raised();
     let mut browser = administrator(&world).await;
     world.clock.forward(Span::minutes(10));
     let before = world.consensus.state().config().cloned();
     for route in ROUTES.iter().filter(|route| route.method == Method::POST) {
-        let is_guarded = route.path.split('/').nth(2).is_some_and(|section| SECTIONS.contains(&section));
-        let is_guarded = is_guarded || route.path.starts_with("/admin/passwords/systems/");
-        let is_guarded = is_guarded || route.path == "/admin/users/forget-claim";
-        let is_guarded = is_guarded || ["/admin/approvals", "/admin/safeguards"].contains(&route.path);
-        let is_guarded = is_guarded || route.path == "/admin/reports/remind";
-        // A task that is about to do harm must stop at once.
-        let is_guarded = is_guarded && route.path != "/admin/breach/{id}/stop";
+        let is_guarded = route.access == RouteAccess::SignedIn
+            && !route.path.contains("/texts/")
+            && !HARMLESS.contains(&route.path.trim_start_matches("/admin/"));
         assert_eq!(route.needs_fresh_proof, is_guarded, "{}", route.path);
         if is_guarded {
             let page = browser.submit(&concrete(route.path), &[]).await;
@@ -62,18 +76,36 @@ async fn the_site_asks_before_the_form_returns_to_it_and_ends_the_earlier_sessio
 }
 
 #[tokio::test]
-async fn the_operators_of_a_policy_need_a_fresh_proof_and_its_name_does_not() {
+async fn a_form_survives_the_sign_in_for_its_own_administrator_and_path() {
     let world = World::raised();
+    give(&world, "bob", AdminRole::Full);
     let mut browser = administrator(&world).await;
+    let is_saved = || world.consensus.state().config().unwrap().policy(POLICY).unwrap().name == "Typed late";
     let path = format!("/admin/policies/{POLICY}");
     world.clock.forward(Span::minutes(10));
     let mut fields = fields_of(&browser.get(&path).await);
-    let mut more = fields.clone();
-    set(&mut more, &format!("helpdesk.groups.{CONNECTION}"), "CN=Staff,DC=example,DC=com");
-    let page = send(&mut browser, &path, &more).await;
-    assert!(page.html.contains(STALE), "{more:?}");
-    set(&mut fields, "name", "All");
-    assert_eq!(send(&mut browser, &path, &fields).await.status, StatusCode::SEE_OTHER);
+    set(&mut fields, "name", "Typed late");
+    set(&mut fields, "stage", "confirmed");
+    let page = send(&mut browser, &path, &fields).await;
+    assert!(page.html.contains(STALE) && !page.html.contains("Typed late"), "{}", page.html);
+    let sealed = page.hidden("kept-form").unwrap();
+    let kept = [("kept-form", sealed.as_str())];
+    let action = format!("{path}?kept-form");
+    assert!(browser.submit(&action, &kept).await.hidden("kept-form").is_some());
+
+    browser.node = world.node("n2");
+    sign_in(&mut browser, "admin", "bob", "Bob-0ld-Secret").await;
+    assert_eq!(browser.submit(&action, &kept).await.status, StatusCode::UNAUTHORIZED);
+    sign_in(&mut browser, "admin", "root", PASSWORD).await;
+    assert_eq!(browser.submit("/admin/general?kept-form", &kept).await.status, StatusCode::UNAUTHORIZED);
+    let review = browser.submit(&action, &kept).await;
+    assert!(review.heading() == "Check your changes" && !is_saved(), "{}", review.html);
+    send(&mut browser, &path, &fields_of(&review)).await;
+    assert!(is_saved());
+
+    world.clock.forward(Span::minutes(15));
+    sign_in(&mut browser, "admin", "root", PASSWORD).await;
+    assert_eq!(browser.submit(&action, &kept).await.status, StatusCode::UNAUTHORIZED);
 }
 
 #[tokio::test]

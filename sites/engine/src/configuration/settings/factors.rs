@@ -356,7 +356,7 @@ pub const FIRST_FACTOR: Setting = setting(
 pub const REAUTH_INTERVAL: Setting = setting(
     "fresh_for",
     "Require reauthentication after",
-    "After this time an administrator must sign in again before they change roles, tokens, nodes or sign-ins, or start bulk tasks. At most an hour.",
+    "After this time an administrator must sign in again before they change anything but texts and appearance. At most an hour.",
     SettingInput::Seconds,
 );
 
