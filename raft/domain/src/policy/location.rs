@@ -2,7 +2,9 @@
 
 use super::ManagementPolicy;
 use super::safeguards::Location;
-use super::workflow::{Activity, AuthenticationMethod, CodeAddress, ProofRequirement, Workflow};
+use super::workflow::{
+    Activity, AuthenticationMethod, CodeAddress, ProofRequirement, Workflow, WorkflowKind,
+};
 use std::borrow::Cow;
 
 impl ManagementPolicy {
@@ -29,9 +31,52 @@ impl ManagementPolicy {
     /// Whether users can take a workflow at this location. One that resets without the list would avoid what the list needs there.
     #[must_use]
     pub fn is_open(&self, workflow: &Workflow, location: Location) -> bool {
-        self.safeguards.allows_task(workflow.kind, location)
+        self.allows_tasks_of(workflow, location)
             && !(self.requires_more(location) && resets_without_list(workflow))
     }
+
+    /// Whether neither the workflow's kind nor any task that its steps perform is closed at this location.
+    #[must_use]
+    pub fn allows_tasks_of(&self, workflow: &Workflow, location: Location) -> bool {
+        performed_tasks(workflow).into_iter().all(|task| self.safeguards.allows_task(task, location))
+    }
+}
+
+/// A reset includes its unlock and registration, and the use of a passcode includes all three.
+fn performed_tasks(workflow: &Workflow) -> Vec<WorkflowKind> {
+    const REGISTRATIONS: [WorkflowKind; 2] = [WorkflowKind::Register, WorkflowKind::ManageProfile];
+    let resets = workflow.activities.iter().any(|step| matches!(step, Activity::ResetPassword(_)));
+    let mut tasks = vec![workflow.kind];
+    let mut has_passcode = false;
+    let mut has_method = false;
+    for step in &workflow.activities {
+        has_method |= step.proves_without_password();
+        match step {
+            Activity::ChangePassword(_) => tasks.push(WorkflowKind::ManagePasswords),
+            Activity::SubscribeToNotifications(_) => tasks.push(WorkflowKind::Notifications),
+            Activity::AuthenticateWithPasscode(_) => {
+                has_passcode = true;
+                tasks.push(WorkflowKind::UsePasscode);
+            }
+            _ if has_passcode => {}
+            Activity::ResetPassword(_) => {
+                tasks.push(WorkflowKind::ForgotPassword);
+                tasks.extend((!has_method).then_some(WorkflowKind::ManagePasswords));
+            }
+            _ if resets && has_method => {}
+            Activity::UnlockAccount(_) => tasks.push(WorkflowKind::UnlockAccount),
+            Activity::EditProfile(_)
+            | Activity::RegisterPrivateAddress(_)
+            | Activity::RegisterMethods(_)
+            | Activity::RegisterPolicyMethods(_)
+                if !REGISTRATIONS.contains(&workflow.kind) =>
+            {
+                tasks.extend(REGISTRATIONS)
+            }
+            _ => {}
+        }
+    }
+    tasks
 }
 
 fn resets_without_list(workflow: &Workflow) -> bool {

@@ -109,9 +109,15 @@ fn location_warnings(config: &RealmConfig) -> Vec<String> {
                 && !policy.is_open(workflow, Location::Outside)
         });
         messages.extend(closed.map(|workflow| {
+            let reason = if policy.allows_tasks_of(workflow, Location::Outside) {
+                "it resets with methods of its own. To open it, let it authenticate with the policy's methods"
+            } else {
+                "one of its steps performs a task that the policy allows only inside"
+            };
             format!(
-                "The workflow {} of the policy {} is closed outside, because it resets with methods of its own. To open it, let it authenticate with the policy's methods.",
-                workflow.display_name(), policy.name
+                "The workflow {} of the policy {} is closed outside, because {reason}.",
+                workflow.display_name(),
+                policy.name
             )
         }));
     }

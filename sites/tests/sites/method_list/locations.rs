@@ -302,3 +302,40 @@ async fn the_form_saves_valid_safeguards_of_level_nine() {
     set_networks(&world);
     assert_eq!(ConfigChange::SetGeneral(config(&world).general).required_level(), FeatureLevel::NINTH);
 }
+
+#[tokio::test]
+async fn a_closed_task_closes_its_custom_copy_and_no_other_built_in_workflow() {
+    for preset in PolicyPreset::ALL {
+        let mut policy = policy(&world(preset));
+        for closed in policy.workflows.clone() {
+            policy.safeguards.inside_only_tasks = [closed.kind].into();
+            for other in &policy.workflows {
+                assert_eq!(
+                    policy.is_open(other, Location::Outside),
+                    other.kind != closed.kind,
+                    "{}",
+                    other.name
+                );
+            }
+            let copy = Workflow { kind: WorkflowKind::Custom, ..closed };
+            assert!(
+                policy.is_open(&copy, Location::Inside) && !policy.is_open(&copy, Location::Outside),
+                "{}",
+                copy.name
+            );
+        }
+    }
+}
+
+#[tokio::test]
+async fn a_workflow_of_another_kind_changes_no_password_outside() {
+    let world = with_defaults();
+    edit_policy(&world, |policy| {
+        policy.safeguards.inside_only_tasks = [WorkflowKind::ManagePasswords].into();
+        let steps = policy.workflow(WorkflowKind::ManagePasswords).unwrap().activities.clone();
+        let other = policy.workflows.iter_mut().find(|workflow| workflow.kind == WorkflowKind::Register);
+        other.unwrap().activities.extend(steps.last().cloned());
+    });
+    let page = start(&mut outside(&world), "register", "alice").await;
+    assert!(page.html.contains(CLOSED), "{}", page.html);
+}
