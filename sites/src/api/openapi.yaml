@@ -3927,7 +3927,7 @@ components:
         attribute: {type: string, title: 'Attribute with the same value', description: 'The directory attribute that must have the claim''s value, such as userPrincipalName.'}
         authorities: {type: string, title: 'Trusted CAs', description: 'PEM certificates of the CAs that sign the server''s certificate. Leave empty to use those that the node''s operating system trusts.'}
         assurance_claim: {enum: [acr, amr, acrs], default: acr, title: 'Claim that shows a strong sign-in'}
-        assurance_values: {type: array, items: {type: string, maxLength: 128}, title: 'Required values of that claim', description: 'The ID token must have one of them, such as mfa in amr or c1 in acrs.'}
+        assurance_values: {type: array, items: {type: string, maxLength: 128}, title: 'Required values of that claim', description: 'The ID token must have one of them, such as mfa in amr or c1 in acrs. A context in acrs proves nothing unless a Conditional Access policy demands MFA for it, for all users.'}
         independent: {type: boolean, default: false, title: 'This provider is independent of the domain password', description: 'Users cannot sign in there with that password alone.'}
         sign_in_only: {type: boolean, default: false, title: 'Use it only for staff sign-in', description: 'It then does not count as a strong method, for users or for staff.'}
         groups_claim: {type: [string, 'null'], title: 'Claim that lists groups', description: 'Without it the directory decides about the roles of staff.'}

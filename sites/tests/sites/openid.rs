@@ -15,6 +15,7 @@ use passquorum_domain::policy::workflow::{Activity, Factor, FactorAuthentication
 use passquorum_domain::ports::Vault as _;
 use passquorum_domain::types::sealed::KeyPurpose;
 use passquorum_domain::types::time::Span;
+use passquorum_sites_engine::configuration::save_warnings;
 use serde_json::{Value, json};
 use std::sync::Arc;
 
@@ -171,6 +172,31 @@ async fn an_issuer_that_requires_a_strong_sign_in_takes_no_other_and_one_that_re
         let (mut browser, link) = begin(&world, "alice").await;
         let page = come_back(&mut browser, &issuer.sign_in(&link, "alice", &json!({ claim: strong }))).await;
         assert_eq!(page.heading(), PASSED, "{claim}");
+    }
+}
+
+#[tokio::test]
+async fn a_password_alone_passes_only_at_an_independent_issuer() {
+    for (amr, independent, passes) in [
+        (json!(["pwd"]), false, false),
+        (json!("pwd"), false, false),
+        (json!(["pwd", "otp"]), false, true),
+        (json!(["pwd"]), true, true),
+    ] {
+        let (world, issuer) = by_identity();
+        let before = world.consensus.state().config().unwrap().clone();
+        issuer::configure(&world, |factors| {
+            factors.issuers[0].assurance_claim = serde_json::from_value(json!("acrs")).unwrap();
+            factors.issuers[0].assurance_values = vec!["c1".to_owned()];
+            factors.issuers[0].independent = independent;
+        });
+        let after = world.consensus.state().config().unwrap().clone();
+        let warnings = save_warnings::warnings(&world.ports(), &before, &after).await;
+        assert!(warnings.concat().contains("Conditional Access"), "{warnings:?}");
+        let (mut browser, link) = begin(&world, "alice").await;
+        let claims = json!({ "acrs": ["c1"], "amr": amr });
+        let page = come_back(&mut browser, &issuer.sign_in(&link, "alice", &claims)).await;
+        assert_eq!(page.heading() == PASSED, passes, "{claims}");
     }
 }
 

@@ -5,7 +5,7 @@
 use crate::ports::Ports;
 use futures::future::join_all;
 use passquorum_domain::authentication::credential::CredentialKind;
-use passquorum_domain::config::factors::OidcIssuer;
+use passquorum_domain::config::factors::{AssuranceClaim, OidcIssuer};
 use passquorum_domain::config::{ConfigProblem, DirectoryEndpoint, RealmConfig};
 use passquorum_domain::directory::{DirectoryKind, DistinguishedName};
 use passquorum_domain::policy::ManagementPolicy;
@@ -47,6 +47,8 @@ pub async fn warnings(ports: &Ports, current: &RealmConfig, next: &RealmConfig) 
             .chain(providers.filter_map(projections::factors::outdated_provider_finding))
             .map(|finding| format!("{} {}", finding.what, finding.remedy)),
     );
+    let known = context_warnings(current);
+    messages.extend(context_warnings(next).into_iter().filter(|warning| !known.contains(warning)));
     messages.extend(super::notices::list_added(ports, current, next));
     messages.extend(crate::locale::text_review::warnings(&current.general, &next.general));
     messages.extend(super::logo_warnings::list_added(&current.general, &next.general));
@@ -85,6 +87,20 @@ pub fn unusable_warnings(next: &RealmConfig, describe: impl Fn(&ConfigProblem) -
 pub fn attack_path_warnings(ports: &Ports, current: &RealmConfig, next: &RealmConfig) -> Vec<String> {
     let level = ports.consensus.local_state().level();
     super::attack_paths::review::warnings(current, next, level, ports.now())
+}
+
+fn context_warnings(config: &RealmConfig) -> Vec<String> {
+    let issuers = config.general.factors.issuers.iter();
+    issuers
+        .filter(|issuer| issuer.assurance_claim == AssuranceClaim::Acrs && !issuer.assurance_values.is_empty())
+        .map(|issuer| {
+            format!(
+                "The identity provider {} relies on {} in acrs. Entra ID also issues a context that no policy guards. Make sure that a Conditional Access policy demands MFA for it, is turned on and excludes no user.",
+                issuer.name.as_str(),
+                issuer.assurance_values.join(" or ")
+            )
+        })
+        .collect()
 }
 
 fn tightens_location_rules(current: &RealmConfig, policy: &ManagementPolicy) -> bool {

@@ -20,7 +20,7 @@ impl OpenIdMethod<'_> {
     /// Each form has a flow of its own, so a link works for one attempt.
     fn flow(&self, claim: &IdentityClaim<'_>) -> Result<AuthorizationFlow, AppError> {
         let issuer = self.0.issuer;
-        Ok(AuthorizationFlow::forced_sign_in(
+        Ok(AuthorizationFlow::strong_method(
             claim.derive_form_bytes("identity", &[issuer.url.as_str(), &issuer.client])?,
         ))
     }

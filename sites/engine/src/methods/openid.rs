@@ -70,7 +70,7 @@ impl IssuerRefusal {
             OpenIdError::Unreachable(..) | OpenIdError::Status(..) => Self::Away,
             OpenIdError::ClockSkew(_) | OpenIdError::Expired(_) => Self::Clocks,
             OpenIdError::NotFresh(_) => Self::NotFresh,
-            OpenIdError::InsufficientAssurance(..) => Self::Weak,
+            OpenIdError::InsufficientAssurance(..) | OpenIdError::PasswordOnly => Self::Weak,
             _ => Self::Unusable,
         }
     }

@@ -79,6 +79,10 @@ pub enum OpenIdError {
         "the ID token has none of the required values in {0}, but {1}; let the issuer demand a stronger sign-in for this client"
     )]
     InsufficientAssurance(&'static str, String),
+    #[error(
+        "the ID token names only a password in amr; let the issuer demand a stronger sign-in, in Entra ID by a Conditional Access policy"
+    )]
+    PasswordOnly,
     #[error("the issuer has not verified the claim {0}")]
     Unverified(String),
     #[error("the issuer's userinfo endpoint describes another user than the ID token")]

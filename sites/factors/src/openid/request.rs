@@ -19,19 +19,26 @@ pub struct AuthorizationFlow {
     secret: Zeroizing<[u8; 32]>,
     /// Whether the user must sign in again, even if the issuer has a session for them.
     pub(super) forces_sign_in: bool,
+    pub(super) is_strong_method: bool,
 }
 
 impl AuthorizationFlow {
     /// A flow in which the user must sign in at the issuer now.
     #[must_use]
     pub fn forced_sign_in(secret: [u8; 32]) -> Self {
-        Self { secret: secret.into(), forces_sign_in: true }
+        Self { secret: secret.into(), forces_sign_in: true, is_strong_method: false }
+    }
+
+    /// A forced sign-in that counts as a strong method.
+    #[must_use]
+    pub fn strong_method(secret: [u8; 32]) -> Self {
+        Self { is_strong_method: true, ..Self::forced_sign_in(secret) }
     }
 
     /// A flow for which a session at the issuer is enough.
     #[must_use]
     pub fn single_sign_on(secret: [u8; 32]) -> Self {
-        Self { secret: secret.into(), forces_sign_in: false }
+        Self { secret: secret.into(), forces_sign_in: false, is_strong_method: false }
     }
 
     /// The address at which the user signs in. The issuer then sends the browser to `redirect_uri`.

@@ -13,6 +13,8 @@ use subtle::ConstantTimeEq as _;
 
 /// Entra ID dates its tokens back by this time. Any issuer may, since the nonce binds a token to its sign-in.
 const MAX_BACKDATING: Span = Span::minutes(5);
+/// The values of `amr` that name a password: that of RFC 8176, and the plain word.
+const PASSWORD_METHODS: [&str; 2] = ["pwd", "password"];
 
 /// The user whom an issuer has signed in.
 #[derive(Debug, PartialEq, Eq)]
@@ -90,6 +92,12 @@ impl IdTokenClaims {
                 claim,
                 quote_for_log(&Vec::from_iter(actual).join(" ")),
             ));
+        }
+        let methods = self.texts("amr");
+        let is_password_only =
+            !methods.is_empty() && methods.iter().all(|method| PASSWORD_METHODS.contains(method));
+        if flow.is_strong_method && is_password_only && !issuer.independent {
+            return Err(OpenIdError::PasswordOnly);
         }
         // Both times are by the issuer's clock.
         match self.time("auth_time").map(|signed_in| issued.since(signed_in)) {

@@ -260,7 +260,7 @@ pub const ASSURANCE_SETTINGS: &[Setting] = &[
     setting(
         "assurance_values",
         "Required values of that claim",
-        "The ID token must have one of them, such as mfa in amr or c1 in acrs.",
+        "The ID token must have one of them, such as mfa in amr or c1 in acrs. A context in acrs proves nothing unless a Conditional Access policy demands MFA for it, for all users.",
         SettingInput::Lines,
     ),
     setting(
