@@ -15,6 +15,7 @@ mod authorization;
 mod body;
 mod finding;
 mod message;
+mod removal;
 mod syslog;
 
 use crate::config::OutgoingProxy;
@@ -241,19 +242,30 @@ impl WebhookSender {
         let mut states = self.states.clone();
         // Dropping a set ends what is under way in it.
         let mut tasks: BTreeMap<WebhookId, JoinSet<()>> = BTreeMap::new();
+        let mut removals = JoinSet::new();
+        let mut previous = Arc::clone(&states.borrow());
         loop {
-            let ids = |state: &RealmState| {
-                configured_webhooks(state).iter().map(|webhook| webhook.id).collect::<Vec<_>>()
-            };
-            let current_ids = ids(&states.borrow_and_update());
+            let state = Arc::clone(&states.borrow_and_update());
+            let current_ids: Vec<_> = configured_webhooks(&state).iter().map(|webhook| webhook.id).collect();
             tasks.retain(|id, _| current_ids.contains(id));
+            while removals.try_join_next().is_some() {}
+            for webhook in configured_webhooks(&previous) {
+                if !current_ids.contains(&webhook.id) {
+                    removals.spawn(Arc::clone(self).report_removal(
+                        webhook.clone(),
+                        Arc::clone(&previous),
+                        Arc::clone(&state),
+                    ));
+                }
+            }
+            previous = state;
             for id in &current_ids {
                 let task = tasks.entry(*id).or_default();
                 if task.is_empty() {
                     task.spawn(Arc::clone(self).run_webhook(term, *id));
                 }
             }
-            if states.wait_for(|current| ids(current) != current_ids).await.is_err() {
+            if states.changed().await.is_err() {
                 return;
             }
         }

@@ -1,5 +1,6 @@
 //! Changes to the configuration, the checks before them, and their history.
 
+pub mod alerts;
 pub mod attack_paths;
 pub mod bundles;
 pub mod connected_systems;

@@ -391,7 +391,7 @@ pub(crate) fn link_url(ports: &Ports, policy: &ManagementPolicy, path: &str) -> 
     format!("{}{path}", site.trim_end_matches('/'))
 }
 
-fn common_parameters(ports: &Ports) -> EmailParameters {
+pub(crate) fn common_parameters(ports: &Ports) -> EmailParameters {
     let state = ports.consensus.local_state();
     let site = state.instance(ports.consensus.node_id()).map_or("", |node| node.site_url.as_str());
     EmailParameters::default()

@@ -201,6 +201,12 @@ administrator-objection =
     { $organisation }
     { $site }
 
+administrator-security-subject = Security settings have changed at { $organisation }
+administrator-security =
+    The change below was made on { $time }. If you did not expect it, check the audit log on the Admin site now.
+
+    { $site }
+
 administrator-failed-subject = Self-service: { $task }, failed for { $account }
 administrator-failed =
     "{ $task }" for { $user_name } ({ $account }) failed on { $time }: { $reason }.

@@ -13,6 +13,7 @@ use passquorum_domain::state::backups::{BackupChange, BackupSchedule, BackupStat
 use passquorum_domain::state::command::Action;
 use passquorum_domain::types::document::JsonDocument;
 use passquorum_domain::types::error_code::ErrorCode;
+use passquorum_sites_engine::configuration::alerts;
 use serde_json::{Value, json};
 
 /// `GET /api/v1/backups/schedule`.
@@ -50,11 +51,17 @@ async fn replace_schedule(
     caller: ApiCaller,
     schedule: Option<BackupSchedule>,
 ) -> Result<Json<Value>, ApiError> {
-    let is_changed = current_status(ports).await?.schedule != schedule;
+    let current = current_status(ports).await?.schedule;
+    let is_changed = current != schedule;
+    let recipient = schedule.as_ref().map(|new| new.recipient.clone());
+    let new_recipient = recipient.filter(|new| current.is_none_or(|old| old.recipient != *new));
     if is_changed {
         let detail = schedule.as_ref().map(|new| ports.seal_detail(&json!(new).to_string())).transpose()?;
         let action = Action::Backup(BackupChange::SetSchedule(schedule.map(JsonDocument)));
-        commit_with_detail(ports, caller.actor, action, detail).await?;
+        commit_with_detail(ports, caller.actor.clone(), action, detail).await?;
+    }
+    if let Some(recipient) = new_recipient {
+        alerts::report_backup_recipient(ports, &caller.actor, &recipient).await;
     }
     Ok(Json(json!({ "changed": is_changed })))
 }

@@ -453,3 +453,17 @@ async fn a_server_gets_its_header_or_a_token_that_is_renewed_when_it_refuses_one
     let later = sentinel.next().await;
     assert_eq!([refused, taken, later].map(|one| one.authorization), ["Bearer t0", "Bearer t1", "Bearer t1"]);
 }
+
+#[tokio::test]
+async fn a_removed_webhook_gets_its_remaining_records_and_that_of_its_removal() {
+    let mut siem = Siem::start(1, &[Does::Hang]).await;
+    let world = World::with_webhooks(&[&siem]).await;
+    siem.next().await;
+    let last = world.record(2).await;
+    let base = world.cluster.local_state().config().unwrap().revision;
+    world.act(Action::change_config(base, ConfigChange::SetGeneral(RealmConfig::empty().general))).await;
+    world.record(1).await;
+    let records = siem.records(last + 1).await;
+    assert_eq!((verify_chain(&records), records.len()), (Ok(()), 4));
+    assert!(matches!(records[3].event, AuditEvent::ConfigChanged(_)));
+}

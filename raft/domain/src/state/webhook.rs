@@ -209,7 +209,12 @@ impl RealmState {
     /// The next batch for a webhook, up to a record or to the last one; `None` if it has received all.
     #[must_use]
     pub fn next_batch(&self, webhook: &Webhook, until: Option<u64>) -> Option<WebhookBatch<'_>> {
-        let after = self.webhook_progress(webhook.id)?.position;
+        self.batch_after(webhook, self.webhook_progress(webhook.id)?.position, until)
+    }
+
+    /// The same from a given position, which a removed webhook no longer has in the state.
+    #[must_use]
+    pub fn batch_after(&self, webhook: &Webhook, after: u64, until: Option<u64>) -> Option<WebhookBatch<'_>> {
         let last = until.unwrap_or(u64::MAX).min(self.totals.audit_seq);
         if last <= after {
             return None;

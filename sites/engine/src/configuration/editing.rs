@@ -1,7 +1,7 @@
 //! The only way to change the configuration: an edit on top of the revision that its author saw. The whole edit is
 //! validated first, so that the author sees all problems at once. Then it is committed with a note for the audit.
 
-use super::{history, save_warnings, scripts, sealed_passwords};
+use super::{alerts, history, save_warnings, scripts, sealed_passwords};
 use crate::error::AppError;
 use crate::locale::realm_texts;
 use crate::passwords::breaches;
@@ -243,8 +243,11 @@ impl ValidatedEdit {
         let note = if note.is_empty() { effect } else { format!("{note}; {effect}") };
         let detail = Some(ports.seal_detail(&note).map_err(AppError::from)?);
         let action = Action::change_config(self.current.revision, self.change);
-        match ports.commit_with_detail(actor, action, detail).await {
-            Ok(CommandEffect::Config(revision)) => Ok(revision),
+        match ports.commit_with_detail(actor.clone(), action, detail).await {
+            Ok(CommandEffect::Config(revision)) => {
+                alerts::report_change(ports, &actor, &note, &self.current, &self.next).await;
+                Ok(revision)
+            }
             Ok(effect) => Err(AppError::internal(format!("an edit was answered with {effect:?}")).into()),
             Err(error) if error.code == ErrorCode::StaleRevision => {
                 Err(EditError::Stale(ports.current_config().await?))

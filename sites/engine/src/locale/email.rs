@@ -78,6 +78,22 @@ pub fn template_text(
         .or_else(|| built_in_text(template.name(), language))
 }
 
+/// The alert about changed security settings. Administrators cannot edit it, since that could hide a change.
+pub(crate) fn render_security_alert(
+    general: &GeneralSettings,
+    settings: &EmailSettings,
+    details: &str,
+    values: &EmailParameters,
+) -> RenderedEmail {
+    let mut languages = settings.language.fallback_chain().chain([Language::english()]);
+    let found =
+        languages.find_map(|language| Some((built_in_text("administrator-security", &language)?, language)));
+    let ((subject, body), language) = found.unwrap_or_default();
+    let texts = Locales::built_in().for_realm(general).texts(&language);
+    let body = format!("{body}\n{}\n", details.replace(['{', '}'], ""));
+    RenderedEmail::new(language, &subject, &body, &values.with_formatted_times(|at| texts.format_time(at)))
+}
+
 /// An email in the language nearest to the wanted one, or else to the realm's own, or else in English. The program's texts count only in
 /// languages that the realm offers.
 pub fn render_email(

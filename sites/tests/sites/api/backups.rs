@@ -1,10 +1,12 @@
 //! The API exports backups, changes the access account, and imports the configuration of another realm.
 
 use super::Api;
+use crate::notify::{enable_email, letters};
 use axum::body::Body;
 use http::Request;
 use http_body_util::BodyExt;
 use passquorum_domain::config::DirectoryEndpoint;
+use passquorum_domain::email::NoticeRecipients;
 use passquorum_domain::ports::Vault;
 use passquorum_domain::types::blob::Blob;
 use passquorum_domain::types::sealed::{KeyPurpose, Sealed};
@@ -127,4 +129,18 @@ async fn rights_are_looked_at_where_a_directory_has_any() {
     ask(&path, "{\"users\": [\"\"]}").await.problem(400, "PQ-BAD-INPUT");
     let other = format!("/api/v1/connections/{}/rights", Uuid::from_u128(7));
     ask(&other, "{}").await.problem(404, "PQ-NOT-FOUND");
+}
+
+#[tokio::test]
+async fn administrators_are_told_of_each_new_recipient() {
+    let api = Api::new();
+    enable_email(&api.world, NoticeRecipients::default());
+    for (letter, keep, count) in [("E", 7, 1), ("E", 8, 1), ("I", 8, 2)] {
+        let recipient = format!("pqr1.{}", letter.repeat(43));
+        let body = json!({ "recipient": recipient, "folder": "/backups", "every": 86_400_000, "keep": keep });
+        assert_eq!(api.call("PUT", "/api/v1/backups/schedule", &[], body.to_string()).await.status, 200);
+        let emails = letters(&api.world);
+        assert_eq!(emails.len(), count);
+        assert!(emails.iter().any(|email| email.text.contains(&recipient)));
+    }
 }

@@ -1,0 +1,115 @@
+//! Emails administrators about changes that weaken the realm. No change fails because its email cannot be queued.
+
+use super::safeguards::Safeguard;
+use super::save_warnings;
+use crate::audit::audit_text::describe_actor;
+use crate::error::AppError;
+use crate::locale::email::render_security_alert;
+use crate::notify;
+use crate::ports::Ports;
+use passquorum_domain::config::RealmConfig;
+use passquorum_domain::email::{EmailAddress, EmailMessage, QueuedEmail};
+use passquorum_domain::ports::random_uuid;
+use passquorum_domain::state::audit::Actor;
+use passquorum_domain::state::command::Action;
+use passquorum_domain::types::ids::EmailId;
+use passquorum_domain::types::sealed::KeyPurpose;
+
+/// A change of many policies must not make the email too large for the outbox.
+const MAX_DETAIL_CHARS: usize = 3_000;
+
+pub async fn report_backup_recipient(ports: &Ports, actor: &Actor, recipient: &str) {
+    let Some(config) = ports.local_config() else { return };
+    let details = format!(
+        "Scheduled backups have a new recipient: {recipient}. Whoever has its key can read them, including the realm's keys.\n\nChanged by {}.",
+        describe_actor(actor)
+    );
+    send(ports, &config, addresses(&config), &details).await;
+}
+
+/// Also tells the addresses that the change removes.
+pub(super) async fn report_change(
+    ports: &Ports,
+    actor: &Actor,
+    note: &str,
+    before: &RealmConfig,
+    after: &RealmConfig,
+) {
+    let mut recipients = addresses(after).to_vec();
+    recipients.extend(removed_addresses(before, after));
+    if recipients.is_empty() {
+        return;
+    }
+    let weakenings = list_weakenings(ports, before, after);
+    if !weakenings.is_empty() {
+        let details = format!("{}\n\nChanged by {}: {note}", weakenings.join("\n\n"), describe_actor(actor));
+        send(ports, if after.general.email.is_some() { after } else { before }, &recipients, &details).await;
+    }
+}
+
+fn addresses(config: &RealmConfig) -> &[EmailAddress] {
+    config.general.email.as_ref().map(|email| email.administrators.as_slice()).unwrap_or_default()
+}
+
+fn removed_addresses(before: &RealmConfig, after: &RealmConfig) -> Vec<EmailAddress> {
+    addresses(before).iter().filter(|address| !addresses(after).contains(address)).cloned().collect()
+}
+
+fn list_weakenings(ports: &Ports, before: &RealmConfig, after: &RealmConfig) -> Vec<String> {
+    let mut sentences = Vec::new();
+    for address in removed_addresses(before, after) {
+        sentences.push(format!("{address} no longer gets the emails for administrators."));
+    }
+    for old in &before.general.webhooks {
+        if !after.general.webhooks.iter().any(|new| new.url == old.url) {
+            sentences.push(format!("The webhook {} was removed or has another URL.", old.name));
+        }
+    }
+    let (old, new) = (&before.general.inside_networks, &after.general.inside_networks);
+    if !old.is_empty() && (new.is_empty() || new.iter().any(|network| !old.contains(network))) {
+        sentences.push("The inside networks have changed, so more visitors may count as inside.".to_owned());
+    }
+    sentences.extend(save_warnings::attack_path_warnings(ports, before, after));
+    for safeguard in Safeguard::ALL {
+        if safeguard.is_on(before) && !safeguard.is_on(after) {
+            sentences.push(format!("The safeguard {} is no longer on everywhere.", safeguard.name));
+        }
+    }
+    sentences
+}
+
+async fn send(ports: &Ports, config: &RealmConfig, recipients: &[EmailAddress], details: &str) {
+    let details: String = details.chars().take(MAX_DETAIL_CHARS).collect();
+    for to in recipients {
+        if let Err(error) = queue(ports, config, to, &details).await {
+            tracing::warn!(failure = %error, "an alert to an administrator could not be queued");
+        }
+    }
+}
+
+async fn queue(
+    ports: &Ports,
+    config: &RealmConfig,
+    to: &EmailAddress,
+    details: &str,
+) -> Result<(), AppError> {
+    let Some(settings) = &config.general.email else { return Ok(()) };
+    let id = EmailId(random_uuid(&*ports.entropy));
+    let rendered =
+        render_security_alert(&config.general, settings, details, &notify::common_parameters(ports));
+    let email = EmailMessage {
+        to: to.clone(),
+        message_id: format!("{}@{}", id.0.simple(), settings.sender.domain()),
+        written_at: ports.now(),
+        language: rendered.language,
+        subject: rendered.subject,
+        text: rendered.text,
+        html: rendered.html,
+        policy: None,
+    };
+    let plaintext = serde_json::to_vec(&email).map_err(AppError::internal)?;
+    let content = ports.vault.seal(KeyPurpose::Mail, id.0.as_bytes(), &plaintext)?;
+    let not_after = ports.now().plus(QueuedEmail::NOTICE_LIFETIME);
+    ports.commit(Actor::Realm, Action::QueueMail { id, subject: None, content, not_after }).await?;
+    Ok(())
+}
