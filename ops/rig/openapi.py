@@ -754,6 +754,13 @@ class Recipes:
         self.get("revokeApiToken", [204], path={"id": made.split(".")[1]})
         self.get("revokeApiToken", [404], path={"id": NOBODY})
 
+    def revokeApiTokenAndListDescendants(self):
+        made = self.get("createApiToken", [201], body={"name": "parent", "scopes": ["nodes"]}).json()["token"]
+        self.get("createApiToken", [201], token=made, body={"name": "child", "scopes": ["nodes"]})
+        body = {"with_descendants": True}
+        self.get("revokeApiTokenAndListDescendants", path={"id": made.split(".")[1]}, body=body)
+        self.get("revokeApiTokenAndListDescendants", [404], path={"id": NOBODY}, body=body)
+
     def join(self):
         node = {"name": "stranger", "cluster_address": "127.0.0.1:7499", "site_url": "https://127.0.0.1:8499",
                 "wrap_key": [9] + [0] * 31}

@@ -349,6 +349,9 @@ pub struct RevokeTokenArgs {
     pub local: DataDirArgs,
     /// The token's id, as `token list` shows it. It is the second part of the token too.
     pub id: uuid::Uuid,
+    /// Also revoke the tokens that this API token made, directly or through others.
+    #[arg(long)]
+    pub with_descendants: bool,
 }
 
 /// `token create`.

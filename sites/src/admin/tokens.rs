@@ -4,6 +4,7 @@
 //! Invariant: no token created here gives access to the realm's keys. A domain password must never be enough to reach
 //! them.
 
+pub(crate) mod revocation;
 pub(crate) mod token_list;
 
 use super::context::AdminContext;
@@ -17,15 +18,14 @@ use axum::extract::{Path, Query};
 use axum::response::{IntoResponse, Redirect, Response};
 use http::StatusCode;
 use passquorum_domain::config::factors::StaffSignIn;
-use passquorum_domain::state::command::Action;
 use passquorum_domain::state::token::{ApiScope, ApiToken};
 use passquorum_domain::types::error_code::ErrorCode;
-use passquorum_domain::types::ids::{ApiTokenId, JoinTokenId};
 use passquorum_domain::types::time::{Span, Timestamp};
 use passquorum_sites_engine::error::AppError;
 use passquorum_sites_engine::error::field_errors::FieldErrors;
 use passquorum_sites_engine::locale::text;
 use passquorum_sites_engine::visitor::FormData;
+use revocation::DescendantToken;
 use serde::Deserialize;
 use std::collections::BTreeSet;
 use token_list::{ApiTokenView, JoinTokenView};
@@ -212,19 +212,33 @@ pub(super) async fn create_token(
         .await
 }
 
-/// Revokes a token of either kind.
+#[derive(Template)]
+#[template(path = "admin/token_descendants.html")]
+struct DescendantsPage {
+    page: PageLayout,
+    menu_path: &'static str,
+    id: Uuid,
+    descendants: Vec<DescendantToken>,
+}
+
+/// Revokes a token of either kind, and offers to revoke the tokens that it made.
 pub(super) async fn revoke_token(
     context: AdminContext,
     Path(id): Path<String>,
-    _: CsrfCheckedForm,
+    CsrfCheckedForm(form): CsrfCheckedForm,
 ) -> Result<Response, PageError> {
     let id: Uuid = id.parse().map_err(|_| AppError::new(ErrorCode::NotFound))?;
     let ports = &context.app.ports;
+    if form.text("descendants").is_some() {
+        revocation::revoke(ports, &context.staff.actor(), id, true).await?;
+    } else {
+        revocation::revoke_one(ports, &context.staff.actor(), id).await?;
+    }
     let state = ports.current_state().await?;
-    let (action, note) = match state.api_token(ApiTokenId(id)) {
-        Some(token) => (Action::RevokeApiToken(token.id), token_list::seal_revocation_note(ports, token.id)?),
-        None => (Action::RevokeJoinToken(JoinTokenId(id)), None),
-    };
-    ports.commit_with_detail(context.staff.actor(), action, note).await?;
-    Ok(Redirect::to(&format!("{PAGE_PATH}?revoked=yes")).into_response())
+    let descendants = revocation::find_descendants(&state, id, &mut BTreeSet::new());
+    if descendants.is_empty() {
+        return Ok(Redirect::to(&format!("{PAGE_PATH}?revoked=yes")).into_response());
+    }
+    let page = context.page_layout("The token is revoked")?;
+    render_with_status(StatusCode::OK, &DescendantsPage { page, menu_path: PAGE_PATH, id, descendants })
 }

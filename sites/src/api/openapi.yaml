@@ -1208,6 +1208,27 @@ paths:
         '429': {$ref: '#/components/responses/TooMany'}
         '503': {$ref: '#/components/responses/Unavailable'}
         '504': {$ref: '#/components/responses/UnknownOutcome'}
+  /api/v1/api-tokens/{id}/revoke:
+    parameters:
+      - {name: id, in: path, required: true, schema: {type: string, format: uuid}}
+    post:
+      operationId: revokeApiTokenAndListDescendants
+      tags: [nodes]
+      summary: Revokes an API token and lists the tokens that it made. It can revoke those too.
+      security: [{token: [nodes]}]
+      x-body-limit: 65536
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/TokenRevocation'}}}}
+      responses:
+        '200': {description: The token is revoked., content: {application/json: {schema: {$ref: '#/components/schemas/TokenDescendants'}}}}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
   /api/v1/join:
     post:
       operationId: join
@@ -4181,6 +4202,20 @@ components:
     Transfer: {type: object, additionalProperties: false, properties: {to: {$ref: '#/components/schemas/NodeIdOrNone'}}}
     Leader: {type: object, additionalProperties: false, required: [leader], properties: {leader: {$ref: '#/components/schemas/NodeId'}}}
     Token: {type: object, additionalProperties: false, required: [token], properties: {token: {type: string, pattern: '^pq'}}}
+    TokenRevocation:
+      type: object
+      additionalProperties: false
+      properties:
+        with_descendants: {type: boolean, default: false, description: 'Also revokes the tokens that it made, even if it is already revoked.'}
+    TokenDescendants:
+      type: object
+      additionalProperties: false
+      required: [descendants]
+      properties:
+        descendants:
+          type: array
+          description: 'The API tokens and unused join tokens that it made, directly or through others.'
+          items: {type: object, additionalProperties: false, required: [id, name], properties: {id: {$ref: '#/components/schemas/Id'}, name: {type: string}}}
     ListedApiToken:
       type: object
       additionalProperties: false

@@ -129,6 +129,9 @@ pub const ROUTES: &[ApiRoute] = &[
     route(Method::DELETE, "/api/v1/api-tokens/{id}", NODES_SCOPE, DEFAULT_BODY_LIMIT, || {
         routing::delete(tokens::revoke_api_token)
     }),
+    route(Method::POST, "/api/v1/api-tokens/{id}/revoke", NODES_SCOPE, DEFAULT_BODY_LIMIT, || {
+        routing::post(tokens::revoke_and_list_descendants)
+    }),
     route(Method::POST, "/api/v1/join", ApiAccess::Public, DEFAULT_BODY_LIMIT, || {
         routing::post(join::admit_node)
     }),

@@ -4,6 +4,7 @@ use super::ApiState;
 use super::auth::ApiCaller;
 use super::problem::ApiError;
 use super::request::{PathParam, RawBody, ReadConsistency, commit_with_detail};
+use crate::admin::tokens::revocation::{self, DescendantToken};
 use crate::admin::tokens::token_list;
 use crate::admin::tokens::token_list::{ApiTokenView, JoinTokenView};
 use axum::extract::State;
@@ -123,6 +124,30 @@ pub(super) async fn revoke_api_token(
     let note = token_list::seal_revocation_note(&ports, id)?;
     commit_with_detail(&ports, caller.actor, Action::RevokeApiToken(id), note).await?;
     Ok(StatusCode::NO_CONTENT)
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct RevokeTokenRequest {
+    #[serde(default)]
+    with_descendants: bool,
+}
+
+#[derive(Serialize)]
+pub(super) struct RevokeTokenResponse {
+    descendants: Vec<DescendantToken>,
+}
+
+/// `POST /api/v1/api-tokens/{id}/revoke`.
+pub(super) async fn revoke_and_list_descendants(
+    State(ports): State<ApiState>,
+    Extension(caller): Extension<ApiCaller>,
+    PathParam(id): PathParam<ApiTokenId>,
+    body: RawBody,
+) -> Result<Json<RevokeTokenResponse>, ApiError> {
+    let request: RevokeTokenRequest = body.json()?;
+    let descendants = revocation::revoke(&ports, &caller.actor, id.0, request.with_descendants).await?;
+    Ok(Json(RevokeTokenResponse { descendants }))
 }
 
 /// `DELETE /api/v1/join-tokens/{id}`.

@@ -2,7 +2,7 @@
 
 #![expect(clippy::unwrap_used, reason = "what a test reads must be there")]
 
-mod tokens;
+pub(crate) mod tokens;
 
 use crate::browser::{Browser, Page, fields_in};
 use crate::fakes::{CONNECTION, World};

@@ -133,8 +133,46 @@ impl TokenEntryOrigin {
     }
 }
 
+#[derive(Deserialize)]
+struct RevocationResponse {
+    descendants: Vec<DescendantEntry>,
+}
+
+#[derive(Deserialize)]
+struct DescendantEntry {
+    id: String,
+    name: String,
+}
+
 async fn revoke(args: &RevokeTokenArgs) -> Result<(), CliError> {
     let client = LocalClient::new(data_dir(&args.local.dir)?);
+    let path = format!("/api/v1/api-tokens/{}/revoke", args.id);
+    let body = json!({ "with_descendants": args.with_descendants });
+    let response: RevocationResponse = match client.post(&path, &body).await {
+        Err(ClientError::Refused(problem))
+            if problem.code == ErrorCode::NotFound.as_str() && !args.with_descendants =>
+        {
+            return delete_token(&client, args).await;
+        }
+        result => result?,
+    };
+    print_line(&format!("token {} is revoked", args.id))?;
+    for DescendantEntry { id, name } in &response.descendants {
+        let name = escape_controls(name);
+        if args.with_descendants {
+            print_line(&format!("token {id} is revoked ({name})"))?;
+        } else {
+            eprint_line(&format!("It made the token {id} ({name}), which is not revoked."));
+        }
+    }
+    if !args.with_descendants && !response.descendants.is_empty() {
+        eprint_line("To revoke these too, repeat the command with --with-descendants.");
+    }
+    Ok(())
+}
+
+/// For a join token, and for a node that still runs release 0.3.0.
+async fn delete_token(client: &LocalClient, args: &RevokeTokenArgs) -> Result<(), CliError> {
     let delete = async |kind: &str| {
         client.send(Method::DELETE, &format!("/api/v1/{kind}/{}", args.id), &[], Vec::new()).await
     };

@@ -66,3 +66,17 @@ async fn a_join_token_is_revoked_until_a_node_has_used_it() {
     api.call("DELETE", &path, &[], "").await.problem(404, "PQ-NOT-FOUND");
     assert_eq!(api.consensus.state().join_tokens().count(), 0);
 }
+
+#[tokio::test]
+async fn descendants_are_found_through_a_revoked_token_and_end_only_on_request() {
+    let api = Api::new();
+    api.world.raise();
+    crate::staff::tokens::make_chain(&api.world).await;
+    let path = |number| format!("/api/v1/api-tokens/{}/revoke", Uuid::from_u128(number));
+    for (number, body, survives) in [(13, "{}", true), (12, r#"{"with_descendants":true}"#, false)] {
+        let response = api.call("POST", &path(number), &[], body).await.json();
+        assert_eq!(response["descendants"][0]["name"], "link 14");
+        assert_eq!(api.consensus.state().api_token(ApiTokenId(Uuid::from_u128(14))).is_some(), survives);
+        api.call("POST", &path(number), &[], body).await.problem(404, "PQ-NOT-FOUND");
+    }
+}

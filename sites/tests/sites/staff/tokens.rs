@@ -99,3 +99,31 @@ async fn a_token_is_made_for_ninety_days_is_shown_once_and_leads_to_no_key() {
     assert!(page.html.contains("<code class=\"passcode\">pqa1.x</code>"), "{}", page.html);
     assert!(!look(&mut browser, PATH).await.html.contains("pqa1.x"));
 }
+
+/// Creates the tokens 11 to 14, each by the one before it.
+pub(crate) async fn make_chain(world: &World) {
+    let id = |number| ApiTokenId(Uuid::from_u128(number));
+    for number in 11..=14 {
+        let token = ApiToken {
+            id: id(number),
+            secret: KeyedHash([1; 32]),
+            name: format!("link {number}"),
+            scopes: [ApiScope::Read].into(),
+            expires_at: None,
+        };
+        make(world, Actor::ApiToken(id(number - 1)), Action::CreateApiToken(token)).await;
+    }
+}
+
+#[tokio::test]
+async fn revoking_a_token_offers_to_revoke_those_that_it_made() {
+    let world = World::raised();
+    make_chain(&world).await;
+    let mut browser = administrator(&world).await;
+    let path = revoke(Uuid::from_u128(12));
+    let page = browser.submit(&path, &[]).await.html;
+    assert_eq!(["link 11", "link 13", "link 14"].map(|name| page.contains(name)), [false, true, true]);
+    assert_eq!(world.consensus.state().api_tokens().count(), 3);
+    browser.submit(&path, &[("descendants", "on")]).await;
+    assert_eq!(world.consensus.state().api_tokens().count(), 1);
+}
