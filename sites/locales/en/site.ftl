@@ -646,6 +646,7 @@ reset-may-change = The user has to change it at the next logon
 set-the-new-password = Set the new password
 reset-done = The new password is set.
 reset-done-must-change = The new password is set. The user has to change it at the next logon.
+reset-change-inside-only = On the Self-Service site, the user can change it only from the organisation's network.
 reset-done-cannot-change = The new password is set. The user keeps it, because this account has “User cannot change password”.
 reset-too-many-guesses = Too many typed passwords were refused for this user within the last hour. Use a generated password.
 reset-needs-enabling = The account must be enabled before it can get a new password.

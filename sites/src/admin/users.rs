@@ -16,7 +16,7 @@ use passquorum_sites_engine::helpdesk::search::{self, SearchDepth, SearchScope};
 use passquorum_sites_engine::locale::{MessageKey, text};
 use passquorum_sites_engine::methods::credentials::{self, CredentialSummary};
 use passquorum_sites_engine::profiles::explanation::{self, ExplainedDecision, PolicyExplanation};
-use passquorum_sites_engine::profiles::reset_verdict::ResetObstacle;
+use passquorum_sites_engine::profiles::reset_verdict::{ResetObstacle, ResetVerdict};
 use passquorum_sites_engine::staff::permission::Permission;
 use passquorum_sites_engine::users::standing::claims;
 
@@ -118,6 +118,11 @@ pub(super) async fn find_user(
         )
         .await;
         page.records = Some((credentials::list(ports, &ports.consensus.local_state(), subject), events));
+    } else if let Some(PolicyExplanation::One { verdict, .. }) = &mut page.explanation {
+        // The detailed text names the user's methods.
+        verdict.text = verdict
+            .obstacle
+            .map_or_else(|| MessageKey("verdict-can").into(), |obstacle| ResetVerdict::from(obstacle).text);
     }
     render_with_status(StatusCode::OK, &page)
 }

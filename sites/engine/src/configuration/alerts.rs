@@ -70,6 +70,7 @@ fn list_weakenings(ports: &Ports, before: &RealmConfig, after: &RealmConfig) -> 
         sentences.push("The inside networks have changed, so more visitors may count as inside.".to_owned());
     }
     sentences.extend(save_warnings::attack_path_warnings(ports, before, after));
+    sentences.extend(save_warnings::approval_warnings(before, after));
     for safeguard in Safeguard::ALL {
         if safeguard.is_on(before) && !safeguard.is_on(after) {
             sentences.push(format!("The safeguard {} is no longer on everywhere.", safeguard.name));

@@ -6,6 +6,8 @@ pub mod administrator;
 mod list;
 pub mod lost_resets;
 
+pub(super) use list::always_needs_approval;
+
 use passquorum_domain::config::factors::StaffRole;
 use passquorum_domain::config::{ConfigChange, GeneralSettings, RealmConfig};
 use passquorum_domain::policy::ManagementPolicy;

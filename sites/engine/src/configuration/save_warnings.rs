@@ -2,6 +2,7 @@
 //! attribute that is too small, policies that serve no user, passkeys that stop working, issuers that may take only
 //! the domain password, resets that a policy begins to refuse, weaker ways in, and parts that were already unusable.
 
+use super::safeguards::always_needs_approval;
 use crate::ports::Ports;
 use futures::future::join_all;
 use passquorum_domain::authentication::credential::CredentialKind;
@@ -31,6 +32,7 @@ pub async fn warnings(ports: &Ports, current: &RealmConfig, next: &RealmConfig) 
     }));
     messages.extend(next.policies.iter().flat_map(|policy| method_warnings(current, next, policy)));
     messages.extend(attack_path_warnings(ports, current, next));
+    messages.extend(approval_warnings(current, next));
     messages.extend(super::scope_warnings::list_added(current, next));
     messages.extend(super::password_warnings::list_added(current, next));
     messages.extend(super::connected_systems::warnings(ports, current, next).await);
@@ -87,6 +89,16 @@ pub fn unusable_warnings(next: &RealmConfig, describe: impl Fn(&ConfigProblem) -
 pub fn attack_path_warnings(ports: &Ports, current: &RealmConfig, next: &RealmConfig) -> Vec<String> {
     let level = ports.consensus.local_state().level();
     super::attack_paths::review::warnings(current, next, level, ports.now())
+}
+
+pub(super) fn approval_warnings(current: &RealmConfig, next: &RealmConfig) -> Vec<String> {
+    next.policies
+        .iter()
+        .filter(|policy| {
+            current.policy(policy.id).is_some_and(always_needs_approval) && !always_needs_approval(policy)
+        })
+        .map(|policy| format!("The policy {} no longer requires approval for every reset.", policy.name))
+        .collect()
 }
 
 fn context_warnings(config: &RealmConfig) -> Vec<String> {

@@ -21,6 +21,8 @@ use crate::visitor::FormData;
 use passquorum_domain::authentication::secret::Password;
 use passquorum_domain::email::EmailTemplate;
 use passquorum_domain::policy::helpdesk::MustChangeMode;
+use passquorum_domain::policy::safeguards::Location;
+use passquorum_domain::policy::workflow::WorkflowKind;
 use passquorum_domain::ports::logon_state::ExpectedState;
 use passquorum_domain::ports::{DirectoryErrorKind, PasswordRuleError, ResetOptions};
 use passquorum_domain::state::audit::{Actor, AuditEvent, AuditRecord};
@@ -217,7 +219,7 @@ async fn describe_result(
         ExpectedState { new_password: true, must_change: is_temporary, ..ExpectedState::default() };
     let with_note =
         |note: MessageKey| join_sentences([DONE, note].map(Message::from), &submission.context.texts);
-    match submission.read_back(expected, secrets).await {
+    let result = match submission.read_back(expected, secrets).await {
         _ if is_temporary && !submission.user.may_change_password => {
             MessageKey("reset-done-cannot-change").into()
         }
@@ -232,7 +234,18 @@ async fn describe_result(
             with_note(MessageKey("change-not-marked"))
         }
         _ => with_note(UNCONFIRMED),
+    };
+    let user = &submission.user;
+    if is_temporary
+        && user.may_change_password
+        && !user.policy.safeguards.allows_task(WorkflowKind::ManagePasswords, Location::Outside)
+    {
+        return join_sentences(
+            [result, MessageKey("reset-change-inside-only").into()],
+            &submission.context.texts,
+        );
     }
+    result
 }
 
 /// A temporary password goes to no connected system, since it would stay valid there.

@@ -1,10 +1,12 @@
 //! Users and operators read what the directory shows after a change, not what was asked for.
 
+use super::by_method::edit_policy;
 use super::{act, all, configure, find, hilda, named};
 use crate::browser::{ANSWERS, Browser, STEP, register, start};
 use crate::fakes::World;
 use crate::notify::{configure_email, queued_emails};
 use passquorum_domain::email::NoticeRecipients;
+use passquorum_domain::policy::workflow::WorkflowKind;
 use passquorum_domain::ports::logon_state::LogonState;
 use passquorum_domain::state::audit::AuditEvent;
 use passquorum_domain::state::ticket::TicketResult;
@@ -145,5 +147,22 @@ async fn a_passcode_for_a_disabled_account_comes_with_a_warning() {
         let fields = named(&world, "alice", "1");
         let page = act(&mut hilda(&world).await, "/helpdesk/passcode", &fields, &[("length", "10")]).await;
         assert_eq!(page.html.contains("still cannot log on: Disabled"), is_disabled, "{}", page.html);
+    }
+}
+
+#[tokio::test]
+async fn the_operator_is_told_if_a_temporary_password_cannot_be_changed_outside() {
+    for (closed, is_told) in [(WorkflowKind::ManagePasswords, true), (WorkflowKind::Register, false)] {
+        let world = World::raised();
+        configure(&world, all());
+        edit_policy(&world, |policy| policy.safeguards.inside_only_tasks = [closed].into());
+        let page = act(
+            &mut hilda(&world).await,
+            "/helpdesk/reset",
+            &named(&world, "alice", "1"),
+            &[("how", "made")],
+        )
+        .await;
+        assert_eq!(page.html.contains("can change it only from"), is_told, "{}", page.html);
     }
 }

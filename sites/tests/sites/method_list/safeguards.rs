@@ -39,6 +39,7 @@ async fn every_preset_gets_all_safeguards_once_there_is_a_mail_server() {
         world.consensus.configure(plan(&world).to_change());
         assert_eq!(names_off(&world), ["send-passcodes"], "{preset}");
         assert!(policy(&world).helpdesk.tasks.contains(&HelpdeskTask::RemoveMethod), "{preset}");
+        assert!(policy(&world).helpdesk.tasks.contains(&HelpdeskTask::ResetPassword), "{preset}");
         world.clock.forward(Span::days(40));
         assert_eq!(plan(&world).next, config(&world), "{preset}");
     }
@@ -197,4 +198,23 @@ async fn an_account_gets_three_links_a_day_and_a_notice_of_each() {
     }
     world.clock.forward(Span::days(1));
     assert!(send_link(&world, "5", &fields).await.html.contains("on its way"));
+}
+
+#[tokio::test]
+async fn numbers_stay_off_where_every_reset_needs_approval() {
+    let world = world(PolicyPreset::Standard);
+    let with_numbers = plan(&world).next;
+    let mut strict = with_numbers.clone();
+    for policy in &mut strict.policies {
+        policy.safeguards.verify_by_number = false;
+        policy.helpdesk.another_way = true;
+        policy.helpdesk.caller_factors.clear();
+        policy.helpdesk.verification.as_mut().unwrap().questions = 0;
+        policy.methods.as_mut().unwrap().offered = vec![ListedMethod::Factor(Factor::Passkey)];
+    }
+    assert!(
+        Safeguard::ALL.iter().any(|safeguard| safeguard.name == "verify-callers" && safeguard.is_on(&strict))
+    );
+    let review = save_warnings::warnings(&world.ports(), &strict, &with_numbers).await.concat();
+    assert!(review.contains("no longer requires approval for every reset"), "{review}");
 }

@@ -258,8 +258,12 @@ async fn every_administrator_sees_the_dates_of_a_password_but_only_readers_of_th
         let page = look_up(&mut browser, "alice").await.html;
         assert!(page.contains(&format!("Password expires</dt><dd>{}", text::format_utc(expires))), "{page}");
         assert_eq!(
-            [page.contains("Not used since"), page.contains("registered a method")],
-            [sees_all; 2],
+            [
+                page.contains("Not used since"),
+                page.contains("registered a method"),
+                page.contains("Can reset with")
+            ],
+            [sees_all; 3],
             "{page}"
         );
     }

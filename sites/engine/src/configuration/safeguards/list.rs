@@ -94,8 +94,8 @@ pub(super) const SAFEGUARDS: [Safeguard; 18] = [
         effect: "Operators verify each caller first. Callers can enter a number on the Self-Service site and pass any of their methods.",
         prerequisites: &[],
         edit: SafeguardEdit::EachPolicy(|policy, _| {
+            policy.safeguards.verify_by_number = !always_needs_approval(policy);
             require_verification(policy);
-            policy.safeguards.verify_by_number = true;
         }),
     },
     Safeguard {
@@ -123,12 +123,12 @@ pub(super) const SAFEGUARDS: [Safeguard; 18] = [
     Safeguard {
         name: "objection-link",
         title: "A link “This was not me” in notifications",
-        effect: "With it users lock their self-service and alert the administrators. Operators can remove methods, including suspect ones.",
+        effect: "With it users lock their self-service and alert the administrators. Operators can reset passwords and remove methods, including suspect ones.",
         prerequisites: &[Prerequisite::MailServer, Prerequisite::AlertAddress],
         edit: SafeguardEdit::EachPolicy(|policy, _| {
             notify_user(policy);
             policy.safeguards.objection_link = true;
-            policy.helpdesk.tasks.insert(HelpdeskTask::RemoveMethod);
+            policy.helpdesk.tasks.extend([HelpdeskTask::RemoveMethod, HelpdeskTask::ResetPassword]);
         }),
     },
     Safeguard {
@@ -207,6 +207,15 @@ fn replace_questions(policy: &mut ManagementPolicy, defaults: PolicyDefaults) {
 
 fn require_two_methods_outside(policy: &mut ManagementPolicy) {
     policy.safeguards.outside_methods = policy.safeguards.outside_methods.max(Some(2));
+}
+
+/// Whether no operator can verify a caller alone.
+pub(crate) fn always_needs_approval(policy: &ManagementPolicy) -> bool {
+    !policy.safeguards.approvers.is_empty()
+        && !policy.safeguards.verify_by_number
+        && policy.helpdesk.another_way
+        && policy.helpdesk.verification.as_ref().is_some_and(|verification| verification.questions == 0)
+        && policy.caller_factors().next().is_none()
 }
 
 fn require_verification(policy: &mut ManagementPolicy) {
