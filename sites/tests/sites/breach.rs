@@ -42,14 +42,14 @@ async fn confirm(browser: &mut Browser, dry_run: &Page) -> Page {
 }
 
 /// Requests a task, and returns the address of its page.
-async fn request(browser: &mut Browser, fields: &[(&str, &str)]) -> String {
+pub(crate) async fn request(browser: &mut Browser, fields: &[(&str, &str)]) -> String {
     let shown = dry_run(browser, fields).await;
     let started = confirm(browser, &shown).await;
     assert_eq!(started.status, StatusCode::SEE_OTHER, "{}", started.html);
     location(&started).to_owned()
 }
 
-async fn work_off(world: &World, term: u64) {
+pub(crate) async fn work_off(world: &World, term: u64) {
     let (tasks, _leads) = leader(world, term);
     while tasks.advance_bulk_tasks().await {}
 }

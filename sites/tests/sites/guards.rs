@@ -3,6 +3,7 @@
 #![expect(clippy::unwrap_used, clippy::indexing_slicing, reason = "what a test reads must be there")]
 
 mod changes;
+mod grants;
 mod missing_groups;
 mod operators;
 mod passcodes;
