@@ -19,7 +19,6 @@ use crate::users::profile::ProfileAttributes;
 use crate::users::{find, objects, profile, scope, versions};
 use async_trait::async_trait;
 use passquorum_domain::authentication::secret::Password;
-use passquorum_domain::config::connected_systems::IdentifyingAttribute;
 use passquorum_domain::directory::{AccountUse, DomainLockout};
 use passquorum_domain::directory::{
     AdSite, ClientController, ComputerAccount, ComputerName, DistinguishedName, DomainPasswordAges,
@@ -357,10 +356,10 @@ impl Directory for LdapsDirectory {
         &self,
         user: &UserRef,
         password: Option<&Password>,
-        attribute: IdentifyingAttribute,
+        attribute: &str,
     ) -> Result<bool, DirectoryError> {
         let request = |lease| async move {
-            self.dialect.may_write_own_attribute(&lease, user.guid, password, attribute.ldap_name()).await
+            self.dialect.may_write_own_attribute(&lease, user.guid, password, attribute).await
         };
         self.pool.run("read rights", ControllerPreference::Named(&user.dc), request).await
     }

@@ -69,6 +69,7 @@ pub(crate) fn routes(app: &App, port: Arc<dyn SelfService>) -> Router<App> {
         .route(LINK_PATH, get(first_password::show_page).post(first_password::submit_code))
         .route(MANAGER_PATH, get(approval::show_form).post(approval::submit_form))
         .route(OBJECTION_PATH, get(objection::show_page).post(objection::submit_form))
+        .route(&format!("{OBJECTION_PATH}%{{code}}"), get(objection::redirect_encoded_link))
         .route(record::PAGE_PATH, get(identify::redirect_to_offline_reset))
         .with_state(context_for(EntryPoint::Browser));
     EntryPoint::ALL.into_iter().fold(links, |router, entry_point| {

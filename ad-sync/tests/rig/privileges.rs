@@ -4,7 +4,6 @@ use crate::domain_controller::{BASE, DomainController};
 use crate::ldaps::{SERVICE_PASSWORD, open};
 use crate::people::{dn, one};
 use crate::samba::settings;
-use passquorum_domain::config::connected_systems::IdentifyingAttribute;
 use passquorum_domain::ports::Directory;
 use std::net::Ipv4Addr;
 
@@ -39,12 +38,12 @@ async fn writable_attributes_are_found_without_a_password(
         directory.set_must_change(&user).await.unwrap();
         let may_write =
             async |attribute| directory.may_write_own_attribute(&user, None, attribute).await.unwrap();
-        assert!(!may_write(IdentifyingAttribute::Mail).await, "{account}");
+        assert!(!may_write("mail").await, "{account}");
         let object = format!("--objectdn={}", person(account));
         let sddl = format!("--sddl={entry}");
         samba.tool("samba-tool", &["dsacl", "set", "-H", &samba.database(), &object, &sddl]).await;
-        assert!(may_write(IdentifyingAttribute::Mail).await, "{account}");
-        assert_eq!(may_write(IdentifyingAttribute::AccountName).await, account == "carol");
+        assert!(may_write("mail").await, "{account}");
+        assert_eq!(may_write("sAMAccountName").await, account == "carol");
     }
 }
 

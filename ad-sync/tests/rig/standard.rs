@@ -9,7 +9,6 @@ use crate::people::{dn, first_password, one, password};
 use passquorum_ad_sync::conformance::{self, DirectoryFixture};
 use passquorum_ad_sync::discovery::discover;
 use passquorum_domain::config::LdapsSettings;
-use passquorum_domain::config::connected_systems::IdentifyingAttribute;
 use passquorum_domain::directory::{ControllerAddress, DirectoryKind, DomainPasswordRules, RulesSource};
 use passquorum_domain::ports::{
     BarredReason, Directory, DirectoryErrorKind, PasswordCheck, PasswordRuleError, ResetOptions, UserFilter,
@@ -265,7 +264,7 @@ async fn a_user_shows_what_they_may_write(server: &LdapServer, directory: &dyn D
     let right = password(&first_password("hugo"));
     let may_write =
         async |attribute| directory.may_write_own_attribute(&hugo, Some(&right), attribute).await.unwrap();
-    assert!(!may_write(IdentifyingAttribute::Mail).await);
+    assert!(!may_write("mail").await);
     server
         .modify(&server.either(
             "dn: olcDatabase={1}mdb,cn=config\nchangetype: modify\nadd: olcAccess\n\
@@ -277,16 +276,11 @@ async fn a_user_shows_what_they_may_write(server: &LdapServer, directory: &dyn D
             ),
         ))
         .await;
-    assert!(may_write(IdentifyingAttribute::Mail).await);
-    for other in [
-        IdentifyingAttribute::AccountName,
-        IdentifyingAttribute::EmployeeId,
-        IdentifyingAttribute::PrincipalName,
-    ] {
+    assert!(may_write("mail").await);
+    for other in ["sAMAccountName", "employeeID", "userPrincipalName"] {
         assert!(!may_write(other).await, "{other:?}");
     }
-    let guessed =
-        directory.may_write_own_attribute(&hugo, Some(&password(NEW)), IdentifyingAttribute::Mail).await;
+    let guessed = directory.may_write_own_attribute(&hugo, Some(&password(NEW)), "mail").await;
     assert_eq!(guessed.unwrap_err().reason, DirectoryErrorKind::WrongPassword);
 }
 

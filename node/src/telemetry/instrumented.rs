@@ -8,7 +8,6 @@ use async_trait::async_trait;
 use passquorum_domain::authentication::lockout::AttemptVerdict;
 use passquorum_domain::authentication::secret::Password;
 use passquorum_domain::config::DomainConnection;
-use passquorum_domain::config::connected_systems::IdentifyingAttribute;
 use passquorum_domain::directory::{AccountUse, ControllerAddress, DomainLockout};
 use passquorum_domain::directory::{
     ClientController, ComputerAccount, ComputerName, DistinguishedName, DomainPasswordAges,
@@ -382,7 +381,7 @@ impl Directory for InstrumentedDirectory {
         &self,
         user: &UserRef,
         password: Option<&Password>,
-        attribute: IdentifyingAttribute,
+        attribute: &str,
     ) -> Result<bool, DirectoryError> {
         self.measure("rights", self.inner.may_write_own_attribute(user, password, attribute)).await
     }

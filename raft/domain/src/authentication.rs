@@ -6,6 +6,7 @@ pub mod call;
 pub mod credential;
 pub mod email_code;
 pub mod exchange;
+pub mod grant;
 pub mod lockout;
 pub mod method_attempt;
 pub mod objection;

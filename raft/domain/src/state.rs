@@ -34,6 +34,7 @@ use crate::authentication::call::Call;
 use crate::authentication::credential::Credential;
 use crate::authentication::email_code::EmailCode;
 use crate::authentication::exchange::Exchange;
+use crate::authentication::grant::TrustRecord;
 use crate::authentication::lockout::{AttemptCounter, AttemptTarget};
 use crate::authentication::method_attempt::{FailureStreak, KnownBrowser, StreakKey, SuccessfulAttempts};
 use crate::authentication::objection::ObjectionRecord;
@@ -164,6 +165,7 @@ pub struct RealmState {
     pub(crate) bulk_users: OrdMap<BulkTaskId, Sealed>,
     /// The recent revocations, by subject.
     pub(crate) revocations: OrdMap<KeyedHash, Revocation>,
+    pub(crate) trust: OrdMap<KeyedHash, TrustRecord>,
     pub(crate) objections: OrdMap<KeyedHash, ObjectionRecord>,
     pub(crate) cookies: OrdMap<CookieId, StoredCookie>,
     /// The RADIUS servers that accept decoys, and since when.

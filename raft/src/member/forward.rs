@@ -82,6 +82,7 @@ fn may_propose(role: NodeRole, action: &Action) -> bool {
                 | Action::Backup(BackupChange::Manual { .. } | BackupChange::Scheduled { .. })
                 | Action::Call(..)
                 | Action::Approval(_)
+                | Action::Trust(..)
                 | Action::MarkHadFactor(_)
         ),
         NodeRole::DmzLearner => false,

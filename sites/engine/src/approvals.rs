@@ -6,25 +6,27 @@ use crate::locale::{MessageKey, Texts};
 use crate::methods::calls;
 use crate::ports::Ports;
 use crate::visitor::step_form::Paragraph;
+use passquorum_domain::authentication::grant::{Basis, GrantKind, Sponsor};
 use passquorum_domain::authentication::objection::Objection;
 use passquorum_domain::config::RealmConfig;
-use passquorum_domain::directory::{UserRecord, UserRef};
+use passquorum_domain::directory::UserRef;
 use passquorum_domain::policy::helpdesk::HelpdeskTask;
 use passquorum_domain::policy::safeguards::ApproverKind;
 use passquorum_domain::state::RealmState;
-use passquorum_domain::state::approval::{Approval, ApprovalChange};
-use passquorum_domain::state::audit::Actor;
-use passquorum_domain::state::command::Action;
+use passquorum_domain::state::approval::{Approval, ApprovalChange, ApprovalEvent};
+use passquorum_domain::state::audit::{Actor, AuditEvent};
+use passquorum_domain::state::command::{Action, GrantStep};
 use passquorum_domain::types::error_code::ErrorCode;
-use passquorum_domain::types::ids::ApprovalId;
+use passquorum_domain::types::ids::{ApprovalId, PolicyId};
 use passquorum_domain::types::sealed::{KeyPurpose, Sealed};
-use passquorum_domain::types::time::Timestamp;
+use passquorum_domain::types::time::{Span, Timestamp};
 use serde::{Deserialize, Serialize};
 
 /// Where a manager decides. The address holds no secret and names no request.
 pub const MANAGER_PATH: &str = "/self-service/start/approve";
 /// The name of that task in the API, and the field that starts its run.
 pub const MANAGER_TASK: &str = "approve";
+const DENIAL_WARNING_LIFETIME: Span = Span::days(7);
 
 /// The part of a request that nodes without keys cannot read.
 #[derive(Serialize, Deserialize)]
@@ -78,6 +80,13 @@ pub struct PendingApproval {
     objection: Option<ObjectionTimes>,
     #[serde(skip_serializing_if = "Option::is_none")]
     call_declined_at: Option<Timestamp>,
+    /// When an earlier request about the user was denied, if that was recent.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    denied_at: Option<Timestamp>,
+    #[serde(skip)]
+    pub(crate) policy: PolicyId,
+    #[serde(skip)]
+    basis: Basis,
 }
 
 impl PendingApproval {
@@ -89,6 +98,9 @@ impl PendingApproval {
     ) -> Self {
         let subject = approval.request.subject;
         let objection = state.objection(subject, now);
+        let denial = state
+            .audit_of(subject)
+            .find(|record| record.event == AuditEvent::Approval(ApprovalEvent::Denied));
         Self {
             id: approval.request.id,
             display_name: details.display_name,
@@ -99,6 +111,9 @@ impl PendingApproval {
             until: approval.until,
             objection: objection.map(|Objection { at, notified_at, .. }| ObjectionTimes { at, notified_at }),
             call_declined_at: calls::find_recent_decline(state, subject, now),
+            denied_at: denial.map(|record| record.at).filter(|at| now.since(*at) < DENIAL_WARNING_LIFETIME),
+            policy: approval.request.policy,
+            basis: state.basis_of(GrantKind::Approval, subject),
         }
     }
 
@@ -111,6 +126,9 @@ impl PendingApproval {
             Paragraph::with_emphasis(texts.text("approval-reason"), self.reason.clone()),
             texts.text("approval-warning").into(),
         ];
+        if let Some(at) = self.denied_at {
+            paragraphs.insert(1, texts.format(&MessageKey("approval-denied-before").with("at", at)).into());
+        }
         if let Some(at) = self.call_declined_at {
             paragraphs.insert(1, texts.format(&MessageKey("call-impostor").with("at", at)).into());
         }
@@ -127,25 +145,26 @@ impl PendingApproval {
         ports: &Ports,
         actor: Actor,
         actor_name: &str,
+        approver: Sponsor,
         decision: ApprovalDecision,
     ) -> Result<(), AppError> {
-        let change = match decision {
-            ApprovalDecision::Approve => ApprovalChange::Grant(self.id),
-            ApprovalDecision::Deny => ApprovalChange::Deny(self.id),
+        let action = match decision {
+            ApprovalDecision::Approve => {
+                let mut basis = self.basis.clone();
+                basis.sponsors.push(approver);
+                GrantStep::Approval(ApprovalChange::Grant(self.id))
+                    .into_action(basis, ports.consensus.local_state().level())
+            }
+            ApprovalDecision::Deny => Action::Approval(ApprovalChange::Deny(self.id)),
         };
         let note = format!("{}, by {actor_name}: requested by {}", self.name, self.operator);
-        commit(ports, actor, change, &note).await
+        commit(ports, actor, action, &note).await
     }
 }
 
-pub(crate) async fn commit(
-    ports: &Ports,
-    actor: Actor,
-    change: ApprovalChange,
-    note: &str,
-) -> Result<(), AppError> {
+pub(crate) async fn commit(ports: &Ports, actor: Actor, action: Action, note: &str) -> Result<(), AppError> {
     let detail = Some(ports.seal_detail(note)?);
-    let result = ports.commit_with_detail(actor, Action::Approval(change), detail).await;
+    let result = ports.commit_with_detail(actor, action, detail).await;
     result.map(drop).map_err(|error| match error.code {
         ErrorCode::Forbidden => error.with_message(MessageKey("approval-barred")),
         ErrorCode::NotFound => not_open(),
@@ -153,14 +172,18 @@ pub(crate) async fn commit(
     })
 }
 
-pub(crate) fn not_open() -> AppError {
-    AppError::new(ErrorCode::NotFound).with_message(MessageKey("approval-not-open"))
+/// The requests whose basis holds in the state, the oldest first. The directory is asked when one is used.
+pub(crate) fn open_requests(state: &RealmState, now: Timestamp) -> Vec<&Approval> {
+    let mut open: Vec<_> = state.approvals(now).collect();
+    open.retain(|approval| {
+        state.basis_holds(GrantKind::Approval, &state.basis_of(GrantKind::Approval, approval.request.subject))
+    });
+    open.sort_by_key(|approval| approval.until);
+    open
 }
 
-/// The user's manager, unless that account is disabled or has expired.
-pub(crate) async fn find_manager(ports: &Ports, user: &UserRef) -> Result<Option<UserRecord>, AppError> {
-    let manager = ports.directories.open(user.connection).await?.read_manager(user).await?;
-    Ok(manager.filter(|manager| !manager.status.disabled && !manager.status.expired))
+pub(crate) fn not_open() -> AppError {
+    AppError::new(ErrorCode::NotFound).with_message(MessageKey("approval-not-open"))
 }
 
 /// Fails unless some policy lets managers approve. So no such run starts below feature level 9.

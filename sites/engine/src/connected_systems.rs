@@ -222,7 +222,7 @@ async fn reject_writable_attribute(
     password: Option<&Password>,
 ) -> Result<(), SystemError> {
     let directory = ports.directories.open(user.connection).await?;
-    if directory.may_write_own_attribute(user, password, system.user_attribute).await? {
+    if directory.may_write_own_attribute(user, password, system.user_attribute.ldap_name()).await? {
         let name = attribute_name(ports, user.connection, system.user_attribute);
         return Err(SystemError::forbidden(format!(
             "the user may write their own {name}, so it proves nothing; remove that right, or match by another attribute"

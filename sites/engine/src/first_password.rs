@@ -8,12 +8,14 @@ pub mod sending;
 use crate::attempt::limits;
 use crate::error::AppError;
 use crate::locale::{MessageKey, Texts};
+use crate::methods::grants;
 use crate::ports::Ports;
 use crate::profiles::profile_store::{self, StoredProfile};
 use crate::users::{self, standing};
 use crate::visitor::origin::VisitorOrigin;
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use passquorum_domain::authentication::grant::GrantKind;
 use passquorum_domain::authentication::passcode::Passcode;
 use passquorum_domain::authentication::revocation::PasswordDate;
 use passquorum_domain::config::RealmConfig;
@@ -201,7 +203,12 @@ async fn recheck_account<'s>(
 ) -> Result<NewAccount<'s>, AppError> {
     let reason = match NewAccount::check(ports, state, user).await? {
         Ok(account) if account.subject != subject => "The link is for another directory.".to_owned(),
-        Ok(account) if link.is_valid_for(account.password_date()) => return Ok(account),
+        Ok(account) if link.is_valid_for(account.password_date()) => {
+            if grants::stored_grant_holds(ports, state, GrantKind::Link, &account.record).await? {
+                return Ok(account);
+            }
+            "The account, or somebody who vouched for the link, is no longer trusted.".to_owned()
+        }
         Ok(_) => "The password was set after the link was sent.".to_owned(),
         // The link works again once the group is back, so its holder must not read that it is void.
         Err(reason @ MessageKey("standing-unknown")) => {

@@ -17,8 +17,10 @@ pub mod credentials;
 pub mod diagnostics;
 pub mod exchanges;
 pub(crate) mod factor_status;
+pub(crate) mod grants;
 pub mod guard;
 mod identity;
+pub(crate) mod method_id;
 pub mod openid;
 pub mod passcodes;
 pub(crate) mod passkey;
@@ -28,6 +30,7 @@ mod radius;
 mod recovery_codes;
 pub(crate) mod revocation;
 pub(crate) mod staff_passcode;
+pub(crate) mod suspension;
 
 pub use claim::{DialogueState, FactorOwner, IdentityClaim};
 pub(crate) use provider::{TextMessage, send_text};
@@ -43,8 +46,9 @@ use openid::RealmIssuer;
 use passquorum_domain::authentication::credential::CredentialKind;
 use passquorum_domain::config::factors::FactorSettings;
 use passquorum_domain::policy::workflow::Factor;
+use passquorum_domain::state::RealmState;
 use passquorum_domain::types::error_code::ErrorCode;
-use passquorum_domain::types::ids::ExchangeId;
+use passquorum_domain::types::ids::{CredentialId, ExchangeId, KeyedHash};
 
 /// The `kind` of the forms of all methods.
 pub(crate) const AUTH_FORM_KIND: &str = "AuthenticateWithFactor";
@@ -78,14 +82,14 @@ pub trait FactorMethod: MethodDialogue {
     /// Its first page, for no particular user.
     fn preview(&self, texts: &Texts) -> StepForm;
 
-    /// Whether the user has what it needs. Only a visitor who has passed a proof may learn this.
+    /// Whether the user has what it needs. Callers use [`is_available`].
     async fn is_registered(&self, owner: FactorOwner<'_>) -> Result<bool, AppError>;
 }
 
 /// The result of a form. After any result but `Done` the caller moves the claim on with [`DialogueState::advance`].
 pub enum MethodOutcome {
-    /// The claim is proved, or the credential is registered.
-    Done,
+    /// The claim is proved with this credential, if any, or this credential is registered.
+    Done(Option<CredentialId>),
     /// The same page is shown again.
     Rejected(FieldErrors),
     /// Another page follows, about this exchange. `None` leads back to the first page.
@@ -156,6 +160,41 @@ pub fn credential_kind(factor: &Factor, settings: &FactorSettings) -> Option<Cre
     }
 }
 
+/// Whether the user has a method for this factor that is not suspended. Only a visitor who has passed a proof may learn this.
+pub(crate) async fn is_available(
+    factor: &Factor,
+    settings: &FactorSettings,
+    owner: FactorOwner<'_>,
+) -> Result<bool, AppError> {
+    Ok(method_for(factor, settings)?.is_registered(owner).await?
+        && !is_suspended(&owner.ports.consensus.local_state(), owner.subject, factor, settings))
+}
+
+fn is_suspended(state: &RealmState, subject: KeyedHash, factor: &Factor, settings: &FactorSettings) -> bool {
+    let suspended = state.suspended_methods(subject);
+    !suspended.is_empty()
+        && method_id::candidates(state, subject, factor, settings)
+            .iter()
+            .all(|method| suspended.contains(method))
+}
+
+/// Hands a form to a factor's method. Every entrance proves a claim through this, so a suspended method works at none.
+pub(crate) async fn prove(
+    factor: &Factor,
+    claim: &IdentityClaim<'_>,
+    form: &FormData,
+) -> Result<MethodOutcome, AppError> {
+    let settings = &claim.config.general.factors;
+    Ok(match submit(&*method_for(factor, settings)?, claim, form).await? {
+        MethodOutcome::Done(credential)
+            if claim.is_suspended(&method_id::for_factor(factor, credential, settings)) =>
+        {
+            MethodOutcome::rejected("", suspension::METHOD_SUSPENDED)
+        }
+        other => other,
+    })
+}
+
 /// Hands a form to a dialogue. If an outside service fails, the user reads that on the same page, and can try again or
 /// choose another method.
 pub async fn submit(
@@ -170,9 +209,9 @@ pub async fn submit(
             }
             Ok(MethodOutcome::rejected("", error.user_message()))
         }
-        Ok(MethodOutcome::Done) if dialogue.is_external_factor() => {
+        Ok(done @ MethodOutcome::Done(_)) if dialogue.is_external_factor() => {
             claim.mark_had_factor().await;
-            Ok(MethodOutcome::Done)
+            Ok(done)
         }
         other => other,
     }

@@ -18,6 +18,7 @@ mod delivery;
 mod earlier_changes;
 mod ending;
 mod location;
+mod notification;
 mod plan;
 mod progress;
 pub(crate) mod proof_basis;
@@ -51,13 +52,12 @@ use crate::locale::{Texts, text};
 use crate::methods::factor_status::FactorStatus;
 use crate::methods::guard::{GuardDecision, RunProofs};
 use crate::methods::{DialogueState, IdentityClaim, guard};
-use crate::notify::{self, NotifiedTask, TaskNotification};
 use crate::users::standing::UserStanding;
 use crate::visitor::Visitor;
 use crate::visitor::origin::VisitorOrigin;
 use crate::visitor::session::BrowserId;
+use passquorum_domain::authentication::grant::{Basis, MethodId};
 use passquorum_domain::authentication::lockout::AttemptTarget;
-use passquorum_domain::authentication::revocation::Revocation;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::directory::UserRef;
 use passquorum_domain::email::NoticeRecipients;
@@ -67,12 +67,12 @@ use passquorum_domain::policy::workflow::{Activity, Workflow};
 use passquorum_domain::ports::PasswordOwner;
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::outcome::Rejection;
-use passquorum_domain::state::ticket::TicketKind;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::KeyedHash;
 use passquorum_domain::types::language::Language;
 use passquorum_domain::types::time::Timestamp;
 use passquorum_domain::types::translations::Translations;
+use std::collections::BTreeSet;
 use std::sync::Arc;
 use tokio::sync::OnceCell;
 
@@ -115,7 +115,9 @@ pub(crate) struct UserState {
     /// The same, if an administrator has set the lock.
     admin_locked_until: Option<Timestamp>,
     objection_locked_until: Option<Timestamp>,
-    revocation: Revocation,
+    /// The basis of the passcode or link that they have used last.
+    spent_basis: Option<Basis>,
+    suspended: BTreeSet<MethodId>,
 }
 
 impl RunConfig {
@@ -155,7 +157,8 @@ impl RunConfig {
             locked_until: counter.and_then(|counter| counter.lock_end(now)),
             admin_locked_until: counter.and_then(|counter| counter.admin_lock_end(now)),
             objection_locked_until: state.objection_lock_end(subject, now),
-            revocation: state.revocation(subject),
+            spent_basis: state.spent_basis(subject).cloned(),
+            suspended: state.suspended_methods(subject),
         };
         let has_set_password = (progress.outcome.is_some() && progress.delivered.is_some())
             || (activities.get(progress.position).is_some_and(proof_basis::sets_password)
@@ -406,7 +409,14 @@ impl<'a> RunContext<'a> {
             &claim,
             self.policy()?,
             self.standing().await?,
-            RunProofs { run, strength, has_passcode, may_register_first: self.may_register_first()? },
+            RunProofs {
+                run,
+                strength,
+                methods: self.methods(),
+                has_registered: self.progress.has_registered,
+                has_passcode,
+                may_register_first: self.may_register_first()?,
+            },
         )
         .await
     }
@@ -445,37 +455,5 @@ impl<'a> RunContext<'a> {
     /// The note for the audit: the typed name and the origin.
     pub fn audit_note(&self) -> String {
         format!("{:?} from {}", self.progress.login_name, self.origin)
-    }
-
-    /// Fails if the policy allows no reset without an email to the user, and they would get none.
-    pub(crate) async fn require_notification(&self) -> Result<(), AppError> {
-        let policy = self.policy()?;
-        if !policy.safeguards.require_notification {
-            return Ok(());
-        }
-        let record = self.read_account().await?;
-        notify::ensure_notifiable(
-            self.config(),
-            policy,
-            self.run_config.recipients.unwrap_or(policy.notices),
-            &record,
-        )
-    }
-
-    /// Prepares the emails about the outcome of an action.
-    fn prepare_notification(&self, action: TicketKind) -> Option<TaskNotification> {
-        let progress = self.progress;
-        let policy = self.run_config.config.policy(progress.policy)?;
-        let task = NotifiedTask {
-            policy,
-            notices: self.run_config.recipients.unwrap_or(policy.notices),
-            action,
-            kind: progress.kind,
-            name: self.task_name(progress.language.as_ref()),
-            language: progress.language.as_ref(),
-        };
-        let notification =
-            TaskNotification::for_user_task(&self.run_config.config, self.user()?, self.subject(), &task)?;
-        Some(notification.with_record(self.password_owner.get().map(|owner| owner.record.clone())))
     }
 }

@@ -8,6 +8,7 @@ pub(crate) mod missing_groups;
 pub(crate) mod read_back;
 pub mod roles;
 pub mod standing;
+pub(crate) mod stored_profile;
 
 pub use identity::subject;
 

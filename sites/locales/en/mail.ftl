@@ -191,12 +191,22 @@ administrator-done =
 
 objection-link = Was this not you? Lock your self-service with this link. It works once, for seven days:
 
+administrator-recovery-objection-subject = "This was not me" was reported during a recovery ({ $account })
+administrator-recovery-objection =
+    "This was not me" was reported
+    { $user_name } ({ $account }), { $time }
+
+    Nothing was locked or suspended, because the email belongs to a passcode that was approved after an earlier report. Either somebody else reads the mailbox, or the passcode went to the wrong person. Ask the user.
+
+    { $organisation }
+    { $site }
+
 administrator-objection-subject = "This was not me" was reported ({ $account })
 administrator-objection =
     "This was not me" was reported
     { $user_name } ({ $account }), { $time }
 
-    Self-service is locked for 24 hours. The password still works. Check the account on the Helpdesk site now.
+    Self-service is locked for 24 hours, and the methods involved are suspended. The password still works. Check the account now: the dashboard of the Admin site lists it.
 
     { $organisation }
     { $site }

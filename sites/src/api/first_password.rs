@@ -51,6 +51,6 @@ pub(super) async fn send_link(
         identity::subject(&app.ports, &user)?.to_string()
     };
     let request = request_id(&app.ports, &caller, "POST", &format!("first password of {id}"), &headers)?;
-    let sender = LinkSender { actor: caller.actor, request, note: name.to_string() };
+    let sender = LinkSender { actor: caller.actor, request, note: name.to_string(), basis: None };
     Ok(Json(sending::send_link(&app, sender, &user, options).await?))
 }

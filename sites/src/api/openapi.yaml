@@ -2624,7 +2624,7 @@ components:
     AuditEvent:
       description: 'What happened: a word, or one field named by the word with what belongs to it.'
       oneOf:
-        - enum: [PeopleSearched, RealmCreated, AttemptSucceeded, AttemptFailed, LockLifted, BackupBegun, ConfigExported, PointRemoved, MirrorRebuilt, SelfTestBegun, PasscodeSpent, ProfileRewritten, MailCodeSpent, NotificationsChosen, ComputerRevoked, ComputerReinstated, ChallengeAnswered, ChallengeRefused, ReportRead, SetupLinkMade, PersonErased, HistoryMoved, PasscodeWithdrawn, EarlierPasswordTyped, FirstPasswordLinkUsed, IdOwnersRecorded, ClaimedStaffForgotten, RollbackVoided, OutsideChangeRepaired]
+        - enum: [PeopleSearched, RealmCreated, AttemptSucceeded, AttemptFailed, LockLifted, BackupBegun, ConfigExported, PointRemoved, MirrorRebuilt, SelfTestBegun, PasscodeSpent, ProfileRewritten, MailCodeSpent, NotificationsChosen, ComputerRevoked, ComputerReinstated, ChallengeAnswered, ChallengeRefused, ReportRead, SetupLinkMade, PersonErased, HistoryMoved, PasscodeWithdrawn, EarlierPasswordTyped, FirstPasswordLinkUsed, IdOwnersRecorded, ClaimedStaffForgotten, ObjectionCleared, RollbackVoided, OutsideChangeRepaired]
         - type: object
           minProperties: 1
           maxProperties: 1
@@ -2996,7 +2996,7 @@ components:
       additionalProperties: false
       properties:
         protected_groups: {type: array, items: {$ref: '#/components/schemas/RoleScope'}, title: 'Exceptions', description: 'Protected accounts in these groups are served if they are in the policy''s scope. All members count as privileged.'}
-        require_notification: {type: boolean, title: 'No reset unless the user can be notified', description: 'This requires a mail server, Notify the user, and an email address in the directory.'}
+        require_notification: {type: boolean, title: 'No reset unless the user can be notified', description: 'This requires a mail server, Notify the user, and an email address in the directory or a private one.'}
         separate_counters: {type: boolean, title: 'Strangers cannot lock users out', description: 'Their guesses stop neither passkeys, recovery codes and passcodes, nor a browser in which the user has succeeded before.'}
         max_failures: {type: [integer, 'null'], title: 'Turn a method off after this many failures in a row', description: '10 to 1000. It stays off until the user has used a passcode, except in their known browsers.'}
         registration_inside_only: {type: boolean, title: 'The password registers a first method only inside', description: 'Outside, a user who never had a strong method needs a passcode.'}
@@ -3007,7 +3007,7 @@ components:
         approvers: {type: array, items: {enum: [staff, manager]}, title: 'Second person for callers verified in another way', description: 'One approval is enough. If nobody is named, none is needed. An operator still acts alone for a caller verified by a method, questions or a number, and if the policy verifies no callers.'}
         send_passcodes: {type: boolean, title: 'Email helpdesk passcodes instead of showing them', description: 'The passcode goes to an address that the password alone cannot change once the user has a strong method. A user without such an address gets no passcode.'}
         passcode_delay: {$ref: '#/components/schemas/Span', title: 'Delay of a helpdesk passcode', description: 'It works only after this time, so that the user can object. 1 minute to 72 hours, or 0 for no delay.'}
-        objection_link: {type: boolean, title: 'Notifications have the link “This was not me”', description: 'With it the user locks their self-service for a day and alerts the administrators.'}
+        objection_link: {type: boolean, title: 'Notifications have the link “This was not me”', description: 'With it the user locks their self-service for a day, suspends the methods involved and alerts the administrators.'}
         limit_links: {type: boolean, title: 'Limit links for a first password', description: 'An account gets at most three links a day, and its own mailbox is told of each.'}
         exclude_protected: {type: boolean, title: 'Exclude accounts that the domain protects', description: 'These are members of Domain Admins and similar groups, accounts with adminCount 1, and members of the protected groups of the connection.'}
     Notices:

@@ -11,7 +11,7 @@ use passquorum_domain::state::audit::Site;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_sites_engine::error::AppError;
-use passquorum_sites_engine::notify::objection_link::OBJECTION_PATH;
+use passquorum_sites_engine::notify::objection_link::{OBJECTION_PATH, find_code};
 use passquorum_sites_engine::visitor::FormData;
 
 #[derive(Template)]
@@ -20,7 +20,7 @@ struct ObjectionPage {
     page: PageLayout,
     /// Where the form goes. None after the confirmation.
     action: Option<&'static str>,
-    has_spared_passcode: bool,
+    only_alerted: bool,
 }
 
 pub(super) async fn show_page(
@@ -31,8 +31,13 @@ pub(super) async fn show_page(
     view::render(&ObjectionPage {
         page: build_layout(&context, &request, csrf),
         action: Some(OBJECTION_PATH),
-        has_spared_passcode: false,
+        only_alerted: false,
     })
+}
+
+/// Services that protect links may encode the `#`, which moves the code into the path.
+pub(super) async fn redirect_encoded_link(request: RequestContext) -> Response {
+    view::see_other(&format!("{OBJECTION_PATH}#{}", *find_code(&request.path)), None)
 }
 
 pub(super) async fn submit_form(
@@ -44,12 +49,12 @@ pub(super) async fn submit_form(
     if !context.app.ports.has_level(FeatureLevel::NINTH) {
         return Err(AppError::new(ErrorCode::NotFound).into());
     }
-    let has_spared_passcode =
+    let only_alerted =
         context.port.submit_objection(&request.visitor(), with_language(form, &request)).await?;
     view::render(&ObjectionPage {
         page: build_layout(&context, &request, String::new()),
         action: None,
-        has_spared_passcode,
+        only_alerted,
     })
 }
 

@@ -6,10 +6,12 @@ pub(crate) mod approval;
 pub(crate) mod by_method;
 pub(crate) mod by_number;
 mod kept;
+mod levels;
 mod lost_method;
 mod objection;
 mod read_back;
 mod verification;
+mod weaker_proofs;
 pub(crate) mod workflow;
 
 use crate::browser::{ANSWERS, Browser, Page, STEP, register, start};

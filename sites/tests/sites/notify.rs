@@ -194,3 +194,34 @@ async fn no_email_denies_a_reset_whose_outcome_is_unknown() {
         assert!(email.text.contains("We do not know whether"), "{}", email.text);
     }
 }
+
+#[tokio::test]
+async fn a_notice_is_in_the_languages_of_the_visitor_and_the_owner() {
+    let mut subjects = Vec::new();
+    for (visitor, owner) in [("ar", "ar"), ("en", "en"), ("ar", "en"), ("en", "ar")] {
+        let world = World::new();
+        enable_email(&world, NoticeRecipients::default());
+        world
+            .directory
+            .details
+            .lock()
+            .unwrap()
+            .insert(("alice".into(), "preferredLanguage".into()), owner.into());
+        let mut browser = Browser::new(world.node("n1"));
+        browser.cookies.insert("__Host-pq-language".into(), visitor.into());
+        start(&mut browser, "change-password", "alice").await;
+        browser
+            .post(
+                STEP,
+                &[
+                    ("current", "Alice-0ld-Secret"),
+                    ("new", "Correct-Horse-7"),
+                    ("confirm", "Correct-Horse-7"),
+                ],
+            )
+            .await;
+        subjects.push(letters(&world).remove(0).subject);
+    }
+    let (arabic, english) = (&subjects[0], &subjects[1]);
+    assert_eq!(subjects[2..], [format!("{arabic} / {english}"), format!("{english} / {arabic}")]);
+}

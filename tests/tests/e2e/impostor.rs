@@ -1,4 +1,4 @@
-//! The recommended safeguards in Chromium, through HAProxy, on a real domain: two approvals, a call that a passkey confirms, and an
+//! The recommended safeguards in Chromium, through HAProxy, on a real domain: an approval, a call that a passkey confirms, and an
 //! objection. The leader dies in the middle of each.
 
 mod install;
@@ -144,17 +144,13 @@ impl Scenario {
         self.reset_with_approval("dave").await;
     }
 
-    async fn a_manager_approves(&mut self) {
+    async fn a_manager_with_a_new_passkey_is_not_asked(&mut self) {
         self.request_approval("bob").await;
         look(&self.operator, "approval-pending").await;
-        let link = self.emailed_link("asks for your approval", "/self-service/start/approve").await;
-        self.browser.open(&link).await.unwrap();
+        self.browser.open(&format!("{}/self-service/start/approve", self.site)).await.unwrap();
         send(&self.browser, &[("Your user name", "alice")], CHOICE).await;
-        pass_passkey(&self.browser, REASON).await;
-        look(&self.browser, "approval-by-manager").await;
-        self.kill_leader().await;
-        press(&self.browser, "Approve", "The request was approved").await;
-        self.reset_with_approval("bob").await;
+        pass_passkey(&self.browser, "No request waits for you").await;
+        look(&self.browser, "approval-none-for-manager").await;
     }
 
     /// Opens the caller's form, and returns the number that the operator sees.
@@ -203,7 +199,6 @@ impl Scenario {
         send(&self.browser, &[("Passcode", passcode)], then).await;
     }
 
-    /// The passcode comes from a call, because an objection spares one that a second person approved.
     async fn an_objection_ends_a_passcode(&mut self) {
         let number = self.start_call().await;
         self.enter_number(&number).await;
@@ -225,14 +220,14 @@ impl Scenario {
         look(&self.browser, "objection-done").await;
         self.enter_passcode(&passcode, "This passcode is incorrect").await;
         start_task(&self.browser, &self.site, "forgot-password", "alice").await;
-        pass_passkey(&self.browser, "Self-service is locked because").await;
+        pass_passkey(&self.browser, "This method is suspended").await;
         assert!(self.binds("alice", FORGOTTEN).await);
         assert!(self.email("ada", "was reported").await.contains("Alice Test"));
 
         self.operator.open(&link).await.unwrap();
         press(&self.operator, "Lock my self-service", "a report was already made").await;
         self.find("alice").await;
-        self.operator.wait_for_text("Somebody else may have added these methods").await.unwrap();
+        self.operator.wait_for_text("These methods are suspended").await.unwrap();
         look(&self.operator, "objection-helpdesk").await;
     }
 }
@@ -255,8 +250,8 @@ async fn the_manuals_safeguards_hold_while_the_leader_dies() {
     let mut scenario = Scenario { world, dead: None, site, mail_server, operator, browser };
     scenario.register_everybody(&passcode).await;
     scenario.a_second_operator_approves().await;
-    // Alice can approve only before the helpdesk changes her own account.
-    scenario.a_manager_approves().await;
+    // Once the helpdesk has changed Alice's account, that alone would bar her.
+    scenario.a_manager_with_a_new_passkey_is_not_asked().await;
     scenario.a_passkey_verifies_a_caller().await;
     scenario.an_objection_ends_a_passcode().await;
 

@@ -100,6 +100,7 @@ fn section_name(key: &CellKey) -> &'static str {
         CellKey::Webhook(_) => "places of webhooks",
         CellKey::EndedSession(_) => "ended sessions",
         CellKey::Objection(_) => "objections",
+        CellKey::Trust(_) => "bases of grants",
         CellKey::Revocation(_) => "revocations",
         CellKey::Streak(_) | CellKey::RightAttempts(_) => "counts of attempts",
         CellKey::KnownBrowsers(_) => "known browsers",

@@ -3,7 +3,6 @@
 use async_trait::async_trait;
 use passquorum_domain::authentication::secret::Password;
 use passquorum_domain::config::DomainConnection;
-use passquorum_domain::config::connected_systems::IdentifyingAttribute;
 use passquorum_domain::directory::{
     AccountUse, ClientController, ComputerAccount, ComputerName, ControllerAddress, DistinguishedName,
     DomainLockout, DomainPasswordAges, DomainPasswordRules, LoginName, PersonQuery, UserRecord, UserRef,
@@ -232,12 +231,7 @@ impl Directory for ReadOnlyDirectory {
         self.read(self.inner.may_change_password(user)).await
     }
 
-    async fn may_write_own_attribute(
-        &self,
-        _: &UserRef,
-        _: Option<&Password>,
-        _: IdentifyingAttribute,
-    ) -> Result<bool> {
+    async fn may_write_own_attribute(&self, _: &UserRef, _: Option<&Password>, _: &str) -> Result<bool> {
         Err(refusal("may write own attribute"))
     }
 

@@ -1,11 +1,14 @@
-//! Objections: a user says "This was not me" about a notice, which locks their self-service.
+//! Objections: a user says "This was not me" about a notice, which locks their self-service and suspends methods.
 //!
 //! The lock is no attempt counter, since visitors see those and the staff sites obey them.
 
 use super::email_code::SealedEmail;
+use super::grant::{MaskedAccount, MethodId};
 use crate::types::ids::{ApprovalId, KeyedHash};
 use crate::types::time::{Span, Timestamp};
 use serde::{Deserialize, Serialize};
+use std::collections::BTreeSet;
+use std::ops::RangeInclusive;
 
 /// An objection whose link a node has found authentic.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -13,7 +16,7 @@ pub struct NewObjection {
     pub subject: KeyedHash,
     /// When the notice was written.
     pub notified_at: Timestamp,
-    /// Staff keep their passcode, which they may need to sign in.
+    /// Below feature level 10 the command leaves staff their passcode.
     pub is_staff: bool,
     /// The emails to administrators.
     pub alerts: Vec<SealedEmail>,
@@ -50,27 +53,48 @@ impl Objection {
         Some(self.at.plus(Self::LOCK_DURATION)).filter(|until| !self.is_lock_lifted && now < *until)
     }
 
-    /// Whether a method that was added at this time may be an impostor's. A task can add one before the step that the notice reports.
+    /// When an impostor may have added methods. A task can add one before the step that the notice reports.
     #[must_use]
-    pub fn disputes(&self, added: Timestamp) -> bool {
-        (self.notified_at.minus(Self::TASK_DURATION)..=self.disputed_until).contains(&added)
+    pub fn disputed_period(notified_at: Timestamp, until: Timestamp) -> RangeInclusive<Timestamp> {
+        notified_at.minus(Self::TASK_DURATION)..=until
     }
 }
 
 /// What decides about a user's next objection.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
 pub struct ObjectionRecord {
     pub(crate) latest: Option<Objection>,
     /// Until when a task may run that an approved passcode has opened.
     pub(crate) approved_task_until: Timestamp,
+    /// This field and the next ones exist from feature level 10 on.
+    #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
+    pub(crate) suspended: BTreeSet<MethodId>,
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) is_cleared: bool,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) account: Option<MaskedAccount>,
+    /// When the last link expires that a recovery with an approved passcode can cause.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) recovery_links_until: Option<Timestamp>,
 }
 
 impl ObjectionRecord {
     pub(crate) fn objection(&self, now: Timestamp) -> Option<Objection> {
-        self.latest.filter(|objection| now < objection.at.plus(Objection::LINK_LIFETIME))
+        self.latest.filter(|objection| {
+            now < objection.at.plus(Objection::LINK_LIFETIME) || !self.suspended.is_empty()
+        })
+    }
+
+    pub(crate) fn clear(&mut self) {
+        self.suspended.clear();
+        self.is_cleared = true;
+        if let Some(objection) = &mut self.latest {
+            objection.is_lock_lifted = true;
+        }
     }
 
     pub(crate) fn is_expired(&self, now: Timestamp) -> bool {
-        now >= self.approved_task_until && self.objection(now).is_none()
+        now >= self.approved_task_until.max(self.recovery_links_until.unwrap_or_default())
+            && self.objection(now).is_none()
     }
 }

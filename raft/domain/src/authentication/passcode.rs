@@ -4,6 +4,7 @@
 //! The text never enters the log in clear: only its keyed hash does, and a sealed email. Attempts are counted as for answers.
 
 use super::email_code::SealedEmail;
+use super::grant::GrantKind;
 use super::method_attempt::GuessableMethod;
 use super::revocation::PasswordDate;
 use crate::types::document;
@@ -29,7 +30,7 @@ pub struct Passcode {
     /// When a delayed passcode begins to work. Known from feature level 9 on.
     #[serde(default, with = "document::only", skip_serializing_if = "Option::is_none")]
     pub valid_from: Option<Timestamp>,
-    /// Whether a second person approved it. Known from feature level 9 on.
+    /// Whether a second person approved it, or an administrator gave it after an objection. Known from feature level 9 on.
     #[serde(default, with = "document::only", skip_serializing_if = "std::ops::Not::not")]
     pub is_approved: bool,
 }
@@ -76,10 +77,15 @@ impl Passcode {
         Self { secret, until, password, link: None, valid_from: None, is_approved: false }
     }
 
-    /// Whether the user still has the password that they had at the assignment.
+    /// Whether the user still has the password that they had at the assignment. A thief of the password must not end an approved one.
     #[must_use]
     pub fn is_valid_for(&self, current: PasswordDate) -> bool {
-        !self.password.is_some_and(|recorded| recorded.is_replaced_by(current))
+        self.is_approved || !self.password.is_some_and(|recorded| recorded.is_replaced_by(current))
+    }
+
+    #[must_use]
+    pub fn grant_kind(&self) -> GrantKind {
+        if self.link.is_some() { GrantKind::Link } else { GrantKind::Passcode }
     }
 
     /// Whether `secret` matches and the passcode is still valid at `at`. Compares in constant time.

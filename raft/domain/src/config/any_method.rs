@@ -2,7 +2,7 @@
 
 use super::RealmConfig;
 use crate::policy::ManagementPolicy;
-use crate::policy::helpdesk::CallerQuestions;
+
 use crate::policy::workflow::{Activity, AuthenticationMethod, AuthenticationMethods, WorkflowKind};
 use crate::types::time::Timestamp;
 
@@ -43,8 +43,7 @@ impl RealmConfig {
         (!choice.offered.is_empty()).then_some(choice)
     }
 
-    /// The same for a manager who approves. Answers do not count where callers tell them to operators, who could then approve their own
-    /// requests.
+    /// The strong ones among them, for a manager who approves.
     #[must_use]
     pub fn approver_methods(
         &self,
@@ -52,11 +51,8 @@ impl RealmConfig {
         now: Timestamp,
     ) -> Option<AuthenticationMethods> {
         let mut choice = self.any_one_method(policy, now)?;
-        let verification = policy.helpdesk.verification;
-        if verification.is_some_and(|check| check.questions > 0 && check.from != CallerQuestions::Helpdesk) {
-            choice.offered.retain(|method| !matches!(method, AuthenticationMethod::Questions(_)));
-            choice.questions_fade = false;
-        }
+        choice.offered.retain(|method| method.factor().is_some());
+        choice.questions_fade = false;
         (!choice.offered.is_empty()).then_some(choice)
     }
 }

@@ -128,7 +128,7 @@ named! {
         ValidFrom = "valid_from",
         /// The link "This was not me". No text that administrators edit may have it.
         ObjectionLink = "objection_link",
-        /// Present if a passcode outlasts an objection. It adds a warning after the text.
+        /// Present if an objection only alerts. It selects another text.
         SparedPasscode = "spared_passcode",
     }
 }

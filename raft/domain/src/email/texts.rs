@@ -25,6 +25,21 @@ impl RenderedEmail {
             language,
         }
     }
+
+    /// This email, followed by the same one in another language.
+    #[must_use]
+    pub fn with_translation(self, other: &Self, values: &EmailParameters) -> Self {
+        if other.language == self.language {
+            return self;
+        }
+        let text = format!("{}\n\n----\n\n{}", self.text.trim_end(), other.text);
+        Self {
+            subject: format!("{} / {}", self.subject, other.subject),
+            html: to_html(self.language.as_str(), &text, values),
+            text,
+            language: self.language,
+        }
+    }
 }
 
 #[cfg(test)]

@@ -7,7 +7,6 @@ use super::logon_state::{AccountObstacles, ExpectedState, LogonState};
 use super::{SelfTestListener, SelfTestRequest};
 use crate::authentication::secret::Password;
 use crate::config::DomainConnection;
-use crate::config::connected_systems::IdentifyingAttribute;
 use crate::directory::{AccountUse, DomainLockout};
 use crate::directory::{
     ClientController, ComputerAccount, ComputerName, ControllerAddress, DistinguishedName,
@@ -304,7 +303,7 @@ pub trait Directory: Send + Sync {
         &self,
         _: &UserRef,
         _: Option<&Password>,
-        _: IdentifyingAttribute,
+        _attribute: &str,
     ) -> Result<bool, DirectoryError> {
         Ok(false)
     }

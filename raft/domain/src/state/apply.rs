@@ -4,6 +4,7 @@ mod access;
 mod approval;
 mod attempt;
 mod backups;
+mod basis;
 mod bulk_task;
 mod ca_rotation;
 mod call;
@@ -15,6 +16,7 @@ mod deduplication;
 mod email;
 mod epoch;
 mod exchange;
+mod grant;
 mod id_owner;
 mod keys;
 mod label;
@@ -31,6 +33,7 @@ mod placement;
 mod radius;
 mod revocation;
 mod session;
+mod suspension;
 mod ticket;
 mod user_marks;
 mod webhook;
@@ -146,6 +149,7 @@ impl ApplyContext<'_> {
             }
             Action::CloseTicket { ticket, result } => self.close_ticket(ticket, result),
             Action::Call(subject, step) => self.apply_call_step(subject, step),
+            Action::Trust(subject, change) => self.apply_trust_change(subject, *change),
             Action::Sweep => self.sweep(),
             Action::PutLabel { key, value, condition } => self.put_label(key, value, condition),
             Action::RemoveLabel { key, condition } => self.remove_label(key, condition),

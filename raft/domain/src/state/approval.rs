@@ -43,6 +43,8 @@ impl Approval {
     pub const PENDING_LIFETIME: Span = Span::hours(1);
     /// How long somebody approves nothing after the helpdesk has changed their password or methods.
     pub const APPROVER_COOLDOWN: Span = Span::days(7);
+    /// How long a manager must have had the method with which they approve.
+    pub const MIN_METHOD_AGE: Span = Span::days(7);
     pub const MAX_PER_OPERATOR: usize = 100;
     pub const MAX_DETAILS_BYTES: usize = 8192;
 

@@ -330,6 +330,7 @@ pub enum AuditEvent {
     },
     Approval(ApprovalEvent),
     Call(CallEvent),
+    ObjectionCleared,
 }
 
 /// What is done to many profiles.
@@ -398,6 +399,7 @@ impl AuditEvent {
             | Self::Backup(_)
             | Self::RollbackVoided
             | Self::OutsideChangeRepaired => FeatureLevel::NINTH,
+            Self::ObjectionCleared => FeatureLevel::TENTH,
             _ => FeatureLevel::START,
         }
     }

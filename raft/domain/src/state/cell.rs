@@ -9,6 +9,7 @@ use crate::authentication::call::Call;
 use crate::authentication::credential::Credential;
 use crate::authentication::email_code::EmailCode;
 use crate::authentication::exchange::Exchange;
+use crate::authentication::grant::TrustRecord;
 use crate::authentication::lockout::{AttemptCounter, AttemptTarget};
 use crate::authentication::method_attempt::{FailureStreak, KnownBrowser, StreakKey, SuccessfulAttempts};
 use crate::authentication::objection::ObjectionRecord;
@@ -140,6 +141,7 @@ pub enum CellKey {
     Approval(KeyedHash),
     ApproverCooldown(KeyedHash),
     Call(KeyedHash),
+    Trust(KeyedHash),
 }
 
 /// The content of one cell. [`RealmState::restore_cell`] loads it together with its key.
@@ -226,6 +228,7 @@ pub enum StateCell {
     Approval(Approval),
     ApproverCooldown(Timestamp),
     Call(Call),
+    Trust(JsonDocument<TrustRecord>),
 }
 
 /// A cell's content does not belong to its key: stored data is damaged.
@@ -299,6 +302,7 @@ impl RealmState {
             .chain(self.approver_cooldowns.keys().copied().map(CellKey::ApproverCooldown))
             .chain(self.objections.keys().copied().map(CellKey::Objection))
             .chain(self.claimed_staff.keys().copied().map(CellKey::ClaimedStaff))
+            .chain(self.trust.keys().copied().map(CellKey::Trust))
     }
 
     /// The content of one cell; `None` when it was removed.
@@ -393,11 +397,12 @@ impl RealmState {
             CellKey::IdOwner(key) => self.id_owners.get(key).copied().map(StateCell::IdOwner),
             CellKey::SharedId(key) => self.shared_ids.get(key).copied().map(StateCell::SharedId),
             CellKey::Objection(user) => {
-                self.objections.get(user).copied().map(JsonDocument).map(StateCell::Objection)
+                self.objections.get(user).cloned().map(JsonDocument).map(StateCell::Objection)
             }
             CellKey::ClaimedStaff(user) => {
                 self.claimed_staff.get(user).cloned().map(JsonDocument).map(StateCell::ClaimedStaff)
             }
+            CellKey::Trust(user) => self.trust.get(user).cloned().map(JsonDocument).map(StateCell::Trust),
             CellKey::Call(user) => self.calls.get(user).cloned().map(StateCell::Call),
             CellKey::Approval(user) => self.approvals.get(user).cloned().map(StateCell::Approval),
             CellKey::ApproverCooldown(user) => {

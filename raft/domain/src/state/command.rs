@@ -3,8 +3,10 @@
 
 mod levels;
 mod nodes;
+mod trust;
 
 pub use nodes::{AdmitNode, CreateRealm, NewNode, NewWraps};
+pub use trust::{GrantStep, TrustChange};
 
 use crate::authentication::call::CallStep;
 use crate::authentication::credential::{Credential, CredentialChange, CredentialUse, ResealedCredential};
@@ -434,6 +436,7 @@ pub enum Action {
     Object(Box<NewObjection>),
     Approval(ApprovalChange),
     Call(KeyedHash, CallStep),
+    Trust(KeyedHash, Box<TrustChange>),
 }
 
 impl Action {

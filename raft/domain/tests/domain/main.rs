@@ -35,4 +35,6 @@ mod safeguard_formats;
 #[cfg(test)]
 mod standing;
 #[cfg(test)]
+mod tenth_level;
+#[cfg(test)]
 mod webhooks;

@@ -1,4 +1,4 @@
-//! Objections in the state: what they end, what they spare, and how long they last.
+//! Objections at feature level 9: what they end, what they spare, and how long they last.
 
 use crate::commands::{START, command, user};
 use crate::ninth_level::at_level_9;
@@ -72,9 +72,11 @@ fn only_the_task_of_an_earlier_passcode_is_disputed() {
     ] {
         let (state, disk) = stored(&at_level_9(actions));
         assert_eq!(restored(&disk), state);
-        let objection = state.objection(user(1), NOW).unwrap();
-        assert_eq!(objection.disputes(NOW.plus(Span::minutes(5))), expected);
-        assert!(!objection.disputes(NOW.plus(Span::hours(2))));
+        let objection = serde_json::to_value(state.objection(user(1), NOW)).unwrap();
+        let until: Timestamp =
+            serde_json::from_value(objection.get("disputed_until").unwrap().clone()).unwrap();
+        assert_eq!(until >= NOW.plus(Span::minutes(5)), expected);
+        assert!(until < NOW.plus(Span::hours(2)));
     }
 }
 

@@ -12,6 +12,7 @@ use crate::users::decoy;
 use crate::visitor::FormData;
 use crate::visitor::step_form::{Paragraph, StepField, StepForm, TextInputKind};
 use futures::future::BoxFuture;
+use passquorum_domain::authentication::grant::MethodId;
 use passquorum_domain::authentication::method_attempt::GuessableMethod;
 use passquorum_domain::authentication::secret::SecurityAnswer;
 use passquorum_domain::policy::qa::{AnswerHash, HashCost, HashError, ProfileEntry, QaPolicy, QaProfile};
@@ -104,7 +105,7 @@ impl ActivityHandler for QuestionAuthentication {
                 && results.iter().all(|is_correct| *is_correct);
             attempt.commit_result(&app.ports, all_correct).await?;
             if all_correct {
-                return Ok(StepResult::passed());
+                return Ok(StepResult::passed().by_method(MethodId::Answers));
             }
             if self.name_wrong {
                 for (index, _) in results.iter().enumerate().filter(|(_, is_correct)| !**is_correct) {
@@ -127,7 +128,7 @@ impl ActivityHandler for QuestionAuthentication {
             let passes = select_questions(context, self, profile.as_ref())?
                 .indices
                 .is_some_and(|indices| !indices.is_empty());
-            Ok((!passes).then_some(NOT_REGISTERED))
+            Ok((!passes || context.is_suspended(&MethodId::Answers)).then_some(NOT_REGISTERED))
         })
     }
 }

@@ -5,12 +5,12 @@ use crate::configuration::settings::{Setting, SettingInput, setting};
 use crate::error::AppError;
 use crate::locale::{MessageKey, Texts};
 use crate::methods;
-use crate::methods::{MethodOutcome, method_for};
+use crate::methods::{MethodOutcome, method_for, method_id};
 use crate::run::{ActivityState, RunContext, StepResult};
 use crate::visitor::FormData;
 use crate::visitor::step_form::StepForm;
 use futures::future::BoxFuture;
-use passquorum_domain::policy::workflow::{FactorAuthentication, MethodStrength};
+use passquorum_domain::policy::workflow::{Factor, FactorAuthentication, MethodStrength};
 
 impl ActivityHandler for FactorAuthentication {
     fn label(&self) -> &'static str {
@@ -61,11 +61,7 @@ impl ActivityHandler for FactorAuthentication {
         context: &'a RunContext<'_>,
         form: &'a FormData,
     ) -> BoxFuture<'a, Result<StepResult, AppError>> {
-        Box::pin(async move {
-            let method = method_for(&self.factor, &context.config().general.factors)?;
-            let outcome = methods::submit(&*method, &context.identity_claim(&self.factor), form).await?;
-            Ok(step_result(context, outcome, MethodStrength::for_factor(&self.factor), StepResult::passed()))
-        })
+        Box::pin(prove(context, &self.factor, form, StepResult::passed()))
     }
 
     fn obstacle<'a>(
@@ -73,13 +69,30 @@ impl ActivityHandler for FactorAuthentication {
         context: &'a RunContext<'_>,
     ) -> BoxFuture<'a, Result<Option<&'static str>, AppError>> {
         Box::pin(async move {
-            let Ok(method) = method_for(&self.factor, &context.config().general.factors) else {
+            let settings = &context.config().general.factors;
+            if method_for(&self.factor, settings).is_err() {
                 return Ok(Some("This method is not set up."));
-            };
-            let is_registered = method.is_registered(context.identity_claim(&self.factor).owner()).await?;
+            }
+            let is_registered =
+                methods::is_available(&self.factor, settings, context.identity_claim(&self.factor).owner())
+                    .await?;
             Ok((!is_registered).then_some("The user has not registered this method."))
         })
     }
+}
+
+/// Hands a form to a factor. `on_done` applies once the user has passed it.
+pub(super) async fn prove(
+    context: &RunContext<'_>,
+    factor: &Factor,
+    form: &FormData,
+    mut on_done: StepResult,
+) -> Result<StepResult, AppError> {
+    let outcome = methods::prove(factor, &context.identity_claim(factor), form).await?;
+    if let MethodOutcome::Done(credential) = outcome {
+        on_done.method = Some(method_id::for_factor(factor, credential, &context.config().general.factors));
+    }
+    Ok(step_result(context, outcome, MethodStrength::for_factor(factor), on_done))
 }
 
 /// What a turn of a dialogue means for the run. At its end the user has shown a factor of this strength, and `on_done` applies.
@@ -90,7 +103,7 @@ pub(super) fn step_result(
     on_done: StepResult,
 ) -> StepResult {
     match outcome {
-        MethodOutcome::Done => StepResult { strength, ..on_done },
+        MethodOutcome::Done(_) => StepResult { strength, ..on_done },
         MethodOutcome::Rejected(problems) => StepResult::retry(problems),
         MethodOutcome::Next(pending) => StepResult::stay(ActivityState {
             pending,

@@ -100,7 +100,11 @@ impl ActivityHandler for AuthenticationMethods {
             if !result.is_passed() {
                 return Ok(result);
             }
-            Ok(StepResult { strength: result.strength, ..complete_method(context, self, index).await? })
+            Ok(StepResult {
+                strength: result.strength,
+                method: result.method,
+                ..complete_method(context, self, index).await?
+            })
         })
     }
 
@@ -212,7 +216,9 @@ async fn complete_method(
 async fn too_few_error(context: &RunContext<'_>) -> Result<AppError, AppError> {
     let state = context.app.ports.request_state().await?;
     let is_lost = context.factor_status(&state).await? == FactorStatus::Lost;
-    let reason = if is_lost {
+    let reason = if context.standing().await.is_ok_and(|standing| standing.is_privileged()) {
+        MessageKey("methods-too-few-staff")
+    } else if is_lost {
         MessageKey("confirm-no-way")
     } else if context.progress.has_outside_rules {
         MessageKey("methods-too-few-outside")

@@ -11,7 +11,7 @@ use crate::run::{ActivityState, NestedDialogue, NextStep, RunContext, StepResult
 use crate::visitor::FormData;
 use crate::visitor::step_form::{InputKind, Legend, StepButton, StepField, StepFieldGroup, StepForm};
 use passquorum_domain::config::factors::FactorSettings;
-use passquorum_domain::policy::workflow::{Factor, MethodStrength};
+use passquorum_domain::policy::workflow::Factor;
 
 /// The button that leads back to the first page of the activity.
 pub(super) const BACK_BUTTON: &str = "back";
@@ -98,14 +98,7 @@ pub(super) async fn submit(
     let Some(factor) = selected_factor(context).filter(|_| form.text(BACK_BUTTON).is_none()) else {
         return Ok(StepResult::stay(first_page));
     };
-    let method = methods::method_for(factor, &context.config().general.factors)?;
-    let outcome = methods::submit(&*method, &context.identity_claim(factor), form).await?;
-    Ok(check_factor::step_result(
-        context,
-        outcome,
-        MethodStrength::for_factor(factor),
-        StepResult::after_ticket(NextStep::Stay(first_page)),
-    ))
+    check_factor::prove(context, factor, form, StepResult::after_ticket(NextStep::Stay(first_page))).await
 }
 
 fn button_name(factor: &Factor) -> String {

@@ -22,6 +22,7 @@ use crate::visitor::FormData;
 use crate::visitor::step_form::{Paragraph, StepButton, StepField, StepForm, TextInputKind};
 use futures::future::BoxFuture;
 use passquorum_domain::authentication::email_code::{EmailCodeText, NewEmailCode};
+use passquorum_domain::authentication::grant::MethodId;
 use passquorum_domain::authentication::method_attempt::GuessableMethod;
 use passquorum_domain::directory::UserRecord;
 use passquorum_domain::email::{EmailAddress, EmailTemplate};
@@ -132,7 +133,9 @@ impl ActivityHandler for EmailCodeAuthentication {
             let private = profile.into_private_address();
             let purpose = CodePurpose::Identity(self.to, private.as_ref());
             if !is_send {
-                return verify_code(context, *self, purpose, form).await;
+                return Ok(verify_code(context, *self, purpose, form)
+                    .await?
+                    .by_method(address_id(private.as_ref())));
             }
             let recipient = find_recipient(context, self.to, private.clone()).await?;
             let to = recipient.as_ref().map(|(record, address)| (record, address));
@@ -152,7 +155,8 @@ impl ActivityHandler for EmailCodeAuthentication {
     ) -> BoxFuture<'a, Result<Option<&'static str>, AppError>> {
         Box::pin(async move {
             let private = load_profile_if_needed(context, self.to).await?.into_private_address();
-            let has_address = find_recipient(context, self.to, private).await?.is_some();
+            let has_address = !context.is_suspended(&address_id(private.as_ref()))
+                && find_recipient(context, self.to, private).await?.is_some();
             Ok((!has_address).then_some(match self.to {
                 CodeAddress::Directory => "The directory has no address for a code.",
                 CodeAddress::Private => "The user has no private address for a code.",
@@ -160,6 +164,10 @@ impl ActivityHandler for EmailCodeAuthentication {
             }))
         })
     }
+}
+
+fn address_id(private: Option<&EmailAddress>) -> MethodId {
+    if private.is_some() { MethodId::PrivateAddress } else { MethodId::WorkAddress }
 }
 
 /// What a code proves. A code is valid only for the purpose for which it was sent, even within one run.

@@ -7,7 +7,9 @@
 use crate::error::AppError;
 use crate::error::field_errors::FieldErrors;
 use crate::locale::MessageKey;
+use crate::methods::grants;
 use crate::run::{RunContext, StepResult, count_attempt};
+use passquorum_domain::authentication::grant::GrantKind;
 use passquorum_domain::authentication::method_attempt::GuessableMethod;
 use passquorum_domain::ports::random_uuid;
 use passquorum_domain::state::audit::Actor;
@@ -36,11 +38,12 @@ pub(super) async fn spend_code(
     let policy = context.policy()?;
     let attempt = count_attempt(context, method, [code.to_string().as_str()]).await?;
     let action = to_action(context.subject(), code);
-    let spent = match ports.commit_with_id(request, Actor::Anonymous, action, None).await {
-        Ok(_) => true,
-        Err(error) if error.code == ErrorCode::TokenInvalid => false,
-        Err(error) => return Err(error),
-    };
+    let spent = !has_lost_basis(context, code).await?
+        && match ports.commit_with_id(request, Actor::Anonymous, action, None).await {
+            Ok(_) => true,
+            Err(error) if error.code == ErrorCode::TokenInvalid => false,
+            Err(error) => return Err(error),
+        };
     let is_correct = spent && context.user().is_some();
     let decided = attempt.commit_result(ports, is_correct).await;
     if is_correct {
@@ -54,4 +57,17 @@ pub(super) async fn spend_code(
     let mut problems = FieldErrors::default();
     problems.add(field, attempt.attempts_left_message(error_message, policy, ports)?);
     Ok(StepResult::retry(problems))
+}
+
+/// Whether the code is the user's passcode, and that no longer holds. It is asked before the use, so an outage costs no passcode.
+async fn has_lost_basis(context: &RunContext<'_>, code: KeyedHash) -> Result<bool, AppError> {
+    let ports = &context.app.ports;
+    let state = ports.consensus.local_state();
+    let is_passcode = state
+        .passcode(context.subject(), ports.now())
+        .is_some_and(|stored| stored.matches(&code, ports.now()));
+    Ok(is_passcode
+        && context.user().is_some()
+        && !grants::stored_grant_holds(ports, &state, GrantKind::Passcode, &context.read_account().await?)
+            .await?)
 }

@@ -8,6 +8,7 @@ use passquorum_domain::state::audit::{Actor, AuditEvent, FlatRecord, ProfileTask
 use passquorum_domain::state::daily_task::DailyTask;
 use passquorum_domain::state::ticket::{TicketKind, TicketResult};
 use passquorum_domain::types::sealed::KeyPurpose;
+use passquorum_domain::types::time::Timestamp;
 
 /// A record as the history and other systems get it. A detail that does not open is left out.
 pub fn history_entry(vault: &dyn Vault, flat: &FlatRecord<'_>) -> HistoryEntry {
@@ -224,6 +225,10 @@ pub fn describe_event(event: &AuditEvent) -> String {
         AuditEvent::BulkTaskStopped(task) => format!("Bulk task {task} stopped"),
         AuditEvent::BulkTaskEnded { task, failed } => {
             format!("Bulk task {task} ended, {failed} users with a problem")
+        }
+        AuditEvent::ObjectionCleared => "Objection cleared: suspended methods work again".to_owned(),
+        AuditEvent::Objected { until: Timestamp(0) } => {
+            "\"This was not me\" during a recovery: administrators alerted".to_owned()
         }
         AuditEvent::Objected { until } => {
             let until = crate::locale::text::format_utc(*until);

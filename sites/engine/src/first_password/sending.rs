@@ -11,6 +11,7 @@ use crate::notify::{self, EmailDraft};
 use crate::ports::Ports;
 use crate::users::{self, UserMatch};
 use passquorum_domain::authentication::email_code::SealedEmail;
+use passquorum_domain::authentication::grant::Basis;
 use passquorum_domain::authentication::passcode::{LinkTerms, NewLink};
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::config::factors::{self, MessageProvider};
@@ -19,7 +20,7 @@ use passquorum_domain::email::{EmailAddress, EmailParameter, EmailTemplate};
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::first_password::FirstPasswordSettings;
 use passquorum_domain::state::audit::Actor;
-use passquorum_domain::state::command::Action;
+use passquorum_domain::state::command::GrantStep;
 use passquorum_domain::state::outcome::Rejection;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::{EmailId, ExchangeId, KeyedHash, RequestId};
@@ -92,6 +93,8 @@ pub struct LinkSender {
     pub request: RequestId,
     /// The note for the audit, which gets the address too.
     pub note: String,
+    /// None for a program, whose links outlast its token.
+    pub basis: Option<Basis>,
 }
 
 #[derive(Serialize)]
@@ -128,7 +131,12 @@ pub async fn send_link(
     let config = state.config().ok_or(Rejection::NoRealm)?;
     let account = NewAccount::check(ports, &state, user).await?.map_err(forbidden)?;
     let NewAccount { policy, ref record, subject, .. } = account;
-    notify::ensure_notifiable(config, policy, policy.notices, record)?;
+    notify::ensure_notifiable(
+        config,
+        policy,
+        policy.notices,
+        !notify::notice_addresses(ports, record, None).is_empty(),
+    )?;
     let (from, until) = validity_period(config, &account, options.first_day, ports.now())?;
 
     // A repeated request gets the same link, and the same ids for its email or message.
@@ -166,7 +174,11 @@ pub async fn send_link(
     let terms = LinkTerms { connection: record.user.connection, from };
     let new_link = NewLink { subject, secret, terms, until, password: account.password_date(), mail: email };
     let note = format!("to {} for {}", options.address(), sender.note);
-    let (valid_from, valid_until) = store_link(ports, &sender, policy, new_link, &note).await?;
+    let basis = sender
+        .basis
+        .clone()
+        .unwrap_or_else(|| Basis { was_enabled: !record.status.disabled, ..state.new_basis(subject) });
+    let (valid_from, valid_until) = store_link(ports, &sender, policy, new_link, basis, &note).await?;
     if policy.safeguards.limit_links && state.stored_outcome(sender.request).is_none() {
         notify_account(app, &sender, &account).await;
     }
@@ -189,8 +201,16 @@ async fn notify_account(app: &App, sender: &LinkSender, account: &NewAccount<'_>
     let task = app.texts_in(None).text(MessageKey("link-notice-task").0);
     let NewAccount { policy, record, subject, .. } = account;
     let actor = sender.actor.clone();
-    notify::report_helpdesk_task(&app.ports, actor, policy, record, *subject, &task, EmailTemplate::TaskDone)
-        .await;
+    notify::report_helpdesk_task(
+        &app.ports,
+        actor,
+        policy,
+        record,
+        &app.ports.consensus.local_state().party(*subject),
+        &task,
+        EmailTemplate::TaskDone,
+    )
+    .await;
 }
 
 fn validity_period(
@@ -212,15 +232,13 @@ async fn store_link(
     sender: &LinkSender,
     policy: &ManagementPolicy,
     new_link: NewLink,
+    basis: Basis,
     note: &str,
 ) -> Result<(Timestamp, Timestamp), AppError> {
     let subject = new_link.subject;
     let secret = new_link.secret;
-    let action = if policy.safeguards.limit_links {
-        Action::IssueLimitedLink(Box::new(new_link))
-    } else {
-        Action::IssueFirstPasswordLink(Box::new(new_link))
-    };
+    let action = GrantStep::Link { link: Box::new(new_link), is_limited: policy.safeguards.limit_links }
+        .into_action(basis, ports.consensus.local_state().level());
     ports
         .commit_with_id(sender.request, sender.actor.clone(), action, Some(ports.seal_detail(note)?))
         .await

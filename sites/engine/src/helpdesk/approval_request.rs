@@ -8,16 +8,19 @@ use crate::error::AppError;
 use crate::error::field_errors::FieldErrors;
 use crate::locale::text::task_label;
 use crate::locale::{Message, MessageKey};
+use crate::methods::{credential_kind, grants};
 use crate::notify::{self, EmailDraft};
 use crate::ports::Ports;
 use crate::users::{self, DirectoryMatch};
 use crate::visitor::FormData;
+use passquorum_domain::authentication::credential::CredentialKind;
 use passquorum_domain::authentication::email_code::SealedEmail;
 use passquorum_domain::email::{EmailParameter, EmailTemplate};
 use passquorum_domain::policy::helpdesk::HelpdeskTask;
 use passquorum_domain::policy::safeguards::ApproverKind;
 use passquorum_domain::ports::random_uuid;
 use passquorum_domain::state::approval::{Approval, ApprovalChange, ApprovalRequest};
+use passquorum_domain::state::command::{Action, GrantStep};
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::{ApprovalId, EmailId, KeyedHash};
 use std::collections::BTreeSet;
@@ -34,7 +37,8 @@ impl PersonStatus {
     pub(super) fn approvable_tasks(&self) -> Vec<HelpdeskTask> {
         let is_approvable = |task: &HelpdeskTask| {
             let mut workflows = self.policy.helpdesk.workflows.iter();
-            (self.is_effective(*task) && self.check_allowed(*task, None).is_ok())
+            let clears_objection = *task == HelpdeskTask::UnlockProfile && self.has_clearable_objection();
+            ((self.is_effective(*task) || clears_objection) && self.check_allowed(*task, None).is_ok())
                 || workflows.any(|workflow| self.check_allowed(*task, Some(workflow.id)).is_ok())
         };
         HelpdeskTask::ALL
@@ -97,8 +101,8 @@ pub(super) async fn request(
         tasks,
         details: details.seal(ports, id)?,
     };
-    approvals::commit(ports, context.staff.actor(), ApprovalChange::Request(Box::new(request), email), &note)
-        .await?;
+    let step = GrantStep::Approval(ApprovalChange::Request(Box::new(request), email));
+    approvals::commit(ports, context.staff.actor(), context.grant_action(&user, step), &note).await?;
     Ok((context.refresh_user(form, user).await, TaskReport::default()))
 }
 
@@ -110,16 +114,27 @@ async fn find_eligible_manager(
         return Ok(None);
     }
     let ports = &context.app.ports;
-    let Some(record) = approvals::find_manager(ports, &user.record.user).await? else { return Ok(None) };
+    let Some(record) = grants::find_manager(ports, &user.record.user).await? else { return Ok(None) };
     let Some(matches) = users::find_by_ref(ports, &user.config, &record.user).await? else { return Ok(None) };
     let subject = users::subject(ports, matches.user())?;
-    let offers_method = users::find_serving_policy(&user.config, &matches)
-        .await?
-        .is_some_and(|(policy, _)| user.config.approver_methods(policy, ports.now()).is_some());
+    let serving = users::find_serving_policy(&user.config, &matches).await?;
+    let choice = serving.and_then(|(policy, _)| user.config.approver_methods(policy, ports.now()));
+    let state = ports.consensus.local_state();
+    let added_by = ports.now().minus(Approval::MIN_METHOD_AGE);
+    let offers_method =
+        choice.iter().flat_map(|choice| &choice.offered).filter_map(|method| method.factor()).any(|factor| {
+            match credential_kind(factor, &user.config.general.factors) {
+                // What an outside service knows of the manager shows only when they try.
+                None | Some(CredentialKind::Phone) => true,
+                Some(kind) => state
+                    .usable_credentials(subject)
+                    .any(|credential| credential.kind == kind && credential.added <= added_by),
+            }
+        });
     let is_eligible = offers_method
         && subject != user.subject
         && subject != context.staff.subject
-        && !ports.consensus.local_state().is_barred_from_approving(subject, ports.now());
+        && !state.is_barred_from_approving(subject, ports.now());
     Ok(is_eligible.then_some((subject, matches.first)))
 }
 
@@ -183,5 +198,11 @@ async fn commit(
     user: &PersonStatus,
     change: ApprovalChange,
 ) -> Result<(), AppError> {
-    approvals::commit(&context.app.ports, context.staff.actor(), change, &context.audit_note(user)).await
+    approvals::commit(
+        &context.app.ports,
+        context.staff.actor(),
+        Action::Approval(change),
+        &context.audit_note(user),
+    )
+    .await
 }

@@ -1,11 +1,12 @@
 //! Another operator or an administrator lists the requests for approval, and decides one.
 
-use super::lookup::may_help;
 use crate::approvals::{self, ApprovalDecision, ApprovalDetails, PendingApproval};
 use crate::error::AppError;
 use crate::locale::MessageKey;
+use crate::methods::grants;
 use crate::ports::Ports;
 use crate::staff::sign_in;
+use crate::users::roles::may_help;
 use crate::visitor::FormData;
 use crate::visitor::session::StaffSession;
 use passquorum_domain::state::audit::Site;
@@ -20,9 +21,7 @@ pub async fn list(ports: &Ports, staff: &StaffSession) -> Result<Vec<PendingAppr
     let mut pending = Vec::new();
     let Some(member) = sign_in::find_session_member(ports, config, staff).await? else { return Ok(pending) };
     let is_realm_operator = staff.site == Site::Helpdesk && member.is_in(&config.helpdesk).await?;
-    let mut approvals: Vec<_> = state.approvals(ports.now()).collect();
-    approvals.sort_by_key(|approval| approval.until);
-    for approval in approvals {
+    for approval in approvals::open_requests(&state, ports.now()) {
         let Some(kind) = state.approver_kind(approval, &staff.actor()) else { continue };
         let Some(policy) = state.approval_policy(approval, kind) else { continue };
         if staff.site == Site::Admin || may_help(&member, is_realm_operator, policy).await? {
@@ -52,7 +51,8 @@ pub(super) async fn decide(
     }
     let pending = list(ports, staff).await?;
     let approval = pending.iter().find(|approval| approval.id == id).ok_or_else(approvals::not_open)?;
-    approval.decide(ports, staff.actor(), &staff.display_name, decision).await
+    let approver = grants::staff_sponsor(ports, &state, staff, Some(approval.policy))?;
+    approval.decide(ports, staff.actor(), &staff.display_name, approver, decision).await
 }
 
 /// Decides by the form of a page, and returns the notice for it.

@@ -9,6 +9,7 @@ use crate::error::AppError;
 use crate::locale::{MessageKey, Texts};
 use crate::profiles::stored_answers;
 use crate::visitor::session::SealedCookie;
+use passquorum_domain::authentication::grant::Basis;
 use passquorum_domain::authentication::secret::SecurityAnswer;
 use passquorum_domain::directory::ObjectGuid;
 use passquorum_domain::policy::ManagementPolicy;
@@ -75,6 +76,9 @@ pub struct VerificationProof {
     pub at: Timestamp,
     #[serde(rename = "way", default)]
     pub method: VerificationMethod,
+    /// None if a program of feature level 9 wrote it.
+    #[serde(default)]
+    pub basis: Option<Basis>,
 }
 
 impl VerificationProof {
@@ -191,11 +195,24 @@ pub fn verification_settings(policy: &ManagementPolicy, is_privileged: bool) -> 
     })
 }
 
-/// Returns whether the caller is verified or how to do it. `person` is none if the user has no valid profile.
-pub fn status(
+/// The operator's verification of this caller and its end, if it still meets the policy.
+pub(super) fn find_proof(
     context: &OperatorContext,
     policy: &ManagementPolicy,
     subject: KeyedHash,
+    is_privileged: bool,
+) -> Option<(Timestamp, VerificationProof)> {
+    let settings = verification_settings(policy, is_privileged)?;
+    let (until, proof): (Timestamp, VerificationProof) = context.open_proof(SealedCookie::VerifiedCaller)?;
+    let pair = OperatorCallerPair { operator: context.staff.subject, person: subject, policy: policy.id };
+    (proof.pair == pair && proof.is_sufficient(policy, settings, is_privileged, context.app.ports.now()))
+        .then_some((until, proof))
+}
+
+/// How to verify a caller who is not verified yet. `person` is none if the user has no valid profile.
+pub fn status(
+    context: &OperatorContext,
+    policy: &ManagementPolicy,
     is_privileged: bool,
     person: Option<CallerProfile>,
     objection: Option<&ObjectionStatus>,
@@ -204,18 +221,10 @@ pub fn status(
     let Some(settings) = verification_settings(policy, is_privileged) else {
         return Ok(CallerStatus::VerificationNotRequired);
     };
-    let proof: Option<(Timestamp, VerificationProof)> = context.open_proof(SealedCookie::VerifiedCaller);
-    let pair = OperatorCallerPair { operator: context.staff.subject, person: subject, policy: policy.id };
-    let is_valid = |(_, proof): &(Timestamp, VerificationProof)| {
-        proof.pair == pair
-            && !objection.is_some_and(|objection| objection.ends_verification(proof.at))
-            && proof.is_sufficient(policy, settings, is_privileged, ports.now())
-    };
-    if let Some((until, _)) = proof.filter(is_valid) {
-        return Ok(CallerStatus::Verified(until));
-    }
+
     let day = ports.now().0 / QUESTION_ROTATION_INTERVAL.0;
-    let challenge = match person.filter(|_| !objection.is_some_and(ObjectionStatus::bars_answers)) {
+    let challenge = match person.filter(|_| !objection.is_some_and(|objection| objection.profile.has_answers))
+    {
         Some(person) => build_challenge(context, policy, settings, day, person)?,
         None => None,
     };

@@ -91,14 +91,6 @@ impl CallerRun {
     }
 }
 
-/// Whether an objection bars all credentials that the user has for this factor.
-fn is_barred(user: &PersonStatus, factor: &Factor) -> bool {
-    let Some(objection) = &user.objection else { return false };
-    let Some(kind) = methods::credential_kind(factor, &user.config.general.factors) else { return false };
-    let mut credentials = user.credentials.iter().filter(|credential| credential.kind == kind).peekable();
-    credentials.peek().is_some() && credentials.all(|credential| objection.bars_credential(credential.id))
-}
-
 /// The methods that can verify the caller now, in the policy's order.
 pub(super) async fn available_methods(
     context: &OperatorContext,
@@ -108,9 +100,15 @@ pub(super) async fn available_methods(
     if user.caller.allows_tasks() || user.locked.is_some() {
         return Ok(options);
     }
-    for factor in user.policy.caller_factors().filter(|factor| !is_barred(user, factor)) {
+    for factor in user.policy.caller_factors() {
         let method = methods::method_for(factor, &user.config.general.factors)?;
-        if method.is_registered(CallerRun::new(context, user, factor).claim(context, user).owner()).await? {
+        if methods::is_available(
+            factor,
+            &user.config.general.factors,
+            CallerRun::new(context, user, factor).claim(context, user).owner(),
+        )
+        .await?
+        {
             options.push(MethodOption { method: factor.clone(), label: method.label(&context.texts) });
         }
     }

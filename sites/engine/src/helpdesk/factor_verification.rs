@@ -43,7 +43,7 @@ pub(super) async fn begin(context: &OperatorContext, user: PersonStatus, choice:
 pub(super) async fn submit_step(
     context: &OperatorContext,
     form: &FormData,
-    user: PersonStatus,
+    mut user: PersonStatus,
     sealed: &str,
 ) -> HelpdeskOutcome {
     let run: Option<CallerRun> =
@@ -56,13 +56,12 @@ pub(super) async fn submit_step(
         return Err(AppError::bad_input(MessageKey("caller-method-not-offered")));
     }
     ensure_not_locked(&user)?;
-    let outcome = {
-        let method = methods::method_for(&factor, &user.config.general.factors)?;
-        methods::submit(&*method, &dialogue.claim(context, &user), form).await?
-    };
+    let outcome = methods::prove(&factor, &dialogue.claim(context, &user), form).await?;
     let next = CallerRun { position: dialogue.position.advance(&outcome), ..dialogue };
     let problems = match outcome {
-        MethodOutcome::Done => {
+        MethodOutcome::Done(credential) => {
+            user.basis.user.methods =
+                [methods::method_id::for_factor(&factor, credential, &user.config.general.factors)].into();
             let detail = factor.to_string();
             return mark_verified(context, form, user, VerificationMethod::Method(factor), Some(&detail))
                 .await;

@@ -30,6 +30,7 @@ pub(super) async fn send(submission: &TaskSubmission<'_>, options: LinkOptions) 
         actor: context.staff.actor(),
         request: submission.request_id()?,
         note: context.audit_note(user),
+        basis: Some(user.basis.clone()),
     };
     let sent = sending::send_link(&context.app, sender, &user.record.user, options).await?;
     Ok(MessageKey("link-sent")

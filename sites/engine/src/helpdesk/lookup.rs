@@ -12,7 +12,9 @@ use crate::connected_systems;
 use crate::error::AppError;
 use crate::first_password::NewAccount;
 use crate::locale::{MessageKey, text};
+use crate::methods::grants;
 use crate::methods::{calls, credentials, passcodes};
+use crate::notify;
 use crate::passwords::UserRules;
 use crate::passwords::age::PasswordDates;
 use crate::profiles::profile_store::StoredProfile;
@@ -21,17 +23,17 @@ use crate::profiles::reset_verdict::ResetVerdict;
 use crate::profiles::{profile_store, user_methods};
 use crate::staff::sign_in;
 use crate::users;
-use crate::users::roles::GroupMember;
+use crate::users::roles::may_help;
 use crate::users::standing::{self, ServingPolicy, UserStanding};
 use crate::users::{DirectoryMatch, DirectoryMatches, UserMatch};
 use crate::visitor::FormData;
+use passquorum_domain::authentication::grant::{Basis, GrantKind};
+use passquorum_domain::authentication::lockout::AttemptTarget;
 use passquorum_domain::authentication::method_attempt::AttemptOrigin;
 use passquorum_domain::authentication::revocation::PasswordDate;
 use passquorum_domain::directory::{LoginName, UserRef};
-use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::helpdesk::HelpdeskTask;
 use passquorum_domain::policy::helpdesk::MustChangeMode;
-use passquorum_domain::ports::DirectoryError;
 use passquorum_domain::ports::logon_state::ExpectedState;
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::outcome::Rejection;
@@ -97,16 +99,6 @@ pub async fn find_user(context: &OperatorContext, query: UserQuery<'_>) -> Resul
     Ok(LookupOutcome::Served(Box::new(status)))
 }
 
-/// Whether an operator may help the users of a policy. `is_realm_operator` says that they are an operator of the realm.
-pub(super) async fn may_help(
-    operator: &GroupMember,
-    is_realm_operator: bool,
-    policy: &ManagementPolicy,
-) -> Result<bool, DirectoryError> {
-    let is_allowed = is_realm_operator || operator.is_in(&policy.helpdesk.groups).await?;
-    Ok(is_allowed && !operator.is_kept_out(&policy.helpdesk.denied).await?)
-}
-
 async fn load_status(
     context: &OperatorContext,
     state: &RealmState,
@@ -140,7 +132,13 @@ async fn load_status(
         user_methods::has_enough_methods(policy, state, subject, stored.has_private_address());
     let to_caller_profile =
         |stored: StoredProfile| stored.into_profile().map(|profile| CallerProfile { subject, guid, profile });
-    let passcode = passcodes::find_valid(state, subject, PasswordDate { set: record.password_set }, now);
+    let mut passcode = passcodes::find_valid(state, subject, PasswordDate { set: record.password_set }, now);
+    // The page must open although the directory of the passcode's sponsor may be down.
+    if let Some(stored) = passcode
+        && matches!(grants::stored_grant_holds(ports, state, stored.grant_kind(), record).await, Ok(false))
+    {
+        passcode = None;
+    }
     let registration = match (user_methods::are_answers_sufficient(policy, state, subject), has_other_methods)
     {
         (true, _) => PersonRegistration::from_profile(policy, &stored, has_other_methods),
@@ -188,10 +186,16 @@ async fn load_status(
         is_own_account,
         operator: logon_name(config, &operator.first.record),
         is_realm_operator,
+        basis: Basis {
+            sponsors: vec![grants::staff_sponsor(ports, state, &context.staff, Some(policy.id))?],
+            was_enabled: !record.status.disabled,
+            ..state.new_basis(subject)
+        },
+        has_notice_address: !notify::notice_addresses(ports, record, stored.private_address()).is_empty(),
+        is_locked_everywhere: state.locked_until(AttemptTarget::User(subject), now).is_some(),
         caller: caller::status(
             context,
             policy,
-            subject,
             is_privileged,
             to_caller_profile(stored),
             objection.as_ref(),
@@ -208,16 +212,8 @@ async fn load_status(
         history,
         record: (**record).clone(),
     };
-    if let CallStatus::Confirmed { until, .. } = status.call {
-        status.caller = caller::CallerStatus::Verified(until);
-    }
+    Box::pin(find_verification(context, state, &mut status)).await?;
     status.record.status = logon.status;
-    if status.offers_manual_verification() && status.needs_approval() {
-        status.approval = OwnApproval::find(context, state, subject, policy.id)?;
-    }
-    if let Some(approval) = status.approval.as_ref().filter(|approval| approval.is_approved()) {
-        status.caller = caller::CallerStatus::Verified(approval.until);
-    }
     status.passcode_refusal = Box::pin(super::passcode::find_refusal(context, &status)).await;
     status.caller_methods = caller_dialogue::available_methods(context, &status).await?;
     let workflows = policy.helpdesk.workflows.iter().map(|workflow| Some(workflow.id));
@@ -235,6 +231,51 @@ async fn load_status(
         );
     }
     Ok(status)
+}
+
+/// Marks the caller as verified if the operator has a call, a verification or an approval whose basis holds.
+async fn find_verification(
+    context: &OperatorContext,
+    state: &RealmState,
+    status: &mut PersonStatus,
+) -> Result<(), AppError> {
+    let ports = &context.app.ports;
+    let subject = status.subject;
+    let mut verified = None;
+    if matches!(status.call, CallStatus::Waiting { .. } | CallStatus::Confirmed { .. }) {
+        let basis = state.basis_of(GrantKind::Call, subject);
+        if !grants::holds(ports, state, GrantKind::Call, &basis, &status.record).await? {
+            status.call = CallStatus::Available;
+        } else if let CallStatus::Confirmed { until, .. } = status.call {
+            verified = Some((until, basis));
+        }
+    }
+    if verified.is_none()
+        && let Some((until, proof)) =
+            caller::find_proof(context, &status.policy, subject, status.is_privileged())
+    {
+        let basis = proof.basis.unwrap_or_else(|| state.basis_of(GrantKind::Verification, subject));
+        verified = grants::holds(ports, state, GrantKind::Verification, &basis, &status.record)
+            .await?
+            .then_some((until, basis));
+    }
+    if verified.is_none()
+        && status.offers_manual_verification()
+        && status.needs_approval()
+        && let Some(approval) = OwnApproval::find(context, state, subject, status.policy.id)?
+    {
+        let basis = state.basis_of(GrantKind::Approval, subject);
+        if grants::holds(ports, state, GrantKind::Approval, &basis, &status.record).await? {
+            verified = approval.is_approved().then_some((approval.until, basis));
+            status.approval = Some(approval);
+        }
+    }
+    if let Some((until, basis)) = verified {
+        status.caller = caller::CallerStatus::Verified(until);
+        status.basis.user.methods = basis.user.methods;
+        status.basis.sponsors.extend(basis.sponsors.into_iter().skip(1));
+    }
+    Ok(())
 }
 
 pub const NOT_SERVED: MessageKey = MessageKey("not-served");

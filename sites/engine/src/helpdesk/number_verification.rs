@@ -15,7 +15,7 @@ use crate::offline::CHALLENGE_FIELD;
 use crate::visitor::FormData;
 use passquorum_domain::authentication::call::{CallGrant, CallRequest, CallStep};
 use passquorum_domain::policy::helpdesk::HelpdeskTask;
-use passquorum_domain::state::command::Action;
+use passquorum_domain::state::command::{Action, GrantStep};
 use passquorum_domain::types::error_code::ErrorCode;
 
 impl PersonStatus {
@@ -31,7 +31,7 @@ impl PersonStatus {
             || self.registration != PersonRegistration::NotRegistered;
         is_needed
             && may_have_method
-            && self.locked.is_none()
+            && !self.is_locked_everywhere
             && !self.is_locked_by_objection()
             && !self.call_tasks().is_empty()
     }
@@ -72,7 +72,8 @@ pub(super) async fn begin(context: &OperatorContext, form: &FormData, user: Pers
         secret: calls::hash_number(ports, user.subject, &terms.number)?,
         terms: calls::seal(ports, user.subject, &terms)?,
     };
-    commit_step(context, &user, CallStep::Open(Box::new(request))).await?;
+    commit(context, &user, context.grant_action(&user, GrantStep::Call(CallStep::Open(Box::new(request)))))
+        .await?;
     Ok((context.resolve_user(form).await?, TaskReport::default()))
 }
 
@@ -107,11 +108,16 @@ async fn commit_grant(submission: &TaskSubmission<'_>, grant: CallGrant) -> Resu
     let CallStatus::Confirmed { run: Some(run), .. } = submission.user.call else {
         return Err(AppError::new(ErrorCode::Forbidden).with_message(CALL_ENDED));
     };
-    commit_step(submission.context, submission.user, CallStep::Grant { run, grant }).await
+    commit(
+        submission.context,
+        submission.user,
+        Action::Call(submission.user.subject, CallStep::Grant { run, grant }),
+    )
+    .await
 }
 
-async fn commit_step(context: &OperatorContext, user: &PersonStatus, step: CallStep) -> Result<(), AppError> {
+async fn commit(context: &OperatorContext, user: &PersonStatus, action: Action) -> Result<(), AppError> {
     let ports = &context.app.ports;
     let detail = Some(ports.seal_detail(&context.audit_note(user))?);
-    ports.commit_with_detail(context.staff.actor(), Action::Call(user.subject, step), detail).await.map(drop)
+    ports.commit_with_detail(context.staff.actor(), action, detail).await.map(drop)
 }

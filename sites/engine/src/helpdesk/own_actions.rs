@@ -1,7 +1,6 @@
 //! What an operator did in the last 24 hours, for the users whom they may still help.
 
 use super::history::{HISTORY_TIMEOUT, OperatorNames, RecordDeduplicator, UserHistory, describe_entry};
-use super::lookup::may_help;
 use super::operator::OperatorContext;
 use super::person_status::logon_name;
 use crate::audit::audit_text;
@@ -9,6 +8,7 @@ use crate::error::AppError;
 use crate::ports::Ports;
 use crate::staff::sign_in;
 use crate::users::roles::GroupMember;
+use crate::users::roles::may_help;
 use crate::users::{self, UserMatch};
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::directory::{LoginName, UserRecord};

@@ -17,7 +17,7 @@ use passquorum_domain::authentication::passcode::{HelpdeskPasscode, Passcode, Pa
 use passquorum_domain::authentication::revocation::PasswordDate;
 use passquorum_domain::email::{EmailAddress, EmailTemplate};
 use passquorum_domain::policy::helpdesk::HelpdeskTask;
-use passquorum_domain::state::command::Action;
+use passquorum_domain::state::command::{Action, GrantStep};
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::time::{Span, Timestamp};
@@ -123,15 +123,18 @@ pub(crate) async fn assign(
     let passcode = NewPasscode::generate(ports, PasscodeSource::Helpdesk, subject, length)?;
     let action = if ports.has_level(FeatureLevel::NINTH) {
         let email = recipient.clone().map(|to| delivery::compose(ports, user, to, &passcode.text, lifetime));
-        Action::IssueHelpdeskPasscode(Box::new(HelpdeskPasscode {
-            subject,
-            secret: passcode.secret,
-            delay: user.policy.safeguards.passcode_delay,
-            lifetime,
-            password: PasswordDate { set: user.record.password_set },
-            is_approved: user.is_approved(),
-            email: email.transpose()?,
-        }))
+        context.grant_action(
+            user,
+            GrantStep::Passcode(Box::new(HelpdeskPasscode {
+                subject,
+                secret: passcode.secret,
+                delay: user.policy.safeguards.passcode_delay,
+                lifetime,
+                password: PasswordDate { set: user.record.password_set },
+                is_approved: user.is_approved(),
+                email: email.transpose()?,
+            })),
+        )
     } else {
         passcode.to_action(ports, &user.record, lifetime)
     };
@@ -149,7 +152,7 @@ pub(crate) async fn assign(
         actor,
         &user.policy,
         &user.record,
-        subject,
+        &user.basis.user,
         task,
         EmailTemplate::PasscodeAssigned,
     )

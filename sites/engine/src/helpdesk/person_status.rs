@@ -11,9 +11,11 @@ use crate::notify;
 use crate::passwords::age::PasswordDates;
 use crate::profiles::reset_verdict::ResetVerdict;
 use passquorum_domain::authentication::credential::CredentialKind;
+use passquorum_domain::authentication::grant::Basis;
 use passquorum_domain::authentication::method_attempt::GuessableMethod;
 use passquorum_domain::policy::scope::ScopePart;
 use passquorum_domain::policy::workflow::Factor;
+use passquorum_domain::state::command::{Action, GrantStep};
 
 use crate::error::AppError;
 use crate::locale::{Message, MessageKey, Texts};
@@ -56,6 +58,8 @@ pub struct PersonStatus {
     pub can_enforce_update: bool,
     /// How long the lock after wrong answers lasts, in words, and when it ends.
     pub locked: Option<(Message, Timestamp)>,
+    /// Whether that lock also stops known browsers, passkeys and recovery codes.
+    pub(super) is_locked_everywhere: bool,
     /// When the last lock ends, including those of the password alone or of one browser.
     pub any_lock_until: Option<Timestamp>,
     /// The methods that only a passcode turns on again.
@@ -81,6 +85,9 @@ pub struct PersonStatus {
     /// Whether the operator may help the users of all policies.
     pub(super) is_realm_operator: bool,
     pub caller: CallerStatus,
+    /// What a grant would rest on that the operator gives now.
+    pub(super) basis: Basis,
+    pub(super) has_notice_address: bool,
     /// The operator's request, unless the caller is verified without it.
     pub approval: Option<OwnApproval>,
     pub(super) call: CallStatus,
@@ -182,15 +189,22 @@ impl PersonStatus {
         if self.caller.allows_tasks() { Ok(()) } else { forbidden(MessageKey("verify-first")) }
     }
 
-    /// The credentials that were added between a notice and the user's objection to it.
+    /// The credentials that the user's objection has suspended.
     pub fn disputed_credentials(&self) -> impl Iterator<Item = &CredentialSummary> {
-        self.credentials.iter().filter(|credential| {
-            self.objection.as_ref().is_some_and(|objection| objection.credentials.contains(&credential.id))
-        })
+        self.credentials.iter().filter(|credential| credential.is_suspended)
     }
 
     pub(super) fn disputed_profile(&self) -> DisputedProfile {
         self.objection.as_ref().map(|objection| objection.profile).unwrap_or_default()
+    }
+
+    /// Whether *Unlock self-service* can also clear the objection. An administrator clears that of staff.
+    pub(super) fn has_clearable_objection(&self) -> bool {
+        !self.is_privileged() && self.objection.as_ref().is_some_and(|objection| objection.is_clearable)
+    }
+
+    pub fn offers_clearing(&self) -> bool {
+        self.has_clearable_objection() && self.authorize(HelpdeskTask::UnlockProfile, None).is_ok()
     }
 
     pub fn is_locked_by_objection(&self) -> bool {
@@ -271,7 +285,12 @@ impl PersonStatus {
             return forbidden(reason).map_err(|error| AppError { is_permanent: true, ..error });
         }
         if task == HelpdeskTask::ResetPassword {
-            notify::ensure_notifiable(&self.config, &self.policy, self.policy.notices, &self.record)?;
+            notify::ensure_notifiable(
+                &self.config,
+                &self.policy,
+                self.policy.notices,
+                self.has_notice_address,
+            )?;
         }
         Ok(())
     }
@@ -373,6 +392,10 @@ fn forbidden(reason: MessageKey) -> Result<(), AppError> {
 }
 
 impl OperatorContext {
+    pub(super) fn grant_action(&self, user: &PersonStatus, step: GrantStep) -> Action {
+        step.into_action(user.basis.clone(), self.app.ports.consensus.local_state().level())
+    }
+
     /// The note for the audit: the user, the operator and, if there was one, the program. The history reads the operator's name from it.
     pub fn audit_note(&self, user: &PersonStatus) -> String {
         let note = format!("{}, by {}", user.name, self.staff.display_name);

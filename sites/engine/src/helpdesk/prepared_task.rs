@@ -22,6 +22,7 @@ use passquorum_domain::types::ids::CredentialId;
 /// A task with its input.
 pub enum PreparedTask {
     UnlockProfile,
+    ClearObjection,
     AssignPasscode(PasscodeOptions),
     EnforceUpdate,
     ResetPassword(Box<PreparedReset>),
@@ -46,6 +47,13 @@ impl PreparedTask {
         problems: &mut FieldErrors,
     ) -> Result<Option<Self>, AppError> {
         Ok(Some(match task {
+            HelpdeskTask::UnlockProfile if form.text("objection") == Some("clear") => {
+                if !user.has_clearable_objection() {
+                    return Err(AppError::new(ErrorCode::Forbidden)
+                        .with_message(MessageKey("objection-not-clearable")));
+                }
+                Self::ClearObjection
+            }
             HelpdeskTask::UnlockProfile => Self::UnlockProfile,
             HelpdeskTask::AssignPasscode => {
                 Self::AssignPasscode(PasscodeOptions::from_form(context, form, user).await?)
@@ -79,6 +87,7 @@ impl PreparedTask {
         secrets: &mut OneTimeSecrets,
     ) -> Result<Message, AppError> {
         match self {
+            Self::ClearObjection => tasks::clear_objection(submission).await,
             Self::UnlockProfile => tasks::lift_lock(submission).await,
             Self::AllowPassword => number_verification::allow_password(submission).await,
             Self::AssignPasscode(options) if submission.user.is_verified_by_number() => {

@@ -8,9 +8,11 @@ use crate::locale::{Message, MessageKey};
 use crate::methods::credential_changes;
 use crate::methods::credential_emails::CredentialOwner;
 use crate::methods::credentials::CredentialSummary;
+use crate::methods::suspension;
 use crate::profiles::profile_store::{self, StoredProfile};
 use crate::profiles::stored_answers;
 use crate::visitor::FormData;
+use passquorum_domain::authentication::grant::MethodId;
 use passquorum_domain::email::EmailTemplate;
 use passquorum_domain::policy::profile::RequirementsDigest;
 use passquorum_domain::policy::qa::QaProfile;
@@ -79,6 +81,9 @@ async fn remove_from_profile(
     let work =
         async move { profile_store::write(&permit, &*directory, &user_ref, &stored, next.as_ref()).await };
     submission.run_ticketed(descriptor, work).await?.into_result()?;
+    for method in [MethodId::Answers, MethodId::PrivateAddress] {
+        suspension::release(ports, &submission.context.staff.actor(), submission.user.subject, method).await;
+    }
     Ok(())
 }
 
@@ -95,10 +100,11 @@ pub(super) async fn remove(
     };
     let ports = &context.app.ports;
     let note = context.audit_note(user);
+    let mut permit = context.permit()?;
+    permit.methods.clone_from(&user.basis.user.methods);
     let mut removed = Vec::new();
     for credential in user.credentials.iter().filter(|credential| ids.contains(&credential.id)) {
-        if credential_changes::remove_and_notify(ports, &context.permit()?, &owner, credential, &note).await?
-        {
+        if credential_changes::remove_and_notify(ports, &permit, &owner, credential, &note).await? {
             removed.push(credential);
         }
     }

@@ -4,7 +4,6 @@
 //! a slow domain with an address book is asked only on request;
 //! what an operator of single policies reads does not depend on other users, unless these crowd theirs out of the candidates.
 
-use super::lookup::may_help;
 use super::person_status::logon_name;
 use crate::app::search_index::{SearchHit, SearchIndexCache};
 use crate::app::{App, search_index};
@@ -14,6 +13,7 @@ use crate::ports::Ports;
 use crate::staff::sign_in;
 use crate::users;
 use crate::users::roles::GroupMember;
+use crate::users::roles::may_help;
 use crate::visitor::FormData;
 use crate::visitor::session::StaffSession;
 use futures::future::{join_all, try_join_all};

@@ -10,6 +10,7 @@ use super::outcome::{OneTimeSecrets, join_sentences};
 use super::person_status::PersonStatus;
 use crate::error::AppError;
 use crate::locale::{Message, MessageKey};
+use crate::methods::suspension;
 use crate::notify;
 use crate::notify::TaskNotification;
 use crate::profiles::profile_store::{self, RegisteredProfile, StoredProfile};
@@ -64,7 +65,7 @@ pub(crate) async fn lift_lock(submission: &TaskSubmission<'_>) -> Result<Message
                 actor,
                 &user.policy,
                 &user.record,
-                user.subject,
+                &user.basis.user,
                 task,
                 EmailTemplate::LockLifted,
             )
@@ -74,6 +75,30 @@ pub(crate) async fn lift_lock(submission: &TaskSubmission<'_>) -> Result<Message
         Err(error) if error.code == ErrorCode::NotFound => Ok(NO_LOCK.into()),
         Err(error) => Err(error),
     }
+}
+
+/// Unlocks self-service, and lets the suspended methods work again.
+pub(crate) async fn clear_objection(submission: &TaskSubmission<'_>) -> Result<Message, AppError> {
+    let TaskSubmission { context, user, .. } = submission;
+    suspension::clear_objection(
+        &context.app.ports,
+        &context.staff.actor(),
+        user.subject,
+        &context.audit_note(user),
+    )
+    .await?;
+    let task = "Helpdesk: clear objection";
+    notify::report_helpdesk_task(
+        &context.app.ports,
+        context.staff.actor(),
+        &user.policy,
+        &user.record,
+        &user.basis.user,
+        task,
+        EmailTemplate::LockLifted,
+    )
+    .await;
+    Ok(MessageKey("objection-cleared").into())
 }
 
 /// Unlocks the account in the domain.
@@ -235,7 +260,8 @@ impl TaskSubmission<'_> {
             actor,
             task,
             template,
-        );
+        )
+        .map(|notification| notification.with_methods(user.basis.user.methods.clone()));
         let change = TicketedChange { notification, ..self.ticketed_change(kind, context.audit_note(user))? };
         let ports = context.app.ports.clone();
         Ok((change.ticket, Box::pin(async move { execute_with_ticket(&ports, change, work).await })))

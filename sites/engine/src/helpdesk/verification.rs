@@ -9,6 +9,7 @@ use crate::error::AppError;
 use crate::locale::MessageKey;
 use crate::visitor::FormData;
 use crate::visitor::session::SealedCookie;
+use passquorum_domain::authentication::grant::MethodId;
 use passquorum_domain::state::audit::AuditEvent;
 use passquorum_domain::types::time::Timestamp;
 
@@ -38,8 +39,17 @@ pub(super) async fn mark_verified(
         |detail| format!("{}: {detail}", context.audit_note(&user)),
     );
     ports.record_audit(context.staff.actor(), event, Some(user.subject), &note).await?;
-    let payload: (Timestamp, VerificationProof) =
-        (until, VerificationProof { pair: caller_pair(context, &user), settings, at, method });
+    let mut basis = user.basis.clone();
+    if method == VerificationMethod::Questions {
+        basis.user.methods = [MethodId::Answers].into();
+    }
+    // Each request checks the operator's role anyway, and a cookie must stay small.
+    basis.sponsors.truncate(1);
+    basis.sponsors.iter_mut().for_each(|operator| operator.role = None);
+    let payload: (Timestamp, VerificationProof) = (
+        until,
+        VerificationProof { pair: caller_pair(context, &user), settings, at, method, basis: Some(basis) },
+    );
     let proof = SealedCookie::VerifiedCaller.seal(ports, context.visitor.browser(), until, &payload)?;
     let mut user = context.refresh_user(form, user).await;
     user.caller = CallerStatus::Verified(until);

@@ -107,6 +107,9 @@ pub fn render_email(
     let replacement = match template {
         EmailTemplate::TaskFailed if values.is_outcome_unknown() => Some("task-unknown"),
         EmailTemplate::AdministratorFailed if values.is_outcome_unknown() => Some("administrator-unknown"),
+        EmailTemplate::AdministratorObjection if values.contains(EmailParameter::SparedPasscode) => {
+            Some("administrator-recovery-objection")
+        }
         _ => None,
     };
     let name = replacement.unwrap_or(template.name());
@@ -125,11 +128,7 @@ pub fn render_email(
     let has_link = template.allows_objection() && values.contains(EmailParameter::ObjectionLink);
     let body = if has_link { append_objection_link(&body, &language) } else { body };
     let texts = Locales::built_in().for_realm(general).texts(&language);
-    let body = if values.contains(EmailParameter::SparedPasscode) {
-        format!("{}\n\n{}\n", body.trim_end(), texts.text("objection-passcode"))
-    } else {
-        body
-    };
+
     // Braces would be read as a parameter.
     let phone = general.branding.phone.replace(['{', '}'], "");
     let body = if PolicyEmail::applies_to(template) && !phone.is_empty() {

@@ -13,7 +13,6 @@ use crate::visitor::step_form::{InputKind, Paragraph, StepField, StepForm, TextI
 use async_trait::async_trait;
 use passquorum_domain::authentication::credential::{Credential, CredentialKind, CredentialUse};
 use passquorum_domain::authentication::email_code::EmailCodeText;
-use passquorum_domain::authentication::method_attempt::GuessableMethod;
 use passquorum_domain::state::RealmState;
 use passquorum_factors::totp::{self, TotpMatch};
 
@@ -66,7 +65,7 @@ impl MethodDialogue for AppMethod {
         let time_step = totp::step_at(now).to_string();
         claim
             .consume_credential(
-                Some(GuessableMethod::App),
+                CredentialKind::App,
                 CODE_FIELD,
                 text::WRONG_CODE,
                 code.expose(),

@@ -2,13 +2,15 @@
 
 use super::MethodOutcome;
 use super::exchanges::ExchangeRunner;
+use super::suspension::METHOD_SUSPENDED;
 use crate::app::App;
 use crate::attempt::{AttemptIds, Claimant, CountedAttempt, UncountedAttempt, limits};
 use crate::error::AppError;
 use crate::locale::{MessageKey, Texts};
 use crate::ports::Ports;
 use crate::visitor::origin::VisitorOrigin;
-use passquorum_domain::authentication::credential::CredentialUse;
+use passquorum_domain::authentication::credential::{CredentialKind, CredentialUse};
+use passquorum_domain::authentication::grant::MethodId;
 use passquorum_domain::authentication::lockout::LockoutSettings;
 use passquorum_domain::authentication::method_attempt::GuessableMethod;
 use passquorum_domain::config::RealmConfig;
@@ -143,6 +145,10 @@ impl<'a> IdentityClaim<'a> {
         Ok(Some(self.app.ports.directories.open(user.connection).await?.read_user(user).await?))
     }
 
+    pub(super) fn is_suspended(&self, method: &MethodId) -> bool {
+        self.app.ports.consensus.local_state().is_suspended(self.subject, method)
+    }
+
     pub(super) fn actor(&self) -> Actor {
         let visitor = if self.is_unverified { Actor::Anonymous } else { Actor::User(self.subject) };
         self.operator.clone().unwrap_or(visitor)
@@ -183,7 +189,7 @@ impl<'a> IdentityClaim<'a> {
         if let Err(error) = attempt.commit_result(&self.app.ports, true).await {
             tracing::warn!(failure = %error, "could not take back an attempt that was right");
         }
-        MethodOutcome::Done
+        MethodOutcome::Done(None)
     }
 
     /// Commits that an attempt was wrong, and says so at a field. Fails if it was the last one before the lock.
@@ -204,7 +210,7 @@ impl<'a> IdentityClaim<'a> {
     /// `context` names whatever else the result of `find` depends on.
     pub(super) async fn consume_credential(
         &self,
-        method: Option<GuessableMethod>,
+        kind: CredentialKind,
         field: &str,
         error_key: MessageKey,
         input: &str,
@@ -216,16 +222,27 @@ impl<'a> IdentityClaim<'a> {
         // One state for both questions: a repetition at another node may use the credential up at any time.
         let state = ports.request_state().await?;
         if matches!(state.stored_outcome(request), Some(Ok(_))) {
-            return Ok(MethodOutcome::Done);
+            let same_kind = state.credentials(self.subject).filter(|credential| credential.kind == kind);
+            let used = find(&state)
+                .map(|(id, _)| id)
+                .or_else(|| Some(same_kind.max_by_key(|credential| credential.last_used)?.id));
+            return used.map(|id| MethodOutcome::Done(Some(id))).ok_or_else(super::method_removed_error);
         }
+        let method = (kind == CredentialKind::App).then_some(GuessableMethod::App);
         let attempt = self.count_attempt(method, &[input, context]).await?;
         let Some((id, used)) = find(&state).filter(|_| self.user.is_some()) else {
             return self.record_failure(&attempt, field, error_key).await;
         };
+        if state.is_suspended(self.subject, &MethodId::Credential(kind, id)) {
+            return self.record_failure(&attempt, field, METHOD_SUSPENDED).await;
+        }
         let action = Action::UseCredential { subject: self.subject, id, used };
         match ports.commit_with_id(request, self.actor(), action, Some(ports.seal_detail(&self.note)?)).await
         {
-            Ok(_) => Ok(self.record_success(&attempt).await),
+            Ok(_) => {
+                self.record_success(&attempt).await;
+                Ok(MethodOutcome::Done(Some(id)))
+            }
             Err(error) if error.code == ErrorCode::TokenInvalid => {
                 self.record_failure(&attempt, field, error_key).await
             }

@@ -56,7 +56,8 @@ pub(super) async fn add<T: Serialize>(
     let owner = CredentialOwner { user, subject, policy, language: Some(claim.texts.language()) };
     let task = format!("Add method: {kind}");
     let emails =
-        credential_emails::compose(ports, &owner, id, kind, EmailTemplate::MethodAdded, &task).await?;
+        credential_emails::compose(ports, permit, &owner, id, kind, EmailTemplate::MethodAdded, &task)
+            .await?;
     let update = CredentialUpdate { subject, change: CredentialChange::Add(credential), mails: emails };
     match commit(ports, permit, claim.command_id("add", &[])?, update, &claim.note).await {
         Err(error) if error.code == ErrorCode::TooLarge => {
@@ -67,10 +68,10 @@ pub(super) async fn add<T: Serialize>(
     let guessable = match kind {
         CredentialKind::App => GuessableMethod::App,
         CredentialKind::Phone => GuessableMethod::Provider,
-        CredentialKind::Passkey | CredentialKind::RecoveryCodes => return Ok(MethodOutcome::Done),
+        CredentialKind::Passkey | CredentialKind::RecoveryCodes => return Ok(MethodOutcome::Done(Some(id))),
     };
     claim.claimant.remember_browser(ports, claim.config, &[guessable]).await;
-    Ok(MethodOutcome::Done)
+    Ok(MethodOutcome::Done(Some(id)))
 }
 
 /// Removes a credential and queues these emails. Returns false if it is gone already.
@@ -134,6 +135,7 @@ pub async fn remove_and_notify(
         _ => format!("Administrator: remove method: {kind}"),
     };
     let emails =
-        credential_emails::compose(ports, owner, id, kind, EmailTemplate::MethodRemoved, &task).await?;
+        credential_emails::compose(ports, permit, owner, id, kind, EmailTemplate::MethodRemoved, &task)
+            .await?;
     remove(ports, permit, owner.subject, id, emails, note).await
 }

@@ -3,11 +3,15 @@
 //! Invariants: users cannot turn these emails off, since an attacker would do that first; the id of an email derives from the credential,
 //! so a repeated form queues no second one; no email contains the name that a user gave to a credential.
 
+use std::collections::BTreeSet;
+
 use super::credentials;
+use super::guard::ChangePermit;
 use crate::error::AppError;
 use crate::locale::Locales;
 use crate::notify::{
-    EmailDraft, email_address, objection_link, preferred_language, seal_email_with_id, user_parameters,
+    AccountOwner, EmailDraft, notice_addresses, objection_link, preferred_language, seal_email_with_id,
+    user_parameters,
 };
 use crate::ports::Ports;
 use crate::users;
@@ -37,6 +41,7 @@ pub struct CredentialOwner<'a> {
 /// The emails about a change that is not committed yet. `task` names it for administrators. Fails if the user's account cannot be read.
 pub(super) async fn compose(
     ports: &Ports,
+    permit: &ChangePermit,
     owner: &CredentialOwner<'_>,
     id: CredentialId,
     kind: CredentialKind,
@@ -50,37 +55,52 @@ pub(super) async fn compose(
         return Ok(Vec::new());
     };
     let record = ports.directories.open(owner.user.connection).await?.read_user(owner.user).await?;
-    let texts = Locales::built_in()
-        .for_realm(general)
-        .first_available(owner.language.into_iter().chain([&settings.language]));
-    let values = user_parameters(ports, &record, task)
-        .with(EmailParameter::Method, &texts.text(credentials::title(kind).0));
-    let values = objection_link::add(ports, owner.policy, owner.user, values);
-    let policy = owner.policy.map(|policy| policy.id);
-    let to_user = email_address(&record)
-        .filter(|_| notices.user)
-        .map(|to| (to, EmailDraft { template: event, policy, language: owner.language, values: &values }));
-    let administrators = settings.administrators.iter().filter(|_| notices.administrators);
-    let to_administrators = administrators.map(|to| {
-        (
-            to.clone(),
-            EmailDraft {
-                template: EmailTemplate::AdministratorDone,
-                policy: None,
-                language: None,
-                values: &values,
-            },
-        )
-    });
-    let seal = |(to, draft): (EmailAddress, EmailDraft<'_>)| {
-        let hash_input = format!("passquorum mail {} {} {id} {to}", event.name(), draft.template.name());
+    let recipient = AccountOwner::read(ports, &record, owner.policy).await;
+    let locales = Locales::built_in().for_realm(general);
+    let own_language = recipient.language.as_ref().unwrap_or(&settings.language);
+    let mut titles: Vec<_> = owner
+        .language
+        .into_iter()
+        .chain([own_language])
+        .map(|language| {
+            locales.first_available([language, &settings.language]).text(credentials::title(kind).0)
+        })
+        .collect();
+    titles.dedup();
+    let values = user_parameters(ports, &record, task).with(EmailParameter::Method, &titles.join(" / "));
+    let values = objection_link::add(ports, owner.policy, owner.user, &permit.methods, values);
+    let derive_id = |to: &EmailAddress, template: EmailTemplate| {
+        let hash_input = format!("passquorum mail {} {} {id} {to}", event.name(), template.name());
         let KeyedHash(hash) = ports.vault.keyed_hash(KeyPurpose::Session, hash_input.as_bytes())?;
-        let id = EmailId(
+        Ok::<_, AppError>(EmailId(
             uuid::Builder::from_random_bytes(hash.first_chunk().copied().unwrap_or_default()).into_uuid(),
-        );
-        Ok(SealedEmail { id, content: seal_email_with_id(id, ports, settings, to, draft)? })
+        ))
     };
-    to_user.into_iter().chain(to_administrators).map(seal).collect()
+    let mut emails = Vec::new();
+    for to in recipient.addresses.iter().filter(|_| notices.user) {
+        let id = derive_id(to, event)?;
+        let draft = EmailDraft {
+            template: event,
+            policy: owner.policy.map(|policy| policy.id),
+            language: owner.language,
+            values: &values,
+        };
+        emails.push(SealedEmail {
+            id,
+            content: recipient.seal_notice(id, ports, settings, to.clone(), draft)?,
+        });
+    }
+    for to in settings.administrators.iter().filter(|_| notices.administrators) {
+        let draft = EmailDraft {
+            template: EmailTemplate::AdministratorDone,
+            policy: None,
+            language: None,
+            values: &values,
+        };
+        let id = derive_id(to, draft.template)?;
+        emails.push(SealedEmail { id, content: seal_email_with_id(id, ports, settings, to.clone(), draft)? });
+    }
+    Ok(emails)
 }
 
 /// The email to a user from whom a task removes all credentials. Administrators get none, since a task may have thousands of users.
@@ -102,7 +122,10 @@ pub(crate) async fn compose_all_removed(
         other => other?,
     };
     let record = &matches.first.record;
-    let Some(to) = email_address(record).filter(|_| policy.is_none_or(|policy| policy.notices.user)) else {
+    let Some(to) = notice_addresses(ports, record, None)
+        .pop()
+        .filter(|_| policy.is_none_or(|policy| policy.notices.user))
+    else {
         return Ok(None);
     };
     let language = preferred_language(ports, &matches.first, policy).await?;
@@ -112,7 +135,7 @@ pub(crate) async fn compose_all_removed(
     let values = user_parameters(ports, record, "")
         .with(EmailParameter::Method, &texts.text("credentials-all"))
         .with_time(EmailParameter::Time, removed_at);
-    let values = objection_link::add(ports, policy, user, values);
+    let values = objection_link::add(ports, policy, user, &BTreeSet::new(), values);
     let id = EmailId::for_task(random_uuid(&*ports.entropy).into_bytes());
     let draft = EmailDraft {
         template: EmailTemplate::MethodRemoved,
@@ -124,8 +147,8 @@ pub(crate) async fn compose_all_removed(
     Ok(Some(SealedEmail { id, content }))
 }
 
-/// Queues the emails after their change, as realms below feature level 8 must. Errors are only logged.
-pub(super) async fn queue(ports: &Ports, actor: &Actor, subject: KeyedHash, emails: Vec<SealedEmail>) {
+/// Queues emails that their command could not take along. Errors are only logged.
+pub(crate) async fn queue(ports: &Ports, actor: &Actor, subject: KeyedHash, emails: Vec<SealedEmail>) {
     for SealedEmail { id, content } in emails {
         let not_after = ports.now().plus(QueuedEmail::NOTICE_LIFETIME);
         let action = Action::QueueMail { id, subject: Some(subject), content, not_after };

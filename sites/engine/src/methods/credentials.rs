@@ -50,6 +50,7 @@ pub struct CredentialSummary {
     pub last_used: Option<Timestamp>,
     /// How many recovery codes are left.
     pub codes: usize,
+    pub is_suspended: bool,
 }
 
 fn open<T: DeserializeOwned>(
@@ -85,7 +86,7 @@ pub(super) fn open_secrets<'s, T: DeserializeOwned>(
 
 /// Whether a user has a usable credential of this kind.
 pub fn has_usable(state: &RealmState, subject: KeyedHash, kind: CredentialKind) -> bool {
-    state.credentials(subject).any(|credential| credential.kind == kind && credential.is_usable())
+    state.usable_credentials(subject).any(|credential| credential.kind == kind)
 }
 
 /// A user's credentials by kind, the oldest first.
@@ -97,6 +98,7 @@ pub fn list(ports: &Ports, state: &RealmState, subject: KeyedHash) -> Vec<Creden
         added: credential.added,
         last_used: credential.last_used,
         codes: credential.codes.len(),
+        is_suspended: state.is_suspended(subject, &credential.into()),
     };
     let mut summaries: Vec<_> = state.credentials(subject).map(summarize).collect();
     summaries.sort_by_key(|summary| (summary.kind, summary.added));
@@ -129,7 +131,9 @@ impl CredentialSummary {
     /// Whether none of the user's other credentials is usable.
     pub fn is_last_usable(&self, summaries: &[Self]) -> bool {
         summaries.iter().all(|other| {
-            other.id == self.id || (other.kind == CredentialKind::RecoveryCodes && other.codes == 0)
+            other.id == self.id
+                || other.is_suspended
+                || (other.kind == CredentialKind::RecoveryCodes && other.codes == 0)
         })
     }
 
@@ -151,9 +155,10 @@ impl CredentialSummary {
 
     /// When it was added and last used.
     pub fn usage_summary(&self) -> Message {
-        match self.last_used {
+        let usage = match self.last_used {
             Some(used) => MessageKey("credential-used").with("added", self.added).with("used", used),
             None => MessageKey("credential-unused").with("added", self.added),
-        }
+        };
+        if self.is_suspended { MessageKey("credential-suspended").with("usage", usage) } else { usage }
     }
 }

@@ -105,7 +105,7 @@ impl FactorTest {
         };
         self.position = self.position.advance(&outcome);
         Ok(match outcome {
-            MethodOutcome::Done => FactorTestOutcome::Passed,
+            MethodOutcome::Done(_) => FactorTestOutcome::Passed,
             MethodOutcome::Rejected(problems) => FactorTestOutcome::Pending(problems),
             MethodOutcome::Next(_) => FactorTestOutcome::Pending(FieldErrors::default()),
         })

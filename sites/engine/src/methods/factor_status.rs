@@ -2,7 +2,6 @@
 
 use super::{FactorOwner, credential_kind, credentials, method_for};
 use crate::error::AppError;
-use passquorum_domain::authentication::credential::Credential;
 use passquorum_domain::config::factors::FactorSettings;
 use passquorum_domain::planted::{self, PlantedBug};
 use passquorum_domain::policy::ManagementPolicy;
@@ -39,7 +38,9 @@ impl FactorStatus {
             let method = method_for(&factor, settings)?;
             let is_external =
                 method.is_external_factor() && !planted::is_active(PlantedBug::IgnoreOutsideFactors);
-            if is_stored || (is_accepted && is_external && method.is_registered(owner).await?) {
+            if is_stored
+                || (is_accepted && is_external && super::is_available(&factor, settings, owner).await?)
+            {
                 factors.push(factor);
             }
         }
@@ -75,6 +76,7 @@ pub(crate) fn is_presumed_available(
     factor: &Factor,
 ) -> bool {
     credential_kind(factor, settings).is_none_or(|kind| credentials::has_usable(state, subject, kind))
+        && !super::is_suspended(state, subject, factor, settings)
 }
 
 /// The estimate of [`FactorStatus::Available`] for counts.
@@ -84,6 +86,6 @@ pub(crate) fn is_any_presumed_available(
     subject: KeyedHash,
     policy: &ManagementPolicy,
 ) -> bool {
-    state.credentials(subject).any(Credential::is_usable)
+    state.usable_credentials(subject).next().is_some()
         || policy.factors().any(|factor| is_presumed_available(state, settings, subject, factor))
 }

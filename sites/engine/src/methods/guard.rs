@@ -1,13 +1,17 @@
 //! The guard before every change of what proves a user's identity: credentials, answers, private email address and phone number.
 //!
 //! The functions that write these take a [`ChangePermit`], which only this module creates. Invariants: a user who ever had a factor gets
-//! none before they have shown one in this run, or a passcode; where a passkey is demanded and they have one, no other factor counts.
+//! none before they have shown one in this run, or a passcode; where a passkey is demanded and they have one, no other factor counts;
+//! a weaker proof never creates a stronger one.
+
+use std::collections::BTreeSet;
 
 use crate::error::AppError;
 use crate::methods::factor_status::FactorStatus;
-use crate::methods::{IdentityClaim, credentials};
+use crate::methods::{IdentityClaim, credentials, method_id};
 use crate::users::standing::{self, UserStanding};
 use passquorum_domain::authentication::credential::CredentialKind;
+use passquorum_domain::authentication::grant::MethodId;
 use passquorum_domain::authentication::session::SessionId;
 use passquorum_domain::directory::UserRef;
 use passquorum_domain::policy::ManagementPolicy;
@@ -21,6 +25,8 @@ use passquorum_domain::types::ids::KeyedHash;
 pub struct ChangePermit {
     actor: Actor,
     run: Option<SessionId>,
+    /// The methods that allowed the change. An objection to its notice suspends them.
+    pub(crate) methods: BTreeSet<MethodId>,
 }
 
 impl ChangePermit {
@@ -31,7 +37,9 @@ impl ChangePermit {
             | Actor::LocalOperator(_)
             | Actor::ApiToken(_)
             | Actor::Helpdesk(_)
-            | Actor::Administrator(_) => Ok(Self { actor: actor.clone(), run: None }),
+            | Actor::Administrator(_) => {
+                Ok(Self { actor: actor.clone(), run: None, methods: BTreeSet::new() })
+            }
             Actor::JoinToken(_) | Actor::Anonymous | Actor::User(_) => {
                 Err(AppError::new(ErrorCode::Forbidden))
             }
@@ -40,7 +48,7 @@ impl ChangePermit {
 
     /// The permit of a member of staff who is signing in, and has shown an administrator's passcode or has just set the realm up.
     pub(crate) fn for_enrolment(subject: KeyedHash) -> Self {
-        Self { actor: Actor::User(subject), run: None }
+        Self { actor: Actor::User(subject), run: None, methods: BTreeSet::new() }
     }
 
     pub(crate) fn actor(&self) -> &Actor {
@@ -54,11 +62,13 @@ impl ChangePermit {
 }
 
 /// What a user has shown in a run.
-#[derive(Clone, Copy)]
 pub(crate) struct RunProofs {
     pub(crate) run: SessionId,
     /// The strongest method so far.
     pub(crate) strength: MethodStrength,
+    pub(crate) methods: BTreeSet<MethodId>,
+    /// Whether the guard has let this run add a credential already.
+    pub(crate) has_registered: bool,
     pub(crate) has_passcode: bool,
     /// Whether these proofs are enough, here and today, for a user who never had a factor.
     pub(crate) may_register_first: bool,
@@ -84,7 +94,11 @@ pub(crate) async fn check(
         .user
         .filter(|_| !claim.is_unverified)
         .ok_or_else(|| AppError::new(ErrorCode::SessionExpired))?;
-    let granted = GuardDecision::Granted(ChangePermit { actor: Actor::User(subject), run: Some(proofs.run) });
+    let granted = GuardDecision::Granted(ChangePermit {
+        actor: Actor::User(subject),
+        run: Some(proofs.run),
+        methods: proofs.methods.clone(),
+    });
     let state = ports.current_state().await?;
     let new_id = claim.new_credential_id()?;
     // A repeated form finds the credential that it has added, which counts as shown.
@@ -92,25 +106,64 @@ pub(crate) async fn check(
     let strength = added.map_or(proofs.strength, |added| {
         proofs.strength.max(MethodStrength::for_credential_kind(added.kind))
     });
-    if proofs.has_passcode || strength == MethodStrength::PhishingResistant {
+    let settings = &config.general.factors;
+    let staff_factors = standing.second_factors(config);
+    let is_accepted = |factor: &Factor| {
+        staff_factors.is_empty()
+            || staff_factors.contains(factor)
+            || (*factor == Factor::Passkey && settings.staff.passkeys)
+    };
+    let accepts_passkey = is_accepted(&Factor::Passkey);
+    if proofs.has_passcode || (strength == MethodStrength::PhishingResistant && accepts_passkey) {
         return Ok(granted);
     }
-    let staff_factors = standing.second_factors(config);
-    if credentials::has_usable(&state, subject, CredentialKind::Passkey)
+    // A suspended passkey counts here, or an objection would lower the demand.
+    if accepts_passkey
+        && state.credentials(subject).any(|credential| credential.kind == CredentialKind::Passkey)
         && (staff_factors == [Factor::Passkey] || requires_passkey(claim, policy, user).await?)
     {
-        return Ok(GuardDecision::NeedsConfirmation(vec![Factor::Passkey]));
+        let is_usable = credentials::has_usable(&state, subject, CredentialKind::Passkey);
+        return Ok(GuardDecision::NeedsConfirmation(
+            is_usable.then_some(Factor::Passkey).into_iter().collect(),
+        ));
     }
-    if strength == MethodStrength::Strong {
+    let accepted: Vec<_> = settings.available_factors().into_iter().filter(is_accepted).collect();
+    let shown: Vec<_> = proofs
+        .methods
+        .iter()
+        .filter(|method| accepted.iter().any(|factor| method_id::passes_factor(method, factor, settings)))
+        .collect();
+    // A program of feature level 9 keeps only the strength in the cookie.
+    let is_unrecorded = strength >= MethodStrength::Strong && !proofs.methods.iter().any(MethodId::is_factor);
+    if proofs.has_registered
+        || added.is_some()
+        || is_unrecorded
+        || shown.iter().any(|method| **method != MethodId::DirectoryNumber)
+    {
         return Ok(granted);
     }
-    let settings = &config.general.factors;
     let status = FactorStatus::read(claim.owner(), &state, settings, policy, staff_factors).await?;
-    let needs_passcode = settings.staff.first_factor_needs_passcode && !staff_factors.is_empty();
+    let needs_passcode = !state.suspended_methods(subject).is_empty()
+        || (settings.staff.first_factor_needs_passcode && !staff_factors.is_empty());
+    let uses_number = |factor: &Factor| {
+        method_id::candidates(&state, subject, factor, settings) == [MethodId::DirectoryNumber]
+    };
+    let mut factors = status.factors().to_vec();
+    let needs_stronger = needs_passcode || !factors.iter().all(uses_number);
+    if needs_stronger
+        && (!shown.is_empty() || factors.iter().any(uses_number))
+        && method_id::may_write_number(claim.owner(), config).await?
+    {
+        factors.retain(|factor| !uses_number(factor));
+    } else if !shown.is_empty() {
+        return Ok(granted);
+    }
+    factors.retain(is_accepted);
+
     Ok(if status == FactorStatus::NeverHad && !needs_passcode && proofs.may_register_first {
         granted
     } else {
-        GuardDecision::NeedsConfirmation(status.factors().to_vec())
+        GuardDecision::NeedsConfirmation(factors)
     })
 }
 

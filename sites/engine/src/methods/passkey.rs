@@ -90,7 +90,9 @@ impl MethodDialogue for PasskeyMethod {
             let (id, counter) = result.inspect_err(|error| log_refusal(claim, *error)).ok()?;
             Some((id, CredentialUse::Signature { counter }))
         };
-        claim.consume_credential(None, "", MessageKey("passkey-wrong"), response, "", find).await
+        claim
+            .consume_credential(CredentialKind::Passkey, "", MessageKey("passkey-wrong"), response, "", find)
+            .await
     }
 }
 

@@ -11,13 +11,15 @@ pub(super) use recipient::ProviderRecipient;
 pub(super) use sending::SendRecord;
 pub(crate) use sending::{TextMessage, send_text};
 
+use super::suspension::METHOD_SUSPENDED;
 use super::{AUTH_FORM_KIND, FactorMethod, FactorOwner, IdentityClaim, MethodDialogue, MethodOutcome};
 use crate::error::AppError;
 use crate::locale::{MessageKey, Texts};
 use crate::visitor::FormData;
 use crate::visitor::step_form::{InputKind, Paragraph, StepButton, StepField, StepForm, TextInputKind};
 use async_trait::async_trait;
-use passquorum_domain::authentication::credential::CredentialUse;
+use passquorum_domain::authentication::credential::{CredentialKind, CredentialUse};
+use passquorum_domain::authentication::grant::MethodId;
 use passquorum_domain::config::factors::{MessageChannel, MessageProvider, ProviderParameter};
 use passquorum_domain::state::command::Action;
 use passquorum_domain::types::error_code::ErrorCode;
@@ -87,7 +89,10 @@ impl MethodDialogue for ProviderMethod<'_> {
             ProviderOutcome::Confirmed(recipient) => recipient,
             ProviderOutcome::Unconfirmed(outcome) => return Ok(outcome),
         };
-        let Some(id) = recipient.credential else { return Ok(MethodOutcome::Done) };
+        let Some(id) = recipient.credential else { return Ok(MethodOutcome::Done(None)) };
+        if claim.is_suspended(&MethodId::Credential(CredentialKind::Phone, id)) {
+            return Ok(MethodOutcome::rejected("", METHOD_SUSPENDED));
+        }
         let ports = &claim.app.ports;
         let action = Action::UseCredential { subject: claim.subject, id, used: CredentialUse::Message };
         let request = claim.command_id("message", &[&id.to_string(), &recipient.values.request_id])?;
@@ -95,7 +100,7 @@ impl MethodDialogue for ProviderMethod<'_> {
             .commit_with_id(request, claim.actor(), action, Some(ports.seal_detail(&claim.note)?))
             .await
         {
-            Ok(_) => Ok(MethodOutcome::Done),
+            Ok(_) => Ok(MethodOutcome::Done(Some(id))),
             // The number was removed since the message left, perhaps because the telephone was stolen.
             Err(error) if error.code == ErrorCode::TokenInvalid => {
                 Ok(MethodOutcome::rejected("", MessageKey("provider-unreachable")))

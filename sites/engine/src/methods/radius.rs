@@ -250,7 +250,7 @@ async fn settle_round(
             for attempt in &attempts {
                 claim.record_success(attempt).await;
             }
-            Ok(MethodOutcome::Done)
+            Ok(MethodOutcome::Done(None))
         }
         RadiusResponseCode::Challenge if attempts.len() < MAX_FORMS => Ok(MethodOutcome::Next(Some(id))),
         _ => {

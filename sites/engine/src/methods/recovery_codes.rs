@@ -74,7 +74,14 @@ impl MethodDialogue for RecoveryCodeMethod {
             Some((set.id, CredentialUse::RecoveryCode(code)))
         };
         claim
-            .consume_credential(None, CODE_FIELD, MessageKey("wrong-recovery-code"), input.expose(), "", find)
+            .consume_credential(
+                CredentialKind::RecoveryCodes,
+                CODE_FIELD,
+                MessageKey("wrong-recovery-code"),
+                input.expose(),
+                "",
+                find,
+            )
             .await
     }
 }

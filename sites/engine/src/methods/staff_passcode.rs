@@ -1,6 +1,7 @@
 //! The page on which a member of staff enters an administrator's passcode, to register a factor at their sign-in or to turn their
 //! methods on again.
 
+use super::grants;
 use super::passcodes::{self, PasscodeSource};
 use super::{IdentityClaim, MethodDialogue, MethodOutcome};
 use crate::attempt::Claimant;
@@ -10,6 +11,7 @@ use crate::visitor::FormData;
 use crate::visitor::session::BrowserId;
 use crate::visitor::step_form::{Paragraph, StepField, StepForm, TextInputKind};
 use async_trait::async_trait;
+use passquorum_domain::authentication::grant::GrantKind;
 use passquorum_domain::authentication::method_attempt::GuessableMethod;
 use passquorum_domain::authentication::passcode::PasscodeText;
 use passquorum_domain::authentication::revocation::PasswordDate;
@@ -51,7 +53,7 @@ impl MethodDialogue for StaffPasscode {
         };
         let state = claim.app.ports.current_state().await?;
         if matches!(state.stored_outcome(claim.command_id("passcode", &[passcode.expose()])?), Some(Ok(_))) {
-            return Ok(MethodOutcome::Done);
+            return Ok(MethodOutcome::Done(None));
         }
         let attempt = claim.count_attempt(passcode.guessable_method(), &[passcode.expose()]).await?;
         if is_valid(claim, &state, &passcode).await? && consume(claim, &passcode).await? {
@@ -104,10 +106,12 @@ async fn is_valid(
     passcode: &PasscodeText,
 ) -> Result<bool, AppError> {
     let secret = hash_passcode(claim, passcode)?;
-    let password = PasswordDate { set: claim.read_record().await?.and_then(|record| record.password_set) };
-    let now = claim.app.ports.now();
-    Ok(passcodes::find_valid(state, claim.subject, password, now)
-        .is_some_and(|stored| stored.matches(&secret, now)))
+    let Some(account) = claim.read_record().await? else { return Ok(false) };
+    let ports = &claim.app.ports;
+    let now = ports.now();
+    let stored = passcodes::find_valid(state, claim.subject, PasswordDate { set: account.password_set }, now);
+    Ok(stored.is_some_and(|stored| stored.matches(&secret, now))
+        && grants::stored_grant_holds(ports, state, GrantKind::Passcode, &account).await?)
 }
 
 /// An operator's passcode has another hash, and so never matches.

@@ -12,6 +12,7 @@ use crate::ports::Ports;
 use crate::users::DirectoryMatch;
 use crate::{notify, users};
 use passquorum_domain::authentication::credential::CredentialKind;
+use passquorum_domain::authentication::grant::MethodId;
 use passquorum_domain::authentication::lockout::AttemptTarget;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::policy::ManagementPolicy;
@@ -77,7 +78,9 @@ impl ResetVerdict {
         let Some(reset_workflow) = policy.workflow(WorkflowKind::ForgotPassword) else {
             return Ok(ResetObstacle::NotOffered.into());
         };
-        if let Some(obstacle) = find_account_obstacle(config, policy, reset_workflow, matched).await? {
+        if let Some(obstacle) =
+            find_account_obstacle(ports, config, policy, reset_workflow, matched, stored).await?
+        {
             return Ok(obstacle.into());
         }
         if state.locked_until(AttemptTarget::User(subject), now).is_some()
@@ -88,9 +91,18 @@ impl ResetVerdict {
         let blocked = BlockedMethods::read(state, policy, subject, now);
         let is_blocked = |method: &ListedMethod| blocked.contains(method);
 
-        let has_answers = matches!(stored, StoredProfile::Profile(registered) if registered.has_questions());
+        let suspended = state.suspended_methods(subject);
+        let has_answers = stored.has_answers() && !suspended.contains(&MethodId::Answers);
         let is_registered = has_answers || user_methods::has_usable_credential(state, subject);
-        let receives_email = |to| has_address(matched, stored, to);
+        let receives_email = |to| {
+            let is_private = to != CodeAddress::Directory && stored.has_private_address();
+            has_address(matched, stored, to)
+                && !suspended.contains(&if is_private {
+                    MethodId::PrivateAddress
+                } else {
+                    MethodId::WorkAddress
+                })
+        };
         let owner = FactorOwner { ports, user: Some(&record.user), subject };
         let factors = FactorStatus::read(owner, state, &config.general.factors, policy, &[]).await?;
         let needs_passcode = factors == FactorStatus::Lost;
@@ -124,6 +136,9 @@ impl ResetVerdict {
                 }
                 Self { can_reset: true, obstacle: None, text }
             }
+            Err(_) if !suspended.is_empty() => {
+                Self { text: MessageKey("verdict-suspended").into(), ..Self::from(obstacle) }
+            }
             Err(_) if needs_passcode => {
                 Self { text: MessageKey("verdict-needs-passcode").into(), ..Self::from(obstacle) }
             }
@@ -151,7 +166,7 @@ pub(super) async fn may_reset_without_credentials(
 ) -> Result<bool, AppError> {
     let config = state.config().ok_or(Rejection::NoRealm)?;
     let Some(workflow) = policy.workflow(WorkflowKind::ForgotPassword) else { return Ok(false) };
-    if find_account_obstacle(config, policy, workflow, matched).await?.is_some() {
+    if find_account_obstacle(ports, config, policy, workflow, matched, stored).await?.is_some() {
         return Ok(false);
     }
     let user = &matched.record.user;
@@ -167,10 +182,12 @@ pub(super) async fn may_reset_without_credentials(
 }
 
 async fn find_account_obstacle(
+    ports: &Ports,
     config: &RealmConfig,
     policy: &ManagementPolicy,
     workflow: &Workflow,
     DirectoryMatch { record, directory }: &DirectoryMatch,
+    stored: &StoredProfile,
 ) -> Result<Option<ResetObstacle>, AppError> {
     let enables_account = workflow.activities.iter().any(|step| matches!(step, Activity::EnableAccount(_)));
     if record.status.disabled && !enables_account {
@@ -180,7 +197,8 @@ async fn find_account_obstacle(
         return Ok(Some(ResetObstacle::PasswordManaged));
     }
     let notices = workflow.notices.unwrap_or(policy.notices);
-    Ok(notify::ensure_notifiable(config, policy, notices, record)
+    let has_address = !notify::notice_addresses(ports, record, stored.private_address()).is_empty();
+    Ok(notify::ensure_notifiable(config, policy, notices, has_address)
         .is_err()
         .then_some(ResetObstacle::NoNotification))
 }

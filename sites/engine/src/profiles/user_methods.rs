@@ -6,14 +6,18 @@
 use crate::error::AppError;
 use crate::methods::credential_emails::CredentialOwner;
 use crate::methods::credentials::CredentialSummary;
+use crate::methods::grants;
 use crate::methods::guard::ChangePermit;
 use crate::methods::passcodes::{NewPasscode, PasscodeSource};
 use crate::methods::{credential_changes, credentials, factor_status, passcodes};
 use crate::ports::Ports;
 use crate::users::{DirectoryMatches, UserMatch, standing};
+use crate::visitor::session::StaffSession;
 use crate::{notify, users};
-use passquorum_domain::authentication::credential::{Credential, CredentialKind};
-use passquorum_domain::authentication::passcode::PasscodeText;
+use passquorum_domain::authentication::credential::CredentialKind;
+use passquorum_domain::authentication::grant::{Basis, Sponsor};
+use passquorum_domain::authentication::passcode::{HelpdeskPasscode, PasscodeText};
+use passquorum_domain::authentication::revocation::PasswordDate;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::config::factors::StaffSignIn;
 use passquorum_domain::directory::LoginName;
@@ -24,6 +28,7 @@ use passquorum_domain::policy::scope::ScopeDecision;
 use passquorum_domain::policy::workflow::{Activity, RegistrableMethod, WorkflowKind};
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::Actor;
+use passquorum_domain::state::command::GrantStep;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::{CredentialId, KeyedHash};
@@ -32,7 +37,7 @@ use serde::Serialize;
 
 /// Whether a user has a credential that can still prove who they are.
 pub fn has_usable_credential(state: &RealmState, subject: KeyedHash) -> bool {
-    state.credentials(subject).any(Credential::is_usable)
+    state.usable_credentials(subject).next().is_some()
 }
 
 /// Whether a user who is not privileged could pass a list. The realm cannot know who holds a token, a number in the directory or a
@@ -102,12 +107,16 @@ pub struct CredentialJson {
     last_used: Option<Timestamp>,
     #[serde(skip_serializing_if = "Option::is_none")]
     codes_left: Option<usize>,
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    is_suspended: bool,
 }
 
 impl From<&CredentialSummary> for CredentialJson {
-    fn from(&CredentialSummary { id, kind, ref name, added, last_used, codes }: &CredentialSummary) -> Self {
+    fn from(
+        &CredentialSummary { id, kind, ref name, added, last_used, codes, is_suspended }: &CredentialSummary,
+    ) -> Self {
         let codes_left = (kind == CredentialKind::RecoveryCodes).then_some(codes);
-        Self { id, kind, name: name.clone(), added, last_used, codes_left }
+        Self { id, kind, name: name.clone(), added, last_used, codes_left, is_suspended }
     }
 }
 
@@ -213,6 +222,27 @@ pub async fn assign_passcode(
     name: &LoginName,
     lifetime: Span,
 ) -> Result<UserPasscode, AppError> {
+    issue_passcode(ports, actor, None, name, lifetime).await
+}
+
+/// The same on the Admin site. This passcode rests on its administrator.
+pub async fn assign_passcode_as(
+    ports: &Ports,
+    staff: &StaffSession,
+    name: &LoginName,
+    lifetime: Span,
+) -> Result<UserPasscode, AppError> {
+    let sponsor = grants::staff_sponsor(ports, &ports.consensus.local_state(), staff, None)?;
+    issue_passcode(ports, &staff.actor(), Some(sponsor), name, lifetime).await
+}
+
+async fn issue_passcode(
+    ports: &Ports,
+    actor: &Actor,
+    sponsor: Option<Sponsor>,
+    name: &LoginName,
+    lifetime: Span,
+) -> Result<UserPasscode, AppError> {
     let config = ports.current_config().await?;
     let UserCredentials { matches, name, subject, .. } = find_user(ports, &config, name).await?;
     if *actor == Actor::Administrator(subject) {
@@ -255,7 +285,26 @@ pub async fn assign_passcode(
     let is_limited = assessment.standing.passcode_needs_password(&config);
     let lifetime = if is_limited { lifetime.min(StaffSignIn::PASSCODE_LIFETIME) } else { lifetime };
     let until = ports.now().plus(lifetime);
-    let action = passcode.to_action(ports, record, lifetime);
+    let state = ports.consensus.local_state();
+    let action = if state.level() >= FeatureLevel::NINTH {
+        let basis = Basis {
+            sponsors: sponsor.into_iter().collect(),
+            was_enabled: !record.status.disabled,
+            ..state.new_basis(subject)
+        };
+        let passcode = HelpdeskPasscode {
+            subject,
+            secret: passcode.secret,
+            delay: None,
+            lifetime,
+            password: PasswordDate { set: record.password_set },
+            is_approved: state.objection(subject, ports.now()).is_some(),
+            email: None,
+        };
+        GrantStep::Passcode(Box::new(passcode)).into_action(basis, state.level())
+    } else {
+        passcode.to_action(ports, record, lifetime)
+    };
     ports.commit_with_detail(actor.clone(), action, Some(ports.seal_detail(&name)?)).await?;
     let task = "Administrator: assign passcode";
     if let Some(policy) = serving.map(|(policy, _)| policy).or(config.policies.first()) {
@@ -264,7 +313,7 @@ pub async fn assign_passcode(
             actor.clone(),
             policy,
             record,
-            subject,
+            &state.party(subject),
             task,
             EmailTemplate::PasscodeAssigned,
         )

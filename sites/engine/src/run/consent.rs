@@ -5,7 +5,9 @@ use super::{RunContext, RunProgress};
 use crate::error::AppError;
 use crate::locale::MessageKey;
 use crate::methods::calls::CALL_ENDED;
+use crate::methods::grants;
 use passquorum_domain::authentication::call::Call;
+use passquorum_domain::authentication::grant::GrantKind;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::workflow::{AcceptAgreement, Activity, ResetPassword};
@@ -55,26 +57,41 @@ impl RunProgress {
 }
 
 impl RunContext<'_> {
-    /// The call whose number this run has entered.
+    /// The call whose number this run has entered. If another run has entered it since, this one can only decline.
     pub(crate) async fn require_call(&self) -> Result<Call, AppError> {
         let ports = &self.app.ports;
         let run = self.progress.session_id(ports)?;
         let is_allowed = self.policy()?.verifies_by_number();
         let state = ports.request_state().await?;
-        let call = state.call(self.subject(), ports.now()).filter(|call| is_allowed && call.run == Some(run));
-        call.cloned().ok_or_else(|| AppError::new(ErrorCode::SessionExpired).with_message(CALL_ENDED))
+        let may_decline = |call: &Call| {
+            call.run.is_some()
+                && self.progress.position <= CONSENT_INDEX
+                && self.progress.number == Some(call.request.secret)
+        };
+        let call = state
+            .call(self.subject(), ports.now())
+            .filter(|call| is_allowed && (call.run == Some(run) || may_decline(call)));
+        call.cloned().ok_or_else(call_ended_error)
     }
 }
 
-/// A caller's proof holds as long as the call, which any revocation ends but that of its operator. So the operator can remove a lost
-/// method or enable the account first.
-pub(super) async fn verify_call(context: &RunContext<'_>) -> Result<(), AppError> {
+/// Returns true if the run rests on its confirmed call. Then the operator can remove a lost method or enable the account first.
+pub(super) async fn verify_call(context: &RunContext<'_>) -> Result<bool, AppError> {
     if context.run_config.has_set_password {
-        return Ok(());
+        return Ok(true);
     }
-    context.require_call().await?;
-    if context.progress.position > CONSENT_INDEX && context.read_account().await?.status.disabled {
+    let call = context.require_call().await?;
+    let ports = &context.app.ports;
+    let account = context.read_account().await?;
+    if !grants::stored_grant_holds(ports, &*ports.request_state().await?, GrantKind::Call, &account).await? {
+        return Err(call_ended_error());
+    }
+    if context.progress.position > CONSENT_INDEX && account.status.disabled {
         return Err(AppError::new(ErrorCode::Forbidden).with_message(MessageKey("task-account-disabled")));
     }
-    Ok(())
+    Ok(call.is_confirmed)
+}
+
+fn call_ended_error() -> AppError {
+    AppError::new(ErrorCode::SessionExpired).with_message(CALL_ENDED)
 }

@@ -1,5 +1,7 @@
 //! The progress of one run of a workflow. The browser carries it in a sealed cookie.
 
+use std::collections::BTreeSet;
+
 use super::DeliveredPassword;
 use super::values::RunValues;
 use crate::attempt::AttemptIds;
@@ -10,6 +12,7 @@ use crate::offline::OfflineChallenge;
 use crate::ports::Ports;
 use crate::visitor::session::{BrowserId, MAX_PLAINTEXT_LEN, SealedCookie, SealedRun, worst_case_len};
 use crate::visitor::{FormData, csrf};
+use passquorum_domain::authentication::grant::MethodId;
 use passquorum_domain::authentication::revocation::{PasswordDate, RevocationMark};
 use passquorum_domain::authentication::session::SessionId;
 use passquorum_domain::config::RealmConfig;
@@ -102,6 +105,15 @@ pub struct RunProgress {
     /// Whether one of these was a passkey.
     #[serde(default, rename = "key", skip_serializing_if = "std::ops::Not::not")]
     pub has_passkey: bool,
+    /// The methods that the user has passed. Programs of feature level 9 drop this field and the next two.
+    #[serde(default, rename = "by", skip_serializing_if = "BTreeSet::is_empty")]
+    pub methods: BTreeSet<MethodId>,
+    /// Whether the run has added a credential.
+    #[serde(default, rename = "new", skip_serializing_if = "std::ops::Not::not")]
+    pub has_registered: bool,
+    /// The hash of the operator's number, if the run began with one.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub number: Option<KeyedHash>,
     /// Whether the run began outside, where its policy needs more methods. It needs them wherever it continues.
     #[serde(default, rename = "out", skip_serializing_if = "std::ops::Not::not")]
     pub has_outside_rules: bool,
@@ -221,6 +233,9 @@ impl RunProgress {
             must_update_questions: false,
             has_factor: false,
             has_passkey: false,
+            methods: BTreeSet::new(),
+            has_registered: false,
+            number: None,
             has_outside_rules: false,
             activity_state: ActivityState::default(),
             skipped: Vec::new(),
@@ -261,10 +276,12 @@ impl RunProgress {
         }
     }
 
-    /// The progress after the user has shown a method of this strength.
-    pub(crate) fn with_strength(&self, strength: MethodStrength) -> Self {
+    /// The progress after the user has passed a method of this strength, or has registered one.
+    pub(crate) fn with_method(&self, strength: MethodStrength, passed: Option<&MethodId>) -> Self {
         let best = self.strength().max(strength);
         Self {
+            methods: self.methods.iter().chain(passed).cloned().collect(),
+            has_registered: self.has_registered || (strength >= MethodStrength::Strong && passed.is_none()),
             has_factor: best >= MethodStrength::Strong,
             has_passkey: best == MethodStrength::PhishingResistant,
             ..self.clone()

@@ -1,19 +1,39 @@
-//! What the proofs of a run rest on. The run ends when that changes: a new password, a disabled account, a removed credential or an
-//! administrator's lock.
+//! What the proofs of a run rest on: the password, the methods that it passed, and the people behind its passcode.
 //!
 //! Invariants: the basis is read before the first proof, so a proof that is sent again gets no newer one; it is checked only after a
 //! proof, so a stranger learns nothing of it.
+
+use std::collections::BTreeSet;
 
 use super::consent;
 use super::progress::{ConsentPurpose, ProofBasis};
 use super::{RunContext, RunProgress, RunSubject};
 use crate::error::AppError;
 use crate::locale::MessageKey;
-use crate::methods::revocation;
+use crate::methods::grants;
+use passquorum_domain::authentication::grant::{Basis, GrantKind, MethodId, Party};
 use passquorum_domain::authentication::revocation::PasswordDate;
 use passquorum_domain::policy::workflow::Activity;
-use passquorum_domain::state::audit::Actor;
 use passquorum_domain::types::error_code::ErrorCode;
+
+impl RunContext<'_> {
+    /// The methods that the run rests on, including those for which an operator gave its passcode.
+    pub(crate) fn methods(&self) -> BTreeSet<MethodId> {
+        let inherited = self.inherited_basis().into_iter().flat_map(|basis| &basis.user.methods);
+        self.progress.methods.iter().chain(inherited).cloned().collect()
+    }
+
+    fn inherited_basis(&self) -> Option<&Basis> {
+        // The first try of a password uses a link up.
+        let is_spent =
+            self.has_passcode() && (self.progress.link.is_none() || self.progress.tickets_used > 0);
+        self.run_config.user.spent_basis.as_ref().filter(|_| is_spent)
+    }
+
+    pub(crate) fn is_suspended(&self, method: &MethodId) -> bool {
+        self.run_config.user.suspended.contains(method)
+    }
+}
 
 /// Fails if the run has a proof that no longer holds, or if the account is disabled and the workflow does not enable it.
 pub(crate) async fn verify(context: &RunContext<'_>) -> Result<(), AppError> {
@@ -31,21 +51,25 @@ pub(crate) async fn verify_after_proof(context: &RunContext<'_>) -> Result<(), A
     }
     check_no_objection(context)?;
     let initial_mark = basis.map(|basis| basis.revocation).unwrap_or_default();
-    if progress.consent == Some(ConsentPurpose::Call) {
-        return consent::verify_call(context).await;
+    if progress.consent == Some(ConsentPurpose::Call) && consent::verify_call(context).await? {
+        return Ok(());
     }
-    if run_config.user.revocation.revokes(initial_mark, Some(progress.session_id(ports)?)) {
-        return Err(revoked_error());
-    }
-    let current = ProofBasis::new(initial_mark, &context.read_account().await?);
+    let account = context.read_account().await?;
+    let current = ProofBasis::new(initial_mark, &account);
     // A node of feature level 7 has dropped the basis.
     let initial = basis.unwrap_or(current);
-    if current.is_disabled && !initial.is_disabled {
-        // The proofs stay void when the account is enabled again.
-        revocation::revoke_proofs(ports, &Actor::Realm, *hash, None).await;
+    let basis = Basis {
+        sponsors: context.inherited_basis().map(|basis| basis.sponsors.clone()).unwrap_or_default(),
+        was_enabled: !initial.is_disabled,
+        run: Some(progress.session_id(ports)?),
+        ..Party { person: *hash, mark: initial_mark, methods: context.methods() }.into()
+    };
+    // The request has read the state linearizably.
+    if !grants::holds(ports, &ports.consensus.local_state(), GrantKind::Run, &basis, &account).await? {
         return Err(revoked_error());
     }
     if current.is_disabled
+        && progress.consent != Some(ConsentPurpose::Call)
         && !run_config.activities().iter().any(|step| matches!(step, Activity::EnableAccount(_)))
     {
         return Err(AppError::new(ErrorCode::Forbidden).with_message(MessageKey("task-account-disabled")));

@@ -4,6 +4,7 @@ use super::progress::RunOutcome;
 use super::{ActivityState, RunValues};
 use crate::error::AppError;
 use crate::error::field_errors::FieldErrors;
+use passquorum_domain::authentication::grant::MethodId;
 use passquorum_domain::policy::workflow::MethodStrength;
 
 /// The result of submitting a step.
@@ -13,6 +14,8 @@ pub struct StepResult {
     pub ticket_used: bool,
     /// The strength of the method that the user has shown in this step.
     pub strength: MethodStrength,
+    /// The method that they have passed. None for the password, a passcode and a registration.
+    pub method: Option<MethodId>,
 }
 
 /// Where a run goes after a step.
@@ -42,7 +45,7 @@ pub enum StepCompletion {
 
 impl StepResult {
     fn new(next: NextStep) -> Self {
-        Self { next, ticket_used: false, strength: MethodStrength::Basic }
+        Self { next, ticket_used: false, strength: MethodStrength::Basic, method: None }
     }
 
     pub fn passed() -> Self {
@@ -77,6 +80,11 @@ impl StepResult {
 
     pub fn failed(error: AppError) -> Self {
         Self::after_ticket(NextStep::Fail(error))
+    }
+
+    /// Names the method, if the step is passed.
+    pub(crate) fn by_method(self, method: MethodId) -> Self {
+        Self { method: self.is_passed().then_some(method), ..self }
     }
 
     pub fn is_passed(&self) -> bool {

@@ -4,13 +4,14 @@ use super::progress::TicketPurpose;
 use super::{RunContext, StepResult};
 use crate::error::AppError;
 use crate::locale::text;
-use crate::methods::revocation;
+use crate::methods::{revocation, suspension};
 use crate::notify::TaskNotification;
 use crate::ports::{Ports, request_state};
 use crate::request_log;
 use crate::users::read_back;
 use crate::users::standing::UserStanding;
 use futures::future::{BoxFuture, OptionFuture, join};
+use passquorum_domain::authentication::grant::MethodId;
 use passquorum_domain::authentication::session::SessionId;
 use passquorum_domain::directory::UserRef;
 use passquorum_domain::email::EmailAddress;
@@ -273,6 +274,15 @@ async fn open_and_execute<T, E: HasErrorCode>(
         // this one is closed.
         let ports = ports.clone();
         tokio::spawn(async move { email.queue(&ports, outcome).await });
+    }
+    match (kind, outcome) {
+        (TicketKind::WriteProfile, Ok(())) => {
+            suspension::release(&ports, &actor, subject, MethodId::Answers).await
+        }
+        (TicketKind::WritePrivateAddress, Ok(())) => {
+            suspension::release(&ports, &actor, subject, MethodId::PrivateAddress).await
+        }
+        _ => {}
     }
     let may_have_set_password = matches!(kind, TicketKind::Reset | TicketKind::Change)
         && matches!(outcome, Ok(()) | Err(ErrorCode::UnknownOutcome));

@@ -4,16 +4,23 @@ use super::outcome::EndPage;
 use crate::approvals::{self, ApprovalDecision, ApprovalDetails, PendingApproval};
 use crate::error::AppError;
 use crate::locale::{MessageKey, Texts};
+use crate::methods::{grants, method_id};
 use crate::run::{NextStep, RunContext, RunOutcome, RunProgress, StepCompletion, StepResult};
 use crate::users;
 use crate::visitor::FormData;
 use crate::visitor::step_form::{InputKind, StepButton, StepField, StepForm};
+use passquorum_domain::authentication::grant::{MethodId, Party, Sponsor, SponsorRole};
+use passquorum_domain::policy::workflow::Factor;
+use passquorum_domain::state::RealmState;
+use passquorum_domain::state::approval::Approval;
 use passquorum_domain::state::audit::Actor;
+use passquorum_domain::types::error_code::ErrorCode;
 
 /// Binds a decision to the request that the page showed.
 const REQUEST_FIELD: &str = "request";
 const APPROVE_BUTTON: &str = "approve";
 const DENY_BUTTON: &str = "deny";
+const WEAK_METHOD: MessageKey = MessageKey("approval-weak-method");
 
 pub(super) async fn show(context: &RunContext<'_>) -> Result<StepForm, AppError> {
     let pending = list(context).await?;
@@ -27,10 +34,13 @@ pub(super) async fn show(context: &RunContext<'_>) -> Result<StepForm, AppError>
         value: approval.id.to_string(),
         ..StepField::new(REQUEST_FIELD, String::new(), InputKind::Fixed)
     };
-    Ok(StepForm { text: approval.paragraphs(&texts), ..page }.with_fields([request]).with_buttons([
-        StepButton::new(APPROVE_BUTTON, texts.text("approval-approve")),
-        StepButton::new(DENY_BUTTON, texts.text("approval-deny")),
-    ]))
+    let page = StepForm { text: approval.paragraphs(&texts), ..page }.with_fields([request]);
+    let deny = StepButton::new(DENY_BUTTON, texts.text("approval-deny"));
+    Ok(if has_established_method(context, &*context.app.ports.request_state().await?).await? {
+        page.with_buttons([StepButton::new(APPROVE_BUTTON, texts.text("approval-approve")), deny])
+    } else {
+        page.with_text(texts.text(WEAK_METHOD.0).into()).with_buttons([deny])
+    })
 }
 
 pub(super) async fn submit(context: &RunContext<'_>, form: &FormData) -> Result<StepResult, AppError> {
@@ -44,12 +54,55 @@ pub(super) async fn submit(context: &RunContext<'_>, form: &FormData) -> Result<
     let pending = list(context).await?;
     let approval = pending.iter().find(|approval| Some(approval.id) == id).ok_or_else(approvals::not_open)?;
     let name = format!("{:?} from {}", context.progress.login_name, context.origin);
-    approval.decide(&context.app.ports, Actor::User(context.subject()), &name, decision).await?;
+    let state = context.app.ports.request_state().await?;
+    if decision == ApprovalDecision::Approve && !has_established_method(context, &state).await? {
+        return Err(AppError::new(ErrorCode::Forbidden).with_message(WEAK_METHOD));
+    }
+    let party = Party { methods: context.methods(), ..state.party(context.subject()) };
+    approval
+        .decide(
+            &context.app.ports,
+            Actor::User(context.subject()),
+            &name,
+            Sponsor { party, role: Some(SponsorRole::Manager) },
+            decision,
+        )
+        .await?;
     let completion = match decision {
         ApprovalDecision::Approve => StepCompletion::Passed,
         ApprovalDecision::Deny => StepCompletion::Unchanged,
     };
     Ok(StepResult { next: NextStep::Advance(completion), ..StepResult::passed() })
+}
+
+/// Whether the manager has passed a method that a thief of their password could not have set up just now.
+async fn has_established_method(context: &RunContext<'_>, state: &RealmState) -> Result<bool, AppError> {
+    let added_by = context.app.ports.now().minus(Approval::MIN_METHOD_AGE);
+    Ok(match context.progress.methods.first() {
+        Some(MethodId::Credential(_, id)) => state
+            .credentials(context.subject())
+            .any(|credential| credential.id == *id && credential.added <= added_by),
+        Some(MethodId::DirectoryNumber) => {
+            !method_id::may_write_number(context.identity_claim(&"").owner(), context.config()).await?
+        }
+        // The realm cannot know its age, and gives out none.
+        Some(MethodId::External(factor)) => match factor.parse() {
+            Ok(Factor::Identity(name)) => {
+                context.config().general.factors.issuer(&name).is_some_and(|issuer| !issuer.lacks_assurance())
+            }
+            _ => true,
+        },
+        Some(MethodId::Answers | MethodId::PrivateAddress | MethodId::WorkAddress) => false,
+        // A program of feature level 9 has taken the proof, and did not record its method.
+        None => {
+            context.progress.has_factor
+                && state
+                    .credentials(context.subject())
+                    .map(|credential| credential.added)
+                    .max()
+                    .is_some_and(|newest| newest <= added_by)
+        }
+    })
 }
 
 /// Makes the last page name the decision. A denial has ended the run as one that changed nothing.
@@ -64,15 +117,12 @@ async fn list(context: &RunContext<'_>) -> Result<Vec<PendingApproval>, AppError
     let ports = &context.app.ports;
     let state = ports.request_state().await?;
     let actor = Actor::User(context.subject());
-    let mut waiting: Vec<_> = state
-        .approvals(ports.now())
-        .filter(|approval| state.approver_kind(approval, &actor).is_some())
-        .collect();
-    waiting.sort_by_key(|approval| approval.until);
+    let mut waiting = approvals::open_requests(&state, ports.now());
+    waiting.retain(|approval| state.approver_kind(approval, &actor).is_some());
     let mut pending = Vec::new();
     for approval in waiting {
         let details = ApprovalDetails::open(ports, approval)?;
-        let Some(manager) = approvals::find_manager(ports, &details.user).await? else { continue };
+        let Some(manager) = grants::find_manager(ports, &details.user).await? else { continue };
         if users::subject(ports, &manager.user)? == context.subject() {
             pending.push(PendingApproval::new(approval, details, &state, ports.now()));
         }

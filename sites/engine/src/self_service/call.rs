@@ -13,8 +13,9 @@ use crate::visitor::FormData;
 use crate::visitor::origin::VisitorOrigin;
 use crate::visitor::step_form::{InputKind, Paragraph, StepButton, StepField, StepForm};
 use passquorum_domain::authentication::call::{CallGrant, CallStep};
+use passquorum_domain::authentication::grant::GrantKind;
 use passquorum_domain::state::audit::Actor;
-use passquorum_domain::state::command::Action;
+use passquorum_domain::state::command::{Action, GrantStep};
 use passquorum_domain::types::error_code::ErrorCode;
 use zeroize::Zeroizing;
 
@@ -32,14 +33,16 @@ pub(super) async fn enter_number(
 ) -> Result<RunProgress, AppError> {
     let subject = progress.subject.hash();
     let run = progress.session_id(ports)?;
-    let step = CallStep::Enter { secret: calls::hash_number(ports, subject, number)?, run };
+    let secret = calls::hash_number(ports, subject, number)?;
+    let step = CallStep::Enter { secret, run };
     let detail = ports.seal_detail(&format!("{:?} from {origin}", progress.login_name))?;
     ports.commit_with_detail(Actor::Anonymous, Action::Call(subject, step), Some(detail)).await?;
     let state = ports.current_state().await?;
     if state.call(subject, ports.now()).is_none_or(|call| call.run != Some(run)) {
         return Err(AppError::new(ErrorCode::WrongCredentials).with_message(MessageKey("call-wrong")));
     }
-    Ok(progress.for_consent(ConsentPurpose::Call, texts.text("call-title")))
+    Ok(RunProgress { number: Some(secret), ..progress }
+        .for_consent(ConsentPurpose::Call, texts.text("call-title")))
 }
 
 pub(super) async fn show(context: &RunContext<'_>) -> Result<StepForm, AppError> {
@@ -47,6 +50,11 @@ pub(super) async fn show(context: &RunContext<'_>) -> Result<StepForm, AppError>
     let call = context.require_call().await?;
     let texts = context.texts();
     let mut page = StepForm::new("ConfirmCall", texts.text("call-title"), &texts);
+    if call.run != Some(context.progress.session_id(ports)?) {
+        return Ok(page
+            .with_text(texts.text("call-elsewhere").into())
+            .with_buttons([StepButton::new(DECLINE_BUTTON, texts.text("call-decline"))]));
+    }
     if !call.is_confirmed {
         let terms: CallTerms = calls::open(ports, context.subject(), &call.request.terms)?;
         let items = terms.tasks.iter().map(|task| texts.text(text::task_label(*task).0)).collect();
@@ -93,11 +101,14 @@ pub(super) async fn submit(context: &RunContext<'_>, form: &FormData) -> Result<
         ports
             .commit_with_detail(
                 Actor::User(subject),
-                Action::Call(subject, CallStep::Decline { run }),
+                Action::Call(subject, CallStep::Decline { run: call.run.unwrap_or(run) }),
                 detail,
             )
             .await?;
         return Ok(StepResult { next: NextStep::End(RunOutcome::Needless), ..StepResult::passed() });
+    }
+    if call.run != Some(run) {
+        return Err(AppError::new(ErrorCode::SessionExpired).with_message(calls::CALL_ENDED));
     }
     if call.grant == Some(CallGrant::Password) {
         return Ok(StepResult::passed());
@@ -107,9 +118,11 @@ pub(super) async fn submit(context: &RunContext<'_>, form: &FormData) -> Result<
             context.policy()?.helpdesk.verification.ok_or_else(run::task_changed_error)?.valid_for;
         // Reports count a verification for its operator, in whichever way it was made.
         let operator = Actor::Helpdesk(call.request.operator);
-        ports
-            .commit_with_detail(operator, Action::Call(subject, CallStep::Confirm { run, valid_for }), detail)
-            .await?;
+        let state = ports.request_state().await?;
+        let mut basis = state.basis_of(GrantKind::Call, subject);
+        basis.user.methods = context.methods();
+        let action = GrantStep::Call(CallStep::Confirm { run, valid_for }).into_action(basis, state.level());
+        ports.commit_with_detail(operator, action, detail).await?;
     }
     Ok(StepResult::stay(context.progress.activity_state.clone()))
 }

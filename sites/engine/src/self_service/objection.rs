@@ -1,65 +1,149 @@
-//! Commits a user's "This was not me". It works without the directory. The visitor learns only whether a passcode still works.
+//! Commits a user's "This was not me". It works without the directory. The visitor learns only whether it just alerted.
 
 use crate::attempt::limits;
 use crate::error::AppError;
 use crate::locale::MessageKey;
-use crate::notify::objection_link;
+use crate::methods::{credential_emails, grants, method_id, revocation};
+use crate::notify::objection_link::{self, DisputedNotice};
 use crate::ports::Ports;
-use crate::users::{self, standing};
+use crate::users;
+use crate::users::stored_profile::{self, StoredProfile};
 use crate::visitor::{FormData, Visitor};
-use passquorum_domain::authentication::objection::NewObjection;
+use passquorum_domain::authentication::grant::MethodId;
+use passquorum_domain::authentication::objection::{NewObjection, Objection};
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::directory::{UserRecord, UserRef};
-use passquorum_domain::state::audit::Actor;
-use passquorum_domain::state::command::Action;
+use passquorum_domain::state::RealmState;
+use passquorum_domain::state::audit::{Actor, AuditEvent};
+use passquorum_domain::state::command::{Action, TrustChange};
+use passquorum_domain::state::outcome::Rejection;
 use passquorum_domain::types::error_code::ErrorCode;
+use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::{KeyedHash, RequestId};
 use passquorum_domain::types::sealed::KeyPurpose;
 use passquorum_domain::types::time::Timestamp;
+use std::collections::BTreeSet;
 use std::time::Duration;
 use tokio::time::timeout;
 
 const LOOKUP_TIMEOUT: Duration = Duration::from_secs(3);
 
+/// Returns true if the objection only alerts.
 pub(super) async fn submit(ports: &Ports, visitor: &Visitor, form: &FormData) -> Result<bool, AppError> {
     let origin = visitor.origin();
     let source = limits::count_source(ports, origin).await?;
-    let (user, notified_at) = objection_link::verify(ports, form.text("link").unwrap_or_default())
+    let notice = objection_link::verify(ports, form.text("link").unwrap_or_default())
         .ok_or_else(|| AppError::bad_input(MessageKey("link-not-whole")))?;
-    let config = ports.current_config().await?;
-    let subject = users::subject(ports, &user)?;
-    let account = timeout(LOOKUP_TIMEOUT, read_account(ports, &config, &user)).await.ok().flatten();
-    let (record, is_staff) = account.unzip();
-    let is_staff = is_staff == Some(true);
-    let spares_passcode = ports.current_state().await?.would_spare_passcode(subject, is_staff, ports.now());
-    let alerts = objection_link::compose_alerts(ports, &config, &user, record.as_ref(), spares_passcode)?;
+    let DisputedNotice { user, at: notified_at, .. } = &notice;
+    let state = ports.current_state().await?;
+    let config = state.config().ok_or(Rejection::NoRealm)?;
+    let subject = users::subject(ports, user)?;
+    let (record, profile) = timeout(LOOKUP_TIMEOUT, read_account(ports, user)).await.ok().flatten().unzip();
+    let used = notice.used_methods(ports, possible_methods(&state, config, subject));
+    let only_alerts =
+        state.is_recovery_notice(subject, *notified_at, &used.clone().unwrap_or_default(), ports.now());
+    let alerts = objection_link::compose_alerts(ports, config, user, record.as_ref(), only_alerts)?;
     let name = record.map_or_else(|| user.guid.to_string(), |record| record.account);
-    let detail = Some(ports.seal_detail(&format!("{name:?} from {origin}"))?);
-    let objection = NewObjection { subject, notified_at, is_staff, alerts };
-    let request = request_id(ports, visitor, subject, notified_at)?;
-    match ports.commit_with_id(request, Actor::Anonymous, Action::Object(Box::new(objection)), detail).await {
-        Ok(_) => {
-            let state = ports.current_state().await?;
-            // A repeated form succeeds even after the lock has ended.
-            state.objection_lock_end(subject, ports.now()).ok_or_else(void_link_error)?;
-            source.refund(ports).await;
-            Ok(state.has_spared_passcode(subject, ports.now()))
-        }
-        Err(error) if error.code == ErrorCode::TokenInvalid => Err(void_link_error()),
-        Err(error) => Err(error),
+    let note = format!("{name:?} from {origin}");
+    let objection = NewObjection { subject, notified_at: *notified_at, is_staff: false, alerts };
+    if only_alerts {
+        return alert(ports, &state, objection, &note).await.map(|()| true);
     }
+    let request = request_id(ports, visitor, subject, *notified_at)?;
+    let action = if state.level() >= FeatureLevel::TENTH {
+        let methods = disputed_methods(&state, &objection, used, profile.as_ref());
+        Action::Trust(
+            subject,
+            Box::new(TrustChange::Object {
+                objection,
+                account: grants::mask_account(ports, subject, user)?,
+                methods,
+            }),
+        )
+    } else {
+        Action::Object(Box::new(objection))
+    };
+    match ports.commit_with_id(request, Actor::Anonymous, action, Some(ports.seal_detail(&note)?)).await {
+        Err(error) if error.code == ErrorCode::TokenInvalid => return Err(void_link_error()),
+        other => other?,
+    };
+    // Below feature level 10 the command spares what was approved.
+    if state.level() < FeatureLevel::TENTH && state.stored_outcome(request).is_none() {
+        revocation::revoke_proofs(ports, &Actor::Anonymous, subject, None).await;
+        ports.commit(Actor::Anonymous, Action::WithdrawPasscode(subject)).await?;
+    }
+    // A repeated form succeeds even after the lock has ended.
+    ports.current_state().await?.objection_lock_end(subject, ports.now()).ok_or_else(void_link_error)?;
+    source.refund(ports).await;
+    Ok(false)
+}
+
+fn possible_methods(
+    state: &RealmState,
+    config: &RealmConfig,
+    subject: KeyedHash,
+) -> impl Iterator<Item = MethodId> {
+    let settings = &config.general.factors;
+    let outside =
+        settings.available_factors().into_iter().map(|factor| method_id::for_factor(&factor, None, settings));
+    state.credentials(subject).map(MethodId::from).chain(outside).chain([
+        MethodId::Answers,
+        MethodId::PrivateAddress,
+        MethodId::WorkAddress,
+    ])
+}
+
+/// The methods that the task used, and the parts of the profile that were written since. The command adds new credentials.
+fn disputed_methods(
+    state: &RealmState,
+    objection: &NewObjection,
+    used: Option<BTreeSet<MethodId>>,
+    profile: Option<&StoredProfile>,
+) -> BTreeSet<MethodId> {
+    // A used link must not count again because of what the user has done since.
+    let later = state
+        .objection(objection.subject, objection.notified_at)
+        .filter(|latest| objection.notified_at <= latest.at);
+    let period = Objection::disputed_period(
+        objection.notified_at,
+        later.map_or(Timestamp(u64::MAX), |later| later.at),
+    );
+    let mut methods = used.unwrap_or_else(|| state.credentials_used_in(objection.subject, &period).collect());
+    methods.extend(state.profile_written_in(objection.subject, &period));
+    methods.retain(|method| match method {
+        MethodId::Answers => profile.is_none_or(StoredProfile::has_answers),
+        MethodId::PrivateAddress => profile.is_none_or(StoredProfile::has_private_address),
+        _ => true,
+    });
+    methods
+}
+
+/// Tells the administrators and the audit, once for all links so far.
+async fn alert(
+    ports: &Ports,
+    state: &RealmState,
+    objection: NewObjection,
+    note: &str,
+) -> Result<(), AppError> {
+    let NewObjection { subject, notified_at, alerts, .. } = objection;
+    if ports.now() >= notified_at.plus(Objection::LINK_LIFETIME) {
+        return Err(void_link_error());
+    }
+    let event = AuditEvent::Objected { until: Timestamp(0) };
+    if !state.audit_of(subject).any(|record| record.event == event && record.at >= notified_at) {
+        ports.record_audit(Actor::Anonymous, event, Some(subject), note).await?;
+        credential_emails::queue(ports, &Actor::Anonymous, subject, alerts).await;
+    }
+    Ok(())
 }
 
 fn void_link_error() -> AppError {
     AppError::new(ErrorCode::Forbidden).with_message(MessageKey("objection-void"))
 }
 
-/// The account, and whether it is one of the staff.
-async fn read_account(ports: &Ports, config: &RealmConfig, user: &UserRef) -> Option<(UserRecord, bool)> {
-    let matches = users::find_by_ref(ports, config, user).await.ok()??;
-    let is_staff =
-        standing::assess(config, &matches).await.is_ok_and(|assessment| assessment.standing.is_staff());
-    Some(((*matches.first.record).clone(), is_staff))
+async fn read_account(ports: &Ports, user: &UserRef) -> Option<(UserRecord, StoredProfile)> {
+    let directory = ports.directories.open(user.connection).await.ok()?;
+    Some((directory.read_user(user).await.ok()?, stored_profile::read(ports, &*directory, user).await.ok()?))
 }
 
 /// A browser that repeats its form, such as after a failover, gets the first answer.

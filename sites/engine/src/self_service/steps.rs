@@ -8,6 +8,7 @@ use crate::app::App;
 use crate::error::AppError;
 use crate::error::field_errors::FieldErrors;
 use crate::locale::{MessageKey, Texts, text};
+use crate::methods::suspension::METHOD_SUSPENDED;
 use crate::run::{
     NextStep, RunConfig, RunContext, RunOutcome, RunProgress, StepCompletion, StepResult, proof_basis, update,
 };
@@ -65,6 +66,11 @@ pub(crate) async fn submit(
         activity::submit(&context, require_activity(run_config, progress)?, form).await
     };
     let result = match submitted {
+        Ok(StepResult { method: Some(method), .. }) if context.is_suspended(&method) => {
+            let mut problems = FieldErrors::default();
+            problems.add("", METHOD_SUSPENDED);
+            StepResult::retry(problems)
+        }
         Ok(result) => result,
         Err(error) if locks_single_method(&context, &error) && !visitor.is_program() => {
             let mut problems = FieldErrors::default();
@@ -95,7 +101,7 @@ async fn apply_result(
     form: &FormData,
     result: &StepResult,
 ) -> Result<RunProgress, AppError> {
-    let mut progress = context.progress.with_strength(result.strength);
+    let mut progress = context.progress.with_method(result.strength, result.method.as_ref());
     if result.ticket_used {
         progress = progress.with_next_ticket();
     }

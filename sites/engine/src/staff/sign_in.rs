@@ -10,6 +10,7 @@ mod pending;
 mod session_check;
 
 use crate::attempt::Claimant;
+use crate::methods::suspension::METHOD_SUSPENDED;
 use crate::users::roles::GroupMember;
 use crate::users::standing::claims;
 use crate::visitor::Visitor;
@@ -71,7 +72,7 @@ pub async fn authorize(
         claims::remember(ports, config, &matches, groups).await?;
     }
     let hashes = claimed_groups.as_deref().map(|groups| GroupHash::for_groups(ports, groups)).transpose()?;
-    let proof = SignInProof { at: ports.now(), method, second_factor: None, claimed: hashes };
+    let proof = SignInProof { at: ports.now(), method, second_factor: None, passed: None, claimed: hashes };
     let member = GroupMember { matches, claimed_groups };
     let note = format!("{name} from {origin}, {proof}");
     let (staff, lacks_factor) = build_session(ports, config, site, &member, proof.clone(), &note).await?;
@@ -132,6 +133,16 @@ async fn build_session(
         proof: Some(proof),
         revocation,
     };
+    if staff.is_revoked(&ports.consensus.local_state()) {
+        let error = AppError::new(ErrorCode::Forbidden).with_message(METHOD_SUSPENDED);
+        return Err(record_refusal(
+            ports,
+            site,
+            &format!("{note}: {:?}", SignInRefusal::MethodSuspended),
+            error,
+        )
+        .await);
+    }
     let lacks_factor = needs_factor && !staff.has_second_factor();
     Ok((staff, lacks_factor))
 }
@@ -158,6 +169,7 @@ enum SignInRefusal {
     SingleSignOnOnly,
     TooManyClaimedGroups,
     NoSecondFactor,
+    MethodSuspended,
 }
 
 /// Records a refused sign-in in the audit, and returns the failure to show.

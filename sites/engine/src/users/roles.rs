@@ -4,6 +4,7 @@ use super::{DirectoryMatch, DirectoryMatches};
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::config::admin_role::AdministratorGroup;
 use passquorum_domain::config::factors::StaffRole;
+use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::scope::{RoleScope, ScopeMemberships};
 use passquorum_domain::ports::DirectoryError;
 use passquorum_domain::state::audit::Site;
@@ -16,6 +17,11 @@ pub struct GroupMember {
 }
 
 impl GroupMember {
+    /// Somebody who is not signed in now. If a claim gave their role, that of their latest sign-in counts.
+    pub(crate) fn absent(matches: DirectoryMatches, is_claimed: bool) -> Self {
+        Self { claimed_groups: is_claimed.then(|| matches.claimed_groups.clone()), matches }
+    }
+
     pub async fn is_in(&self, scopes: &[RoleScope]) -> Result<bool, DirectoryError> {
         Ok(self.match_in(scopes).await?.is_some())
     }
@@ -147,4 +153,14 @@ async fn read_memberships(
         tracing::warn!(%group, "a group that a role names does not exist");
     }
     Ok(memberships)
+}
+
+/// Whether an operator may help the users of a policy. `is_realm_operator` says that they are an operator of the realm.
+pub(crate) async fn may_help(
+    operator: &GroupMember,
+    is_realm_operator: bool,
+    policy: &ManagementPolicy,
+) -> Result<bool, DirectoryError> {
+    let is_allowed = is_realm_operator || operator.is_in(&policy.helpdesk.groups).await?;
+    Ok(is_allowed && !operator.is_kept_out(&policy.helpdesk.denied).await?)
 }

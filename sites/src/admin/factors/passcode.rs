@@ -50,8 +50,7 @@ pub(crate) async fn assign_passcode(
     let input = form.text("name").unwrap_or("").trim();
     let assigned = match LoginName::parse(input) {
         Ok(name) => {
-            user_methods::assign_passcode(&context.app.ports, &context.staff.actor(), &name, PASSCODE_TTL)
-                .await
+            user_methods::assign_passcode_as(&context.app.ports, &context.staff, &name, PASSCODE_TTL).await
         }
         Err(_) => Err(AppError::bad_input(text::NAME_INVALID)),
     };

@@ -6,33 +6,11 @@ mod scene;
 mod sessions;
 
 use events::Event;
+use passquorum_domain::authentication::grant::GrantKind;
 use passquorum_domain::types::feature_level::FeatureLevel;
 use rows::{Approver, Entrance, Issuer, Row};
 use scene::Scene;
 use sessions::StaffEntrance::{Admin, Helpdesk, HelpdeskApi};
-
-#[derive(Clone, Copy)]
-enum GrantKind {
-    Run,
-    Session,
-    Verification,
-    Call,
-    Approval,
-    Passcode,
-    Link,
-}
-
-impl GrantKind {
-    const ALL: [Self; 7] = [
-        Self::Run,
-        Self::Session,
-        Self::Verification,
-        Self::Call,
-        Self::Approval,
-        Self::Passcode,
-        Self::Link,
-    ];
-}
 
 fn rows_of(kind: GrantKind) -> Vec<Row> {
     match kind {

@@ -192,6 +192,7 @@ async fn a_manager_approves_only_after_a_method() {
     take_methods(&world, 1);
     let key = add_app(&world, "alice").await;
     reset_by_app(&world);
+    world.clock.forward(Approval::MIN_METHOD_AGE);
     set_bobs_manager(&world, "alice");
     let mut operator = hilda(&world).await;
     let id = request(&world, &mut operator, "bob").await;
@@ -230,6 +231,7 @@ async fn a_manager_at_a_dmz_node_sees_their_decision() {
     take_methods(&world, 1);
     let key = add_app(&world, "alice").await;
     reset_by_app(&world);
+    world.clock.forward(Approval::MIN_METHOD_AGE);
     set_bobs_manager(&world, "alice");
     let mut operator = hilda(&world).await;
     for (button, text) in [("deny", "The request was denied."), ("approve", "The request was approved.")] {
@@ -244,17 +246,12 @@ async fn a_manager_at_a_dmz_node_sees_their_decision() {
 }
 
 #[tokio::test]
-async fn answers_that_operators_hear_are_no_method_of_a_manager() {
+async fn answers_are_no_method_of_a_manager() {
     let world = realm(ApproverKind::Manager);
     register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
     set_bobs_manager(&world, "alice");
-    let is_asked = async || {
-        let mut manager = Browser::new(world.node("n2"));
-        start(&mut manager, "approve", "alice").await.html.contains("name=\"answer-")
-    };
-    assert!(is_asked().await);
-    edit_policy(&world, |policy| policy.helpdesk.verification = Some(VERIFIED));
-    assert!(!is_asked().await);
+    let page = start(&mut Browser::new(world.node("n2")), "approve", "alice").await;
+    assert!(!page.html.contains("name=\"answer-"));
     let page = send(&world, &mut hilda(&world).await, "bob", &REQUEST).await;
     assert!(page.html.contains("names no manager"), "{}", page.html);
 }
@@ -280,4 +277,16 @@ async fn requiring_approvals_ends_an_earlier_verification() {
     assert!(is_verified(&mut operator, "bob").await);
     edit_policy(&world, |policy| policy.safeguards.approvers = [ApproverKind::Staff].into());
     assert!(!is_verified(&mut operator, "bob").await);
+}
+
+#[tokio::test]
+async fn the_next_approver_sees_a_denial_for_seven_days() {
+    let world = realm(ApproverKind::Staff);
+    for (days, is_shown) in [(0, false), (6, true), (7, false)] {
+        world.clock.forward(Span::days(days));
+        let id = request(&world, &mut hilda(&world).await, "bob").await;
+        let mut admin = administrator(&world).await;
+        assert_eq!(admin.get("/admin/approvals").await.html.contains("for this user was denied"), is_shown);
+        assert_eq!(decide(&mut admin, "admin", id, "deny").await, StatusCode::OK);
+    }
 }

@@ -1,14 +1,16 @@
 //! Caller verification by a number: what it is bound to, when it ends, and who gets the secrets.
 
 use super::by_method::{
-    add_app, by_factors, edit_policy, is_verified, next_code, reset_by_app, send, shown, subject,
-    take_methods,
+    add_app, at_methods, by_factors, edit_policy, is_verified, next_code, reset_by_app, send, shown, subject,
 };
+use super::levels::{LEVELS, world_at};
 use super::*;
+use crate::factors::{self, forgot};
 use passquorum_domain::authentication::call::Call;
 use passquorum_domain::policy::safeguards::ApproverKind;
 use passquorum_domain::ports::Clock as _;
 use passquorum_domain::state::command::Action;
+use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_factors::totp::TotpKey;
 use passquorum_sites_engine::locale::text::format_utc;
 
@@ -19,9 +21,11 @@ const NEW_PASSWORD: [(&str, &str); 2] = [("new", PASSWORD), ("confirm", PASSWORD
 
 /// A realm in which alice has an app.
 pub(crate) async fn realm() -> (World, TotpKey) {
-    let world = World::raised();
-    configure(&world, by_factors());
-    take_methods(&world, 1);
+    realm_at(FeatureLevel::CURRENT.number()).await
+}
+
+async fn realm_at(level: u32) -> (World, TotpKey) {
+    let world = world_at(level, by_factors());
     let key = add_app(&world, "alice").await;
     reset_by_app(&world);
     edit_policy(&world, |policy| policy.safeguards.verify_by_number = true);
@@ -281,4 +285,49 @@ async fn a_verification_ends_with_the_run_a_revocation_or_the_setting() {
         StatusCode::BAD_REQUEST
     );
     assert_eq!(operator.get(CALL).await.status, StatusCode::NOT_FOUND);
+}
+
+#[tokio::test]
+async fn a_displaced_browser_can_decline_but_not_confirm() {
+    for level in LEVELS {
+        let (world, key) = realm_at(level).await;
+        let mut operator = hilda(&world).await;
+        let (number, _) = create_number(&world, &mut operator).await;
+        let mut owner = pass_method(&world, &key, &number).await;
+        assert!(!is_refused(&world, "alice", &number).await);
+        owner.clone().post(STEP, &CONFIRM).await;
+        assert!(!is_verified(&mut operator, "alice").await);
+        assert_eq!(owner.post(STEP, &[("decline-call", "on")]).await.status, StatusCode::OK);
+        assert!(is_refused(&world, "alice", &number).await);
+        assert!(find(&mut operator, "alice").await.html.contains("denied having called"));
+    }
+}
+
+#[tokio::test]
+async fn a_number_lets_an_operator_lift_a_strangers_lock() {
+    for (level, name) in [(9, "bob"), (9, "root"), (10, "bob"), (10, "root")] {
+        let (world, _) = realm_at(level).await;
+        edit_policy(&world, |policy| policy.safeguards.separate_counters = true);
+        let mut owner = at_methods(&world, name).await;
+        let key = factors::add_app(&world, &mut owner, 0).await;
+        let passes = async |code: &str| {
+            forgot(&world, name).await.0.post(STEP, &[("code", code)]).await.heading()
+                == "Choose a new password"
+        };
+        for _ in 0..5 {
+            passes("000000").await;
+        }
+        assert!(!passes(&next_code(&world, &key)).await);
+
+        let mut operator = hilda(&world).await;
+        let response = send(&world, &mut operator, name, &[("number", "on")]).await;
+        let page = operator.get(crate::staff::location(&response)).await;
+        let number = factors::between(&page, "class=\"passcode\" dir=\"ltr\">", "<");
+        owner.get(CALL).await;
+        owner.post(CALL, &[("name", name), ("number", number)]).await;
+        owner.post(STEP, &[("code", &next_code(&world, &key))]).await;
+        owner.post(STEP, &CONFIRM).await;
+        act(&mut operator, "/helpdesk/unlock", &named(&world, name, "2"), &[]).await;
+        assert!(passes(&next_code(&world, &key)).await, "{level} {name}");
+    }
 }

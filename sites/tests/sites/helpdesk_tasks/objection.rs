@@ -1,25 +1,30 @@
 //! "This was not me": the link in a notice, its lock, and the helpdesk's clean-up.
 
+mod suspension;
+
 use super::by_method::{
-    add_app, at_methods, begin, by_factors, edit_policy, is_verified, next_code, send, subject, take_methods,
+    add_app, at_methods, begin, by_factors, edit_policy, is_verified, next_code, send, subject,
 };
+use super::levels::{LEVELS, world_at};
 use super::*;
-use crate::notify::letters;
+use crate::notify::{configure_email, letters};
 use crate::perimeter::Wire;
 use passquorum_domain::directory::LoginName;
 use passquorum_domain::policy::safeguards::ApproverKind;
 use passquorum_domain::ports::Clock as _;
+use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_sites_engine::profiles::user_methods;
 
 const PATH: &str = "/self-service/not-me";
-const SPARED: &str = "before the report still works";
 const LOCKED: &str = "Self-service is locked because";
 
 fn realm(helpdesk: HelpdeskPolicy) -> World {
-    let world = World::raised();
-    configure(&world, helpdesk);
-    take_methods(&world, 1);
-    enable_email(&world, NoticeRecipients { user: true, administrators: true });
+    realm_at(FeatureLevel::CURRENT.number(), helpdesk)
+}
+
+fn realm_at(level: u32, helpdesk: HelpdeskPolicy) -> World {
+    let world = world_at(level, helpdesk);
+    configure_email(&world, NoticeRecipients { user: true, administrators: true });
     edit_policy(&world, |policy| policy.safeguards.objection_link = true);
     world
 }
@@ -90,37 +95,10 @@ async fn a_repeated_objection_claims_no_lock_after_an_unlock() {
     add_app(&world, "alice").await;
     let link = links(&world).remove(0);
     let mut browser = open_page(&world).await;
-    assert!(!browser.submit(PATH, &[("link", &link)]).await.html.contains(SPARED));
-    assert!(!letters(&world).iter().any(|email| email.text.contains(SPARED)));
+    assert_eq!(browser.submit(PATH, &[("link", &link)]).await.status, StatusCode::OK);
     act(&mut hilda(&world).await, "/helpdesk/unlock", &named(&world, "alice", "1"), &[]).await;
     browser.get(PATH).await;
     assert_eq!(browser.submit(PATH, &[("link", &link)]).await.status, StatusCode::FORBIDDEN);
-}
-
-#[tokio::test]
-async fn a_spared_passcode_is_reported_and_approvers_see_the_objection() {
-    let world = realm(HelpdeskPolicy { another_way: true, ..by_factors() });
-    edit_policy(&world, |policy| policy.safeguards.approvers = [ApproverKind::Staff].into());
-    let request = [("reason", "Called back on the desk phone"), ("task-AssignPasscode", "on")];
-    let mut operator = hilda(&world).await;
-    send(&world, &mut operator, "alice", &request).await;
-    let id = world.consensus.state().approvals(world.clock.now()).next().unwrap().request.id.to_string();
-    let mut admin = crate::staff::administrator(&world).await;
-    assert!(!admin.get("/admin/approvals").await.html.contains("may be the caller"));
-    admin.submit("/admin/approvals", &[("id", &id), ("decision", "approve")]).await;
-    let options = [("length", "10"), ("hours", "1")];
-    act(&mut operator, "/helpdesk/passcode", &named(&world, "alice", "2"), &options).await;
-
-    let link = links(&world).remove(0);
-    assert!(open_page(&world).await.submit(PATH, &[("link", &link)]).await.html.contains(SPARED));
-    assert!(letters(&world).iter().any(|email| email.text.contains(SPARED)));
-    assert!(find(&mut operator, "alice").await.html.contains(SPARED));
-    assert!(!is_verified(&mut operator, "alice").await);
-    act(&mut operator, "/helpdesk/withdraw-passcode", &named(&world, "alice", "3"), &[]).await;
-    assert!(!find(&mut operator, "alice").await.html.contains(SPARED));
-
-    send(&world, &mut operator, "alice", &request).await;
-    assert!(admin.get("/admin/approvals").await.html.contains("may be the caller"));
 }
 
 async fn obtain_approval(world: &World, operator: &mut Browser) {
@@ -137,38 +115,79 @@ async fn obtain_approval(world: &World, operator: &mut Browser) {
 }
 
 #[tokio::test]
-async fn a_withdrawal_ends_only_an_approval_from_before_the_objection() {
-    const WITHDRAW: &str = "/helpdesk/withdraw-passcode";
-    const WARNING: &str = "before the report is still valid";
-    for has_passcode in [false, true] {
-        let world = realm(HelpdeskPolicy { another_way: true, ..by_factors() });
-        add_app(&world, "alice").await;
+async fn an_objection_ends_what_was_approved_and_warns_the_next_approver() {
+    for level in LEVELS {
+        let world = realm_at(level, HelpdeskPolicy { another_way: true, ..by_factors() });
         edit_policy(&world, |policy| policy.safeguards.approvers = [ApproverKind::Staff].into());
-        world.directory.edit("olga", |user| user.groups.push(dn("CN=PQ Helpdesk,DC=example,DC=com")));
-        let alice = |once: &'static str| named(&world, "alice", once);
-        let options = [("length", "10"), ("hours", "1")];
         let mut operator = hilda(&world).await;
         obtain_approval(&world, &mut operator).await;
-        if has_passcode {
-            act(&mut operator, "/helpdesk/passcode", &alice("2"), &options).await;
-        }
+        act(
+            &mut operator,
+            "/helpdesk/passcode",
+            &named(&world, "alice", "2"),
+            &[("length", "10"), ("hours", "1")],
+        )
+        .await;
+        assert!(has_passcode(&world) && is_verified(&mut operator, "alice").await);
         object(&world).await;
-        assert!(is_verified(&mut operator, "alice").await);
+        assert!(!has_passcode(&world) && !is_verified(&mut operator, "alice").await, "{level}");
 
-        let mut second = signed_in(&world, "n2", "olga", "Olga-0ld-Secret").await;
-        let page = find(&mut second, "alice").await;
-        assert!(page.html.contains(WARNING) && page.html.contains(WITHDRAW), "{}", page.html);
-        assert_eq!(page.html.contains(SPARED), has_passcode);
-        let page = act(&mut second, WITHDRAW, &alice("3"), &[]).await;
-        assert!(page.html.contains("approval is withdrawn") && !page.html.contains(WARNING), "{}", page.html);
-        let page = act(&mut operator, "/helpdesk/reset", &alice("4"), &[("how", "made")]).await;
-        assert_eq!(page.status, StatusCode::FORBIDDEN);
+        let request = [("reason", "Called back on the desk phone"), ("task-AssignPasscode", "on")];
+        send(&world, &mut operator, "alice", &request).await;
+        let page = crate::staff::administrator(&world).await.get("/admin/approvals").await;
+        assert!(page.html.contains("may be the caller"), "{level}");
+    }
+}
 
-        assert!(!is_verified(&mut operator, "alice").await);
-        obtain_approval(&world, &mut operator).await;
-        act(&mut operator, "/helpdesk/passcode", &alice("5"), &options).await;
-        assert!(act(&mut second, WITHDRAW, &alice("6"), &[]).await.html.contains("passcode is withdrawn"));
+fn has_passcode(world: &World) -> bool {
+    world.consensus.state().passcode(subject(world, "alice"), world.clock.now()).is_some()
+}
+
+#[tokio::test]
+async fn an_administrators_removal_ends_a_verification_and_an_approval_at_level_9() {
+    for is_approval in [false, true] {
+        let world = realm_at(9, HelpdeskPolicy { another_way: true, ..by_factors() });
+        edit_policy(&world, |policy| policy.safeguards.approvers = [ApproverKind::Staff].into());
+        let key = add_app(&world, "alice").await;
+        let mut operator = hilda(&world).await;
+        if is_approval {
+            obtain_approval(&world, &mut operator).await;
+        } else {
+            let run = begin(&world, &mut operator, "alice", "app").await;
+            send(&world, &mut operator, "alice", &[("run", &run), ("code", &next_code(&world, &key))]).await;
+        }
         assert!(is_verified(&mut operator, "alice").await);
+        let (actor, name) =
+            (Actor::Administrator(subject(&world, "root")), LoginName::parse("alice").unwrap());
+        user_methods::remove(&world.ports(), &actor, &name, user_methods::CredentialSelection::All)
+            .await
+            .unwrap();
+        assert!(!is_verified(&mut operator, "alice").await, "{is_approval}");
+    }
+}
+
+#[tokio::test]
+async fn rewritten_links_work() {
+    for level in LEVELS {
+        let world = realm_at(level, all());
+        add_app(&world, "alice").await;
+        let link = links(&world).remove(0);
+        let (_, code) = link.split_once('#').unwrap();
+        let (head, tail) = link.split_at(link.len() - 20);
+        let wrap = |url: &str| {
+            let encoded = url.replace('%', "%25").replace('#', "%23").replace('/', "%2F").replace('&', "%26");
+            format!("https://links.example/?url={encoded}&data=1")
+        };
+        let redirect = crate::staff::look(&mut open_page(&world).await, &format!("{PATH}%23{code}")).await;
+        assert_eq!(crate::staff::location(&redirect), format!("{PATH}#{code}"));
+        let before = world.consensus.state();
+        for rewritten in
+            [link.replace('#', "%23"), wrap(&link), wrap(&wrap(&link)), format!("<{head}\r\n {tail}>")]
+        {
+            world.consensus.state.lock().unwrap().clone_from(&before);
+            assert_eq!(confirm(&world, &rewritten).await, StatusCode::OK, "{rewritten}");
+            assert!(is_locked(&world).await);
+        }
     }
 }
 
@@ -262,7 +281,7 @@ async fn disputed_answers_verify_no_caller_and_are_removed() {
         assert_eq!(asks_questions().await, !is_disputed);
 
         world.clock.forward(Span::hours(25));
-        assert!(asks_questions().await);
+        assert_eq!(asks_questions().await, !is_disputed);
         let mut browser = hilda(&world).await;
         let page = send(&world, &mut browser, "alice", &[("reason", "Called back on the desk phone")]).await;
         assert_eq!(page.html.contains("Remove these methods"), is_disputed);

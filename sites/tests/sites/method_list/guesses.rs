@@ -296,3 +296,15 @@ async fn wrong_passwords_beside_a_passcode_are_limited_and_leave_it_valid() {
     assert!(signs_in(PASSWORD).await);
     assert!(!signs_in(PASSWORD).await, "the passcode is used up");
 }
+
+#[tokio::test]
+async fn the_password_evicts_no_browser_that_is_known_for_an_app() {
+    let world = set_up();
+    let mut own = alice(&world).await;
+    let key = add_app(&world, &mut own, 0).await;
+    for _ in 0..6 {
+        alice(&world).await;
+    }
+    assert_contains(&guess(&world, "alice", 5).await, LOCKED);
+    assert_eq!(reset_in(&mut own, APP, &code(&world, &key, 0)).await.heading(), NEW_PASSWORD);
+}

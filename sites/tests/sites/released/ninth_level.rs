@@ -13,7 +13,9 @@ use http::StatusCode;
 use passquorum_domain::email::NoticeRecipients;
 use passquorum_domain::policy::safeguards::ApproverKind;
 use passquorum_domain::ports::Clock as _;
+use passquorum_domain::state::approval::Approval;
 use passquorum_domain::state::audit::AuditEvent;
+use passquorum_domain::state::{RealmState, StateCell};
 use passquorum_domain::types::time::Span;
 use serde_json::{Value, json};
 
@@ -109,12 +111,27 @@ async fn approve(world: &World, manager: &mut Browser) {
     manager.post(STEP, &[("request", &id), ("approve", "on")]).await;
 }
 
+/// Release 0.3.0 let a manager approve with a new method.
+fn backdate_credentials(world: &World) {
+    let state = world.consensus.state();
+    let mut copy = RealmState::default();
+    for key in state.cell_keys() {
+        let mut cell = state.cell(&key).unwrap();
+        if let StateCell::Credential(credential) = &mut cell {
+            credential.added = credential.added.minus(Approval::MIN_METHOD_AGE);
+        }
+        copy.restore_cell(key, cell).unwrap();
+    }
+    *world.consensus.state.lock().unwrap() = copy;
+}
+
 async fn record_approval() -> Value {
     let world = approval::realm(ApproverKind::Manager);
     take_methods(&world, 1);
     let key = add_app(&world, "alice").await;
     reset_by_app(&world);
     set_bobs_manager(&world);
+    backdate_credentials(&world);
     let mut operator = hilda(&world).await;
     send(
         &world,
@@ -135,6 +152,7 @@ async fn record_approval() -> Value {
 async fn a_manager_reads_and_approves_a_pending_request() {
     for released in Released::all_at("/level 9/approval/pending") {
         set_bobs_manager(&released.world);
+        backdate_credentials(&released.world);
         let mut operator = released.browser("operator");
         assert!(!is_verified(&mut operator, "bob").await);
         let mut manager = released.browser("manager");

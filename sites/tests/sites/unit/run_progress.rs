@@ -107,6 +107,9 @@ fn max_size_progress() -> RunProgress {
         // No run has both.
         link: None,
         consent: None,
+        methods: Default::default(),
+        has_registered: false,
+        number: None,
         delivered: None,
         offline: Some(OfflineChallenge(
             ComputerName::parse(&"\u{1f511}".repeat(ComputerName::MAX_LEN)).unwrap(),

@@ -3,6 +3,7 @@
 use super::ApplyContext;
 use crate::authentication::call::CallEvent;
 use crate::authentication::email_code::SealedEmail;
+use crate::authentication::grant::GrantKind;
 use crate::policy::ManagementPolicy;
 use crate::policy::helpdesk::CallerVerification;
 use crate::policy::safeguards::ApproverKind;
@@ -116,6 +117,7 @@ impl ApplyContext<'_> {
         self.state
             .approvals(self.at)
             .find(|approval| approval.request.id == id)
+            .filter(|approval| !self.state.has_lost_basis(GrantKind::Approval, approval.request.subject))
             .cloned()
             .ok_or(Rejection::NotFound)
     }
@@ -149,6 +151,7 @@ impl ApplyContext<'_> {
             // A full outbox must not stop the request: the manager can decide without the email.
             let _ = self.queue_email(id, request.manager, content, until);
         }
+        self.begin_grant(GrantKind::Approval, request.subject);
         Ok(Approval { request, status: ApprovalStatus::Pending, used_tasks: BTreeSet::new(), until })
     }
 

@@ -2,11 +2,13 @@
 
 use super::ApplyContext;
 use crate::authentication::call::{Call, CallEvent, CallGrant, CallRequest, CallStep};
+use crate::authentication::grant::GrantKind;
 use crate::authentication::session::SessionId;
 use crate::policy::helpdesk::CallerVerification;
 use crate::state::audit::{Actor, AuditEvent};
 use crate::state::outcome::{CommandEffect, CommandOutcome, Rejection};
 use crate::state::{CellKey, RealmState};
+use crate::types::feature_level::FeatureLevel;
 use crate::types::ids::KeyedHash;
 use crate::types::sealed::Sealed;
 use crate::types::time::Timestamp;
@@ -54,6 +56,7 @@ impl ApplyContext<'_> {
             subject,
             Call { request, wrong_guesses: 0, run: None, is_confirmed: false, until, grant: None },
         );
+        self.begin_grant(GrantKind::Call, subject);
         self.audit(AuditEvent::Call(CallEvent::Opened), Some(subject));
         Ok(())
     }
@@ -98,7 +101,7 @@ impl ApplyContext<'_> {
         Ok(())
     }
 
-    /// A revocation ends the call, unless the call's own operator or run has caused it.
+    /// Updates a call whose own operator or run has caused a revocation. Below feature level 10 any other revocation ends it.
     pub(super) fn revoke_call(&mut self, subject: KeyedHash, run: Option<SessionId>) {
         let Some(call) = self.state.call(subject, self.at).cloned() else { return };
         if run.is_some() && run == call.run {
@@ -107,7 +110,7 @@ impl ApplyContext<'_> {
             // The revocation withdraws a passcode.
             let grant = call.grant.filter(|grant| *grant == CallGrant::Password);
             self.put_call(subject, Call { grant, ..call });
-        } else {
+        } else if self.state.level < FeatureLevel::TENTH {
             self.remove_call(subject);
         }
     }
@@ -122,7 +125,7 @@ impl ApplyContext<'_> {
     fn call_of_run(&self, subject: KeyedHash, run: SessionId) -> Result<Call, Rejection> {
         self.state
             .call(subject, self.at)
-            .filter(|call| call.run == Some(run))
+            .filter(|call| call.run == Some(run) && !self.state.has_lost_basis(GrantKind::Call, subject))
             .cloned()
             .ok_or(Rejection::TokenInvalid)
     }
@@ -132,7 +135,7 @@ impl ApplyContext<'_> {
         self.touch(CellKey::Call(subject));
     }
 
-    fn remove_call(&mut self, subject: KeyedHash) {
+    pub(super) fn remove_call(&mut self, subject: KeyedHash) {
         self.state.calls.remove(&subject);
         self.touch(CellKey::Call(subject));
     }

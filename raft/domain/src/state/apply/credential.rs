@@ -5,6 +5,7 @@ use crate::authentication::credential::{
     Credential, CredentialChange, CredentialKind, CredentialUse, ResealedCredential,
 };
 use crate::authentication::email_code::SealedEmail;
+use crate::authentication::grant::TrustLoss;
 use crate::authentication::lockout::AttemptTarget;
 use crate::authentication::session::SessionId;
 use crate::email::QueuedEmail;
@@ -27,6 +28,13 @@ impl RealmState {
         let first = CredentialId(Uuid::nil());
         let last = CredentialId(Uuid::max());
         self.credentials.range((subject, first)..=(subject, last)).map(|(_, credential)| &**credential)
+    }
+
+    /// Those that are neither used up nor suspended.
+    pub fn usable_credentials(&self, subject: KeyedHash) -> impl Iterator<Item = &Credential> {
+        let suspended = self.suspended_methods(subject);
+        self.credentials(subject)
+            .filter(move |credential| credential.is_usable() && !suspended.contains(&(*credential).into()))
     }
 
     /// Whether a user has or had a credential, or has passed an outside factor. Below feature level 9 there is no mark, so a removal
@@ -157,7 +165,12 @@ impl ApplyContext<'_> {
             return Err(Rejection::TooLarge);
         }
         for replaced in same_kind.into_iter().filter(|_| kind.is_single()) {
-            self.remove_credential(subject, replaced, run)?;
+            if self.state.level < FeatureLevel::TENTH {
+                self.remove_credential(subject, replaced, run)?;
+            } else {
+                // A replacement is no loss of trust.
+                self.delete_credential(subject, replaced)?;
+            }
         }
         self.put_credential(subject, credential);
         self.audit(AuditEvent::CredentialAdded(kind), Some(subject));
@@ -170,14 +183,27 @@ impl ApplyContext<'_> {
         id: CredentialId,
         run: Option<SessionId>,
     ) -> CommandOutcome {
-        let removed = self.state.take_credential(subject, id).ok_or(Rejection::NotFound)?;
-        self.touch(CellKey::Credential(subject, id));
-        self.audit(AuditEvent::CredentialRemoved(removed.kind), Some(subject));
+        let removed = self.delete_credential(subject, id)?;
         self.revoke_proofs(subject, run);
+        let is_replaced = self
+            .state
+            .credentials(subject)
+            .any(|other| other.kind == removed.kind && other.added >= removed.added);
+        if run.is_some() && !is_replaced {
+            self.record_loss(subject, TrustLoss::Method((&removed).into()));
+        }
         if self.state.credentials(subject).next().is_none() {
             self.mark_had_factor(subject);
         }
         Ok(CommandEffect::Done)
+    }
+
+    fn delete_credential(&mut self, subject: KeyedHash, id: CredentialId) -> Result<Credential, Rejection> {
+        let removed = self.state.take_credential(subject, id).ok_or(Rejection::NotFound)?;
+        self.touch(CellKey::Credential(subject, id));
+        self.audit(AuditEvent::CredentialRemoved(removed.kind), Some(subject));
+        self.release_method(subject, &(&removed).into());
+        Ok(removed)
     }
 
     /// Keeps what the audit window knows of removals before feature level 9.

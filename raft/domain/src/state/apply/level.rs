@@ -27,6 +27,9 @@ impl ApplyContext<'_> {
         if to == FeatureLevel::NINTH {
             self.mark_audited_removals();
         }
+        if to == FeatureLevel::TENTH {
+            self.store_inferred_suspensions();
+        }
         self.record_directories();
         self.audit(AuditEvent::LevelRaised(to), None);
         Ok(CommandEffect::Done)

@@ -8,6 +8,7 @@ use crate::authentication::method_attempt::{
 use crate::state::audit::AuditEvent;
 use crate::state::outcome::{CommandEffect, CommandOutcome, Rejection};
 use crate::state::{CellKey, RealmState};
+use crate::types::feature_level::FeatureLevel;
 use crate::types::ids::KeyedHash;
 use crate::types::time::Timestamp;
 use std::collections::BTreeSet;
@@ -39,6 +40,17 @@ impl AttemptUpdate {
         self.counters.push((target, counter));
         Ok(())
     }
+}
+
+/// Browsers that are known only for the password have their own limit, so that its thief evicts none that is known for a method.
+fn evict_oldest(browsers: &mut Vec<KnownBrowser>) {
+    let (mut by_password, mut by_method) = (0_usize, 0_usize);
+    browsers.retain(|browser| {
+        let is_by_password = browser.methods.iter().all(|method| *method == GuessableMethod::Password);
+        let count = if is_by_password { &mut by_password } else { &mut by_method };
+        *count = count.saturating_add(1);
+        *count <= KnownBrowser::MAX_PER_USER
+    });
 }
 
 fn streak_key(attempt: &MethodAttempt) -> Option<StreakKey> {
@@ -223,7 +235,11 @@ impl ApplyContext<'_> {
             failures = former.failures;
         }
         browsers.insert(0, KnownBrowser { id, methods, failures, until: at.plus(KnownBrowser::LIFETIME) });
-        browsers.truncate(KnownBrowser::MAX_PER_USER);
+        if self.state.level < FeatureLevel::TENTH {
+            browsers.truncate(KnownBrowser::MAX_PER_USER);
+        } else {
+            evict_oldest(browsers);
+        }
         self.touch(CellKey::KnownBrowsers(subject));
     }
 

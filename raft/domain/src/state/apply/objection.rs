@@ -3,15 +3,17 @@
 use super::ApplyContext;
 use crate::authentication::credential::Credential;
 use crate::authentication::objection::{NewObjection, Objection};
-use crate::state::approval::{ApprovalEvent, ApprovalStatus};
+use crate::state::approval::ApprovalStatus;
 use crate::state::audit::AuditEvent;
 use crate::state::outcome::{CommandEffect, CommandOutcome, Rejection};
 use crate::state::{CellKey, RealmState};
+use crate::types::feature_level::FeatureLevel;
 use crate::types::ids::KeyedHash;
 use crate::types::time::{Span, Timestamp};
+use std::collections::BTreeSet;
 
 impl RealmState {
-    /// The user's objection, if it is recent.
+    /// The user's objection, if it is recent or still suspends a method.
     #[must_use]
     pub fn objection(&self, subject: KeyedHash, now: Timestamp) -> Option<Objection> {
         self.objections.get(&subject)?.objection(now)
@@ -23,9 +25,8 @@ impl RealmState {
         self.objection(subject, now)?.lock_end(now)
     }
 
-    /// Whether the user has a passcode that an objection would not end.
-    #[must_use]
-    pub fn would_spare_passcode(&self, subject: KeyedHash, is_staff: bool, now: Timestamp) -> bool {
+    /// Whether the user has a passcode that the command leaves below feature level 10. The engine withdraws it next.
+    fn would_spare_passcode(&self, subject: KeyedHash, is_staff: bool, now: Timestamp) -> bool {
         self.passcode(subject, now).is_some_and(|passcode| passcode.is_approved || is_staff)
     }
 
@@ -51,13 +52,13 @@ impl RealmState {
 
 impl ApplyContext<'_> {
     pub(super) fn record_objection(&mut self, new: NewObjection) -> CommandOutcome {
+        if self.state.level >= FeatureLevel::TENTH {
+            return self.suspend_methods(new, None, BTreeSet::new());
+        }
         let NewObjection { subject, notified_at, is_staff, alerts } = new;
         let earlier = self.state.objection(subject, self.at);
-        let is_used = earlier.is_some_and(|earlier| notified_at <= earlier.at);
-        if is_used || self.at >= notified_at.plus(Objection::LINK_LIFETIME) {
-            return Err(Rejection::TokenInvalid);
-        }
-        if notified_at > self.at.plus(Objection::MAX_CLOCK_LEAD) {
+        self.check_link_age(notified_at)?;
+        if earlier.is_some_and(|earlier| notified_at <= earlier.at) {
             return Err(Rejection::TokenInvalid);
         }
         // The node that wrote the notice may have a clock that is ahead.
@@ -90,12 +91,15 @@ impl ApplyContext<'_> {
         Ok(CommandEffect::Done)
     }
 
-    /// The objection itself must not do this, or somebody who reads the mailbox could keep the user out.
+    pub(super) fn check_link_age(&self, notified_at: Timestamp) -> Result<(), Rejection> {
+        let is_valid = self.at < notified_at.plus(Objection::LINK_LIFETIME)
+            && notified_at <= self.at.plus(Objection::MAX_CLOCK_LEAD);
+        if is_valid { Ok(()) } else { Err(Rejection::TokenInvalid) }
+    }
+
     pub(super) fn withdraw_spared_approval(&mut self, subject: KeyedHash) {
         if self.state.has_spared_approval(subject, self.at) {
-            self.state.approvals.remove(&subject);
-            self.touch(CellKey::Approval(subject));
-            self.audit(AuditEvent::Approval(ApprovalEvent::Withdrawn), Some(subject));
+            self.remove_approval(subject);
         }
     }
 
@@ -135,16 +139,23 @@ impl ApplyContext<'_> {
         self.state.objections.get_mut(&subject)?.latest.as_mut()
     }
 
-    /// An impostor must not have the lock lifted by showing an operator the method that they added.
+    /// Below feature level 10 the command is refused only for an operator, and the engine refuses the rest.
     pub(super) fn check_undisputed(
         &self,
         subject: KeyedHash,
         credential: &Credential,
     ) -> Result<(), Rejection> {
         let is_disputed = self.state.objection(subject, self.at).is_some_and(|objection| {
-            objection.lock_end(self.at).is_some() && objection.disputes(credential.added)
+            objection.lock_end(self.at).is_some()
+                && Objection::disputed_period(objection.notified_at, objection.disputed_until)
+                    .contains(&credential.added)
         });
-        if is_disputed && self.is_by_helpdesk() { Err(Rejection::TokenInvalid) } else { Ok(()) }
+        let is_refused = if self.state.level >= FeatureLevel::TENTH {
+            self.state.is_suspended(subject, &credential.into())
+        } else {
+            is_disputed && self.is_by_helpdesk()
+        };
+        if is_refused { Err(Rejection::TokenInvalid) } else { Ok(()) }
     }
 
     /// Returns whether there was such a lock.

@@ -2,6 +2,7 @@
 
 use super::ApplyContext;
 use crate::authentication::email_code::SealedEmail;
+use crate::authentication::grant::GrantKind;
 use crate::authentication::passcode::{HelpdeskPasscode, NewLink, Passcode};
 use crate::authentication::revocation::PasswordDate;
 use crate::planted::{self, PlantedBug};
@@ -34,9 +35,8 @@ impl ApplyContext<'_> {
         password: Option<PasswordDate>,
     ) -> CommandOutcome {
         let until = self.at.plus(lifetime.min(Passcode::MAX_LIFETIME));
-        self.state.passcodes.insert(subject, Passcode::new(secret, until, password));
-        self.record_later_passcode(subject);
-        self.touch(CellKey::Passcode(subject));
+        self.put_passcode(subject, Passcode::new(secret, until, password));
+
         self.audit(AuditEvent::PasscodeAssigned { until }, Some(subject));
         Ok(CommandEffect::Done)
     }
@@ -50,9 +50,11 @@ impl ApplyContext<'_> {
             self.queue_email(id, Some(subject), content, until)?;
         }
         let passcode = Passcode { valid_from, is_approved, ..Passcode::new(secret, until, Some(password)) };
-        self.state.passcodes.insert(subject, passcode);
-        self.record_later_passcode(subject);
-        self.touch(CellKey::Passcode(subject));
+        self.put_passcode(subject, passcode);
+        if is_approved {
+            self.begin_recovery(subject, until);
+        }
+
         self.audit(AuditEvent::PasscodeAssigned { until }, Some(subject));
         Ok(CommandEffect::Done)
     }
@@ -65,23 +67,36 @@ impl ApplyContext<'_> {
         if let Some(SealedEmail { id, content }) = email {
             self.queue_email(id, Some(subject), content, until)?;
         }
-        self.state
-            .passcodes
-            .insert(subject, Passcode { link: Some(terms), ..Passcode::new(secret, until, Some(password)) });
-        self.record_later_passcode(subject);
-        self.touch(CellKey::Passcode(subject));
+        self.put_passcode(
+            subject,
+            Passcode { link: Some(terms), ..Passcode::new(secret, until, Some(password)) },
+        );
+
         self.audit(AuditEvent::FirstPasswordLinkSent { from: terms.from, until }, Some(subject));
         Ok(CommandEffect::Done)
+    }
+
+    fn put_passcode(&mut self, subject: KeyedHash, passcode: Passcode) {
+        self.begin_grant(passcode.grant_kind(), subject);
+        self.state.passcodes.insert(subject, passcode);
+        self.record_later_passcode(subject);
+        self.touch(CellKey::Passcode(subject));
     }
 
     /// Spends the passcode if `secret` matches. A wrong guess leaves it valid, since the attempt was already counted.
     pub(super) fn spend_passcode(&mut self, subject: KeyedHash, secret: KeyedHash) -> CommandOutcome {
         let matching =
             self.state.passcodes.get(&subject).filter(|passcode| passcode.matches(&secret, self.at));
-        let event = match matching.ok_or(Rejection::TokenInvalid)?.link {
-            Some(_) => AuditEvent::FirstPasswordLinkUsed,
-            None => AuditEvent::PasscodeSpent,
+        let kind = matching
+            .map(Passcode::grant_kind)
+            .filter(|kind| !self.state.has_lost_basis(*kind, subject))
+            .ok_or(Rejection::TokenInvalid)?;
+        let event = if kind == GrantKind::Link {
+            AuditEvent::FirstPasswordLinkUsed
+        } else {
+            AuditEvent::PasscodeSpent
         };
+        self.pass_basis_to_run(kind, subject);
         self.protect_approved_task(subject);
         self.update_disputed_period(subject);
         if !planted::is_active(PlantedBug::ReusePasscode) {

@@ -1,6 +1,7 @@
 //! Revocations: a new password, a removed credential or a bulk task ends what a user has proved so far.
 
 use super::ApplyContext;
+use super::basis::account_loss;
 use crate::authentication::revocation::Revocation;
 use crate::authentication::session::SessionId;
 use crate::planted::{self, PlantedBug};
@@ -24,7 +25,11 @@ impl ApplyContext<'_> {
         }
         self.end_runs_and_sessions(subject, run);
         self.revoke_call(subject, run);
-        self.withdraw_passcode(subject);
+        match run {
+            _ if self.state.level < FeatureLevel::TENTH => self.withdraw_passcode(subject),
+            Some(_) => self.remove_lost_grants(subject),
+            None => self.record_loss(subject, account_loss(&self.actor)),
+        }
         if run.is_none() {
             self.forget_browsers(subject);
         }

@@ -53,6 +53,7 @@ impl RealmState {
             || self.approvals.values().any(|approval| at >= approval.until)
             || self.approver_cooldowns.values().any(|end| at >= *end)
             || self.cookies.values().any(|cookie| at >= cookie.until)
+            || self.trust.values().any(|record| at >= record.review_at)
             || self.objections.values().any(|record| record.is_expired(at))
             || self.revocations.values().any(|revocation| revocation.is_expired(at))
             || self.offline.responses.values().any(|response| at >= response.until)
@@ -171,6 +172,7 @@ impl ApplyContext<'_> {
         self.sweep_objections();
         self.sweep_claimed_staff();
         self.sweep_approvals();
+        self.sweep_trust();
         self.sweep_exchanges();
         self.sweep_password_records();
         self.sweep_offline_responses();

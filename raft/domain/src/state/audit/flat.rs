@@ -146,6 +146,7 @@ impl AuditEvent {
             Self::Refused(Rejection::Locked { .. } | Rejection::MethodOff) => "attempt.locked",
             Self::LockLifted => "attempt.unlock",
             Self::Objected { .. } => "user.object",
+            Self::ObjectionCleared => "objection.clear",
             Self::SelfServiceLocked { .. } => "attempt.lock",
             Self::PasswordChangeForced(_) => TicketKind::MustChange.flat_name(),
             Self::Unregistered(_) => "profile.remove",

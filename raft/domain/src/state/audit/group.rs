@@ -55,6 +55,7 @@ impl AuditEvent {
             | Self::AttemptFailed
             | Self::LockLifted
             | Self::Objected { .. }
+            | Self::ObjectionCleared
             | Self::SelfServiceLocked { .. }
             | Self::Refused(Rejection::Locked { .. } | Rejection::MethodOff) => EventGroup::Lockouts,
             Self::ConfigChanged(_)

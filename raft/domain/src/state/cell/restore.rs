@@ -126,6 +126,9 @@ impl RealmState {
             (CellKey::ClaimedStaff(user), StateCell::ClaimedStaff(JsonDocument(claimed))) => {
                 self.claimed_staff.insert(user, claimed);
             }
+            (CellKey::Trust(user), StateCell::Trust(JsonDocument(record))) => {
+                self.trust.insert(user, record);
+            }
             (CellKey::Call(user), StateCell::Call(call)) => drop(self.calls.insert(user, call)),
             (CellKey::Approval(user), StateCell::Approval(approval)) => {
                 self.approvals.insert(user, approval);

@@ -70,6 +70,7 @@ impl Action {
             | Self::IssueHelpdeskPasscode(_)
             | Self::VoidAfterRollback { .. }
             | Self::MarkHadFactor(_) => FeatureLevel::NINTH,
+            Self::Trust(..) => FeatureLevel::TENTH,
             _ => FeatureLevel::START,
         }
     }

@@ -76,11 +76,11 @@ impl<'s> MethodOverview<'s> {
         match method {
             RegistrableMethod::Questions => !self.profile.entries.is_empty(),
             RegistrableMethod::PrivateAddress => self.profile.private_address.is_some(),
-            RegistrableMethod::RecoveryCodes => {
-                self.credentials_for(method).any(|credential| credential.codes > 0)
-            }
+            RegistrableMethod::RecoveryCodes => self
+                .credentials_for(method)
+                .any(|credential| credential.codes > 0 && !credential.is_suspended),
             RegistrableMethod::Passkey | RegistrableMethod::App | RegistrableMethod::Phone => {
-                self.credentials_for(method).next().is_some()
+                self.credentials_for(method).any(|credential| !credential.is_suspended)
             }
         }
     }

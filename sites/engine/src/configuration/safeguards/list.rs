@@ -113,7 +113,7 @@ pub(super) const SAFEGUARDS: [Safeguard; 18] = [
     Safeguard {
         name: "require-notice",
         title: "No reset without a notification",
-        effect: "Users get an email about each reset. Those without an address in the directory get no reset, from the helpdesk either.",
+        effect: "Users get an email about each reset. Those with neither an address in the directory nor a private one get no reset, from the helpdesk either.",
         prerequisites: &[Prerequisite::MailServer],
         edit: SafeguardEdit::EachPolicy(|policy, _| {
             notify_user(policy);
@@ -123,7 +123,7 @@ pub(super) const SAFEGUARDS: [Safeguard; 18] = [
     Safeguard {
         name: "objection-link",
         title: "A link “This was not me” in notifications",
-        effect: "With it users lock their self-service and alert the administrators. Operators can reset passwords and remove methods, including suspect ones.",
+        effect: "With it users lock their self-service, suspend the methods involved and alert the administrators. Operators can reset passwords and remove methods, including suspended ones.",
         prerequisites: &[Prerequisite::MailServer, Prerequisite::AlertAddress],
         edit: SafeguardEdit::EachPolicy(|policy, _| {
             notify_user(policy);
@@ -134,7 +134,7 @@ pub(super) const SAFEGUARDS: [Safeguard; 18] = [
     Safeguard {
         name: "passcode-delay",
         title: "A delay for helpdesk passcodes",
-        effect: "A passcode works only after 15 minutes, so that the user can object. The link does not end an approved passcode: it alerts the administrators, and the helpdesk withdraws the passcode.",
+        effect: "A passcode works only after 15 minutes, so that the user can object.",
         prerequisites: &[Prerequisite::MailServer],
         edit: SafeguardEdit::EachPolicy(|policy, _| {
             policy.safeguards.passcode_delay.get_or_insert(Span::minutes(15));

@@ -30,7 +30,7 @@ pub const SAFEGUARD_SETTINGS: &[Setting] = &[
     setting(
         "require_notification",
         "No reset unless the user can be notified",
-        "This requires a mail server, Notify the user, and an email address in the directory.",
+        "This requires a mail server, Notify the user, and an email address in the directory or a private one.",
         SettingInput::Checkbox,
     ),
     setting(
@@ -131,7 +131,7 @@ pub const IMPOSTOR_SETTINGS: &[Setting] = &[
     setting(
         "objection_link",
         "Notifications have the link “This was not me”",
-        "With it the user locks their self-service for a day and alerts the administrators.",
+        "With it the user locks their self-service for a day, suspends the methods involved and alerts the administrators.",
         SettingInput::Checkbox,
     ),
     setting(

@@ -10,7 +10,6 @@ use crate::profiles::profile_store;
 use crate::users::read_back;
 use passquorum_domain::authentication::email_code::SealedEmail;
 use passquorum_domain::authentication::passcode::PasscodeText;
-use passquorum_domain::config::connected_systems::IdentifyingAttribute;
 use passquorum_domain::email::{EmailAddress, EmailParameter, EmailSettings, EmailTemplate};
 use passquorum_domain::ports::random_uuid;
 use passquorum_domain::types::error_code::ErrorCode;
@@ -31,10 +30,12 @@ pub(super) async fn find_address(ports: &Ports, user: &PersonStatus) -> Result<E
     }
     // Other directories show a user's rights only to that user.
     let is_read_only = read_back::is_in_microsoft_directory(&user.config, user_ref)
-        && !directory.may_write_own_attribute(user_ref, None, IdentifyingAttribute::Mail).await?;
-    notify::email_address(&user.record).filter(|_| is_read_only).ok_or_else(|| AppError {
-        is_permanent: true,
-        ..AppError::new(ErrorCode::Forbidden).with_message(MessageKey("passcode-no-address"))
+        && !directory.may_write_own_attribute(user_ref, None, "mail").await?;
+    notify::notice_addresses(ports, &user.record, None).pop().filter(|_| is_read_only).ok_or_else(|| {
+        AppError {
+            is_permanent: true,
+            ..AppError::new(ErrorCode::Forbidden).with_message(MessageKey("passcode-no-address"))
+        }
     })
 }
 
@@ -52,7 +53,13 @@ pub(super) fn compose(
         .with(EmailParameter::Code, &passcode.format_grouped())
         .with_time(EmailParameter::ValidFrom, shown_from)
         .with_time(EmailParameter::Expires, from.plus(lifetime));
-    let values = notify::objection_link::add(ports, Some(&user.policy), &user.record.user, values);
+    let values = notify::objection_link::add(
+        ports,
+        Some(&user.policy),
+        &user.record.user,
+        &user.basis.user.methods,
+        values,
+    );
     let draft = EmailDraft {
         template: EmailTemplate::PasscodeDelivery,
         policy: Some(user.policy.id),

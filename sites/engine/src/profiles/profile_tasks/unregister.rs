@@ -5,6 +5,7 @@ use super::{
     ProfileAction, ProfileOutcome, ProfileTaskError, ProfileWrite, ProgressListener, TaskContext,
     UserProblem, batches, count_users, logon_name, to_user_failure,
 };
+use crate::methods::revocation;
 use crate::methods::{credential_changes, credential_emails};
 use crate::ports::Ports;
 use crate::profiles::bulk_task;
@@ -207,6 +208,10 @@ async fn remove_credentials(
     let subject = users::subject(&context.ports, &listed.user)?;
     let ids: Vec<_> =
         context.ports.consensus.local_state().credentials(subject).map(|credential| credential.id).collect();
+    // The removal of a credential does this by itself.
+    if !context.dry_run && ids.is_empty() {
+        revocation::revoke_proofs(&context.ports, &context.actor, subject, None).await;
+    }
     if context.dry_run || ids.is_empty() {
         return Ok(!ids.is_empty());
     }

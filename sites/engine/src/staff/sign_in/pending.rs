@@ -34,7 +34,7 @@ use passquorum_domain::policy::workflow::Factor;
 use passquorum_domain::ports::random_uuid;
 use passquorum_domain::state::audit::Site;
 use passquorum_domain::types::error_code::ErrorCode;
-use passquorum_domain::types::ids::{ExchangeId, KeyedHash, PolicyId};
+use passquorum_domain::types::ids::{CredentialId, ExchangeId, KeyedHash, PolicyId};
 use passquorum_domain::types::language::Language;
 use passquorum_domain::types::time::{Span, Timestamp};
 use serde::{Deserialize, Serialize};
@@ -286,10 +286,12 @@ impl SignInContext<'_> {
             return self.submit_enrolment(&config, pending, form).await;
         }
         let claim = self.identity_claim(&config, &pending, &factor)?;
-        let outcome = methods::submit(&*method_for(&factor, &config.general.factors)?, &claim, form).await?;
+        let outcome = methods::prove(&factor, &claim, form).await?;
         let position = pending.position.advance(&outcome);
         Ok(match outcome {
-            MethodOutcome::Done => FactorOutcome::Session(self.finish(&pending, &claim, factor).await?),
+            MethodOutcome::Done(credential) => {
+                FactorOutcome::Session(self.finish(&pending, &claim, factor, credential).await?)
+            }
             MethodOutcome::Rejected(errors) => {
                 FactorOutcome::Rejected(Box::new(PendingSignIn { position, ..pending }), errors)
             }
@@ -307,7 +309,9 @@ impl SignInContext<'_> {
         for factor in pending.accepted_factors(config) {
             let method = method_for(&factor, &config.general.factors)?;
             let claim = self.identity_claim(config, pending, &factor)?;
-            if claim.is_unverified || method.is_registered(claim.owner()).await? {
+            if claim.is_unverified
+                || methods::is_available(&factor, &config.general.factors, claim.owner()).await?
+            {
                 factors.push((factor, method.label(&self.texts)));
             }
         }
@@ -320,12 +324,16 @@ impl SignInContext<'_> {
         pending: &PendingSignIn,
         claim: &IdentityClaim<'_>,
         factor: Factor,
+        credential: Option<CredentialId>,
     ) -> Result<String, AppError> {
         let ports = self.app.ports.clone();
         let at = self.app.ports.now();
+        let passed = Some(methods::method_id::for_factor(&factor, credential, &claim.config.general.factors));
         let proof = match pending.first.clone() {
-            Some(first) => SignInProof { at, second_factor: Some(factor), ..first },
-            None => SignInProof { at, method: SignInMethod::Passkey, second_factor: None, claimed: None },
+            Some(first) => SignInProof { at, second_factor: Some(factor), passed, ..first },
+            None => {
+                SignInProof { at, method: SignInMethod::Passkey, second_factor: None, passed, claimed: None }
+            }
         };
         let note = format!("{} from {}, {proof}", pending.name, self.visitor.origin());
         if ports.current_state().await?.revocation(pending.subject).revokes(pending.revocation, None) {

@@ -6,6 +6,7 @@
 use super::{BrowserId, SealedCookie, decode_sealed};
 use crate::error::AppError;
 use crate::ports::Ports;
+use passquorum_domain::authentication::grant::{GrantKind, MethodId, Party};
 use passquorum_domain::authentication::revocation::RevocationMark;
 use passquorum_domain::authentication::session::SessionId;
 use passquorum_domain::directory::UserRef;
@@ -56,6 +57,9 @@ pub struct SignInProof {
     #[serde(rename = "way")]
     pub method: SignInMethod,
     pub second_factor: Option<Factor>,
+    /// The method behind the second factor or the passkey.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub passed: Option<MethodId>,
     /// The groups that the issuer claimed, if it decides about roles.
     pub claimed: Option<Vec<GroupHash>>,
 }
@@ -186,7 +190,14 @@ impl StaffSession {
     }
 
     pub fn is_revoked(&self, state: &RealmState) -> bool {
-        state.revocation(self.subject).revokes(self.revocation, None)
+        let user = Party { person: self.subject, mark: self.revocation, methods: self.methods() };
+        !state.basis_holds(GrantKind::Session, &user.into())
+    }
+
+    /// The methods that the session rests on.
+    pub(crate) fn methods(&self) -> BTreeSet<MethodId> {
+        let issuer = self.issuer().map(|name| MethodId::External(Factor::Identity(name.clone()).to_string()));
+        self.proof.iter().filter_map(|proof| proof.passed.clone()).chain(issuer).collect()
     }
 
     /// Ends a session on every node. Before feature level 7 this does nothing, and the browser can only drop the cookie.

@@ -4,7 +4,6 @@ use super::FakeDirectory;
 use crate::fakes::{FakeUser, lock};
 use async_trait::async_trait;
 use passquorum_domain::authentication::secret::Password;
-use passquorum_domain::config::connected_systems::IdentifyingAttribute;
 use passquorum_domain::directory::DomainPasswordAges;
 use passquorum_domain::directory::*;
 use passquorum_domain::policy::profile::{DirectoryProfile, ProfileValue};
@@ -317,7 +316,7 @@ impl Directory for FakeDirectory {
         &self,
         _: &UserRef,
         _: Option<&Password>,
-        _: IdentifyingAttribute,
+        _: &str,
     ) -> Result<bool, DirectoryError> {
         Ok(*lock(&self.is_self_written))
     }

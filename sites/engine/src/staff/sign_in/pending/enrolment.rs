@@ -162,10 +162,10 @@ impl SignInContext<'_> {
         let outcome = methods::submit(&*self.enrolment_dialogue(config, &pending)?, &claim, form).await?;
         let position = pending.position.advance(&outcome);
         Ok(match outcome {
-            MethodOutcome::Done if pending.enrolment == Some(EnrolmentStep::Registration) => {
-                FactorOutcome::Session(self.finish(&pending, &claim, factor).await?)
+            MethodOutcome::Done(credential) if pending.enrolment == Some(EnrolmentStep::Registration) => {
+                FactorOutcome::Session(self.finish(&pending, &claim, factor, credential).await?)
             }
-            MethodOutcome::Done => FactorOutcome::Next(Box::new(PendingSignIn {
+            MethodOutcome::Done(_) => FactorOutcome::Next(Box::new(PendingSignIn {
                 position,
                 enrolment: Some(EnrolmentStep::Registration),
                 ..pending

@@ -1,0 +1,82 @@
+//! Where the owner of an account gets its notices, and in which language.
+
+use super::language::preferred_language;
+use super::{EmailDraft, LOOKUP_TIMEOUT, email_address, seal_translated};
+use crate::error::AppError;
+use crate::ports::Ports;
+use crate::users::{self, DirectoryMatch, stored_profile};
+use futures::future::try_join;
+use passquorum_domain::authentication::grant::MethodId;
+use passquorum_domain::directory::UserRecord;
+use passquorum_domain::email::{EmailAddress, EmailSettings};
+use passquorum_domain::policy::ManagementPolicy;
+use passquorum_domain::types::ids::EmailId;
+use passquorum_domain::types::language::Language;
+use passquorum_domain::types::sealed::Sealed;
+use tokio::time::timeout;
+
+/// The addresses that are not suspended. An impostor's new password may open the one at work, so that is not enough.
+pub(crate) fn notice_addresses(
+    ports: &Ports,
+    record: &UserRecord,
+    private: Option<&EmailAddress>,
+) -> Vec<EmailAddress> {
+    let state = ports.consensus.local_state();
+    let suspended = users::subject(ports, &record.user)
+        .map(|subject| state.suspended_methods(subject))
+        .unwrap_or_default();
+    let addresses =
+        [(MethodId::WorkAddress, email_address(record)), (MethodId::PrivateAddress, private.cloned())];
+    addresses
+        .into_iter()
+        .filter(|(method, _)| !suspended.contains(method))
+        .filter_map(|(_, address)| address)
+        .collect()
+}
+
+pub(crate) struct AccountOwner {
+    pub(crate) addresses: Vec<EmailAddress>,
+    pub(crate) language: Option<Language>,
+}
+
+impl AccountOwner {
+    /// If the directory fails, the owner still gets the notice at work.
+    pub(crate) async fn read(ports: &Ports, record: &UserRecord, policy: Option<&ManagementPolicy>) -> Self {
+        let read = async {
+            let matched = DirectoryMatch {
+                record: Box::new(record.clone()),
+                directory: ports.directories.open(record.user.connection).await?,
+            };
+            try_join(
+                stored_profile::read(ports, &*matched.directory, &record.user),
+                preferred_language(ports, &matched, policy),
+            )
+            .await
+        };
+        let Ok(Ok((profile, language))) = timeout(LOOKUP_TIMEOUT, Box::pin(read)).await else {
+            tracing::warn!(user = %record.user.guid, "a notice goes to no private address: the directory did not return the profile");
+            return Self { addresses: notice_addresses(ports, record, None), language: None };
+        };
+        Self { addresses: notice_addresses(ports, record, profile.private_address()), language }
+    }
+
+    /// The visitor may be an impostor, so a notice in their language has the owner's too.
+    pub(crate) fn seal_notice(
+        &self,
+        id: EmailId,
+        ports: &Ports,
+        settings: &EmailSettings,
+        to: EmailAddress,
+        draft: EmailDraft<'_>,
+    ) -> Result<Sealed, AppError> {
+        let own = self.language.as_ref();
+        seal_translated(
+            id,
+            ports,
+            settings,
+            to,
+            EmailDraft { language: draft.language.or(own), ..draft },
+            own,
+        )
+    }
+}
