@@ -19,12 +19,15 @@ use self::user_class::{ClassTraits, UserClass};
 use self::victim::Victim;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::policy::ManagementPolicy;
+use passquorum_domain::policy::safeguards::ApproverKind;
 use passquorum_domain::policy::workflow::Workflow;
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::PolicyId;
 use passquorum_domain::types::time::Timestamp;
 use serde::Serialize;
 use std::collections::{BTreeMap, BTreeSet};
+
+const APPROVER_NOTE: &str = "A stolen password can stand in for the second person. Staff need a second factor, and a passcode to register it. Where a manager can register with the password, its thief can too, and approves seven days later.";
 
 /// Something of the user's, or of the organisation's, that an attacker may get hold of.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize)]
@@ -42,6 +45,8 @@ pub enum AttackAsset {
     PolicyAdministrator,
     /// Somebody who may approve an operator's request.
     SecondPerson,
+    /// Only the password of such a person.
+    ApproverPassword,
     /// A computer that counts as inside. A way without it works from outside.
     InsideAccess,
 }
@@ -63,8 +68,12 @@ impl AttackAsset {
     fn relevant_to(policy: &ManagementPolicy) -> Vec<Self> {
         let safeguards = &policy.safeguards;
         let mut assets = Self::COMMON.to_vec();
-        assets.extend((!safeguards.approvers.is_empty()).then_some(Self::SecondPerson));
-        assets.extend(safeguards.has_location_rules().then_some(Self::InsideAccess));
+        if !safeguards.approvers.is_empty() {
+            assets.extend([Self::SecondPerson, Self::ApproverPassword]);
+        }
+        // A manager may have another policy, with its own rules by location.
+        let has_managers = safeguards.approvers.contains(&ApproverKind::Manager);
+        assets.extend((safeguards.has_location_rules() || has_managers).then_some(Self::InsideAccess));
         assets
     }
 
@@ -75,7 +84,7 @@ impl AttackAsset {
     /// How hard it is to get. It only orders the ways.
     fn cost(self) -> u32 {
         match self {
-            Self::Password | Self::Answers | Self::InsideAccess => 1,
+            Self::Password | Self::Answers | Self::ApproverPassword | Self::InsideAccess => 1,
             Self::Mailbox | Self::PhoneNumber => 2,
             Self::RecoveryCodes
             | Self::OutsideAccount
@@ -98,6 +107,7 @@ impl AttackAsset {
             Self::Operator => "one operator",
             Self::PolicyAdministrator => "one policy administrator",
             Self::SecondPerson => "a second person",
+            Self::ApproverPassword => "the password of an approver",
             Self::InsideAccess => "access from inside",
         }
     }
@@ -224,6 +234,7 @@ impl PolicyAudit {
                     .to_owned(),
             );
         }
+        sentences.extend(matters(AttackAsset::ApproverPassword).then(|| APPROVER_NOTE.to_owned()));
         if matters(AttackAsset::InsideAccess)
             && paths().all(|path| path.needs.iter().ne([&AttackAsset::Password]))
         {
@@ -337,6 +348,7 @@ impl<'c> AttackPathAnalysis<'c> {
         let compute = || {
             let workflows = attack::plan_workflows(config, policy, level, now);
             let call_methods = config.any_one_method(policy, now).filter(|_| policy.verifies_by_number());
+            let password_approves_at = attack::approver::exposed_locations(config, policy, level, now);
             let victims = Victim::cases(config, policy, query.traits, query.has_factor);
             let attacks = victims.into_iter().map(|victim| AttackScenario {
                 config,
@@ -346,6 +358,7 @@ impl<'c> AttackPathAnalysis<'c> {
                 victim,
                 workflows: &workflows,
                 call_methods: call_methods.as_ref(),
+                password_approves_at: &password_approves_at,
             });
             find_paths(&attacks.collect::<Vec<_>>(), &assets, query)
         };

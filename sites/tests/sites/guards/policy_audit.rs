@@ -14,6 +14,7 @@ use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::helpdesk::HelpdeskTask;
 use passquorum_domain::policy::methods::MethodList;
 use passquorum_domain::policy::preset::PolicyPreset;
+use passquorum_domain::policy::safeguards::ApproverKind;
 use passquorum_domain::policy::scope::UserScope;
 use passquorum_domain::policy::workflow::{Activity, Factor, Workflow, WorkflowKind};
 use passquorum_domain::types::feature_level::FeatureLevel;
@@ -105,6 +106,19 @@ fn way_with(config: &RealmConfig, account: AccountKind, asset: AttackAsset) -> O
     let paths = AttackPathAnalysis::new(config, FeatureLevel::CURRENT, NOW)
         .paths(config.policy(POLICY).unwrap(), account);
     paths.into_iter().find(|path| path.needs.iter().eq([&asset]))
+}
+
+fn is_enough(config: &RealmConfig, account: AccountKind, assets: &[AttackAsset]) -> bool {
+    let paths =
+        AttackPathAnalysis::new(config, FeatureLevel::CURRENT, NOW).paths(&config.policies[0], account);
+    paths.iter().any(|path| path.needs.iter().all(|asset| assets.contains(asset)))
+}
+
+fn protect_staff(config: &mut RealmConfig) {
+    let staff = &mut config.general.factors.staff;
+    staff.second_factor_roles = StaffRole::ALL.into();
+    staff.second_factors = vec![Factor::App];
+    staff.first_factor_needs_passcode = true;
 }
 
 fn serves_staff(config: &RealmConfig, id: PolicyId) -> bool {
@@ -217,10 +231,7 @@ fn a_denied_group_does_not_keep_out_staff_by_claim() {
 #[test]
 fn a_script_turns_no_way_into_unknown() {
     let mut config = config_with(PolicyPreset::Standard);
-    let staff = &mut config.general.factors.staff;
-    staff.second_factor_roles = StaffRole::ALL.into();
-    staff.second_factors = vec![Factor::App];
-    staff.first_factor_needs_passcode = true;
+    protect_staff(&mut config);
     let rating = |config: &RealmConfig| {
         let table = AttackPathAnalysis::new(config, FeatureLevel::CURRENT, NOW).table(&config.policies[0]);
         table
@@ -296,4 +307,42 @@ async fn the_review_warns_of_a_removed_protected_group() {
     });
     assert_contains(&warnings(&protected, &open), "OTHER no longer protects the members of CN=Wheel");
     assert_eq!(warnings(&open, &protected), "");
+}
+
+#[test]
+fn staff_confirm_only_with_what_their_sign_in_accepts() {
+    let assets = [AttackAsset::Password, AttackAsset::RecoveryCodes];
+    let mut config = edited(&config_with(PolicyPreset::Strict), protect_staff);
+    assert!(is_enough(&config, USER, &assets) && !is_enough(&config, STAFF, &assets));
+    config.general.factors.staff.second_factors.push(Factor::RecoveryCode);
+    assert!(is_enough(&config, STAFF, &assets));
+}
+
+#[test]
+fn a_password_approves_until_its_owner_needs_more_to_register() {
+    use AttackAsset::{ApproverPassword, InsideAccess, Operator};
+    let exposure = |config: &RealmConfig| {
+        (
+            is_enough(config, USER, &[Operator, ApproverPassword]),
+            is_enough(config, USER, &[Operator, ApproverPassword, InsideAccess]),
+        )
+    };
+    let mut by_staff = config_with(PolicyPreset::Standard);
+    by_staff.policies[0].safeguards.approvers = [ApproverKind::Staff].into();
+    assert_eq!(exposure(&by_staff), (true, true));
+    protect_staff(&mut by_staff);
+    assert_eq!(exposure(&by_staff), (false, false));
+
+    let mut config = by_staff.clone();
+    config.policies[0].safeguards.approvers = [ApproverKind::Manager].into();
+    assert_eq!(exposure(&config), (true, true));
+    let notes = audit(&config, POLICY).notes().concat();
+    assert!(notes.contains("seven days") && !notes.contains("two people"), "{notes}");
+    assert_contains(&warnings(&by_staff, &config), "the password of an approver");
+    config.policies[0].safeguards.registration_inside_only = true;
+    assert_eq!(exposure(&config), (false, true));
+    config.policies[0].safeguards.registration_until = Some(Date::from_timestamp(NOW.minus(Span::days(2))));
+    assert_eq!(exposure(&config), (false, false));
+    config.policies.push(sales(PolicyPreset::Standard));
+    assert_eq!(exposure(&config), (true, true));
 }

@@ -3,6 +3,7 @@
 //! It mirrors the guard (`methods/guard.rs`) and the choice of methods. A property test compares it with the engine. It assumes that
 //! the user has answers and an email address, and that the guard does not insist on a passkey.
 
+pub(super) mod approver;
 mod helpdesk;
 
 use super::AttackAsset;
@@ -125,6 +126,8 @@ pub(super) struct AttackScenario<'c> {
     pub(super) workflows: &'c [PlannedWorkflow],
     /// Those with which a caller confirms an operator's number, if the policy has that.
     pub(super) call_methods: Option<&'c AuthenticationMethods>,
+    /// Where the password of some approver is enough to approve.
+    pub(super) password_approves_at: &'c [Location],
 }
 
 /// An attacker in the middle of an attack.
@@ -326,7 +329,19 @@ impl<'c> AttackScenario<'c> {
             traits.needs_second_factor && self.config.general.factors.staff.first_factor_needs_passcode;
         (self.never_had_factor(attacker) && !needs_passcode && may_register_first)
             || attacker.has_own_factor()
-            || registered.iter().chain(external).any(|factor| self.passes_factor(attacker, factor))
+            || registered
+                .iter()
+                .chain(external)
+                .any(|factor| self.may_confirm(factor) && self.passes_factor(attacker, factor))
+    }
+
+    /// Staff confirm only with what their sign-in accepts. A number counts, since the user may have registered it or be unable to write it.
+    fn may_confirm(&self, factor: &Factor) -> bool {
+        let staff = &self.config.general.factors.staff;
+        !self.victim.traits.needs_second_factor
+            || staff.second_factors.is_empty()
+            || staff.second_factors.contains(factor)
+            || (*factor == Factor::Passkey && staff.passkeys)
     }
 
     fn passes_factor(&self, attacker: &AttackerState<'_>, factor: &Factor) -> bool {

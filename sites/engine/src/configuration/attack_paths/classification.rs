@@ -91,8 +91,8 @@ classify! {
     }
     factors::ClaimedGroup { modelled: connection, group; trusted: value; }
     factors::StaffSignIn {
-        modelled: issuers, second_factor_roles, second_factors, first_factor_needs_passcode;
-        trusted: kerberos, single_sign_on_only, emergency, passkeys, fresh_for, bulk_approval,
+        modelled: issuers, second_factor_roles, second_factors, passkeys, first_factor_needs_passcode;
+        trusted: kerberos, single_sign_on_only, emergency, fresh_for, bulk_approval,
             passcode_needs_password, max_token_days;
     }
     email::EmailSettings { trusted: servers; unrelated: sender, sender_name, administrators, language, texts; }

@@ -135,6 +135,12 @@ impl<'c> PolicyTransition<'c> {
         if self.before.policy.is_none() {
             return path.weak;
         }
+        // A user's own method is cheaper than two people, and must not hide that the second one is gone.
+        if path.needs.contains(&super::AttackAsset::ApproverPassword) {
+            return !old_paths
+                .iter()
+                .any(|old| old.through == path.through && old.needs.is_subset(&path.needs));
+        }
         // Not every user has a namesake, so a way through one does not excuse a way of their own.
         old_paths.iter().filter(|old| old.through.is_none() || path.through.is_some()).all(|old| {
             let is_known =

@@ -88,7 +88,11 @@ async fn predict(testbed: &Testbed, scenario: &Scenario, assets: &BTreeSet<Attac
     };
 
     let index = config.policies.iter().position(|other| other.id == policy.id).unwrap();
+    // A first method that the staff sign-in does not accept closes the other workflows, so the order of tasks matters.
+    let depends_on_order =
+        staff && scenario.credentials == CredentialHistory::NeverHad && policy.methods.is_none();
     let is_exact = scenario.owner == Person::Victim
+        && !depends_on_order
         && scenario.standing != VictimStanding::Protected
         && scenario.credentials != CredentialHistory::Removed
         && !assets.contains(&AttackAsset::PhoneNumber)

@@ -16,7 +16,10 @@ impl AttackScenario<'_> {
         let visible_check =
             question_check.filter(|question_check| question_check.check == CallerCheck::OperatorSees);
         let safeguards = &self.policy.safeguards;
-        let is_approved = safeguards.approvers.is_empty() || attacker.has_asset(AttackAsset::SecondPerson);
+        let is_approved = safeguards.approvers.is_empty()
+            || attacker.has_asset(AttackAsset::SecondPerson)
+            || (attacker.has_asset(AttackAsset::ApproverPassword)
+                && self.password_approves_at.contains(&attacker.location()));
         let confirms_number = self.confirms_number(attacker);
         let learns_passcode =
             !safeguards.send_passcodes || confirms_number || self.receives_passcode(attacker);
