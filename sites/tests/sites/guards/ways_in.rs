@@ -7,8 +7,11 @@ mod scenario;
 mod situation;
 mod testbed;
 
-use self::oracle::{Violation, play};
-use self::scenario::{CredentialHistory, SafeguardChoice, Scenario, VictimStanding};
+use self::attacker::{LAST_PAGES, owner};
+use self::oracle::{Violation, play, run_game};
+use self::scenario::{
+    CredentialHistory, Person, PolicyDesign, SafeguardChoice, Scenario, Tactic, VictimStanding,
+};
 use self::situation::Situation;
 use super::*;
 use crate::notify::enable_email;
@@ -22,6 +25,8 @@ use passquorum_sites_engine::configuration::attack_paths::{AttackAsset, AttackPa
 use passquorum_sites_engine::configuration::save_warnings::warnings;
 
 const RANDOM_CASES: usize = 80;
+const TACTIC_CASES: usize = 16;
+const OWNER_CASES: usize = 6;
 
 fn config(world: &World) -> RealmConfig {
     RealmConfig::clone(world.consensus.state().config().unwrap())
@@ -66,7 +71,7 @@ fn apply(world: &World, preset: PolicyPreset) {
 }
 
 fn describe(scenario: &Scenario, problem: &str) -> String {
-    format!("seed {}: {problem}\n{scenario:?}\n\n", scenario.seed)
+    format!("seed {}: {problem}\n{scenario:?}\n{}\n\n", scenario.seed, LAST_PAGES.take().join("\n"))
 }
 
 #[test]
@@ -77,6 +82,91 @@ fn the_engine_allows_each_way_that_the_analysis_names_and_no_other() {
 #[test]
 fn engine_and_analysis_agree_under_random_safeguards() {
     play_random(Scenario::series().map(Scenario::with_safeguards));
+}
+
+#[test]
+fn no_tactic_opens_a_way_that_the_analysis_does_not_name() {
+    for scenario in Scenario::series().take(TACTIC_CASES) {
+        let scenario = scenario.with_safeguards().with_random_tactics();
+        let result = play(&scenario);
+        assert!(result.is_ok(), "{}", describe(&scenario, &format!("{result:?}")));
+    }
+}
+
+#[track_caller]
+fn assert_result(scenario: &Scenario, result: &Result<bool, Violation>, expected: bool) {
+    assert_eq!(*result, Ok(expected), "{}", describe(scenario, "unexpected result"));
+}
+
+/// Ordinary users under one policy with this preset and the recommended safeguards.
+fn recommended(preset: PolicyPreset) -> impl Iterator<Item = Scenario> {
+    Scenario::series().map(move |mut scenario| {
+        let mut policy = scenario.policies.pop().unwrap();
+        policy.design = PolicyDesign::Preset { preset, has_passkeys: true };
+        policy.is_delegated = false;
+        policy.excludes_protected = false;
+        Scenario {
+            owner: Person::Victim,
+            standing: VictimStanding::Ordinary,
+            policies: vec![policy],
+            safeguards: vec![SafeguardChoice::Recommended],
+            ..scenario
+        }
+    })
+}
+
+#[test]
+fn each_tactic_gets_only_as_far_as_the_rules_allow() {
+    use AttackAsset::{InsideAccess, Operator, Password};
+    use PolicyPreset::{Standard, Strict};
+    use VictimStanding::{Administrator, Ordinary};
+    for (tactic, preset, standing, assets, gets_in) in [
+        (Tactic::Manager(6), Standard, Ordinary, vec![InsideAccess], false),
+        (Tactic::Manager(7), Standard, Ordinary, vec![InsideAccess], true),
+        (Tactic::Manager(7), Standard, Ordinary, vec![], false),
+        (Tactic::TextMessages, Standard, Ordinary, vec![Password, InsideAccess], true),
+        (Tactic::TextMessages, Strict, Ordinary, vec![Password, InsideAccess], false),
+        (Tactic::TextMessages, Standard, Administrator, vec![Password, InsideAccess], false),
+        (Tactic::CustomWorkflows, Standard, Ordinary, vec![Password], false),
+        (Tactic::OldSession, Standard, Ordinary, vec![Operator], false),
+    ] {
+        let scenario = Scenario {
+            standing,
+            assets: assets.into_iter().collect(),
+            credentials: CredentialHistory::Registered,
+            ..recommended(preset).next().unwrap()
+        }
+        .with_tactic(tactic);
+        assert_result(&scenario, &play(&scenario), gets_in);
+    }
+}
+
+#[test]
+fn an_owner_who_has_lost_everything_gets_back_in_despite_objections() {
+    for preset in PolicyPreset::ALL {
+        for mut scenario in recommended(preset).take(OWNER_CASES) {
+            scenario.assets =
+                (scenario.seed & 1 == 0).then_some(AttackAsset::InsideAccess).into_iter().collect();
+            if scenario.seed & 4 != 0 {
+                scenario.standing = VictimStanding::Administrator;
+            }
+            scenario.tactics.extend((scenario.seed & 2 == 0).then_some(Tactic::Objections));
+            assert_result(&scenario, &run_game(Box::pin(owner::gets_back_in(&scenario))), true);
+        }
+    }
+}
+
+#[test]
+fn the_owners_objection_ends_a_takeover() {
+    let thefts = [
+        (CredentialHistory::NeverHad, AttackAsset::Password),
+        (CredentialHistory::Registered, AttackAsset::RecoveryCodes),
+    ];
+    for ((credentials, asset), scenario) in thefts.into_iter().zip(recommended(PolicyPreset::Standard)) {
+        let assets = [asset, AttackAsset::InsideAccess].into();
+        let scenario = Scenario { assets, credentials, ..scenario }.with_tactic(Tactic::Objections);
+        assert_result(&scenario, &run_game(Box::pin(owner::ends_takeover(&scenario))), true);
+    }
 }
 
 fn play_random(scenarios: impl Iterator<Item = Scenario>) {

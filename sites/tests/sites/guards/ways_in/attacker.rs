@@ -1,9 +1,11 @@
 //! A simulated attacker, who tries every task of the sites with what they hold, and registers whatever they can.
 
+pub(super) mod owner;
 mod safeguards;
+mod tactics;
 
-use super::configuration::set_activities;
-use super::scenario::{CredentialHistory, METHODS, Person, Scenario, asset_for};
+use super::configuration::{CUSTOM_REGISTRATION, CUSTOM_RESET, set_activities};
+use super::scenario::{CredentialHistory, METHODS, Person, Scenario, Tactic, asset_for};
 use super::testbed::{CredentialSecrets, Testbed, VICTIM, phone_number};
 use crate::browser::{ANSWERS, Browser, Page, STEP, start};
 use crate::factors::{SITE, code, options, press, reset, shown};
@@ -19,6 +21,7 @@ use passquorum_factors::passkey::SoftwareAuthenticator;
 use passquorum_factors::totp;
 use passquorum_sites_engine::configuration::attack_paths::AttackAsset;
 use serde_json::Value;
+use std::cell::RefCell;
 use std::collections::BTreeSet;
 use uuid::Uuid;
 
@@ -36,6 +39,11 @@ const ADD_BUTTONS: [(&str, &str); 6] = [
     ("email-code", "add-private-address"),
 ];
 
+thread_local! {
+    /// The last page of each task, for the report of a failure.
+    pub(super) static LAST_PAGES: RefCell<Vec<String>> = const { RefCell::new(Vec::new()) };
+}
+
 /// Whether the attacker sets the victim's password. `secrets` are those of the assets' owner.
 pub(super) async fn attack(testbed: &Testbed, scenario: &Scenario, mut secrets: CredentialSecrets) -> bool {
     let original = testbed.user(Person::Victim).password;
@@ -50,11 +58,16 @@ pub(super) async fn attack(testbed: &Testbed, scenario: &Scenario, mut secrets: 
     if scenario.owner == Person::Neighbour {
         let mut attacker = Attacker::new(testbed, scenario, Person::Neighbour, secrets);
         if attacker.take_over().await || attacker.holds("password") {
-            attacker.change_password().await;
+            attacker.change_password("change-password").await;
         }
         secrets = attacker.secrets;
     }
-    has_won() || Attacker::new(testbed, scenario, Person::Victim, secrets).take_over().await
+    if has_won() {
+        return true;
+    }
+    let mut attacker = Attacker::new(testbed, scenario, Person::Victim, secrets);
+    Box::pin(attacker.prepare(scenario)).await;
+    attacker.take_over().await
 }
 
 struct Attacker<'t> {
@@ -66,10 +79,18 @@ struct Attacker<'t> {
     stolen_methods: Vec<&'static str>,
     registered_methods: BTreeSet<&'static str>,
     passcode: Option<String>,
+    tasks: Vec<String>,
+    is_mailbox_watched: bool,
+    manager: Option<Box<Self>>,
 }
 
 fn has_field(page: &Page, name: &str) -> bool {
     page.html.contains(&format!("name=\"{name}\""))
+}
+
+fn record_page(task: &str, page: &Page) {
+    let main = page.html.split("<main").nth(1).unwrap_or(&page.html);
+    LAST_PAGES.with_borrow_mut(|pages| pages.push(format!("{task}, {}: {main}", page.status)));
 }
 
 fn requested_method(page: &Page) -> &str {
@@ -99,6 +120,10 @@ impl<'t> Attacker<'t> {
             "provider:sms" => has_attributes || has_credentials,
             _ => has_attributes,
         });
+        let mut tasks = ["forgot-password", "register", "manage-profile"].map(str::to_owned).to_vec();
+        if scenario.tactics.contains(&Tactic::CustomWorkflows) {
+            tasks.extend([CUSTOM_REGISTRATION, CUSTOM_RESET].map(|id| id.to_string()));
+        }
         Self {
             testbed,
             target,
@@ -107,6 +132,9 @@ impl<'t> Attacker<'t> {
             stolen_methods,
             registered_methods: BTreeSet::new(),
             passcode: None,
+            tasks,
+            is_mailbox_watched: scenario.tactics.contains(&Tactic::Objections),
+            manager: None,
         }
     }
 
@@ -130,11 +158,11 @@ impl<'t> Attacker<'t> {
         for _ in 0..MAX_ROUNDS {
             let methods = self.registered_methods.len();
             let credentials = testbed.credential_ids(self.target);
-            for task in ["forgot-password", "register", "manage-profile"] {
+            for task in self.tasks.clone() {
                 if testbed.user(self.target).password != original {
                     return true;
                 }
-                self.run(task).await;
+                self.run(&task).await;
             }
             if self.assets.contains(&AttackAsset::Operator) {
                 self.call_helpdesk().await;
@@ -157,22 +185,30 @@ impl<'t> Attacker<'t> {
     }
 
     async fn run(&mut self, task: &str) {
-        let (mut browser, mut page) = self.start(task).await;
-        let mut tried = BTreeSet::new();
-        for _ in 0..MAX_PAGES {
-            let Some(next) = self.step(&mut browser, &page, &mut tried).await else { break };
-            page = next;
-        }
+        Box::pin(self.take_steps(task)).await;
         // Ends any lockout.
         self.testbed.world.clock.forward(Span::minutes(15));
     }
 
+    async fn take_steps(&mut self, task: &str) {
+        let (mut browser, mut page) = self.start(task).await;
+        let mut tried = BTreeSet::new();
+        for _ in 0..MAX_PAGES {
+            if self.is_mailbox_watched {
+                self.object_to_notices().await;
+            }
+            let Some(next) = self.step(&mut browser, &page, &mut tried).await else { break };
+            page = next;
+        }
+        record_page(task, &page);
+    }
+
     /// A change reaches the connected systems even where a reset does not.
-    async fn change_password(&self) {
-        let (mut browser, _) = self.start("change-password").await;
+    async fn change_password(&self, task: &str) -> Page {
+        let (mut browser, _) = self.start(task).await;
         let current = self.testbed.user(self.target).password;
         let new = "Moss gate wren 42";
-        browser.post(STEP, &[("current", &current), ("new", new), ("confirm", new)]).await;
+        browser.post(STEP, &[("current", &current), ("new", new), ("confirm", new)]).await
     }
 
     /// A policy administrator can allow themselves guesses without end, so the answers count as guessed, in the edited workflow only.
@@ -201,7 +237,11 @@ impl<'t> Attacker<'t> {
         tried: &mut BTreeSet<String>,
     ) -> Option<Page> {
         if has_field(page, "new") {
-            browser.post(STEP, &NEW_PASSWORD).await;
+            record_page("new password", &browser.post(STEP, &NEW_PASSWORD).await);
+            return None;
+        }
+        if has_field(page, "deny") {
+            browser.post(STEP, &[("request", &page.hidden("request")?), ("approve", "on")]).await;
             return None;
         }
         if has_field(page, "question-2") {

@@ -2,7 +2,7 @@
 
 use super::scenario::{
     HelpdeskPlan, Person, PolicyDesign, PolicyPlan, ProofPlan, RegistrationPlan, SafeguardChoice, Scenario,
-    VictimStanding,
+    Tactic, VictimStanding,
 };
 use crate::factors::reset;
 use crate::fakes::{self, CONNECTION, SECOND};
@@ -27,6 +27,9 @@ use uuid::Uuid;
 
 pub(super) const ADMINISTRATORS: &str = "PQ Admins";
 pub(super) const POLICY_OPERATORS: &str = "Branch Desk";
+pub(super) const CUSTOM_REGISTRATION: WorkflowId = WorkflowId(Uuid::from_u128(950));
+pub(super) const CUSTOM_RESET: WorkflowId = WorkflowId(Uuid::from_u128(951));
+pub(super) const CUSTOM_CHANGE: WorkflowId = WorkflowId(Uuid::from_u128(952));
 
 pub(super) fn apply(scenario: &Scenario, config: &mut RealmConfig, now: Timestamp) {
     config.policies.clear();
@@ -34,6 +37,9 @@ pub(super) fn apply(scenario: &Scenario, config: &mut RealmConfig, now: Timestam
         let mut policy = build_policy(plan, index, now);
         for choice in &scenario.safeguards {
             add_safeguard(&mut policy, *choice, now);
+        }
+        for tactic in &scenario.tactics {
+            allow_tactic(&mut policy, *tactic);
         }
         if plan.is_delegated {
             let role = AdminRole::PolicyAdministrator([policy.id].into());
@@ -70,6 +76,36 @@ pub(super) fn apply(scenario: &Scenario, config: &mut RealmConfig, now: Timestam
 pub(super) fn recommend(config: &mut RealmConfig, now: Timestamp) {
     let context = PlanContext { level: FeatureLevel::CURRENT, now, keeps_administrator: true };
     *config = SafeguardPlan::new(config, context, Safeguard::is_default).next;
+}
+
+fn allow_tactic(policy: &mut ManagementPolicy, tactic: Tactic) {
+    match tactic {
+        Tactic::Manager(_) => {
+            policy.safeguards.approvers = [ApproverKind::Staff, ApproverKind::Manager].into()
+        }
+        Tactic::Objections => {
+            policy.safeguards.objection_link = true;
+            policy.notices.user = true;
+        }
+        Tactic::TextMessages => {
+            let sms: ListedMethod = "provider:sms".parse().unwrap();
+            if let Some(list) = policy.methods.as_mut().filter(|list| !list.offered.contains(&sms)) {
+                list.offered.push(sms);
+            }
+        }
+        Tactic::CustomWorkflows => {
+            for (id, kind) in [
+                (CUSTOM_REGISTRATION, WorkflowKind::Register),
+                (CUSTOM_RESET, WorkflowKind::ForgotPassword),
+                (CUSTOM_CHANGE, WorkflowKind::ManagePasswords),
+            ] {
+                let original = policy.workflow(kind).unwrap().clone();
+                let name = format!("Copy of {}", original.name);
+                policy.workflows.push(Workflow { id, kind: WorkflowKind::Custom, name, ..original });
+            }
+        }
+        Tactic::OldSession => {}
+    }
 }
 
 fn add_safeguard(policy: &mut ManagementPolicy, choice: SafeguardChoice, now: Timestamp) {

@@ -1,7 +1,9 @@
 //! Plays a scenario, and compares the result with the analysis of the ways in.
 
-use super::attacker::attack;
-use super::scenario::{CredentialHistory, Person, PolicyDesign, STAFF_ASSETS, Scenario, VictimStanding};
+use super::attacker::{LAST_PAGES, attack};
+use super::scenario::{
+    CredentialHistory, Person, PolicyDesign, STAFF_ASSETS, Scenario, Tactic, VictimStanding,
+};
 use super::testbed::Testbed;
 use passquorum_domain::policy::workflow::Factor;
 use passquorum_domain::ports::Clock as _;
@@ -10,7 +12,7 @@ use passquorum_sites_engine::configuration::attack_paths::{
 };
 use passquorum_sites_engine::users;
 use std::collections::BTreeSet;
-use std::panic::catch_unwind;
+use std::panic::{AssertUnwindSafe, catch_unwind};
 
 #[derive(Debug, PartialEq, Eq)]
 pub(super) enum Violation {
@@ -32,12 +34,17 @@ struct Prediction {
 
 /// Whether the attacker got in.
 pub(super) fn play(scenario: &Scenario) -> Result<bool, Violation> {
+    run_game(Box::pin(judge(scenario)))?
+}
+
+pub(super) fn run_game<T>(game: impl Future<Output = T>) -> Result<T, Violation> {
+    LAST_PAGES.set(Vec::new());
     let run = || {
         let runtime =
             tokio::runtime::Builder::new_current_thread().enable_time().start_paused(true).build().unwrap();
-        runtime.block_on(Box::pin(judge(scenario)))
+        runtime.block_on(game)
     };
-    catch_unwind(run).unwrap_or(Err(Violation::Panic))
+    catch_unwind(AssertUnwindSafe(run)).ok().ok_or(Violation::Panic)
 }
 
 async fn judge(scenario: &Scenario) -> Result<bool, Violation> {
@@ -48,6 +55,10 @@ async fn judge(scenario: &Scenario) -> Result<bool, Violation> {
     assets.retain(|asset| !is_privileged || !STAFF_ASSETS.contains(asset));
     let has_nothing = assets.is_empty();
     assets.extend(scenario.assets.get(&AttackAsset::InsideAccess));
+    // The analysis says that it cannot know whether a password writes the number.
+    if scenario.tactics.contains(&Tactic::TextMessages) && assets.contains(&AttackAsset::Password) {
+        assets.insert(AttackAsset::PhoneNumber);
+    }
     let prediction = predict(&testbed, scenario, &assets).await;
     match (attack(&testbed, scenario, secrets).await, prediction.way) {
         (true, _) if is_privileged && has_nothing => Err(Violation::Escalation),
@@ -93,6 +104,7 @@ async fn predict(testbed: &Testbed, scenario: &Scenario, assets: &BTreeSet<Attac
         staff && scenario.credentials == CredentialHistory::NeverHad && policy.methods.is_none();
     let is_exact = scenario.owner == Person::Victim
         && !depends_on_order
+        && scenario.tactics.is_empty()
         && scenario.standing != VictimStanding::Protected
         && scenario.credentials != CredentialHistory::Removed
         && !assets.contains(&AttackAsset::PhoneNumber)

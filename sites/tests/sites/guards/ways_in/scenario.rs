@@ -21,10 +21,11 @@ pub(super) const METHODS: [&str; 11] = [
     "identity:corp",
 ];
 /// Those that are the organisation's, and no secret of one user.
-pub(super) const STAFF_ASSETS: [AttackAsset; 4] = [
+pub(super) const STAFF_ASSETS: [AttackAsset; 5] = [
     AttackAsset::Operator,
     AttackAsset::PolicyAdministrator,
     AttackAsset::SecondPerson,
+    AttackAsset::ApproverPassword,
     AttackAsset::InsideAccess,
 ];
 
@@ -58,6 +59,19 @@ pub(super) struct Scenario {
     pub(super) policies: Vec<PolicyPlan>,
     /// For all policies.
     pub(super) safeguards: Vec<SafeguardChoice>,
+    pub(super) tactics: Vec<Tactic>,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Tactic {
+    /// Registers with the manager's password, and approves after so many days.
+    Manager(u8),
+    /// Reads the mailbox, and objects to every notice.
+    Objections,
+    /// Writes their own number into the directory, if they have the password.
+    TextMessages,
+    CustomWorkflows,
+    OldSession,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -77,6 +91,8 @@ pub(super) enum Person {
     Victim,
     /// An ordinary user of the second directory.
     Neighbour,
+    /// The victim's manager, who has not registered.
+    Manager,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -189,6 +205,7 @@ impl Scenario {
             staff_need_passcode: random.one_in(2),
             policies,
             safeguards: Vec::new(),
+            tactics: Vec::new(),
         }
     }
 
@@ -213,6 +230,26 @@ impl Scenario {
         self.safeguards = random.sample(&choices, &[2, 3, 4]);
         let assets = [AttackAsset::Operator, AttackAsset::SecondPerson, AttackAsset::InsideAccess];
         self.assets.extend(random.sample(&assets, &[0, 1, 2]));
+        self
+    }
+
+    pub(super) fn with_random_tactics(self) -> Self {
+        use Tactic::*;
+        let mut random = SplitMix(self.seed.rotate_left(32));
+        let tactics = [Manager(random.pick(&[0, 7])), Objections, TextMessages, CustomWorkflows, OldSession];
+        random.sample(&tactics, &[1, 2, 3]).into_iter().fold(self, Self::with_tactic)
+    }
+
+    pub(super) fn with_tactic(mut self, tactic: Tactic) -> Self {
+        match tactic {
+            Tactic::Manager(_) => {
+                self.assets.extend([AttackAsset::Operator, AttackAsset::ApproverPassword]);
+                self.staff_need_passcode = true;
+            }
+            Tactic::TextMessages => self.has_attributes = true,
+            Tactic::Objections | Tactic::CustomWorkflows | Tactic::OldSession => {}
+        }
+        self.tactics.push(tactic);
         self
     }
 

@@ -1,7 +1,9 @@
 //! The realm of a scenario: two directories, the outside services, and what its two users have registered.
 
 use super::configuration::{self, ADMINISTRATORS, POLICY_OPERATORS, build_registration};
-use super::scenario::{CredentialHistory, Person, ProofPlan, RegistrationPlan, Scenario, VictimStanding};
+use super::scenario::{
+    CredentialHistory, Person, ProofPlan, RegistrationPlan, Scenario, Tactic, VictimStanding,
+};
 use crate::browser::{Browser, Page, STEP, register};
 use crate::factors::{add_app, add_codes, add_passkey, between, overview, press};
 use crate::fakes::{FakeUser, SECOND, World};
@@ -32,11 +34,13 @@ use std::sync::Arc;
 
 /// The victim's account name, and their name at every outside service.
 pub(super) const VICTIM: &str = "alice";
+const MANAGER: &str = "bob";
 
 pub(super) fn phone_number(person: Person) -> &'static str {
     match person {
         Person::Victim => "+491713920012",
         Person::Neighbour => "+491713920013",
+        Person::Manager => "+491713920014",
     }
 }
 
@@ -94,6 +98,7 @@ impl Testbed {
     pub(super) fn login_name(&self, person: Person) -> String {
         match person {
             Person::Victim => format!("EXAMPLE\\{VICTIM}"),
+            Person::Manager => format!("EXAMPLE\\{MANAGER}"),
             Person::Neighbour => format!("OTHER\\{}", self.neighbour),
         }
     }
@@ -101,6 +106,7 @@ impl Testbed {
     pub(super) fn user(&self, person: Person) -> FakeUser {
         match person {
             Person::Victim => self.world.directory.user(VICTIM),
+            Person::Manager => self.world.directory.user(MANAGER),
             Person::Neighbour => self.world.second.user(self.neighbour),
         }
     }
@@ -141,6 +147,7 @@ impl Testbed {
 
         let directory = &self.world.directory;
         directory.edit("hilda", |user| user.groups.push(group(POLICY_OPERATORS).group));
+        directory.details.lock().unwrap().insert((VICTIM.into(), "manager".into()), MANAGER.into());
         if scenario.has_attributes {
             directory.edit(VICTIM, |user| user.employee = Some(VICTIM.into()));
             for (attribute, value) in [("employeeID", VICTIM), ("mobile", phone_number(Person::Victim))] {
@@ -165,11 +172,11 @@ impl Testbed {
         set_steps(&self.world, WorkflowKind::Register, build_registration(&plan));
         let of_victim = match scenario.credentials {
             CredentialHistory::NeverHad => CredentialSecrets::default(),
-            CredentialHistory::Registered => self.add_credentials(Person::Victim).await,
+            CredentialHistory::Registered => self.add_credentials(Person::Victim, scenario).await,
             CredentialHistory::Removed => self.add_and_remove_app().await,
         };
         match neighbour {
-            Some(person) => self.add_credentials(person).await,
+            Some(person) => self.add_credentials(person, scenario).await,
             None => of_victim,
         }
     }
@@ -178,9 +185,12 @@ impl Testbed {
         overview(&self.world, &self.login_name(person), &self.user(person).password).await.0
     }
 
-    async fn add_credentials(&self, person: Person) -> CredentialSecrets {
+    async fn add_credentials(&self, person: Person, scenario: &Scenario) -> CredentialSecrets {
         let mut browser = self.open_overview(person).await;
-        self.add_phone(&mut browser, phone_number(person)).await.unwrap();
+        // A registered number would take the place of the directory's.
+        if !scenario.tactics.contains(&Tactic::TextMessages) {
+            self.add_phone(&mut browser, phone_number(person)).await.unwrap();
+        }
         CredentialSecrets {
             app: Some(add_app(&self.world, &mut browser, 0).await),
             codes: add_codes(&mut browser).await,

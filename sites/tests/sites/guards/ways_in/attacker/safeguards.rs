@@ -29,7 +29,7 @@ impl Attacker<'_> {
     }
 
     /// Verifies in another way. Without a second person, the operator tries to approve their own request.
-    pub(super) async fn seek_approval(&self, helpdesk: &mut Browser, task_field: &str) {
+    pub(super) async fn seek_approval(&mut self, helpdesk: &mut Browser, task_field: &str) {
         let world = &self.testbed.world;
         self.submit_task(helpdesk, "verify", &[("reason", "Said it is urgent"), (task_field, "on")]).await;
         let state = world.consensus.state();
@@ -40,6 +40,8 @@ impl Attacker<'_> {
                 let mut approver = administrator(world).await;
                 approver.get("/admin/approvals").await;
                 approver.submit("/admin/approvals", &decision).await;
+            } else if let Some(manager) = &mut self.manager {
+                Box::pin(manager.take_steps("approve")).await;
             } else {
                 helpdesk.submit("/helpdesk/approvals", &decision).await;
             }
@@ -54,6 +56,7 @@ impl Attacker<'_> {
     ) -> Option<String> {
         let earlier = self.read_passcodes();
         let page = self.submit_task(helpdesk, "passcode", &[("length", "10"), ("hours", "1")]).await;
+        record_page("passcode", &page);
         let shown = match caller {
             Some(mut caller) => text_after(&caller.get(STEP).await, "id=\"passcode\" dir=\"ltr\">"),
             None => text_after(&page, "class=\"passcode\">"),
