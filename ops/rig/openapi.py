@@ -946,6 +946,8 @@ class Recipes:
     def sendFirstPasswordLink(self):
         self.get("sendFirstPasswordLink", [403], body={"name": "alice", "to": "alice@home.example"})
 
+    def clearObjection(self): self.get("clearObjection", [404], body={"name": "alice"})
+
     def withdrawPasscode(self): self.get("withdrawPasscode", body={"name": "alice"})
 
     def withdrawPasscodeAsOperator(self):

@@ -206,6 +206,10 @@ pub const ROUTES: &[StaffRoute] = &[
         .harmless(),
     StaffRoute::post("/admin/users/forget-claim", || routing::post(users::delete_claim))
         .require_permission(Permission::Administer),
+    StaffRoute::post("/admin/users/clear-objection", || routing::post(users::clear_objection))
+        .require_permission(Permission::Administer),
+    StaffRoute::post("/admin/users/remove-suspended", || routing::post(users::remove_suspended))
+        .require_permission(Permission::Administer),
     StaffRoute::post("/admin/policies/explain", || routing::post(users::find_user))
         .require_permission(Permission::ViewSettings)
         .harmless(),

@@ -11,12 +11,14 @@ use axum::response::Response;
 use http::StatusCode;
 use passquorum_domain::directory::LoginName;
 use passquorum_sites_engine::helpdesk::history::{self, HistorySubject, UserHistory};
+use passquorum_sites_engine::helpdesk::objection::OpenObjection;
 use passquorum_sites_engine::helpdesk::person_status::DEFAULT_HISTORY_ROWS;
 use passquorum_sites_engine::helpdesk::search::{self, SearchDepth, SearchScope};
 use passquorum_sites_engine::locale::{MessageKey, text};
 use passquorum_sites_engine::methods::credentials::{self, CredentialSummary};
 use passquorum_sites_engine::profiles::explanation::{self, ExplainedDecision, PolicyExplanation};
 use passquorum_sites_engine::profiles::reset_verdict::{ResetObstacle, ResetVerdict};
+use passquorum_sites_engine::profiles::user_methods::{self, CredentialSelection};
 use passquorum_sites_engine::staff::permission::Permission;
 use passquorum_sites_engine::users::standing::claims;
 
@@ -30,6 +32,8 @@ struct AdminUserPage {
     search: UserSearch,
     explanation: Option<PolicyExplanation>,
     records: Option<(Vec<CredentialSummary>, UserHistory)>,
+    objection: Option<OpenObjection>,
+    is_own_account: bool,
 }
 
 fn applied_policy(policies: &[ExplainedDecision]) -> Option<&ExplainedDecision> {
@@ -74,6 +78,8 @@ impl AdminUserPage {
             search,
             explanation: None,
             records: None,
+            objection: None,
+            is_own_account: false,
         })
     }
 }
@@ -88,6 +94,29 @@ pub(super) async fn delete_claim(
 ) -> Result<Response, PageError> {
     if let Ok(name) = LoginName::parse(form.text("name").unwrap_or("").trim()) {
         claims::forget(&context.app.ports, context.staff.actor(), &name).await?;
+    }
+    find_user(context, CsrfCheckedForm(form)).await
+}
+
+pub(super) async fn clear_objection(
+    context: AdminContext,
+    CsrfCheckedForm(form): CsrfCheckedForm,
+) -> Result<Response, PageError> {
+    if let Ok(name) = LoginName::parse(form.text("name").unwrap_or("").trim()) {
+        user_methods::clear_objection(&context.app.ports, &context.staff.actor(), &name).await?;
+    }
+    find_user(context, CsrfCheckedForm(form)).await
+}
+
+pub(super) async fn remove_suspended(
+    context: AdminContext,
+    CsrfCheckedForm(form): CsrfCheckedForm,
+) -> Result<Response, PageError> {
+    if let Ok(name) = LoginName::parse(form.text("name").unwrap_or("").trim())
+        && let Some(id) = form.text("credential").and_then(|id| id.parse().ok())
+    {
+        let selection = CredentialSelection::Suspended(id);
+        user_methods::remove(&context.app.ports, &context.staff.actor(), &name, selection).await?;
     }
     find_user(context, CsrfCheckedForm(form)).await
 }
@@ -118,6 +147,8 @@ pub(super) async fn find_user(
         )
         .await;
         page.records = Some((credentials::list(ports, &ports.consensus.local_state(), subject), events));
+        page.objection = OpenObjection::read(&ports.consensus.local_state(), subject, ports.now());
+        page.is_own_account = subject == context.staff.subject;
     } else if let Some(PolicyExplanation::One { verdict, .. }) = &mut page.explanation {
         // The detailed text names the user's methods.
         verdict.text = verdict

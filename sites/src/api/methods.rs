@@ -86,6 +86,15 @@ pub(super) async fn withdraw_passcode(
     Ok(Json(user_methods::withdraw_passcode(&ports, &caller.actor, &parse_login_name(&name)?).await?))
 }
 
+pub(super) async fn clear_objection(
+    State(ports): State<ApiState>,
+    Extension(caller): Extension<ApiCaller>,
+    body: RawBody,
+) -> Result<Json<UserMethods>, ApiError> {
+    let ListMethodsRequest { name } = body.json()?;
+    Ok(Json(user_methods::clear_objection(&ports, &caller.actor, &parse_login_name(&name)?).await?))
+}
+
 pub(super) async fn report_methods(
     State(ports): State<ApiState>,
     Extension(app): Extension<App>,

@@ -2280,6 +2280,25 @@ paths:
         '502': {$ref: '#/components/responses/Directory'}
         '503': {$ref: '#/components/responses/Unavailable'}
         '504': {$ref: '#/components/responses/UnknownOutcome'}
+  /api/v1/methods/clear:
+    post:
+      operationId: clearObjection
+      tags: [profiles]
+      summary: Clears a user's open objection, which ends its lock and all suspensions. This works for staff too.
+      security: [{token: [config]}]
+      x-body-limit: 65536
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/Asked'}}}}
+      responses:
+        '200': {description: The credentials without their secrets., content: {application/json: {schema: {$ref: '#/components/schemas/UserMethods'}}}}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '502': {$ref: '#/components/responses/Directory'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
   /api/v1/methods/withdraw-passcode:
     post:
       operationId: withdrawPasscode
@@ -4681,6 +4700,7 @@ components:
         added: {$ref: '#/components/schemas/Time'}
         last_used: {$ref: '#/components/schemas/TimeOrNone'}
         codes_left: {type: integer, minimum: 0}
+        is_suspended: {type: boolean, description: Present while an objection suspends it.}
     UserMethods:
       type: object
       additionalProperties: false
@@ -4935,7 +4955,7 @@ components:
       additionalProperties: false
       required: [requests]
       properties:
-        requests: {type: array, items: {type: object, additionalProperties: false, required: [id, name, display_name, operator, reason, tasks, until], properties: {id: {$ref: '#/components/schemas/Id'}, name: {type: string}, display_name: {type: string}, operator: {type: string}, reason: {type: string}, call_declined_at: {$ref: '#/components/schemas/Time'}, objection: {type: object, description: 'Present for seven days after the user has reported "This was not me".', required: [at, notified_at], properties: {at: {$ref: '#/components/schemas/Time'}, notified_at: {$ref: '#/components/schemas/Time'}}}, tasks: {type: array, items: {$ref: '#/components/schemas/HelpdeskTask'}}, until: {$ref: '#/components/schemas/Time'}}}}
+        requests: {type: array, items: {type: object, additionalProperties: false, required: [id, name, display_name, operator, reason, tasks, until], properties: {id: {$ref: '#/components/schemas/Id'}, name: {type: string}, display_name: {type: string}, operator: {type: string}, reason: {type: string}, denied_at: {$ref: '#/components/schemas/Time'}, call_declined_at: {$ref: '#/components/schemas/Time'}, objection: {type: object, description: 'Present for seven days after the user has reported "This was not me".', required: [at, notified_at], properties: {at: {$ref: '#/components/schemas/Time'}, notified_at: {$ref: '#/components/schemas/Time'}}}, tasks: {type: array, items: {$ref: '#/components/schemas/HelpdeskTask'}}, until: {$ref: '#/components/schemas/Time'}}}}
     TaskAsked:
       type: object
       additionalProperties: false
@@ -4962,6 +4982,7 @@ components:
       type: object
       additionalProperties: false
       properties:
+        clear_objection: {type: [boolean, 'null'], description: 'unlock-profile: also clears the open objection, so that suspended methods work again. Refused without one, and below feature level 10.'}
         new: {type: [string, 'null'], description: 'reset-password: the new password. Leave out to have one generated, which is returned once.'}
         must_change: {type: [boolean, 'null'], description: 'reset-password: whether it has to be changed at the next logon, where the policy leaves that to the operator; left out, it has to.'}
         computer: {type: [string, 'null'], description: 'reset-password: the name that the computer of an offline reset shows.'}

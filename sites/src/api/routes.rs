@@ -274,6 +274,9 @@ pub const ROUTES: &[ApiRoute] = &[
     route(Method::POST, "/api/v1/methods/passcode", CONFIG_SCOPE, DEFAULT_BODY_LIMIT, || {
         routing::post(methods::assign_passcode)
     }),
+    route(Method::POST, "/api/v1/methods/clear", CONFIG_SCOPE, DEFAULT_BODY_LIMIT, || {
+        routing::post(methods::clear_objection)
+    }),
     route(Method::POST, "/api/v1/methods/withdraw-passcode", PROFILES_SCOPE, DEFAULT_BODY_LIMIT, || {
         routing::post(methods::withdraw_passcode)
     }),

@@ -14,6 +14,7 @@ mod labels;
 mod limits;
 mod methods;
 mod monitors;
+mod objections;
 mod openapi;
 mod openid;
 mod profiles;

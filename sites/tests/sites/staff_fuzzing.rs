@@ -125,12 +125,13 @@ mod tests {
     use std::path::Path;
 
     /// Forms that are only a button, and those of the sign-in.
-    const WITHOUT_FIELDS: [&str; 13] = [
+    const WITHOUT_FIELDS: [&str; 14] = [
         "/sign-",
         "/remove",
         "/revoke",
         "/retry",
         "/forget-claim",
+        "/clear-objection",
         "/rebuild",
         "/approve",
         "/approvals",

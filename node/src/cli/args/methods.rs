@@ -12,6 +12,8 @@ pub enum MethodsCommand {
     List(ListMethodsArgs),
     /// Remove a lost method of a user, also of staff. After the last one they need a passcode to register again.
     Remove(RemoveMethodsArgs),
+    /// Clear a "This was not me", also of staff. Suspended methods work again, so first remove stolen ones.
+    Clear(ListMethodsArgs),
     /// Assign a passcode, with which a user registers their methods again. This works for staff too.
     Passcode(PasscodeArgs),
     /// Send a new employee a link with which they choose their first password.
@@ -29,7 +31,7 @@ pub enum MethodsCommand {
     },
 }
 
-/// `methods list` and `methods withdraw-passcode`.
+/// `methods list`, `methods clear` and `methods withdraw-passcode`.
 #[derive(Debug, Clone, Args)]
 pub struct ListMethodsArgs {
     /// Which node does the work, and the form of the answer.

@@ -58,6 +58,7 @@ const COMMANDS: &[&str] = &[
     "mail servers",
     "mail set --server 127.0.0.1 --security none --sender it@corp.example",
     "mail test alice@corp.example",
+    "methods clear alice",
     "methods first-password alice --to alice@home.example",
     "methods list alice",
     "methods passcode alice",

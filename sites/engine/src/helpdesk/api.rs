@@ -143,12 +143,24 @@ struct TaskFields {
     credential: Option<CredentialId>,
     to: Option<String>,
     valid_from: Option<String>,
+    clear_objection: Option<bool>,
 }
 
 impl TaskFields {
     /// Adds these values to the form.
     fn add_to_form(self, form: FormData) -> FormData {
-        let Self { new, must_change, computer, challenge, length, hours, credential, to, valid_from } = self;
+        let Self {
+            new,
+            must_change,
+            computer,
+            challenge,
+            length,
+            hours,
+            credential,
+            to,
+            valid_from,
+            clear_objection,
+        } = self;
         let password_mode = if new.is_some() { "typed" } else { "made" };
         let must_change = must_change.unwrap_or(true).then(|| "on".to_owned());
         let length = length.unwrap_or(PasscodeText::DEFAULT_LENGTH);
@@ -163,6 +175,7 @@ impl TaskFields {
             .with_field("hours", hours.map(|hours| hours.to_string()))
             .with_field(RECIPIENT_FIELD, to)
             .with_field(VALID_FROM_FIELD, valid_from)
+            .with_field("objection", (clear_objection == Some(true)).then(|| "clear".to_owned()))
             .with_field("credential", credential.map(|id| id.to_string()))
     }
 }

@@ -1,4 +1,4 @@
-//! What the helpdesk sees of a user's "This was not me".
+//! What staff see of a user's "This was not me".
 
 use crate::locale::{Message, MessageKey};
 use crate::profiles::profile_store::StoredProfile;
@@ -100,5 +100,30 @@ impl ObjectionStatus {
             return MessageKey("objection-resolved").with("at", self.at);
         }
         MessageKey("objection-summary").with("at", self.at).with("notice", self.notified_at)
+    }
+}
+
+/// An open objection as administrators see it.
+pub struct OpenObjection {
+    pub summary: Message,
+    /// The names of the suspended methods that are not credentials.
+    pub other_methods: Vec<Message>,
+}
+
+impl OpenObjection {
+    #[must_use]
+    pub fn read(state: &RealmState, subject: KeyedHash, now: Timestamp) -> Option<Self> {
+        let objection = state.objection(subject, now).filter(|_| state.has_open_objection(subject, now))?;
+        let name = |method: &MethodId| match method {
+            MethodId::Answers => Some(Message::from(MessageKey("fact-questions"))),
+            MethodId::PrivateAddress => Some(Message::from(MessageKey("private-address"))),
+            other => outside_method_name(other),
+        };
+        Some(Self {
+            summary: MessageKey("objection-summary")
+                .with("at", objection.at)
+                .with("notice", objection.notified_at),
+            other_methods: state.suspended_methods(subject).iter().filter_map(name).collect(),
+        })
     }
 }

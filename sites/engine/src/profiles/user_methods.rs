@@ -9,7 +9,7 @@ use crate::methods::credentials::CredentialSummary;
 use crate::methods::grants;
 use crate::methods::guard::ChangePermit;
 use crate::methods::passcodes::{NewPasscode, PasscodeSource};
-use crate::methods::{credential_changes, credentials, factor_status, passcodes};
+use crate::methods::{credential_changes, credentials, factor_status, passcodes, suspension};
 use crate::ports::Ports;
 use crate::users::{DirectoryMatches, UserMatch, standing};
 use crate::visitor::session::StaffSession;
@@ -132,6 +132,8 @@ pub struct UserMethods {
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum CredentialSelection {
     One(CredentialId),
+    /// This one, if an objection has suspended it.
+    Suspended(CredentialId),
     All,
 }
 
@@ -183,8 +185,10 @@ pub async fn remove(
 ) -> Result<UserMethods, AppError> {
     let config = ports.current_config().await?;
     let UserCredentials { matches, name, subject, mut credentials } = find_user(ports, &config, name).await?;
-    credentials.retain(|credential| {
-        [CredentialSelection::All, CredentialSelection::One(credential.id)].contains(&selection)
+    credentials.retain(|credential| match selection {
+        CredentialSelection::One(id) => credential.id == id,
+        CredentialSelection::Suspended(id) => credential.id == id && credential.is_suspended,
+        CredentialSelection::All => true,
     });
     if credentials.is_empty() && selection != CredentialSelection::All {
         let reason = "This user has no method with this id. List their methods again.";
@@ -202,6 +206,38 @@ pub async fn remove(
         )
         .await?;
     }
+    Ok(UserMethods { user: name, credentials: credentials.iter().map(CredentialJson::from).collect() })
+}
+
+/// Clears an objection, and returns the credentials that the user has. Fails if none is open.
+pub async fn clear_objection(
+    ports: &Ports,
+    actor: &Actor,
+    name: &LoginName,
+) -> Result<UserMethods, AppError> {
+    let config = ports.current_config().await?;
+    let UserCredentials { matches, name, subject, .. } = find_user(ports, &config, name).await?;
+    if *actor == Actor::Administrator(subject) {
+        return Err(AppError::bad_input(
+            "This is your own account. Ask another administrator, or use passquorum methods clear.",
+        ));
+    }
+    suspension::clear_objection(ports, actor, subject, &name).await?;
+    let state = ports.current_state().await?;
+    let policy = users::find_likely_policy(&config, &matches).await.ok().flatten();
+    if let Some(policy) = policy.or(config.policies.first()) {
+        notify::report_helpdesk_task(
+            ports,
+            actor.clone(),
+            policy,
+            &matches.first.record,
+            &state.party(subject),
+            "Administrator: clear objection",
+            EmailTemplate::LockLifted,
+        )
+        .await;
+    }
+    let credentials = credentials::list(ports, &state, subject);
     Ok(UserMethods { user: name, credentials: credentials.iter().map(CredentialJson::from).collect() })
 }
 

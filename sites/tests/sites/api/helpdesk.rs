@@ -2,6 +2,7 @@
 
 mod approval;
 mod by_method;
+mod objection;
 mod second_factor;
 
 use super::{Answer, Api};

@@ -33,6 +33,11 @@ pub(in crate::cli::commands) async fn run(command: MethodsCommand) -> Result<(),
             }
             Ok(())
         }
+        MethodsCommand::Clear(ListMethodsArgs { output, user }) => {
+            let body = json!({ "name": user });
+            let outcome = "registered; the objection is cleared";
+            post_and_print_credentials(&output, "/api/v1/methods/clear", &body, outcome).await
+        }
         MethodsCommand::Passcode(args) => assign_passcode(&args).await,
         MethodsCommand::FirstPassword(args) => send_first_password_link(&args).await,
         MethodsCommand::WithdrawPasscode(ListMethodsArgs { output, user }) => {
@@ -107,6 +112,8 @@ struct CredentialListEntry {
     added: Timestamp,
     last_used: Option<Timestamp>,
     codes_left: Option<u64>,
+    #[serde(default)]
+    is_suspended: bool,
 }
 
 /// Prints the credentials that the node answers with. `outcome` says what is true of them.
@@ -126,7 +133,8 @@ async fn post_and_print_credentials(
 pub(in crate::cli::commands) fn print_credentials(response: Value, outcome: &str) -> Result<(), CliError> {
     let UserMethods { user, credentials } = serde_json::from_value(response)?;
     print_line(&format!("{}: {} {outcome}", escape_controls(&user), credentials.len()))?;
-    for CredentialListEntry { id, kind, name, added, last_used, codes_left } in credentials {
+    for CredentialListEntry { id, kind, name, added, last_used, codes_left, is_suspended } in credentials {
+        let suspension = if is_suspended { ", suspended" } else { "" };
         let detail = match codes_left {
             Some(left) => format!(", {left} left"),
             None if name.is_empty() => String::new(),
@@ -135,7 +143,7 @@ pub(in crate::cli::commands) fn print_credentials(response: Value, outcome: &str
         let used = last_used
             .map_or_else(|| "not used since".to_owned(), |at| format!("last used {}", format_date(at)));
         print_line(&format!(
-            "{}  {kind}{detail}, added {}, {used}",
+            "{}  {kind}{detail}, added {}, {used}{suspension}",
             escape_controls(&id),
             format_date(added)
         ))?;

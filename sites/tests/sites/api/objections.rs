@@ -1,0 +1,92 @@
+//! Administrators see and clear objections, on their site and through the API.
+
+use super::{Answer, Api};
+use crate::fakes::World;
+use crate::helpdesk_tasks::by_method::{add_app, subject, take_methods};
+use crate::staff::administrator;
+use passquorum_domain::authentication::objection::NewObjection;
+use passquorum_domain::state::audit::Actor;
+use passquorum_domain::state::command::Action;
+use passquorum_domain::types::feature_level::FeatureLevel;
+use passquorum_domain::types::ids::NodeId;
+use serde_json::json;
+
+const CLEAR: &str = "/admin/users/clear-objection";
+const LEVELS: [FeatureLevel; 2] = [FeatureLevel::NINTH, FeatureLevel::TENTH];
+
+pub(super) async fn object(world: &World, account: &str) {
+    let ports = world.ports();
+    let objection = NewObjection {
+        subject: subject(world, account),
+        notified_at: ports.now(),
+        is_staff: false,
+        alerts: Vec::new(),
+    };
+    let note = ports.seal_detail(&format!("{account:?} from 192.0.2.7")).unwrap();
+    ports
+        .commit_with_detail(Actor::Anonymous, Action::Object(Box::new(objection)), Some(note))
+        .await
+        .unwrap();
+}
+
+pub(super) fn is_open(world: &World, account: &str) -> bool {
+    world.consensus.state().has_open_objection(subject(world, account), world.ports().now())
+}
+
+/// The user has objected to a new app.
+async fn realm(level: FeatureLevel, account: &str) -> Api {
+    let api = Api::new();
+    for from in (1..level.number()).map(FeatureLevel::from) {
+        api.consensus
+            .apply(Action::RaiseLevel { from, to: from.next(), confirmed_nodes: vec![NodeId(1)] })
+            .unwrap();
+    }
+    take_methods(&api.world, 1);
+    add_app(&api.world, account).await;
+    object(&api.world, account).await;
+    api
+}
+
+async fn methods(api: &Api, verb: &str, name: &str) -> Answer {
+    api.call("POST", &format!("/api/v1/methods/{verb}"), &[], json!({ "name": name }).to_string()).await
+}
+
+#[tokio::test]
+async fn the_api_clears_the_objection_of_an_administrator() {
+    for level in LEVELS {
+        let api = realm(level, "root").await;
+        assert_eq!(methods(&api, "list", "root").await.turn()["credentials"][0]["is_suspended"], true);
+        let cleared = methods(&api, "clear", "root").await.turn();
+        assert_eq!(cleared["credentials"][0]["kind"], "app");
+        assert!(cleared["credentials"][0]["is_suspended"].is_null());
+        methods(&api, "clear", "root").await.problem(404, "PQ-NOT-FOUND");
+    }
+}
+
+#[tokio::test]
+async fn an_administrator_removes_a_suspended_method_and_clears_the_objection() {
+    for level in LEVELS {
+        let api = realm(level, "alice").await;
+        let listed = methods(&api, "list", "alice").await.turn();
+        let id = listed["credentials"][0]["id"].as_str().unwrap();
+        let mut root = administrator(&api.world).await;
+        root.get("/admin/users").await;
+        assert!(root.submit("/admin/users", &[("name", "alice")]).await.html.contains(id));
+        let page =
+            root.submit("/admin/users/remove-suspended", &[("name", "alice"), ("credential", id)]).await;
+        assert!(page.html.contains(CLEAR), "{}", page.html);
+        assert_eq!(api.consensus.state().all_credentials().count(), 0);
+        root.submit(CLEAR, &[("name", "alice")]).await;
+        assert!(!is_open(&api.world, "alice"));
+    }
+}
+
+#[tokio::test]
+async fn an_administrator_cannot_clear_their_own_objection() {
+    let world = World::raised();
+    object(&world, "root").await;
+    let mut root = administrator(&world).await;
+    root.get("/admin/users").await;
+    assert!(root.submit(CLEAR, &[("name", "root")]).await.html.contains("your own account"));
+    assert!(is_open(&world, "root"));
+}
