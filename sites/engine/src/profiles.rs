@@ -6,6 +6,7 @@ pub mod census;
 pub mod explanation;
 pub mod former_profiles;
 pub mod logon_names;
+pub mod objectors;
 pub mod profile_store;
 pub mod profile_tasks;
 pub mod reset_ability;

@@ -22,6 +22,8 @@ use passquorum_reports::{Calendar, DateRange, Day, DayCount};
 use passquorum_sites_engine::configuration::notices;
 use passquorum_sites_engine::locale::Texts;
 use passquorum_sites_engine::methods::credentials;
+use passquorum_sites_engine::profiles::objectors::{self, ObjectorList};
+use passquorum_sites_engine::staff::permission::Permission;
 use rollout::RolloutChecklist;
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -39,6 +41,8 @@ struct DashboardPage {
     /// The served users and the allowance, if there are more users than it covers.
     over_allowance: Option<(u64, u64)>,
     advice: Vec<DashboardAdvice>,
+    /// Empty for roles that may not read the audit.
+    objectors: ObjectorList,
     /// Only for the full role, which can take its steps.
     checklist: Option<RolloutChecklist>,
     view: cluster::ClusterOverview,
@@ -98,6 +102,11 @@ pub(super) async fn show_dashboard(context: AdminContext) -> Result<Response, Pa
             usage,
         });
     }
+    let objectors = if context.rights.allows(Permission::ViewAudit, None) {
+        objectors::list(ports, &state).await
+    } else {
+        ObjectorList::default()
+    };
     let served = state.statistics().map(UserStatistics::served_users);
     let over_allowance =
         served.zip(config.general.reports.allowance).filter(|(served, allowance)| served > allowance);
@@ -111,7 +120,16 @@ pub(super) async fn show_dashboard(context: AdminContext) -> Result<Response, Pa
         checklist.is_open &= !is_rolled_out && !has_error;
         checklist
     });
-    render(&DashboardPage { page, menu_path: "/admin/", over_allowance, advice, checklist, view, stats })
+    render(&DashboardPage {
+        page,
+        menu_path: "/admin/",
+        over_allowance,
+        advice,
+        objectors,
+        checklist,
+        view,
+        stats,
+    })
 }
 
 async fn load_usage_stats(context: &AdminContext, config: &RealmConfig) -> Result<UsageStats, HistoryError> {

@@ -94,6 +94,8 @@ finding_codes! {
     SharedId, "shared-id", Note, "Users with equal ids cannot use their methods.";
     OneVisitorAddress, "one-visitor-address", Note, "Visitors may get the rules of the wrong location.";
     StaffUnprotected, "staff-unprotected", Note, "Ordinary users notice nothing.";
+    OpenObjection, "open-objection", Note, "These users cannot use their suspended methods.";
+    NoApprover, "no-approver", Note, "The helpdesk may be unable to help callers who have no method.";
     DirectoryDown, "directory-down", Bad, DIRECTORY_IMPACT;
     BindRefused, "bind-refused", Bad, DIRECTORY_IMPACT;
     ResetsRefused, "resets-refused", Note, "The resets of these accounts fail at the last step.";

@@ -1,4 +1,4 @@
-//! Lasting warnings about the configuration. They are notes, unless a policy has lost all its users.
+//! Lasting warnings about the configuration and open objections. They are notes, unless a policy has lost all its users.
 
 use crate::ports::Ports;
 use crate::users::{identity, missing_groups, standing, unique_names};
@@ -7,6 +7,7 @@ use passquorum_domain::config::factors::OidcIssuer;
 use passquorum_domain::config::{DomainConnection, RealmConfig};
 use passquorum_domain::directory::DistinguishedName;
 use passquorum_domain::policy::ManagementPolicy;
+use passquorum_domain::policy::safeguards::ApproverKind;
 use passquorum_domain::policy::scope::{RoleScope, UserScope};
 use passquorum_domain::ports::DirectoryError;
 use passquorum_domain::projections::findings::{Finding, FindingCode, Severity};
@@ -52,6 +53,8 @@ pub async fn list(ports: &Ports) -> Vec<Finding> {
     }
     notices.extend(config.policies.iter().filter_map(|policy| check_scope(policy, &missing)));
     notices.extend(check_config(ports, config));
+    notices.extend(config.policies.iter().filter_map(|policy| check_approvers(ports, config, policy)));
+    notices.extend(describe_objections(state.open_objections(ports.now()).count()));
     ports.consensus.board().set(BOARD_SOURCE, notices.clone());
     notices
 }
@@ -161,6 +164,33 @@ fn check_scope(
             .about(policy.name.as_str())
             .with_severity(severity),
     )
+}
+
+fn describe_objections(count: usize) -> Option<Finding> {
+    let message = match count {
+        0 => return None,
+        1 => "One user has an open report of \"This was not me\".".to_owned(),
+        _ => format!("{count} users have an open report of \"This was not me\"."),
+    };
+    let remedy = "Find them on the dashboard. Remove the methods that somebody else may have, then clear the report on the user's page or with passquorum methods clear USER.";
+    Some(Finding::new(FindingCode::OpenObjection, message, remedy))
+}
+
+/// Works without the directory, so it cannot know which policy serves a manager.
+fn check_approvers(ports: &Ports, config: &RealmConfig, policy: &ManagementPolicy) -> Option<Finding> {
+    let approvers = &policy.safeguards.approvers;
+    let needs_manager = policy.helpdesk.verification.is_some()
+        && approvers.contains(&ApproverKind::Manager)
+        && !approvers.contains(&ApproverKind::Staff);
+    if !needs_manager || config.approver_methods(policy, ports.now()).is_some() {
+        return None;
+    }
+    let message = format!(
+        "Only managers approve in the policy {}, but it offers no strong method, so the managers whom it serves cannot approve.",
+        policy.name
+    );
+    let remedy = "Let staff approve too, or offer a strong method for Forgot my password. A manager must have had it for seven days.";
+    Some(Finding::new(FindingCode::NoApprover, message, remedy).about(policy.name.as_str()))
 }
 
 fn check_config(ports: &Ports, config: &RealmConfig) -> Vec<Finding> {

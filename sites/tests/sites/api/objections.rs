@@ -2,13 +2,17 @@
 
 use super::{Answer, Api};
 use crate::fakes::World;
-use crate::helpdesk_tasks::by_method::{add_app, subject, take_methods};
+use crate::helpdesk_tasks::by_method::{add_app, by_factors, edit_policy, subject, take_methods};
+use crate::roles;
 use crate::staff::administrator;
 use passquorum_domain::authentication::objection::NewObjection;
+use passquorum_domain::policy::safeguards::ApproverKind;
+use passquorum_domain::projections::findings::{FindingCode, Severity};
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::Action;
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::NodeId;
+use passquorum_sites_engine::configuration::notices;
 use serde_json::json;
 
 const CLEAR: &str = "/admin/users/clear-objection";
@@ -89,4 +93,47 @@ async fn an_administrator_cannot_clear_their_own_objection() {
     root.get("/admin/users").await;
     assert!(root.submit(CLEAR, &[("name", "root")]).await.html.contains("your own account"));
     assert!(is_open(&world, "root"));
+}
+
+async fn has_notice(world: &World, code: FindingCode) -> bool {
+    notices::list(&world.ports())
+        .await
+        .iter()
+        .any(|notice| notice.code == code && notice.severity == Severity::Note)
+}
+
+#[tokio::test]
+async fn dashboard_and_notice_show_an_objection_until_it_is_cleared() {
+    for level in LEVELS {
+        let api = realm(level, "alice").await;
+        let mut root = administrator(&api.world).await;
+        assert!(root.get("/admin/").await.html.contains("alice</bdi>"));
+        assert!(has_notice(&api.world, FindingCode::OpenObjection).await);
+        methods(&api, "clear", "alice").await.turn();
+        assert!(!root.get("/admin/").await.html.contains("Open objections"));
+        assert!(!has_notice(&api.world, FindingCode::OpenObjection).await);
+    }
+}
+
+#[tokio::test]
+async fn only_roles_that_read_the_audit_see_who_has_objected() {
+    let world = roles::realm();
+    object(&world, "hilda").await;
+    for (name, sees_names) in [("bob", true), ("alice", false), ("olga", false)] {
+        let page = roles::signed_in(&world, name).await.get("/admin/").await;
+        assert_eq!(page.html.contains("hilda</bdi>"), sees_names, "{name}");
+    }
+}
+
+#[tokio::test]
+async fn a_policy_whose_only_approvers_lack_a_strong_method_gets_a_notice() {
+    let world = World::raised();
+    edit_policy(&world, |policy| {
+        policy.helpdesk = by_factors();
+        policy.helpdesk.another_way = true;
+        policy.safeguards.approvers = [ApproverKind::Manager].into();
+    });
+    assert!(has_notice(&world, FindingCode::NoApprover).await);
+    edit_policy(&world, |policy| policy.safeguards.approvers.extend([ApproverKind::Staff]));
+    assert!(!has_notice(&world, FindingCode::NoApprover).await);
 }

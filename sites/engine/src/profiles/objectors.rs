@@ -1,0 +1,55 @@
+//! Names the users whose objection is open.
+
+use crate::methods::grants;
+use crate::ports::Ports;
+use passquorum_domain::authentication::grant::MaskedAccount;
+use passquorum_domain::state::RealmState;
+use passquorum_domain::state::audit::AuditEvent;
+use passquorum_domain::types::ids::KeyedHash;
+use passquorum_domain::types::sealed::KeyPurpose;
+use std::cmp::Reverse;
+use std::time::Duration;
+use tokio::time::{Instant, timeout_at};
+
+const MAX_NAMES: usize = 20;
+const DIRECTORY_TIMEOUT: Duration = Duration::from_secs(2);
+
+#[derive(Default)]
+pub struct ObjectorList {
+    /// Logon names, the latest objection first.
+    pub names: Vec<String>,
+    /// The users beyond the limit, and those whom neither the directory nor the audit names.
+    pub unnamed_count: usize,
+}
+
+pub async fn list(ports: &Ports, state: &RealmState) -> ObjectorList {
+    let now = ports.now();
+    let mut open: Vec<_> = state.open_objections(now).collect();
+    open.sort_by_key(|(subject, _)| Reverse(state.objection(*subject, now).map(|objection| objection.at)));
+    let total = open.len();
+    let deadline = Instant::now() + DIRECTORY_TIMEOUT;
+    let mut names = Vec::new();
+    for (subject, account) in open.into_iter().take(MAX_NAMES) {
+        let name = match account.filter(|_| Instant::now() < deadline) {
+            Some(account) => timeout_at(deadline, read_name(ports, subject, account)).await.ok().flatten(),
+            None => None,
+        };
+        names.extend(name.or_else(|| find_audited_name(ports, state, subject)));
+    }
+    ObjectorList { unnamed_count: total - names.len(), names }
+}
+
+async fn read_name(ports: &Ports, subject: KeyedHash, account: MaskedAccount) -> Option<String> {
+    let user = grants::unmask_account(ports, subject, account).ok()?;
+    let directory = ports.directories.open(user.connection).await.ok()?;
+    let record = directory.read_user(&user).await.ok()?;
+    Some(ports.local_config()?.logon_name(user.connection, &record.account))
+}
+
+/// The note of an objection begins with the name in quotation marks.
+fn find_audited_name(ports: &Ports, state: &RealmState, subject: KeyedHash) -> Option<String> {
+    let record =
+        state.audit_of(subject).find(|record| matches!(record.event, AuditEvent::Objected { .. }))?;
+    let note = ports.vault.open(KeyPurpose::AuditDetail, &[], record.detail.as_ref()?).ok()?;
+    String::from_utf8_lossy(&note).split('"').nth(1).map(str::to_owned)
+}
