@@ -165,6 +165,8 @@ pub const ROUTES: &[StaffRoute] = &[
     })
     .require_permission(Permission::Enter)
     .harmless(),
+    StaffRoute::get("/admin/recovery-codes", || routing::get(staff::factor::show_codes))
+        .require_permission(Permission::Enter),
     StaffRoute::get("/admin/", || routing::get(dashboard::show_dashboard))
         .require_permission(Permission::Enter),
     StaffRoute::get(reports::PAGE_PATH, || routing::get(reports::list_reports))

@@ -52,6 +52,7 @@ pub const ROUTES: &[StaffRoute] = &[
     // A search is a POST, so that no name gets into a URL, the browser's history or a proxy's log.
     StaffRoute::post("/helpdesk/find", || routing::post(search::submit_search)),
     StaffRoute::get("/helpdesk/user/{user}", || routing::get(search::show_user)),
+    StaffRoute::get("/helpdesk/recovery-codes", || routing::get(staff::factor::show_codes)),
     StaffRoute::get("/helpdesk/my-actions", || routing::get(own_actions::show_list)),
     StaffRoute::post("/helpdesk/verify", || routing::post(pages::verify_caller)),
     StaffRoute::get("/helpdesk/call/{user}", || routing::get(call::show_number)),

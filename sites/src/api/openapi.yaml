@@ -4719,7 +4719,7 @@ components:
       type: object
       additionalProperties: false
       required: [user, passcode, until]
-      properties: {user: {type: string}, passcode: {type: string}, until: {$ref: '#/components/schemas/Time'}, is_account_disabled: {type: boolean, description: Present if the account is disabled.}}
+      properties: {user: {type: string}, passcode: {type: string}, until: {$ref: '#/components/schemas/Time'}, is_account_disabled: {type: boolean, description: Present if the account is disabled.}, works_at_sign_in: {type: boolean, description: Present if it registers a method at the staff sign-in.}, needs_password: {type: boolean, description: 'Present if it works only there, after the password.'}}
     MethodRemoval:
       description: Give either `id` or `all`.
       type: object

@@ -1,12 +1,13 @@
-//! The page on which a member of staff passes a second factor, or a passkey alone.
+//! The page on which a member of staff passes a second factor, or a passkey alone, and the one with their new recovery codes.
 
-use super::session_start::start_session;
+use super::session_start::{clear_sign_in, onward_path, replace_session, start_session};
 use super::{request_site, sign_in_path, with_cookie};
 use crate::extract::{CsrfCheckedForm, RequestContext, cookies};
 use crate::page_error::PageError;
 use crate::view::issuer_link::CallbackTarget;
-use crate::view::{PageLayout, form_status, render_with_status, see_other_static};
+use crate::view::{PageLayout, form_status, render, render_with_status, see_other, see_other_static};
 use askama::Template;
+use axum::Extension;
 use axum::extract::State;
 use axum::response::Response;
 use http::HeaderValue;
@@ -18,7 +19,7 @@ use passquorum_sites_engine::error::AppError;
 use passquorum_sites_engine::error::field_errors::FieldErrors;
 use passquorum_sites_engine::locale::MessageKey;
 use passquorum_sites_engine::staff::sign_in::{FactorOutcome, FactorPage, PendingSignIn, SignInContext};
-use passquorum_sites_engine::visitor::session::SealedCookie;
+use passquorum_sites_engine::visitor::session::{SealedCookie, StaffSession};
 use passquorum_sites_engine::visitor::step_form::StepForm;
 
 #[derive(Template)]
@@ -31,6 +32,15 @@ struct SignInFactorPage {
     form: StepForm,
     other_factors: Vec<(Factor, String)>,
     problems: FieldErrors,
+}
+
+#[derive(Template)]
+#[template(path = "admin/recovery_codes.html")]
+struct RecoveryCodesPage {
+    page: PageLayout,
+    form: StepForm,
+    problems: FieldErrors,
+    onward: String,
 }
 
 pub(super) fn sign_in_context<'a>(app: &'a App, request: &RequestContext) -> SignInContext<'a> {
@@ -69,6 +79,10 @@ pub(crate) async fn submit_form(
     let result = app.with_fixed_timing(sign_in_context(&app, &request).submit(pending, &form)).await;
     match result.map_err(|error| with_retry_link(site, error))? {
         FactorOutcome::Session(session) => Ok(start_session(&app, &request, site, session).await),
+        FactorOutcome::SessionWithCodes(session) => {
+            let cookie = replace_session(&app, &request, site, session).await;
+            Ok(see_other_static(codes_path(site), Some(cookie)))
+        }
         FactorOutcome::Next(pending) => {
             Ok(see_other_static(factor_path(site), Some(pending_cookie(&app, &request, &pending)?)))
         }
@@ -77,6 +91,25 @@ pub(crate) async fn submit_form(
             pending_cookie(&app, &request, &pending)?,
         )),
     }
+}
+
+/// The codes derive from the cookie of the sign-in. This page clears it, so it shows them once.
+pub(crate) async fn show_codes(
+    State(app): State<App>,
+    Extension(staff): Extension<StaffSession>,
+    request: RequestContext,
+) -> Result<Response, PageError> {
+    let site = staff.site;
+    let onward = onward_path(&request, site).to_owned();
+    let Ok(pending) = open_pending(&app, &request) else { return Ok(see_other(&onward, None)) };
+    let form = sign_in_context(&app, &request)
+        .build_codes_form(&pending, &staff)
+        .await
+        .map_err(|error| error.with_retry_path(codes_path(site)))?;
+    let Some(form) = form else { return Ok(see_other(&onward, None)) };
+    let page = PageLayout::new(&app, &request, site, MessageKey("new-codes-title"))?;
+    let response = render(&RecoveryCodesPage { page, form, problems: FieldErrors::default(), onward })?;
+    Ok(clear_sign_in(&request, site, response))
 }
 
 async fn render_form(
@@ -138,5 +171,12 @@ fn factor_path(site: Site) -> &'static str {
     match site {
         Site::Helpdesk => "/helpdesk/sign-in/factor",
         Site::Admin | Site::SelfService => "/admin/sign-in/factor",
+    }
+}
+
+fn codes_path(site: Site) -> &'static str {
+    match site {
+        Site::Helpdesk => "/helpdesk/recovery-codes",
+        Site::Admin | Site::SelfService => "/admin/recovery-codes",
     }
 }

@@ -200,7 +200,9 @@ async fn the_set_up_leads_to_an_administrator_who_can_sign_in_and_then_it_is_ove
         assert_eq!(location(&sign_in(browser, "admin", "root", "Rita-0ld-Secret").await), FACTOR);
     }
     assert_eq!(elsewhere.get(FACTOR).await.heading(), "Enter your passcode");
-    assert_eq!(location(&enrol_app(&world, &mut browser, FACTOR).await), "/admin/setup/finish");
+    assert_eq!(location(&enrol_app(&world, &mut browser, FACTOR).await), "/admin/recovery-codes");
+    assert!(browser.get("/admin/recovery-codes").await.html.contains("href=\"/admin/setup/finish\""));
+    browser.get("/admin/setup/finish").await;
     let rita = browser.submit("/admin/setup/finish", &[("name", "root")]).await;
     assert!(
         rita.html.contains("No policy serves this user"),

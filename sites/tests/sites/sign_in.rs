@@ -3,6 +3,7 @@
 pub(crate) mod enrolment;
 mod fresh;
 mod kerberos;
+mod recovery_codes;
 pub(crate) mod second_factor;
 mod sessions;
 mod single_sign_on;

@@ -43,7 +43,9 @@ async fn first_sign_in(browser: &Browser, url: &str, name: &str, passcode: &str)
     send(browser, &[("User name", name), ("Password", &seeded_password(name))], "Enter your passcode").await;
     send(browser, &[("Passcode", passcode)], "Scan this QR code").await;
     let key = browser.texts("#key").await.unwrap().remove(0);
-    send(browser, &[("Code from the app", &app_code(&key, 0))], "Sign out").await;
+    send(browser, &[("Code from the app", &app_code(&key, 0))], "Save your recovery codes").await;
+    browser.click("#onward").await.unwrap();
+    browser.wait_for_text("Sign out").await.unwrap();
 }
 
 async fn pass_passkey(browser: &Browser, then: &str) {

@@ -52,7 +52,9 @@ async fn the_set_up_detects_openldap_and_a_user_resets_there_though_the_leader_d
     send(&browser, &[("User name", "hugo"), ("Password", &seeded_password("hugo"))], "Scan this QR code")
         .await;
     let key = browser.texts("#key").await.unwrap().remove(0);
-    send(&browser, &[("Code from the app", &app_code(&key, 0))], "Test with one user").await;
+    send(&browser, &[("Code from the app", &app_code(&key, 0))], "Save your recovery codes").await;
+    browser.click("#onward").await.unwrap();
+    browser.wait_for_text("Test with one user").await.unwrap();
     let site = realm.setup_link.split_once("/admin/").unwrap().0.to_owned();
     register_and_reset(&browser, &site).await;
     staff::a_bulk_task_forces_a_change(&browser, &site, &server).await;

@@ -100,7 +100,9 @@ async fn the_link_of_init_leads_to_the_first_reset_and_its_report_though_the_lea
     send(&browser, &[("User name", "ada"), ("Password", &seeded_password("ada"))], "Scan this QR code").await;
     look(&browser, "setup-enrolment").await;
     let key = browser.texts("#key").await.unwrap().remove(0);
-    send(&browser, &[("Code from the app", &app_code(&key, 0))], "Test with one user").await;
+    send(&browser, &[("Code from the app", &app_code(&key, 0))], "Save your recovery codes").await;
+    browser.click("#onward").await.unwrap();
+    browser.wait_for_text("Test with one user").await.unwrap();
     let audit = realm.passquorum(other, &["policy", "audit", "--check"]).await.unwrap();
     assert!(audit.contains("Staff without a strong method  no way found"), "{audit}");
     assert!(audit.contains("From outside, the password alone opens no way."), "{audit}");

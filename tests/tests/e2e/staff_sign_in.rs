@@ -117,6 +117,8 @@ async fn staff_sign_in_by_kerberos_and_with_a_second_factor_while_nodes_die() {
     next_death(&mut world, &mut dead).await;
     browser.fill("Code from the app", &app_code(&key, 0)).await.unwrap();
     browser.submit().await.unwrap();
+    browser.wait_for_text("Save your recovery codes").await.unwrap();
+    browser.click("#onward").await.unwrap();
     browser.wait_for_text("Reporting").await.unwrap();
     browser.press("Sign out").await.unwrap();
     browser.wait_for_text("Use your directory account.").await.unwrap();

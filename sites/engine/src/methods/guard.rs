@@ -47,8 +47,8 @@ impl ChangePermit {
     }
 
     /// The permit of a member of staff who is signing in, and has shown an administrator's passcode or has just set the realm up.
-    pub(crate) fn for_enrolment(subject: KeyedHash) -> Self {
-        Self { actor: Actor::User(subject), run: None, methods: BTreeSet::new() }
+    pub(crate) fn for_enrolment(subject: KeyedHash, run: SessionId) -> Self {
+        Self { actor: Actor::User(subject), run: Some(run), methods: BTreeSet::new() }
     }
 
     pub(crate) fn actor(&self) -> &Actor {

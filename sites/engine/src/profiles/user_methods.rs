@@ -249,6 +249,11 @@ pub struct UserPasscode {
     pub until: Timestamp,
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub is_account_disabled: bool,
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub works_at_sign_in: bool,
+    /// Whether it works only at the staff sign-in, after the password.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub needs_password: bool,
 }
 
 /// Assigns a passcode that works for staff too. Fails if the user could use it neither in a workflow nor at their sign-in.
@@ -360,6 +365,8 @@ async fn issue_passcode(
         passcode: passcode.text.format_grouped().to_string(),
         until,
         is_account_disabled: record.status.disabled,
+        works_at_sign_in: can_enrol,
+        needs_password: is_limited || serving.is_none_or(|(policy, _)| !policy.accepts_passcodes()),
     })
 }
 

@@ -56,7 +56,7 @@ async fn a_passcode_lets_one_sign_in_register_an_app_though_its_answer_was_lost(
     world.consensus.set_quorum(Quorum::Whole);
     browser.submit(FACTOR, &fields).await;
     assert!(is_in(&mut browser).await);
-    assert_eq!(world.consensus.state().all_credentials().count(), 1);
+    assert_eq!(world.consensus.state().all_credentials().count(), 2);
     assert_eq!(open_factor_prompt(&world).await.1.heading(), "Enter the code from your app");
 }
 
@@ -102,7 +102,7 @@ async fn a_passcode_that_comes_with_the_password_is_not_asked_for_again() {
         copy.submit(FACTOR, &[("enrol", "on")]).await;
         assert!(!copy.get(FACTOR).await.html.contains("id=\"key\""), "a passcode registers one method");
     }
-    assert_eq!(world.consensus.state().all_credentials().count(), 2);
+    assert_eq!(world.consensus.state().all_credentials().count(), 3);
 }
 
 #[tokio::test]
@@ -123,7 +123,7 @@ async fn an_administrator_is_told_that_the_lifetime_for_operators_does_not_apply
     let path = location(&sign_in(&mut hilda, "helpdesk", "hilda", "Hilda-0ld-Secret").await).to_owned();
     hilda.get(&path).await;
     hilda.submit(&path, &[("passcode", between(&given, "class=\"passcode\">", "<"))]).await;
-    assert_eq!(location(&enrol_app(&world, &mut hilda, &path).await), "/helpdesk/");
+    assert_eq!(location(&enrol_app(&world, &mut hilda, &path).await), "/helpdesk/recovery-codes");
 }
 
 #[tokio::test]
@@ -138,7 +138,7 @@ async fn an_administrator_gives_a_passcode_to_an_operator_but_not_to_themselves(
     let path = location(&sign_in(&mut hilda, "helpdesk", "hilda", "Hilda-0ld-Secret").await).to_owned();
     hilda.get(&path).await;
     hilda.submit(&path, &[("passcode", between(&given, "class=\"passcode\">", "<"))]).await;
-    assert_eq!(location(&enrol_app(&world, &mut hilda, &path).await), "/helpdesk/");
+    assert_eq!(location(&enrol_app(&world, &mut hilda, &path).await), "/helpdesk/recovery-codes");
     let own = root.submit(PAGE, &[("name", "root")]).await;
     assert!(own.html.contains("This is your own account"), "{}", own.html);
 }
@@ -169,6 +169,6 @@ async fn a_copy_of_a_finished_enrolment_gets_no_factor() {
     enrol_app(&world, &mut browser, FACTOR).await;
 
     at_passkey.submit(FACTOR, &[("passkey", &response)]).await;
-    assert_eq!(world.consensus.state().all_credentials().count(), 1);
+    assert_eq!(world.consensus.state().all_credentials().count(), 2);
     assert!(!at_app.get(FACTOR).await.html.contains("id=\"key\""));
 }

@@ -77,7 +77,9 @@ pub(super) async fn an_operator_unlocks_and_resets(
     let given: Value = serde_json::from_str(&given).unwrap();
     send(browser, &[("Passcode", given["passcode"].as_str().unwrap())], "Scan this QR code").await;
     let key = browser.texts("#key").await.unwrap().remove(0);
-    send(browser, &[("Code from the app", &app_code(&key, 0))], SEARCH).await;
+    send(browser, &[("Code from the app", &app_code(&key, 0))], "Save your recovery codes").await;
+    browser.click("#onward").await.unwrap();
+    browser.wait_for_text(SEARCH).await.unwrap();
     send(browser, &[(SEARCH, "exam")], "Users found").await;
     browser.press("Bob Example").await.unwrap();
     browser.wait_for_text("Locked by the domain").await.unwrap();

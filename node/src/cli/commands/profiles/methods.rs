@@ -58,6 +58,11 @@ async fn assign_passcode(PasscodeArgs { output, user, hours }: &PasscodeArgs) ->
         passcode: String,
         #[serde(default)]
         is_account_disabled: bool,
+        until: Timestamp,
+        #[serde(default)]
+        works_at_sign_in: bool,
+        #[serde(default)]
+        needs_password: bool,
     }
     let body = json!({ "name": user, "hours": hours });
     let response: Value =
@@ -65,13 +70,25 @@ async fn assign_passcode(PasscodeArgs { output, user, hours }: &PasscodeArgs) ->
     if output.json {
         return print_line(&response.to_string());
     }
-    let PasscodeResponse { user, passcode, is_account_disabled } = serde_json::from_value(response)?;
+    let PasscodeResponse { user, passcode, is_account_disabled, until, works_at_sign_in, needs_password } =
+        serde_json::from_value(response)?;
     if is_account_disabled {
         eprint_line("warning: the account is disabled; the user cannot log on until it is enabled");
     }
+    let place = if needs_password {
+        eprint_line(
+            "If the password is forgotten too, set it in the directory first and then create a new passcode.",
+        );
+        "only at the staff sign-in, after their password"
+    } else if works_at_sign_in {
+        "at the staff sign-in after their password, or under I have a passcode"
+    } else {
+        "under I have a passcode"
+    };
     eprint_line(&format!(
-        "{} can use this once within {hours} h, under I have a passcode:",
-        escape_controls(&user)
+        "{} can use this once until {}, {place}:",
+        escape_controls(&user),
+        utc::format(until)
     ));
     print_line(&escape_controls(&passcode))
 }

@@ -109,7 +109,7 @@ pub async fn submit_factor(
         let form =
             FormData::from(fields.into_iter().flatten().collect::<Vec<_>>()).with_field(OTHER_FACTOR, method);
         pending = match app.with_fixed_timing(context.submit(pending, &form)).await.map_err(refusal)? {
-            FactorOutcome::Session(session) => {
+            FactorOutcome::Session(session) | FactorOutcome::SessionWithCodes(session) => {
                 return session_response(app, visitor, session)
                     .map(SignInResponse::SignedIn)
                     .map_err(refusal);

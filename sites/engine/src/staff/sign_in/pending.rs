@@ -28,6 +28,7 @@ use crate::{methods, users};
 use enrolment::EnrolmentStep;
 use passquorum_domain::authentication::exchange::ExchangeKind;
 use passquorum_domain::authentication::revocation::RevocationMark;
+use passquorum_domain::authentication::session::SessionId;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::directory::{LoginName, UserRef};
 use passquorum_domain::policy::workflow::Factor;
@@ -36,6 +37,7 @@ use passquorum_domain::state::audit::Site;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::{CredentialId, ExchangeId, KeyedHash, PolicyId};
 use passquorum_domain::types::language::Language;
+use passquorum_domain::types::sealed::KeyPurpose;
 use passquorum_domain::types::time::{Span, Timestamp};
 use serde::{Deserialize, Serialize};
 use uuid::Uuid;
@@ -139,6 +141,12 @@ impl PendingSignIn {
         pending.filter(|pending| pending.site == site).ok_or_else(expired_error)
     }
 
+    /// Below feature level 10 a replacement of recovery codes revokes every proof but those of the run that made it.
+    fn run_id(&self, ports: &Ports) -> Result<SessionId, AppError> {
+        let data = [b"passquorum sign-in: ".as_slice(), self.id.as_bytes()].concat();
+        Ok(SessionId(ports.vault.keyed_hash(KeyPurpose::Session, &data)?))
+    }
+
     /// Records in the audit that the user cannot give a second factor, and returns the failure to show.
     async fn refuse(&self, ports: &Ports, visitor: &Visitor, error: AppError) -> AppError {
         let proof_note = self.first.as_ref().map(|first| format!(", {first}")).unwrap_or_default();
@@ -183,6 +191,8 @@ pub struct FactorPage {
 pub enum FactorOutcome {
     /// The value of the session cookie, or the session of a program.
     Session(String),
+    /// The same after an enrolment that has created recovery codes, which the browser has yet to show.
+    SessionWithCodes(String),
     Next(Box<PendingSignIn>),
     Rejected(Box<PendingSignIn>, FieldErrors),
 }
@@ -336,7 +346,8 @@ impl SignInContext<'_> {
             }
         };
         let note = format!("{} from {}, {proof}", pending.name, self.visitor.origin());
-        if ports.current_state().await?.revocation(pending.subject).revokes(pending.revocation, None) {
+        let run = pending.run_id(&ports)?;
+        if ports.current_state().await?.revocation(pending.subject).revokes(pending.revocation, Some(run)) {
             return Err(expired_error());
         }
         let user = pending.user.as_ref().ok_or_else(expired_error)?;

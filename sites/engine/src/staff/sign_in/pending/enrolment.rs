@@ -1,16 +1,18 @@
 //! A member of staff registers a factor during their sign-in. It then counts as their second factor.
 //!
 //! Invariant: registration follows a first proof, and either an administrator's passcode or the set-up in the same browser. A sign-in
-//! registers one factor.
+//! registers one factor, and recovery codes for a user who has no usable ones.
 
 use super::{FactorOutcome, FactorPage, PendingSignIn, SignInContext, expired_error};
 use crate::error::AppError;
 use crate::methods::guard::ChangePermit;
 use crate::methods::staff_passcode::StaffPasscode;
-use crate::methods::{self, MethodDialogue, MethodOutcome, credential_kind};
+use crate::methods::{self, MethodDialogue, MethodOutcome, credential_kind, credentials};
 use crate::ports::Ports;
 use crate::visitor::FormData;
-use crate::visitor::session::{BrowserId, SealedCookie};
+use crate::visitor::session::{BrowserId, SealedCookie, StaffSession};
+use crate::visitor::step_form::StepForm;
+use passquorum_domain::authentication::credential::CredentialKind;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::policy::workflow::Factor;
 use passquorum_domain::types::feature_level::FeatureLevel;
@@ -86,11 +88,54 @@ impl SignInContext<'_> {
         }
         let kind = credential_kind(&factor, settings)
             .filter(|_| self.registrable_factors(config, pending).contains(&factor));
-        methods::registration_dialogue(
-            kind.ok_or_else(expired_error)?,
-            settings,
-            ChangePermit::for_enrolment(pending.subject),
-        )
+        self.registration_dialogue(config, pending, kind.ok_or_else(expired_error)?)
+    }
+
+    fn registration_dialogue<'c>(
+        &self,
+        config: &'c RealmConfig,
+        pending: &PendingSignIn,
+        kind: CredentialKind,
+    ) -> Result<Box<dyn MethodDialogue + 'c>, AppError> {
+        let permit = ChangePermit::for_enrolment(pending.subject, pending.run_id(&self.app.ports)?);
+        methods::registration_dialogue(kind, &config.general.factors, permit)
+    }
+
+    /// Returns whether there are new codes to show. A program has no step that would show them, so it gets none.
+    async fn add_recovery_codes(
+        &self,
+        config: &RealmConfig,
+        pending: &PendingSignIn,
+    ) -> Result<bool, AppError> {
+        let kind = CredentialKind::RecoveryCodes;
+        let state = self.app.ports.current_state().await?;
+        if !self.visitor.is_program() && !credentials::has_usable(&state, pending.subject, kind) {
+            let claim = self.identity_claim(config, pending, &Factor::RecoveryCode)?;
+            let dialogue = self.registration_dialogue(config, pending, kind)?;
+            methods::submit(&*dialogue, &claim, &FormData::default()).await?;
+        }
+        self.has_new_codes(config, pending).await
+    }
+
+    async fn has_new_codes(&self, config: &RealmConfig, pending: &PendingSignIn) -> Result<bool, AppError> {
+        let id = self.identity_claim(config, pending, &Factor::RecoveryCode)?.new_credential_id()?;
+        let state = self.app.ports.current_state().await?;
+        Ok(state.usable_credentials(pending.subject).any(|credential| credential.id == id))
+    }
+
+    /// The recovery codes that this sign-in has created for the signed-in user, if any.
+    pub async fn build_codes_form(
+        &self,
+        pending: &PendingSignIn,
+        staff: &StaffSession,
+    ) -> Result<Option<StepForm>, AppError> {
+        let config = self.app.ports.current_config().await?;
+        if staff.subject != pending.subject || !self.has_new_codes(&config, pending).await? {
+            return Ok(None);
+        }
+        let claim = self.identity_claim(&config, pending, &Factor::RecoveryCode)?;
+        let dialogue = self.registration_dialogue(&config, pending, CredentialKind::RecoveryCodes)?;
+        dialogue.build_form(&claim).await.map(Some)
     }
 
     /// The factor that this sign-in has registered. Fails if it was revoked, or has finished without one.
@@ -100,7 +145,8 @@ impl SignInContext<'_> {
         pending: &PendingSignIn,
     ) -> Result<Option<Factor>, AppError> {
         let state = self.app.ports.current_state().await?;
-        if state.revocation(pending.subject).revokes(pending.revocation, None) {
+        let run = pending.run_id(&self.app.ports)?;
+        if state.revocation(pending.subject).revokes(pending.revocation, Some(run)) {
             return Err(expired_error());
         }
         for factor in REGISTRABLE_FACTORS {
@@ -163,7 +209,14 @@ impl SignInContext<'_> {
         let position = pending.position.advance(&outcome);
         Ok(match outcome {
             MethodOutcome::Done(credential) if pending.enrolment == Some(EnrolmentStep::Registration) => {
-                FactorOutcome::Session(self.finish(&pending, &claim, factor, credential).await?)
+                // The codes come first, since below feature level 10 replacing them would end the new session.
+                let has_codes = Box::pin(self.add_recovery_codes(config, &pending)).await?;
+                let session = self.finish(&pending, &claim, factor, credential).await?;
+                if has_codes {
+                    FactorOutcome::SessionWithCodes(session)
+                } else {
+                    FactorOutcome::Session(session)
+                }
             }
             MethodOutcome::Done(_) => FactorOutcome::Next(Box::new(PendingSignIn {
                 position,
