@@ -189,14 +189,30 @@ administrator-done =
 
 objection-link = لم تكن أنت؟ اقفل الخدمة الذاتية بهذا الرابط. يعمل مرة واحدة خلال سبعة أيام:
 
+administrator-recovery-objection-subject = ورد بلاغ «لم أكن أنا» أثناء عملية استرداد ({ $account })
+administrator-recovery-objection =
+    ورد بلاغ «لم أكن أنا»
+    { $user_name } ({ $account })، { $time }
+
+    لم يُقفل أو يُعلَّق أي شيء، لأن الرسالة تخص رمز وصول مؤقتًا تمت الموافقة عليه بعد بلاغ سابق. إما أن شخصًا آخر يقرأ البريد، أو أن الرمز وصل إلى الشخص الخطأ. اسأل المستخدم.
+
+    { $organisation }
+    { $site }
+
 administrator-objection-subject = ورد بلاغ «لم أكن أنا» ({ $account })
 administrator-objection =
     ورد بلاغ «لم أكن أنا»
     { $user_name } ({ $account })، { $time }
 
-    الخدمة الذاتية مقفلة لمدة 24 ساعة. لا تزال كلمة المرور صالحة. افحص الحساب الآن في موقع مكتب المساعدة.
+    الخدمة الذاتية مقفلة لمدة 24 ساعة، والطرق المعنية معلّقة. لا تزال كلمة المرور صالحة. افحص الحساب الآن: فهو مدرج في لوحة معلومات موقع الإدارة.
 
     { $organisation }
+    { $site }
+
+administrator-security-subject = تغيّرت إعدادات الأمان في { $organisation }
+administrator-security =
+    أُجري التغيير أدناه في { $time }. إذا لم تكن تتوقعه، فراجع الآن سجل التدقيق في موقع الإدارة.
+
     { $site }
 
 administrator-failed-subject = الخدمة الذاتية: { $task }، فشلت للحساب { $account }

@@ -189,14 +189,30 @@ administrator-done =
 
 objection-link = Nebyli jste to vy? Uzamkněte svou samoobsluhu tímto odkazem. Funguje jednou a platí sedm dní:
 
+administrator-recovery-objection-subject = Hlášení „To jsem nebyl(a) já“ během obnovení přístupu ({ $account })
+administrator-recovery-objection =
+    Hlášení „To jsem nebyl(a) já“
+    { $user_name } ({ $account }), { $time }
+
+    Nic nebylo uzamčeno ani pozastaveno, protože e-mail se týká dočasného přístupového kódu schváleného po dřívějším hlášení. Buď schránku čte někdo jiný, nebo kód dostala nesprávná osoba. Zeptejte se uživatele.
+
+    { $organisation }
+    { $site }
+
 administrator-objection-subject = Hlášení „To jsem nebyl(a) já“ ({ $account })
 administrator-objection =
     Hlášení „To jsem nebyl(a) já“
     { $user_name } ({ $account }), { $time }
 
-    Samoobsluha je uzamčena na 24 hodin. Heslo stále platí. Ihned zkontrolujte účet na webu helpdesku.
+    Samoobsluha je uzamčena na 24 hodin a dotčené metody jsou pozastaveny. Heslo stále platí. Ihned zkontrolujte účet: je uveden v přehledu na webu pro správu.
 
     { $organisation }
+    { $site }
+
+administrator-security-subject = Nastavení zabezpečení v organizaci { $organisation } se změnilo
+administrator-security =
+    Níže uvedená změna byla provedena { $time }. Pokud jste ji nečekali, ihned zkontrolujte protokol auditu na webu pro správu.
+
     { $site }
 
 administrator-failed-subject = Samoobsluha: { $task }, nezdařilo se pro účet { $account }

@@ -189,14 +189,30 @@ administrator-done =
 
 objection-link = Var det ikke dig? Lås din selvbetjening med dette link. Det virker én gang og gælder i syv dage:
 
+administrator-recovery-objection-subject = "Det var ikke mig" blev anmeldt under en genoprettelse ({ $account })
+administrator-recovery-objection =
+    "Det var ikke mig" blev anmeldt
+    { $user_name } ({ $account }), { $time }
+
+    Intet blev låst eller suspenderet, fordi mailen hører til en supportkode, der blev godkendt efter en tidligere anmeldelse. Enten læser en anden med i postkassen, eller også gik supportkoden til den forkerte. Spørg brugeren.
+
+    { $organisation }
+    { $site }
+
 administrator-objection-subject = "Det var ikke mig" blev anmeldt ({ $account })
 administrator-objection =
     "Det var ikke mig" blev anmeldt
     { $user_name } ({ $account }), { $time }
 
-    Selvbetjening er låst i 24 timer. Adgangskoden virker stadig. Kontrollér kontoen på helpdesk-webstedet nu.
+    Selvbetjening er låst i 24 timer, og de berørte metoder er suspenderet. Adgangskoden virker stadig. Kontrollér kontoen nu: Den står i oversigten på administrationswebstedet.
 
     { $organisation }
+    { $site }
+
+administrator-security-subject = Sikkerhedsindstillinger er ændret hos { $organisation }
+administrator-security =
+    Ændringen nedenfor blev foretaget { $time }. Hvis du ikke forventede den, skal du kontrollere overvågningsloggen på administrationswebstedet nu.
+
     { $site }
 
 administrator-failed-subject = Selvbetjening: { $task }, mislykkedes for { $account }

@@ -189,14 +189,30 @@ administrator-done =
 
 objection-link = Das waren nicht Sie? Sperren Sie Ihren Self-Service mit diesem Link. Er gilt sieben Tage und kann einmal verwendet werden:
 
+administrator-recovery-objection-subject = „Das war ich nicht“ wurde während einer Wiederherstellung gemeldet ({ $account })
+administrator-recovery-objection =
+    „Das war ich nicht“ wurde gemeldet
+    { $user_name } ({ $account }), { $time }
+
+    Nichts wurde gesperrt oder ausgesetzt, da die E-Mail zu einem Passcode gehört, der nach einer früheren Meldung genehmigt wurde. Entweder liest jemand anderes das Postfach, oder der Passcode ging an die falsche Person. Fragen Sie den Benutzer.
+
+    { $organisation }
+    { $site }
+
 administrator-objection-subject = „Das war ich nicht“ wurde gemeldet ({ $account })
 administrator-objection =
     „Das war ich nicht“ wurde gemeldet
     { $user_name } ({ $account }), { $time }
 
-    Der Self-Service ist für 24 Stunden gesperrt. Das Kennwort gilt weiterhin. Prüfen Sie das Konto jetzt auf der Helpdesk-Website.
+    Der Self-Service ist für 24 Stunden gesperrt, und die betroffenen Methoden sind ausgesetzt. Das Kennwort gilt weiterhin. Prüfen Sie das Konto jetzt: Es steht im Dashboard der Admin-Website.
 
     { $organisation }
+    { $site }
+
+administrator-security-subject = Sicherheitseinstellungen bei { $organisation } wurden geändert
+administrator-security =
+    Die folgende Änderung erfolgte am { $time }. Wenn Sie sie nicht erwartet haben, prüfen Sie jetzt das Überwachungsprotokoll auf der Admin-Website.
+
     { $site }
 
 administrator-failed-subject = Self-Service: { $task }, fehlgeschlagen für { $account }

@@ -189,14 +189,30 @@ administrator-done =
 
 objection-link = ¿No ha sido usted? Bloquee su autoservicio con este vínculo. Sirve una vez, durante siete días:
 
+administrator-recovery-objection-subject = Aviso «No he sido yo» durante una recuperación ({ $account })
+administrator-recovery-objection =
+    Aviso «No he sido yo»
+    { $user_name } ({ $account }), { $time }
+
+    No se bloqueó ni suspendió nada, porque el correo corresponde a un código de acceso temporal aprobado tras un aviso anterior. O bien otra persona lee el buzón, o bien el código llegó a la persona equivocada. Pregunte al usuario.
+
+    { $organisation }
+    { $site }
+
 administrator-objection-subject = Aviso «No he sido yo» ({ $account })
 administrator-objection =
     Aviso «No he sido yo»
     { $user_name } ({ $account }), { $time }
 
-    El autoservicio está bloqueado durante 24 horas. La contraseña sigue siendo válida. Revise ahora la cuenta en el sitio del soporte técnico.
+    El autoservicio está bloqueado durante 24 horas y los métodos afectados están suspendidos. La contraseña sigue siendo válida. Revise ahora la cuenta: figura en el panel del sitio de administración.
 
     { $organisation }
+    { $site }
+
+administrator-security-subject = La configuración de seguridad de { $organisation } ha cambiado
+administrator-security =
+    El siguiente cambio se hizo el { $time }. Si no lo esperaba, revise ahora el registro de auditoría del sitio de administración.
+
     { $site }
 
 administrator-failed-subject = Autoservicio: tarea «{ $task }» fallida para { $account }

@@ -189,14 +189,30 @@ administrator-done =
 
 objection-link = Ce n’était pas vous ? Verrouillez votre libre-service avec ce lien. Il est utilisable une fois, pendant sept jours :
 
+administrator-recovery-objection-subject = Signalement « Ce n’était pas moi » pendant une récupération ({ $account })
+administrator-recovery-objection =
+    Signalement « Ce n’était pas moi »
+    { $user_name } ({ $account }), { $time }
+
+    Rien n’a été verrouillé ni suspendu, car l’e-mail concerne un code d’accès temporaire approuvé après un signalement antérieur. Soit quelqu’un d’autre lit la boîte aux lettres, soit le code a été remis à la mauvaise personne. Interrogez l’utilisateur.
+
+    { $organisation }
+    { $site }
+
 administrator-objection-subject = Signalement « Ce n’était pas moi » ({ $account })
 administrator-objection =
     Signalement « Ce n’était pas moi »
     { $user_name } ({ $account }), { $time }
 
-    Le libre-service est verrouillé pendant 24 heures. Le mot de passe reste valide. Vérifiez le compte maintenant sur le site de l’assistance.
+    Le libre-service est verrouillé pendant 24 heures et les méthodes concernées sont suspendues. Le mot de passe reste valide. Vérifiez le compte maintenant : il figure sur le tableau de bord du site d’administration.
 
     { $organisation }
+    { $site }
+
+administrator-security-subject = Des paramètres de sécurité ont changé chez { $organisation }
+administrator-security =
+    La modification ci-dessous a été faite le { $time }. Si elle est inattendue, consultez maintenant le journal d’audit sur le site d’administration.
+
     { $site }
 
 administrator-failed-subject = Libre-service : échec de la tâche « { $task } » pour { $account }

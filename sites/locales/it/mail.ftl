@@ -189,14 +189,30 @@ administrator-done =
 
 objection-link = Non era lei? Blocchi il self-service con questo link. Vale una sola volta, per sette giorni:
 
+administrator-recovery-objection-subject = Segnalazione «Non ero io» durante un ripristino ({ $account })
+administrator-recovery-objection =
+    Segnalazione «Non ero io»
+    { $user_name } ({ $account }), { $time }
+
+    Nulla è stato bloccato o sospeso, perché l’e-mail riguarda un codice di accesso temporaneo approvato dopo una segnalazione precedente. O qualcun altro legge la casella, o il codice è andato alla persona sbagliata. Chieda all’utente.
+
+    { $organisation }
+    { $site }
+
 administrator-objection-subject = Segnalazione «Non ero io» ({ $account })
 administrator-objection =
     Segnalazione «Non ero io»
     { $user_name } ({ $account }), { $time }
 
-    Il self-service è bloccato per 24 ore. La password è ancora valida. Controlli subito l’account sul sito dell’help desk.
+    Il self-service è bloccato per 24 ore e i metodi coinvolti sono sospesi. La password è ancora valida. Controlli subito l’account: è elencato nella dashboard del sito di amministrazione.
 
     { $organisation }
+    { $site }
+
+administrator-security-subject = Le impostazioni di sicurezza di { $organisation } sono cambiate
+administrator-security =
+    La modifica seguente è stata eseguita il { $time }. Se non era prevista, controlli subito il log di audit nel sito di amministrazione.
+
     { $site }
 
 administrator-failed-subject = Self-service: attività «{ $task }» non riuscita per { $account }

@@ -189,14 +189,30 @@ administrator-done =
 
 objection-link = 心当たりがない場合は、次のリンクでセルフサービスをロックしてください。7日間、1回だけ使用できます。
 
+administrator-recovery-objection-subject = 回復手続き中の「心当たりがありません」の報告 ({ $account })
+administrator-recovery-objection =
+    「心当たりがありません」の報告
+    { $user_name } ({ $account }), { $time }
+
+    対象のメールは以前の報告の後に承認されたパスコードに関するものであるため、ロックや一時停止は行われていません。他人がメールボックスを読んでいるか、パスコードが別人に渡っています。ユーザーに確認してください。
+
+    { $organisation }
+    { $site }
+
 administrator-objection-subject = 「心当たりがありません」の報告 ({ $account })
 administrator-objection =
     「心当たりがありません」の報告
     { $user_name } ({ $account }), { $time }
 
-    セルフサービスは24時間ロックされています。パスワードは引き続き有効です。今すぐヘルプデスクのサイトでアカウントを確認してください。
+    セルフサービスは24時間ロックされています。関係する認証方法は一時停止中です。パスワードは引き続き有効です。今すぐアカウントを確認してください。管理サイトのダッシュボードに表示されています。
 
     { $organisation }
+    { $site }
+
+administrator-security-subject = { $organisation } のセキュリティ設定が変更されました
+administrator-security =
+    { $time } に以下の変更が行われました。予期しない変更の場合は、今すぐ管理サイトの監査ログを確認してください。
+
     { $site }
 
 administrator-failed-subject = セルフサービス: { $account } の「{ $task }」が失敗しました

@@ -189,14 +189,30 @@ administrator-done =
 
 objection-link = 본인이 한 일이 아닌가요? 다음 링크로 셀프 서비스를 잠그세요. 7일 동안 한 번만 사용할 수 있습니다.
 
+administrator-recovery-objection-subject = 복구 중 "본인이 아닙니다" 신고 ({ $account })
+administrator-recovery-objection =
+    "본인이 아닙니다" 신고
+    { $user_name } ({ $account }), { $time }
+
+    해당 이메일은 이전 신고 후 승인된 임시 액세스 코드에 관한 것이므로 아무것도 잠기거나 정지되지 않았습니다. 다른 사람이 사서함을 읽고 있거나 코드가 다른 사람에게 전달되었습니다. 사용자에게 확인하세요.
+
+    { $organisation }
+    { $site }
+
 administrator-objection-subject = "본인이 아닙니다" 신고 ({ $account })
 administrator-objection =
     "본인이 아닙니다" 신고
     { $user_name } ({ $account }), { $time }
 
-    셀프 서비스가 24시간 동안 잠긴 상태입니다. 암호는 여전히 유효합니다. 지금 헬프데스크 사이트에서 계정을 확인하세요.
+    셀프 서비스가 24시간 동안 잠긴 상태입니다. 관련 인증 방법은 정지되었습니다. 암호는 여전히 유효합니다. 지금 계정을 확인하세요. 관리 사이트의 대시보드에 표시됩니다.
 
     { $organisation }
+    { $site }
+
+administrator-security-subject = { $organisation }의 보안 설정이 변경되었습니다
+administrator-security =
+    { $time }에 아래와 같이 변경되었습니다. 예상하지 못한 변경이라면 지금 관리 사이트의 감사 로그를 확인하세요.
+
     { $site }
 
 administrator-failed-subject = 셀프 서비스: { $account } 계정의 “{ $task }” 작업 실패

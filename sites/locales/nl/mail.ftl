@@ -189,14 +189,30 @@ administrator-done =
 
 objection-link = Was u dit niet? Vergrendel uw selfservice met deze link. De link werkt één keer en is zeven dagen geldig:
 
+administrator-recovery-objection-subject = Melding ‘Dit was ik niet’ tijdens een herstel ({ $account })
+administrator-recovery-objection =
+    Melding ‘Dit was ik niet’
+    { $user_name } ({ $account }), { $time }
+
+    Er is niets vergrendeld of opgeschort, omdat de e-mail hoort bij een toegangscode die na een eerdere melding is goedgekeurd. Of iemand anders leest het postvak, of de toegangscode ging naar de verkeerde persoon. Vraag het de gebruiker.
+
+    { $organisation }
+    { $site }
+
 administrator-objection-subject = Melding ‘Dit was ik niet’ ({ $account })
 administrator-objection =
     Melding ‘Dit was ik niet’
     { $user_name } ({ $account }), { $time }
 
-    De selfservice is 24 uur vergrendeld. Het wachtwoord werkt nog. Controleer het account nu op de site van de helpdesk.
+    De selfservice is 24 uur vergrendeld en de betrokken methoden zijn opgeschort. Het wachtwoord werkt nog. Controleer het account nu: het staat op het dashboard van de beheersite.
 
     { $organisation }
+    { $site }
+
+administrator-security-subject = Beveiligingsinstellingen bij { $organisation } zijn gewijzigd
+administrator-security =
+    De onderstaande wijziging is aangebracht op { $time }. Had u die niet verwacht, controleer dan nu het auditlogboek op de beheersite.
+
     { $site }
 
 administrator-failed-subject = Selfservice: { $task }, mislukt voor { $account }

@@ -189,14 +189,30 @@ administrator-done =
 
 objection-link = To nie Ty? Zablokuj samoobsługę za pomocą tego linku. Działa raz i jest ważny siedem dni:
 
+administrator-recovery-objection-subject = Zgłoszenie „To nie ja” podczas odzyskiwania dostępu ({ $account })
+administrator-recovery-objection =
+    Zgłoszenie „To nie ja”
+    { $user_name } ({ $account }), { $time }
+
+    Niczego nie zablokowano ani nie zawieszono, ponieważ e-mail dotyczy tymczasowego kodu dostępu zatwierdzonego po wcześniejszym zgłoszeniu. Albo ktoś inny czyta pocztę, albo kod trafił do niewłaściwej osoby. Zapytaj użytkownika.
+
+    { $organisation }
+    { $site }
+
 administrator-objection-subject = Zgłoszenie „To nie ja” ({ $account })
 administrator-objection =
     Zgłoszenie „To nie ja”
     { $user_name } ({ $account }), { $time }
 
-    Samoobsługa jest zablokowana na 24 godziny. Hasło nadal działa. Sprawdź teraz konto w witrynie pomocy technicznej.
+    Samoobsługa jest zablokowana na 24 godziny, a powiązane metody są zawieszone. Hasło nadal działa. Sprawdź teraz konto: widnieje na pulpicie witryny administracyjnej.
 
     { $organisation }
+    { $site }
+
+administrator-security-subject = Zmieniono ustawienia zabezpieczeń w organizacji { $organisation }
+administrator-security =
+    Poniższą zmianę wprowadzono { $time }. Jeśli jest nieoczekiwana, sprawdź teraz dziennik inspekcji w witrynie administracyjnej.
+
     { $site }
 
 administrator-failed-subject = Samoobsługa: { $task }, niepowodzenie dla konta { $account }

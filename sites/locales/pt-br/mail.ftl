@@ -189,14 +189,30 @@ administrator-done =
 
 objection-link = Não foi você? Bloqueie seu autoatendimento com este link. Ele vale uma vez, por sete dias:
 
+administrator-recovery-objection-subject = Alerta “Não fui eu” durante uma recuperação ({ $account })
+administrator-recovery-objection =
+    Alerta “Não fui eu”
+    { $user_name } ({ $account }), { $time }
+
+    Nada foi bloqueado nem suspenso, pois o e-mail se refere a um código de acesso temporário aprovado após um alerta anterior. Ou outra pessoa lê a caixa de entrada, ou o código foi para a pessoa errada. Pergunte ao usuário.
+
+    { $organisation }
+    { $site }
+
 administrator-objection-subject = Alerta “Não fui eu” ({ $account })
 administrator-objection =
     Alerta “Não fui eu”
     { $user_name } ({ $account }), { $time }
 
-    O autoatendimento está bloqueado por 24 horas. A senha continua válida. Verifique a conta agora no site do suporte técnico.
+    O autoatendimento está bloqueado por 24 horas e os métodos envolvidos estão suspensos. A senha continua válida. Verifique a conta agora: ela aparece no painel do site de Administração.
 
     { $organisation }
+    { $site }
+
+administrator-security-subject = Configurações de segurança alteradas em { $organisation }
+administrator-security =
+    A alteração abaixo foi feita em { $time }. Se você não a esperava, verifique agora o log de auditoria do site de Administração.
+
     { $site }
 
 administrator-failed-subject = Autoatendimento: { $task }, falhou para { $account }

@@ -189,14 +189,30 @@ administrator-done =
 
 objection-link = Não reconhece esta ação? Bloqueie o seu self-service com esta ligação. É válida uma vez, durante sete dias:
 
+administrator-recovery-objection-subject = Alerta «Não fui eu» durante uma recuperação ({ $account })
+administrator-recovery-objection =
+    Alerta «Não fui eu»
+    { $user_name } ({ $account }), { $time }
+
+    Nada foi bloqueado nem suspenso, porque o e-mail se refere a um código de acesso temporário aprovado após um alerta anterior. Ou outra pessoa lê a caixa de correio, ou o código foi para a pessoa errada. Pergunte ao utilizador.
+
+    { $organisation }
+    { $site }
+
 administrator-objection-subject = Alerta «Não fui eu» ({ $account })
 administrator-objection =
     Alerta «Não fui eu»
     { $user_name } ({ $account }), { $time }
 
-    O self-service está bloqueado durante 24 horas. A palavra-passe continua válida. Verifique já a conta no site do suporte técnico.
+    O self-service está bloqueado durante 24 horas e os métodos envolvidos estão suspensos. A palavra-passe continua válida. Verifique já a conta: consta do painel do site de Administração.
 
     { $organisation }
+    { $site }
+
+administrator-security-subject = Definições de segurança alteradas em { $organisation }
+administrator-security =
+    A alteração abaixo foi feita em { $time }. Se não a esperava, consulte já o registo de auditoria no site de Administração.
+
     { $site }
 
 administrator-failed-subject = Self-service: { $task }, falhou para { $account }

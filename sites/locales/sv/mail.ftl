@@ -189,14 +189,30 @@ administrator-done =
 
 objection-link = Var det inte du? Lås din självbetjäning med den här länken. Den fungerar en gång och gäller i sju dagar:
 
+administrator-recovery-objection-subject = ”Det var inte jag” anmäldes under en återställning ({ $account })
+administrator-recovery-objection =
+    ”Det var inte jag” anmäldes
+    { $user_name } ({ $account }), { $time }
+
+    Inget låstes eller spärrades, eftersom e-postmeddelandet hör till en supportkod som godkändes efter en tidigare anmälan. Antingen läser någon annan e-posten, eller så gick supportkoden till fel person. Fråga användaren.
+
+    { $organisation }
+    { $site }
+
 administrator-objection-subject = ”Det var inte jag” anmäldes ({ $account })
 administrator-objection =
     ”Det var inte jag” anmäldes
     { $user_name } ({ $account }), { $time }
 
-    Självbetjäningen är låst i 24 timmar. Lösenordet fungerar fortfarande. Kontrollera kontot på supportens webbplats nu.
+    Självbetjäningen är låst i 24 timmar och de berörda metoderna är spärrade. Lösenordet fungerar fortfarande. Kontrollera kontot nu: det visas i översikten på administrationswebbplatsen.
 
     { $organisation }
+    { $site }
+
+administrator-security-subject = Säkerhetsinställningar har ändrats hos { $organisation }
+administrator-security =
+    Ändringen nedan gjordes { $time }. Om du inte väntade dig den, kontrollera granskningsloggen på administrationswebbplatsen nu.
+
     { $site }
 
 administrator-failed-subject = Självbetjäning: { $task }, misslyckades för { $account }

@@ -189,14 +189,30 @@ administrator-done =
 
 objection-link = 不是您本人操作？请通过此链接锁定自助服务。链接七天内有效，仅可使用一次：
 
+administrator-recovery-objection-subject = 恢复期间收到“非本人操作”报告 ({ $account })
+administrator-recovery-objection =
+    收到“非本人操作”报告
+    { $user_name } ({ $account }), { $time }
+
+    未执行任何锁定或暂停，因为该邮件涉及在先前报告之后批准的临时访问码。要么他人在查看该邮箱，要么临时访问码给错了人。请询问用户。
+
+    { $organisation }
+    { $site }
+
 administrator-objection-subject = 收到“非本人操作”报告 ({ $account })
 administrator-objection =
     收到“非本人操作”报告
     { $user_name } ({ $account }), { $time }
 
-    自助服务已锁定 24 小时。密码仍然有效。请立即在服务台站点上检查该账户。
+    自助服务已锁定 24 小时，相关验证方式已暂停。密码仍然有效。请立即检查该账户：它已列在管理站点的仪表板上。
 
     { $organisation }
+    { $site }
+
+administrator-security-subject = { $organisation } 的安全设置已更改
+administrator-security =
+    以下更改发生于 { $time }。如果这不在您的预期之内，请立即查看管理站点的审核日志。
+
     { $site }
 
 administrator-failed-subject = 自助服务：{ $account } 的“{ $task }”失败

@@ -189,14 +189,30 @@ administrator-done =
 
 objection-link = 不是您本人操作？請透過此連結鎖定自助服務。連結七天內有效，僅能使用一次：
 
+administrator-recovery-objection-subject = 復原期間收到「非本人操作」通報 ({ $account })
+administrator-recovery-objection =
+    收到「非本人操作」通報
+    { $user_name } ({ $account }), { $time }
+
+    未執行任何鎖定或暫停，因為該郵件涉及在先前通報之後核准的臨時存取碼。不是有其他人在讀取該信箱，就是臨時存取碼給錯了人。請詢問使用者。
+
+    { $organisation }
+    { $site }
+
 administrator-objection-subject = 收到「非本人操作」通報 ({ $account })
 administrator-objection =
     收到「非本人操作」通報
     { $user_name } ({ $account }), { $time }
 
-    自助服務已鎖定 24 小時。密碼仍然有效。請立即在服務台網站上檢查該帳戶。
+    自助服務已鎖定 24 小時，相關驗證方法已暫停。密碼仍然有效。請立即檢查該帳戶：它已列在管理網站的儀表板上。
 
     { $organisation }
+    { $site }
+
+administrator-security-subject = { $organisation } 的安全性設定已變更
+administrator-security =
+    下列變更發生於 { $time }。如果這不在您的預期之內，請立即查看管理網站的稽核記錄。
+
     { $site }
 
 administrator-failed-subject = 自助服務：{ $account } 的「{ $task }」失敗

@@ -221,7 +221,7 @@ async fn the_user_the_operator_and_a_disabled_account_are_no_manager() {
     for manager in ["bob", "hilda", "alice"] {
         set_bobs_manager(&world, manager);
         let page = send(&world, &mut hilda(&world).await, "bob", &REQUEST).await;
-        assert!(page.html.contains("names no manager"), "{manager}: {}", page.html);
+        assert!(page.html.contains("has no manager"), "{manager}: {}", page.html);
     }
 }
 
@@ -253,7 +253,7 @@ async fn answers_are_no_method_of_a_manager() {
     let page = start(&mut Browser::new(world.node("n2")), "approve", "alice").await;
     assert!(!page.html.contains("name=\"answer-"));
     let page = send(&world, &mut hilda(&world).await, "bob", &REQUEST).await;
-    assert!(page.html.contains("names no manager"), "{}", page.html);
+    assert!(page.html.contains("has no manager"), "{}", page.html);
 }
 
 #[tokio::test]

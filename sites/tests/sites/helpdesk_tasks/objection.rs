@@ -322,7 +322,7 @@ async fn a_disputed_method_verifies_no_caller() {
     object(&world).await;
     let page = find(&mut browser, "alice").await;
     assert_eq!(offers.map(|offer| page.html.contains(offer)), [false; 2]);
-    assert_eq!(page.html.matches("neither a number nor a suspect method").count(), 1, "{}", page.html);
+    assert_eq!(page.html.matches("no number verifies a caller").count(), 1, "{}", page.html);
     send(&world, &mut browser, "alice", &[("run", &run), ("code", &next_code(&world, &key))]).await;
     assert!(!is_verified(&mut browser, "alice").await);
 }
