@@ -258,6 +258,7 @@ mod tests {
     use passquorum_domain::authentication::lockout::AttemptTarget;
     use passquorum_domain::config::{ConfigChange, RealmConfig};
     use passquorum_domain::state::audit::{AuditEvent, Site};
+    use passquorum_domain::state::command::TrustChange;
     use passquorum_domain::state::command::{AdmitNode, NewNode};
     use passquorum_domain::state::label::{LabelCondition, LabelKey};
     use passquorum_domain::state::ticket::{TicketKind, TicketResult};
@@ -306,6 +307,7 @@ mod tests {
             Action::RemoveCredential { subject: HASH, id: CredentialId(Uuid::nil()) },
             Action::RevokeProofs { subject: HASH, by: None },
             Action::WithdrawPasscode(HASH),
+            Action::Trust(HASH, Box::new(TrustChange::ClearObjection)),
             Action::TurnOffNotifications { subject: HASH, events: BTreeSet::new() },
             Action::OpenTicket {
                 ticket,

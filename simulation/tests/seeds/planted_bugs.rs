@@ -48,12 +48,12 @@ caught! {
     approve_own_task: "bulk-exact", 0, "--unmixed";
     bulk_skips_user: "bulk-exact", 1, "--unmixed";
     challenge_of_any_run: "factor-once", 33, "--unmixed";
-    code_of_any_run: "code-in-its-run", 62, "--unmixed";
+    code_of_any_run: "code-in-its-run", 7, "--unmixed";
     copy_skips_entry: "history-complete", 0, "--unmixed";
     count_after_check: "guesses-bounded", 62, "--unmixed";
     demote_keeps_vote: "membership", 0;
     drop_ca_early: "mutual-trust", 0;
-    endless_codes: "codes-bounded", 4, "--unmixed";
+    endless_codes: "codes-bounded", 7, "--unmixed";
     forget_ends: "ended-runs", 14;
     forget_passwords: "no-password-twice", 91, "--unmixed";
     ignore_learner_role: "liveness", 4, "--unmixed";
@@ -70,7 +70,7 @@ caught! {
     repeat_exchange: "asked-once", 7, "--unmixed";
     replay_ticket: "one-change-per-ticket", 91, "--unmixed";
     reset_by_name: "reset-of-the-proved", 91, "--unmixed";
-    reuse_app_code: "factor-once", 30, "--unmixed";
+    reuse_app_code: "factor-once", 33, "--unmixed";
     reuse_code: "code-in-its-run", 62, "--unmixed";
     reuse_passcode: "passcode-once", 91, "--unmixed";
     reuse_recovery_code: "factor-once", 10, "--unmixed";

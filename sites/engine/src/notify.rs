@@ -22,6 +22,7 @@ use passquorum_domain::authentication::email_code::{EmailCodeText, SealedEmail};
 use passquorum_domain::directory::UserRecord;
 use passquorum_domain::email::{
     EmailAddress, EmailMessage, EmailParameter, EmailParameters, EmailSettings, EmailTemplate, QueuedEmail,
+    RenderedEmail,
 };
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::workflow::NotificationEvent;
@@ -154,11 +155,11 @@ pub(crate) struct EmailDraft<'a> {
     pub(crate) values: &'a EmailParameters,
 }
 
-async fn queue_or_log(
+pub(crate) async fn queue_or_log(
     ports: &Ports,
     actor: Actor,
     subject: Option<KeyedHash>,
-    template: EmailTemplate,
+    template: &str,
     seal: impl FnOnce(EmailId) -> Result<Sealed, AppError>,
 ) {
     let id = EmailId(random_uuid(&*ports.entropy));
@@ -166,7 +167,7 @@ async fn queue_or_log(
     let queued =
         async { ports.commit(actor, Action::QueueMail { id, subject, content: seal(id)?, not_after }).await };
     if let Err(error) = queued.await {
-        tracing::warn!(failure = %error, mail = template.name(), "a mail could not be queued");
+        tracing::warn!(failure = %error, mail = template, "a mail could not be queued");
     }
 }
 
@@ -199,7 +200,6 @@ fn seal_translated(
     draft: EmailDraft<'_>,
     second_language: Option<&Language>,
 ) -> Result<Sealed, AppError> {
-    let written_at = ports.now();
     let config = ports.local_config().ok_or(Rejection::NoRealm)?;
     let policy = draft.policy.and_then(|id| config.policy(id)).filter(|policy| !policy.email.is_default());
     let merged = policy.map(|policy| policy.email.merge_with(settings));
@@ -209,15 +209,26 @@ fn seal_translated(
     if second_language != draft.language {
         rendered = rendered.with_translation(&render(second_language), draft.values);
     }
+    seal_rendered(id, ports, settings, to, rendered, policy.map(|policy| policy.id))
+}
+
+pub(crate) fn seal_rendered(
+    id: EmailId,
+    ports: &Ports,
+    settings: &EmailSettings,
+    to: EmailAddress,
+    rendered: RenderedEmail,
+    policy: Option<PolicyId>,
+) -> Result<Sealed, AppError> {
     let email = EmailMessage {
         to,
         message_id: format!("{}@{}", id.0.simple(), settings.sender.domain()),
-        written_at,
+        written_at: ports.now(),
         language: rendered.language,
         subject: rendered.subject,
         text: rendered.text,
         html: rendered.html,
-        policy: policy.map(|policy| policy.id),
+        policy,
     };
     let plaintext = Zeroizing::new(serde_json::to_vec(&email).map_err(AppError::internal)?);
     Ok(ports.vault.seal(KeyPurpose::Mail, id.0.as_bytes(), &plaintext)?)

@@ -172,8 +172,11 @@ pub enum SelfServiceResponse {
     Searched(SearchResponse),
     Ended,
     Objected {
+        /// DMZ nodes of release 0.3.0 require it. No passcode is spared any more.
         has_spared_passcode: bool,
     },
+    /// The objection set no lock.
+    OnlyAlerted,
 }
 
 #[derive(Serialize, Deserialize)]

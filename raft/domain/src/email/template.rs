@@ -129,7 +129,7 @@ named! {
         /// The link "This was not me". No text that administrators edit may have it.
         ObjectionLink = "objection_link",
         /// Present if an objection only alerts. It selects another text.
-        SparedPasscode = "spared_passcode",
+        OnlyAlerted = "only_alerted",
     }
 }
 

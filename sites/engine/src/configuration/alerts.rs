@@ -3,17 +3,12 @@
 use super::safeguards::Safeguard;
 use super::save_warnings;
 use crate::audit::audit_text::describe_actor;
-use crate::error::AppError;
 use crate::locale::email::render_security_alert;
 use crate::notify;
 use crate::ports::Ports;
 use passquorum_domain::config::RealmConfig;
-use passquorum_domain::email::{EmailAddress, EmailMessage, QueuedEmail};
-use passquorum_domain::ports::random_uuid;
+use passquorum_domain::email::EmailAddress;
 use passquorum_domain::state::audit::Actor;
-use passquorum_domain::state::command::Action;
-use passquorum_domain::types::ids::EmailId;
-use passquorum_domain::types::sealed::KeyPurpose;
 
 /// A change of many policies must not make the email too large for the outbox.
 const MAX_DETAIL_CHARS: usize = 3_000;
@@ -80,37 +75,14 @@ fn list_weakenings(ports: &Ports, before: &RealmConfig, after: &RealmConfig) -> 
 }
 
 async fn send(ports: &Ports, config: &RealmConfig, recipients: &[EmailAddress], details: &str) {
+    let Some(settings) = &config.general.email else { return };
     let details: String = details.chars().take(MAX_DETAIL_CHARS).collect();
     for to in recipients {
-        if let Err(error) = queue(ports, config, to, &details).await {
-            tracing::warn!(failure = %error, "an alert to an administrator could not be queued");
-        }
+        let rendered =
+            render_security_alert(&config.general, settings, &details, &notify::common_parameters(ports));
+        notify::queue_or_log(ports, Actor::Realm, None, "security-alert", |id| {
+            notify::seal_rendered(id, ports, settings, to.clone(), rendered, None)
+        })
+        .await;
     }
-}
-
-async fn queue(
-    ports: &Ports,
-    config: &RealmConfig,
-    to: &EmailAddress,
-    details: &str,
-) -> Result<(), AppError> {
-    let Some(settings) = &config.general.email else { return Ok(()) };
-    let id = EmailId(random_uuid(&*ports.entropy));
-    let rendered =
-        render_security_alert(&config.general, settings, details, &notify::common_parameters(ports));
-    let email = EmailMessage {
-        to: to.clone(),
-        message_id: format!("{}@{}", id.0.simple(), settings.sender.domain()),
-        written_at: ports.now(),
-        language: rendered.language,
-        subject: rendered.subject,
-        text: rendered.text,
-        html: rendered.html,
-        policy: None,
-    };
-    let plaintext = serde_json::to_vec(&email).map_err(AppError::internal)?;
-    let content = ports.vault.seal(KeyPurpose::Mail, id.0.as_bytes(), &plaintext)?;
-    let not_after = ports.now().plus(QueuedEmail::NOTICE_LIFETIME);
-    ports.commit(Actor::Realm, Action::QueueMail { id, subject: None, content, not_after }).await?;
-    Ok(())
 }

@@ -107,7 +107,7 @@ pub fn render_email(
     let replacement = match template {
         EmailTemplate::TaskFailed if values.is_outcome_unknown() => Some("task-unknown"),
         EmailTemplate::AdministratorFailed if values.is_outcome_unknown() => Some("administrator-unknown"),
-        EmailTemplate::AdministratorObjection if values.contains(EmailParameter::SparedPasscode) => {
+        EmailTemplate::AdministratorObjection if values.contains(EmailParameter::OnlyAlerted) => {
             Some("administrator-recovery-objection")
         }
         _ => None,

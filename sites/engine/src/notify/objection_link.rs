@@ -160,7 +160,7 @@ pub(crate) fn compose_alerts(
         Some(record) => user_parameters(ports, record, ""),
         None => common_parameters(ports).with(EmailParameter::Account, &user.guid.to_string()),
     };
-    let values = if only_alerts { values.with(EmailParameter::SparedPasscode, "") } else { values };
+    let values = if only_alerts { values.with(EmailParameter::OnlyAlerted, "") } else { values };
     let draft = EmailDraft {
         template: EmailTemplate::AdministratorObjection,
         policy: None,

@@ -251,7 +251,7 @@ impl PreparedNotification {
                     language: notification.language.as_ref(),
                     values: &values,
                 };
-                queue_or_log(ports, actor(), subject, template, |id| {
+                queue_or_log(ports, actor(), subject, template.name(), |id| {
                     owner.seal_notice(id, ports, settings, to.clone(), draft)
                 })
                 .await;
@@ -261,7 +261,7 @@ impl PreparedNotification {
             for to in &settings.administrators {
                 let draft =
                     EmailDraft { template: to_administrators, policy: None, language: None, values: &values };
-                queue_or_log(ports, actor(), subject, draft.template, |id| {
+                queue_or_log(ports, actor(), subject, draft.template.name(), |id| {
                     seal_email_with_id(id, ports, settings, to.clone(), draft)
                 })
                 .await;
@@ -305,7 +305,7 @@ pub(crate) async fn report_connected_reset(ports: &Ports, actor: Actor, owner: &
     let draft =
         EmailDraft { template: EmailTemplate::PasswordReset, policy: None, language: None, values: &values };
     for to in &recipient.addresses {
-        queue_or_log(ports, actor.clone(), subject, draft.template, |id| {
+        queue_or_log(ports, actor.clone(), subject, draft.template.name(), |id| {
             recipient.seal_notice(id, ports, settings, to.clone(), draft)
         })
         .await;

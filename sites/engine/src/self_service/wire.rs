@@ -92,7 +92,8 @@ impl<T: VoterTransport> SelfService for T {
 
     async fn submit_objection(&self, visitor: &Visitor, form: FormData) -> Result<bool, AppError> {
         match self.send(visitor, SelfServiceRequest::Object { form }).await? {
-            SelfServiceResponse::Objected { has_spared_passcode } => Ok(has_spared_passcode),
+            SelfServiceResponse::Objected { .. } => Ok(false),
+            SelfServiceResponse::OnlyAlerted => Ok(true),
             _ => Err(unexpected_response()),
         }
     }
@@ -138,9 +139,13 @@ pub async fn dispatch(
             service.end_run(visitor, run).await?;
             SelfServiceResponse::Ended
         }
-        SelfServiceRequest::Object { form } => SelfServiceResponse::Objected {
-            has_spared_passcode: service.submit_objection(visitor, form).await?,
-        },
+        SelfServiceRequest::Object { form } => {
+            if service.submit_objection(visitor, form).await? {
+                SelfServiceResponse::OnlyAlerted
+            } else {
+                SelfServiceResponse::Objected { has_spared_passcode: false }
+            }
+        }
         SelfServiceRequest::Former => return Err(AppError::new(ErrorCode::BadInput)),
     })
 }
