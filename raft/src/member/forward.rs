@@ -258,8 +258,7 @@ mod tests {
     use passquorum_domain::authentication::lockout::AttemptTarget;
     use passquorum_domain::config::{ConfigChange, RealmConfig};
     use passquorum_domain::state::audit::{AuditEvent, Site};
-    use passquorum_domain::state::command::TrustChange;
-    use passquorum_domain::state::command::{AdmitNode, NewNode};
+    use passquorum_domain::state::command::{AdmitNode, NewNode, TrustChange};
     use passquorum_domain::state::label::{LabelCondition, LabelKey};
     use passquorum_domain::state::ticket::{TicketKind, TicketResult};
     use passquorum_domain::state::token::{ApiToken, JoinToken};

@@ -10,10 +10,10 @@ mod task;
 
 pub use language::preferred_language;
 pub(crate) use owner::{AccountOwner, notice_addresses};
-pub(crate) use task::report_connected_reset;
 pub use task::{
     NotifiedTask, PreparedNotification, TaskNotification, ensure_notifiable, report_helpdesk_task,
 };
+pub(crate) use task::{report_cleared_objection, report_connected_reset};
 
 use crate::error::AppError;
 use crate::locale::email::render_email;

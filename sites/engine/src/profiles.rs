@@ -3,6 +3,7 @@
 mod blocked_methods;
 pub mod bulk_task;
 pub mod census;
+pub mod disputed_profile;
 pub mod explanation;
 pub mod former_profiles;
 pub mod logon_names;

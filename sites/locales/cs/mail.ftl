@@ -79,7 +79,7 @@ lock-lifted-subject = Helpdesk vám odemkl samoobsluhu
 lock-lifted =
     Dobrý den, { $user_name },
 
-    samoobsluha byla pro váš účet { $account } po příliš mnoha neúspěšných pokusech uzamčena. Helpdesk ji dne { $time } odemkl. Můžete to zkusit znovu.
+    samoobsluha byla pro váš účet { $account } uzamčena. Helpdesk ji dne { $time } odemkl. Můžete to zkusit znovu.
 
     Pokud jste o to nežádali, ihned kontaktujte helpdesk.
 
@@ -188,6 +188,17 @@ administrator-done =
     { $site }
 
 objection-link = Nebyli jste to vy? Uzamkněte svou samoobsluhu tímto odkazem. Funguje jednou a platí sedm dní:
+
+report-cleared-subject = Vaše hlášení bylo uzavřeno
+report-cleared =
+    Dobrý den, { $user_name },
+
+    hlášení „To jsem nebyl(a) já“ pro váš účet { $account } bylo dne { $time } uzavřeno. Samoobsluha je odemčena a všechny pozastavené metody, které nebyly odebrány, opět fungují.
+
+    Pokud jste o to nežádali, ihned kontaktujte helpdesk.
+
+    { $organisation }
+    { $site }
 
 administrator-recovery-objection-subject = Hlášení „To jsem nebyl(a) já“ během obnovení přístupu ({ $account })
 administrator-recovery-objection =

@@ -79,7 +79,7 @@ lock-lifted-subject = Helpdesk har låst selvbetjening op for dig
 lock-lifted =
     Hej { $user_name }
 
-    Selvbetjening for din konto { $account } var låst efter for mange mislykkede forsøg. Helpdesk låste den op den { $time }. Du kan prøve igen.
+    Selvbetjening for din konto { $account } var låst. Helpdesk låste den op den { $time }. Du kan prøve igen.
 
     Hvis du ikke har bedt om dette, skal du straks kontakte din helpdesk.
 
@@ -188,6 +188,17 @@ administrator-done =
     { $site }
 
 objection-link = Var det ikke dig? Lås din selvbetjening med dette link. Det virker én gang og gælder i syv dage:
+
+report-cleared-subject = Din anmeldelse er lukket
+report-cleared =
+    Hej { $user_name }
+
+    Anmeldelsen "Det var ikke mig" for din konto { $account } blev lukket den { $time }. Selvbetjening er låst op, og alle suspenderede metoder, der ikke blev fjernet, virker igen.
+
+    Hvis du ikke har bedt om dette, skal du straks kontakte din helpdesk.
+
+    { $organisation }
+    { $site }
 
 administrator-recovery-objection-subject = "Det var ikke mig" blev anmeldt under en genoprettelse ({ $account })
 administrator-recovery-objection =

@@ -79,7 +79,7 @@ lock-lifted-subject = Der Helpdesk hat den Self-Service für Sie entsperrt
 lock-lifted =
     Guten Tag { $user_name },
 
-    der Self-Service für Ihr Konto { $account } war nach zu vielen Fehlversuchen gesperrt. Der Helpdesk hat ihn am { $time } entsperrt. Sie können es erneut versuchen.
+    der Self-Service für Ihr Konto { $account } war gesperrt. Der Helpdesk hat ihn am { $time } entsperrt. Sie können es erneut versuchen.
 
     Wenn Sie nicht darum gebeten haben, wenden Sie sich sofort an Ihren Helpdesk.
 
@@ -188,6 +188,17 @@ administrator-done =
     { $site }
 
 objection-link = Das waren nicht Sie? Sperren Sie Ihren Self-Service mit diesem Link. Er gilt sieben Tage und kann einmal verwendet werden:
+
+report-cleared-subject = Ihre Meldung wurde abgeschlossen
+report-cleared =
+    Guten Tag { $user_name },
+
+    die Meldung „Das war ich nicht“ für Ihr Konto { $account } wurde am { $time } abgeschlossen. Der Self-Service ist entsperrt, und alle ausgesetzten Methoden, die nicht entfernt wurden, gelten wieder.
+
+    Wenn Sie nicht darum gebeten haben, wenden Sie sich sofort an Ihren Helpdesk.
+
+    { $organisation }
+    { $site }
 
 administrator-recovery-objection-subject = „Das war ich nicht“ wurde während einer Wiederherstellung gemeldet ({ $account })
 administrator-recovery-objection =

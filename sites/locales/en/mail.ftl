@@ -81,7 +81,7 @@ lock-lifted-subject = The helpdesk unlocked self-service for you
 lock-lifted =
     Hello { $user_name },
 
-    Self-service for your account { $account } had been locked after too many failed attempts. The helpdesk unlocked it on { $time }. You can try again.
+    Self-service for your account { $account } had been locked. The helpdesk unlocked it on { $time }. You can try again.
 
     If you did not ask for this, contact your helpdesk immediately.
 
@@ -190,6 +190,17 @@ administrator-done =
     { $site }
 
 objection-link = Was this not you? Lock your self-service with this link. It works once, for seven days:
+
+report-cleared-subject = Your report was cleared
+report-cleared =
+    Hello { $user_name },
+
+    The report "This was not me" for your account { $account } was cleared on { $time }. Self-service is unlocked, and all suspended methods that were not removed work again.
+
+    If you did not ask for this, contact your helpdesk immediately.
+
+    { $organisation }
+    { $site }
 
 administrator-recovery-objection-subject = "This was not me" was reported during a recovery ({ $account })
 administrator-recovery-objection =

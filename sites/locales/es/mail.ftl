@@ -79,7 +79,7 @@ lock-lifted-subject = El soporte técnico le ha desbloqueado el autoservicio
 lock-lifted =
     Hola, { $user_name }:
 
-    El autoservicio de su cuenta { $account } se había bloqueado tras demasiados intentos fallidos. El soporte técnico lo desbloqueó el { $time }. Puede volver a intentarlo.
+    El autoservicio de su cuenta { $account } se había bloqueado. El soporte técnico lo desbloqueó el { $time }. Puede volver a intentarlo.
 
     Si no lo ha solicitado usted, póngase en contacto de inmediato con el soporte técnico.
 
@@ -188,6 +188,17 @@ administrator-done =
     { $site }
 
 objection-link = ¿No ha sido usted? Bloquee su autoservicio con este vínculo. Sirve una vez, durante siete días:
+
+report-cleared-subject = Su aviso se ha cerrado
+report-cleared =
+    Hola, { $user_name }:
+
+    El aviso «No he sido yo» de su cuenta { $account } se cerró el { $time }. El autoservicio está desbloqueado y todos los métodos suspendidos que no se quitaron vuelven a funcionar.
+
+    Si no lo ha solicitado usted, póngase en contacto de inmediato con el soporte técnico.
+
+    { $organisation }
+    { $site }
 
 administrator-recovery-objection-subject = Aviso «No he sido yo» durante una recuperación ({ $account })
 administrator-recovery-objection =

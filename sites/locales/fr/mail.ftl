@@ -79,7 +79,7 @@ lock-lifted-subject = L’assistance a déverrouillé le libre-service pour vous
 lock-lifted =
     Bonjour { $user_name },
 
-    Le libre-service avait été verrouillé pour votre compte { $account } après trop de tentatives échouées. L’assistance l’a déverrouillé le { $time }. Vous pouvez réessayer.
+    Le libre-service avait été verrouillé pour votre compte { $account }. L’assistance l’a déverrouillé le { $time }. Vous pouvez réessayer.
 
     Si vous ne l’avez pas demandé, contactez immédiatement l’assistance.
 
@@ -188,6 +188,17 @@ administrator-done =
     { $site }
 
 objection-link = Ce n’était pas vous ? Verrouillez votre libre-service avec ce lien. Il est utilisable une fois, pendant sept jours :
+
+report-cleared-subject = Votre signalement a été clos
+report-cleared =
+    Bonjour { $user_name },
+
+    Le signalement « Ce n’était pas moi » pour votre compte { $account } a été clos le { $time }. Le libre-service est déverrouillé et toutes les méthodes suspendues qui n’ont pas été supprimées sont rétablies.
+
+    Si vous ne l’avez pas demandé, contactez immédiatement l’assistance.
+
+    { $organisation }
+    { $site }
 
 administrator-recovery-objection-subject = Signalement « Ce n’était pas moi » pendant une récupération ({ $account })
 administrator-recovery-objection =

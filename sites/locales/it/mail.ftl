@@ -79,7 +79,7 @@ lock-lifted-subject = L’help desk le ha sbloccato il self-service
 lock-lifted =
     Gentile { $user_name },
 
-    il self-service per il suo account { $account } era stato bloccato dopo troppi tentativi non riusciti. L’help desk lo ha sbloccato in data { $time }. Può riprovare.
+    il self-service per il suo account { $account } era stato bloccato. L’help desk lo ha sbloccato in data { $time }. Può riprovare.
 
     Se non lo ha richiesto lei, contatti subito l’help desk.
 
@@ -188,6 +188,17 @@ administrator-done =
     { $site }
 
 objection-link = Non era lei? Blocchi il self-service con questo link. Vale una sola volta, per sette giorni:
+
+report-cleared-subject = La sua segnalazione è stata chiusa
+report-cleared =
+    Gentile { $user_name },
+
+    la segnalazione «Non ero io» per il suo account { $account } è stata chiusa in data { $time }. Il self-service è sbloccato e tutti i metodi sospesi che non sono stati rimossi funzionano di nuovo.
+
+    Se non lo ha richiesto lei, contatti subito l’help desk.
+
+    { $organisation }
+    { $site }
 
 administrator-recovery-objection-subject = Segnalazione «Non ero io» durante un ripristino ({ $account })
 administrator-recovery-objection =

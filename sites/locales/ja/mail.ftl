@@ -79,7 +79,7 @@ lock-lifted-subject = ヘルプデスクがセルフサービスのロックを�
 lock-lifted =
     { $user_name } 様
 
-    アカウント { $account } のセルフサービスは、失敗した回数が多すぎたためロックされていました。{ $time } にヘルプデスクがロックを解除しましたので、もう一度お試しいただけます。
+    アカウント { $account } のセルフサービスはロックされていました。{ $time } にヘルプデスクがロックを解除しましたので、もう一度お試しいただけます。
 
     ご自身で依頼していない場合は、直ちにヘルプデスクにご連絡ください。
 
@@ -188,6 +188,17 @@ administrator-done =
     { $site }
 
 objection-link = 心当たりがない場合は、次のリンクでセルフサービスをロックしてください。7日間、1回だけ使用できます。
+
+report-cleared-subject = 報告が解決済みになりました
+report-cleared =
+    { $user_name } 様
+
+    アカウント { $account } の「心当たりがありません」の報告は、{ $time } に解決済みになりました。セルフサービスのロックは解除され、一時停止されていた認証方法は、削除されたものを除きすべて再び使えます。
+
+    ご自身で依頼していない場合は、直ちにヘルプデスクにご連絡ください。
+
+    { $organisation }
+    { $site }
 
 administrator-recovery-objection-subject = 回復手続き中の「心当たりがありません」の報告 ({ $account })
 administrator-recovery-objection =

@@ -79,7 +79,7 @@ lock-lifted-subject = 헬프데스크에서 셀프 서비스 잠금을 해제했
 lock-lifted =
     { $user_name } 님, 안녕하세요.
 
-    실패한 시도가 너무 많아 { $account } 계정의 셀프 서비스가 잠겨 있었습니다. { $time }에 헬프데스크에서 잠금을 해제했습니다. 다시 시도할 수 있습니다.
+    { $account } 계정의 셀프 서비스가 잠겨 있었습니다. { $time }에 헬프데스크에서 잠금을 해제했습니다. 다시 시도할 수 있습니다.
 
     본인이 요청하지 않았다면 즉시 헬프데스크에 연락하세요.
 
@@ -188,6 +188,17 @@ administrator-done =
     { $site }
 
 objection-link = 본인이 한 일이 아닌가요? 다음 링크로 셀프 서비스를 잠그세요. 7일 동안 한 번만 사용할 수 있습니다.
+
+report-cleared-subject = 신고가 종결되었습니다
+report-cleared =
+    { $user_name } 님, 안녕하세요.
+
+    { $account } 계정의 "본인이 아닙니다" 신고가 { $time }에 종결되었습니다. 셀프 서비스 잠금이 해제되었으며, 정지된 인증 방법 중 제거되지 않은 것은 모두 다시 작동합니다.
+
+    본인이 요청하지 않았다면 즉시 헬프데스크에 연락하세요.
+
+    { $organisation }
+    { $site }
 
 administrator-recovery-objection-subject = 복구 중 "본인이 아닙니다" 신고 ({ $account })
 administrator-recovery-objection =

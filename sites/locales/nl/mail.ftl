@@ -79,7 +79,7 @@ lock-lifted-subject = De helpdesk heeft de selfservice voor u ontgrendeld
 lock-lifted =
     Beste { $user_name },
 
-    De selfservice voor uw account { $account } was vergrendeld na te veel mislukte pogingen. De helpdesk heeft deze op { $time } ontgrendeld. U kunt het opnieuw proberen.
+    De selfservice voor uw account { $account } was vergrendeld. De helpdesk heeft deze op { $time } ontgrendeld. U kunt het opnieuw proberen.
 
     Hebt u hier niet om gevraagd, neem dan onmiddellijk contact op met de helpdesk.
 
@@ -188,6 +188,17 @@ administrator-done =
     { $site }
 
 objection-link = Was u dit niet? Vergrendel uw selfservice met deze link. De link werkt één keer en is zeven dagen geldig:
+
+report-cleared-subject = Uw melding is afgesloten
+report-cleared =
+    Beste { $user_name },
+
+    De melding ‘Dit was ik niet’ voor uw account { $account } is op { $time } afgesloten. De selfservice is ontgrendeld, en alle opgeschorte methoden die niet zijn verwijderd, werken weer.
+
+    Hebt u hier niet om gevraagd, neem dan onmiddellijk contact op met de helpdesk.
+
+    { $organisation }
+    { $site }
 
 administrator-recovery-objection-subject = Melding ‘Dit was ik niet’ tijdens een herstel ({ $account })
 administrator-recovery-objection =

@@ -79,7 +79,7 @@ lock-lifted-subject = Pomoc techniczna odblokowała Ci samoobsługę
 lock-lifted =
     Dzień dobry, { $user_name },
 
-    samoobsługa dla Twojego konta { $account } była zablokowana po zbyt wielu nieudanych próbach. Pomoc techniczna odblokowała ją dnia { $time }. Możesz spróbować ponownie.
+    samoobsługa dla Twojego konta { $account } była zablokowana. Pomoc techniczna odblokowała ją dnia { $time }. Możesz spróbować ponownie.
 
     Jeśli nie stało się to na Twoją prośbę, natychmiast skontaktuj się z pomocą techniczną.
 
@@ -188,6 +188,17 @@ administrator-done =
     { $site }
 
 objection-link = To nie Ty? Zablokuj samoobsługę za pomocą tego linku. Działa raz i jest ważny siedem dni:
+
+report-cleared-subject = Twoje zgłoszenie zostało zamknięte
+report-cleared =
+    Dzień dobry, { $user_name },
+
+    zgłoszenie „To nie ja” dla Twojego konta { $account } zamknięto dnia { $time }. Samoobsługa jest odblokowana, a wszystkie zawieszone metody, których nie usunięto, znów działają.
+
+    Jeśli nie stało się to na Twoją prośbę, natychmiast skontaktuj się z pomocą techniczną.
+
+    { $organisation }
+    { $site }
 
 administrator-recovery-objection-subject = Zgłoszenie „To nie ja” podczas odzyskiwania dostępu ({ $account })
 administrator-recovery-objection =

@@ -79,7 +79,7 @@ lock-lifted-subject = O suporte técnico desbloqueou o autoatendimento para voc�
 lock-lifted =
     Olá, { $user_name },
 
-    O autoatendimento da sua conta { $account } havia sido bloqueado por excesso de tentativas malsucedidas. O suporte técnico o desbloqueou em { $time }. Você pode tentar novamente.
+    O autoatendimento da sua conta { $account } havia sido bloqueado. O suporte técnico o desbloqueou em { $time }. Você pode tentar novamente.
 
     Se você não solicitou isso, entre em contato com o suporte técnico imediatamente.
 
@@ -188,6 +188,17 @@ administrator-done =
     { $site }
 
 objection-link = Não foi você? Bloqueie seu autoatendimento com este link. Ele vale uma vez, por sete dias:
+
+report-cleared-subject = Seu alerta foi encerrado
+report-cleared =
+    Olá, { $user_name },
+
+    O alerta “Não fui eu” da sua conta { $account } foi encerrado em { $time }. O autoatendimento está desbloqueado e todos os métodos suspensos que não foram removidos voltaram a funcionar.
+
+    Se você não solicitou isso, entre em contato com o suporte técnico imediatamente.
+
+    { $organisation }
+    { $site }
 
 administrator-recovery-objection-subject = Alerta “Não fui eu” durante uma recuperação ({ $account })
 administrator-recovery-objection =

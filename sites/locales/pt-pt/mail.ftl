@@ -79,7 +79,7 @@ lock-lifted-subject = O suporte técnico desbloqueou-lhe o self-service
 lock-lifted =
     Olá, { $user_name },
 
-    O self-service da sua conta { $account } tinha sido bloqueado após demasiadas tentativas falhadas. O suporte técnico desbloqueou-o em { $time }. Pode tentar novamente.
+    O self-service da sua conta { $account } tinha sido bloqueado. O suporte técnico desbloqueou-o em { $time }. Pode tentar novamente.
 
     Se não fez este pedido, contacte imediatamente o suporte técnico.
 
@@ -188,6 +188,17 @@ administrator-done =
     { $site }
 
 objection-link = Não reconhece esta ação? Bloqueie o seu self-service com esta ligação. É válida uma vez, durante sete dias:
+
+report-cleared-subject = O seu alerta foi encerrado
+report-cleared =
+    Olá, { $user_name },
+
+    O alerta «Não fui eu» da sua conta { $account } foi encerrado em { $time }. O self-service está desbloqueado e todos os métodos suspensos que não foram removidos voltaram a funcionar.
+
+    Se não fez este pedido, contacte imediatamente o suporte técnico.
+
+    { $organisation }
+    { $site }
 
 administrator-recovery-objection-subject = Alerta «Não fui eu» durante uma recuperação ({ $account })
 administrator-recovery-objection =

@@ -79,7 +79,7 @@ lock-lifted-subject = Supporten har låst upp självbetjäningen åt dig
 lock-lifted =
     Hej { $user_name }!
 
-    Självbetjäningen för ditt konto { $account } hade låsts efter för många misslyckade försök. Supporten låste upp den { $time }. Du kan försöka igen.
+    Självbetjäningen för ditt konto { $account } hade låsts. Supporten låste upp den { $time }. Du kan försöka igen.
 
     Om du inte har bett om detta ska du kontakta supporten omedelbart.
 
@@ -188,6 +188,17 @@ administrator-done =
     { $site }
 
 objection-link = Var det inte du? Lås din självbetjäning med den här länken. Den fungerar en gång och gäller i sju dagar:
+
+report-cleared-subject = Din anmälan har avslutats
+report-cleared =
+    Hej { $user_name }!
+
+    Anmälan ”Det var inte jag” för ditt konto { $account } avslutades { $time }. Självbetjäningen är upplåst och alla spärrade metoder som inte har tagits bort fungerar igen.
+
+    Om du inte har bett om detta ska du kontakta supporten omedelbart.
+
+    { $organisation }
+    { $site }
 
 administrator-recovery-objection-subject = ”Det var inte jag” anmäldes under en återställning ({ $account })
 administrator-recovery-objection =

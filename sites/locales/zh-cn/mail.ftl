@@ -79,7 +79,7 @@ lock-lifted-subject = 服务台已为您解锁自助服务
 lock-lifted =
     { $user_name }，您好：
 
-    您的账户 { $account } 的自助服务曾因失败次数过多而被锁定。服务台已于 { $time } 将其解锁。您可以重试。
+    您的账户 { $account } 的自助服务曾被锁定。服务台已于 { $time } 将其解锁。您可以重试。
 
     如果您没有提出此请求，请立即联系服务台。
 
@@ -188,6 +188,17 @@ administrator-done =
     { $site }
 
 objection-link = 不是您本人操作？请通过此链接锁定自助服务。链接七天内有效，仅可使用一次：
+
+report-cleared-subject = 您的报告已结案
+report-cleared =
+    { $user_name }，您好：
+
+    您的账户 { $account } 的“非本人操作”报告已于 { $time } 结案。自助服务已解锁，所有已暂停且未被删除的验证方式均已恢复。
+
+    如果您没有提出此请求，请立即联系服务台。
+
+    { $organisation }
+    { $site }
 
 administrator-recovery-objection-subject = 恢复期间收到“非本人操作”报告 ({ $account })
 administrator-recovery-objection =

@@ -79,7 +79,7 @@ lock-lifted-subject = 服務台已為您解除鎖定自助服務
 lock-lifted =
     { $user_name } 您好：
 
-    您的帳戶 { $account } 的自助服務先前因失敗次數過多而遭到鎖定。服務台已於 { $time } 解除鎖定。您可以再試一次。
+    您的帳戶 { $account } 的自助服務先前遭到鎖定。服務台已於 { $time } 解除鎖定。您可以再試一次。
 
     如果您並未提出此要求，請立即連絡服務台。
 
@@ -188,6 +188,17 @@ administrator-done =
     { $site }
 
 objection-link = 不是您本人操作？請透過此連結鎖定自助服務。連結七天內有效，僅能使用一次：
+
+report-cleared-subject = 您的通報已結案
+report-cleared =
+    { $user_name } 您好：
+
+    您的帳戶 { $account } 的「非本人操作」通報已於 { $time } 結案。自助服務已解除鎖定，所有已暫停且未移除的驗證方法均已恢復。
+
+    如果您並未提出此要求，請立即連絡服務台。
+
+    { $organisation }
+    { $site }
 
 administrator-recovery-objection-subject = 復原期間收到「非本人操作」通報 ({ $account })
 administrator-recovery-objection =

@@ -112,10 +112,13 @@ pub(super) async fn remove_suspended(
     context: AdminContext,
     CsrfCheckedForm(form): CsrfCheckedForm,
 ) -> Result<Response, PageError> {
+    let selection = match form.text("credential") {
+        Some("profile") => Some(CredentialSelection::SuspendedProfile),
+        id => id.and_then(|id| id.parse().ok()).map(CredentialSelection::Suspended),
+    };
     if let Ok(name) = LoginName::parse(form.text("name").unwrap_or("").trim())
-        && let Some(id) = form.text("credential").and_then(|id| id.parse().ok())
+        && let Some(selection) = selection
     {
-        let selection = CredentialSelection::Suspended(id);
         user_methods::remove(&context.app.ports, &context.staff.actor(), &name, selection).await?;
     }
     find_user(context, CsrfCheckedForm(form)).await

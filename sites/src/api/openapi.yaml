@@ -4708,6 +4708,11 @@ components:
       properties:
         user: {type: string}
         credentials: {type: array, items: {$ref: '#/components/schemas/UserCredential'}}
+        disputed_methods:
+          type: array
+          items: {type: string}
+          description: The suspended methods that are not credentials, such as `private-address`, or those that this call has removed or cleared.
+        has_open_objection: {type: boolean, description: Present in a list while an objection is open.}
     PasscodeRequest:
       type: object
       additionalProperties: false

@@ -65,8 +65,8 @@ pub(super) async fn require_fresh_proof(
         code: ErrorCode::Unauthenticated.as_str(),
     };
     let response = render_with_status(StatusCode::UNAUTHORIZED, &page)?;
-    let section = route.path.split('/').take(3).collect::<Vec<_>>().join("/");
-    Ok(ControlFlow::Break(cookies::set_return_path(&section).into_iter().fold(response, with_cookie)))
+    // The new tab must not show the same form with its old values.
+    Ok(ControlFlow::Break(cookies::set_return_path("/admin/").into_iter().fold(response, with_cookie)))
 }
 
 /// Leads to the sign-in and back, unless half of the time is left for filling in a form that needs a fresh proof.

@@ -14,7 +14,7 @@ mod labels;
 mod limits;
 mod methods;
 mod monitors;
-mod objections;
+pub(crate) mod objections;
 mod openapi;
 mod openid;
 mod profiles;

@@ -6,7 +6,7 @@ pub(crate) mod approval;
 pub(crate) mod by_method;
 pub(crate) mod by_number;
 mod kept;
-mod levels;
+pub(crate) mod levels;
 mod lost_method;
 mod objection;
 mod read_back;

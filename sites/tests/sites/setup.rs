@@ -5,6 +5,7 @@
 use crate::browser::{ANSWERS, Browser, Page, STEP, register, start};
 use crate::fakes::{World, config};
 use crate::sign_in::enrolment::enrol_app;
+use crate::sign_in::second_factor;
 use crate::sign_in::second_factor::FACTOR;
 use crate::staff::{fields_of, location, look, set, sign_in, upload};
 use http::StatusCode;
@@ -12,6 +13,7 @@ use passquorum_domain::config::{DirectoryEndpoint, LdapsSettings, RealmConfig};
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::types::time::Span;
 use passquorum_sites_engine::configuration::setup::{self, SETUP_PATH};
+use passquorum_sites_engine::profiles::user_methods::{self, CredentialSelection};
 
 const STAFF: &str = "CN=Staff,DC=example,DC=com";
 const ADMINS: &str = "CN=PQ Admins,DC=example,DC=com";
@@ -316,4 +318,29 @@ async fn the_set_up_detects_openldap_and_keeps_starttls() {
     let saved = saved_domain(&world).unwrap();
     assert_eq!((saved.kind.name(), saved.servers[0].as_str()), ("openldap", "ldap://ldap.corp.example:1389"));
     assert_eq!(present(&world).connections[0].profile_attribute, "carLicense");
+}
+
+#[tokio::test]
+async fn the_set_up_browser_needs_a_passcode_after_a_loss_of_trust() {
+    for objects in [false, true] {
+        let world = realm(RealmConfig { connections: config().connections, ..RealmConfig::empty() });
+        crate::helpdesk_tasks::levels::raise_to(&world, 10);
+        let (mut browser, _) = admitted(&world).await;
+        let page = browser.get(SETUP_PATH).await;
+        fill(&mut browser, &page, &[("groups", STAFF)]).await;
+        let page = browser.get("/admin/setup?step=Administrators").await;
+        fill(&mut browser, &page, &[("administrators", ADMINS), ("you", "root")]).await;
+        let mut later = browser.clone();
+        sign_in(&mut browser, "admin", "root", second_factor::PASSWORD).await;
+        enrol_app(&world, &mut browser, FACTOR).await;
+        if objects {
+            crate::api::objections::object(&world, "root").await;
+        } else {
+            let actor = Actor::LocalOperator(world.ports().consensus.node_id());
+            let name = passquorum_domain::directory::LoginName::parse("root").unwrap();
+            user_methods::remove(&world.ports(), &actor, &name, CredentialSelection::All).await.unwrap();
+        }
+        sign_in(&mut later, "admin", "root", second_factor::PASSWORD).await;
+        assert_eq!(later.get(FACTOR).await.heading(), "Enter your passcode");
+    }
 }

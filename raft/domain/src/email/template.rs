@@ -130,6 +130,8 @@ named! {
         ObjectionLink = "objection_link",
         /// Present if an objection only alerts. It selects another text.
         OnlyAlerted = "only_alerted",
+        /// Present if an unlock clears an objection. It selects another text.
+        ObjectionCleared = "objection_cleared",
     }
 }
 

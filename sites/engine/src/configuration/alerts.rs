@@ -64,6 +64,17 @@ fn list_weakenings(ports: &Ports, before: &RealmConfig, after: &RealmConfig) -> 
     if !old.is_empty() && (new.is_empty() || new.iter().any(|network| !old.contains(network))) {
         sentences.push("The inside networks have changed, so more visitors may count as inside.".to_owned());
     }
+    if after.general.factors.staff.fresh_for > before.general.factors.staff.fresh_for {
+        sentences.push("A sign-in to the Admin site counts as recent for longer.".to_owned());
+    }
+    for policy in &after.policies {
+        let (Some(old), new) = (before.policy(policy.id).map(|old| &old.lockout), &policy.lockout) else {
+            continue;
+        };
+        if new.threshold > old.threshold || new.duration < old.duration || new.reset_after < old.reset_after {
+            sentences.push(format!("The lockout of the policy {} may allow more guesses.", policy.name));
+        }
+    }
     sentences.extend(save_warnings::attack_path_warnings(ports, before, after));
     sentences.extend(save_warnings::approval_warnings(before, after));
     for safeguard in Safeguard::ALL {

@@ -1,6 +1,7 @@
 //! What staff see of a user's "This was not me".
 
 use crate::locale::{Message, MessageKey};
+use crate::profiles::disputed_profile::DisputedProfile;
 use crate::profiles::profile_store::StoredProfile;
 use passquorum_domain::authentication::grant::MethodId;
 use passquorum_domain::state::RealmState;
@@ -28,20 +29,6 @@ pub struct ObjectionStatus {
     pub outside_methods: Vec<Message>,
     #[serde(skip)]
     pub(super) is_clearable: bool,
-}
-
-/// The suspended parts of a profile.
-#[derive(Clone, Copy, Default)]
-pub struct DisputedProfile {
-    pub has_answers: bool,
-    pub has_address: bool,
-}
-
-impl DisputedProfile {
-    #[must_use]
-    pub fn is_empty(self) -> bool {
-        !self.has_answers && !self.has_address
-    }
 }
 
 fn outside_method_name(method: &MethodId) -> Option<Message> {
@@ -106,7 +93,8 @@ impl ObjectionStatus {
 /// An open objection as administrators see it.
 pub struct OpenObjection {
     pub summary: Message,
-    /// The names of the suspended methods that are not credentials.
+    pub profile: DisputedProfile,
+    /// The names of the suspended methods that the realm cannot remove.
     pub other_methods: Vec<Message>,
 }
 
@@ -114,16 +102,13 @@ impl OpenObjection {
     #[must_use]
     pub fn read(state: &RealmState, subject: KeyedHash, now: Timestamp) -> Option<Self> {
         let objection = state.objection(subject, now).filter(|_| state.has_open_objection(subject, now))?;
-        let name = |method: &MethodId| match method {
-            MethodId::Answers => Some(Message::from(MessageKey("fact-questions"))),
-            MethodId::PrivateAddress => Some(Message::from(MessageKey("private-address"))),
-            other => outside_method_name(other),
-        };
+
         Some(Self {
             summary: MessageKey("objection-summary")
                 .with("at", objection.at)
                 .with("notice", objection.notified_at),
-            other_methods: state.suspended_methods(subject).iter().filter_map(name).collect(),
+            profile: DisputedProfile::from_state(state, subject),
+            other_methods: state.suspended_methods(subject).iter().filter_map(outside_method_name).collect(),
         })
     }
 }

@@ -1,6 +1,5 @@
 //! *Remove method*: removes credentials of a user, such as the app on a lost phone. A repeated form finds them gone.
 
-use super::objection::DisputedProfile;
 use super::person_status::PersonStatus;
 use super::tasks::{TaskDescriptor, TaskSubmission};
 use crate::error::AppError;
@@ -8,14 +7,9 @@ use crate::locale::{Message, MessageKey};
 use crate::methods::credential_changes;
 use crate::methods::credential_emails::CredentialOwner;
 use crate::methods::credentials::CredentialSummary;
-use crate::methods::suspension;
-use crate::profiles::profile_store::{self, StoredProfile};
-use crate::profiles::stored_answers;
+use crate::profiles::disputed_profile::DisputedProfile;
 use crate::visitor::FormData;
-use passquorum_domain::authentication::grant::MethodId;
 use passquorum_domain::email::EmailTemplate;
-use passquorum_domain::policy::profile::RequirementsDigest;
-use passquorum_domain::policy::qa::QaProfile;
 use passquorum_domain::state::ticket::TicketKind;
 use passquorum_domain::types::ids::CredentialId;
 
@@ -52,38 +46,18 @@ async fn remove_from_profile(
     disputed: DisputedProfile,
 ) -> Result<(), AppError> {
     let ports = &submission.context.app.ports;
-    let (directory, user_ref) = submission.open_directory().await?;
-    let stored = directory.read_profile(&user_ref).await?;
-    let StoredProfile::Profile(mut registered) = profile_store::open(ports, &user_ref, &stored) else {
-        return Ok(());
-    };
-    if disputed.has_answers {
-        registered.profile.entries.clear();
-        registered.requirements = RequirementsDigest::NONE;
-    }
-    if disputed.has_address {
-        registered.profile.private_address = None;
-        registered.profile.is_address_guarded = false;
-    }
-    registered.profile = stored_answers::reseal(&*ports.vault, user_ref.guid, registered.profile)?;
-    let next = if registered.profile == QaProfile::default() {
-        None
-    } else {
-        Some(profile_store::seal_for(ports, &user_ref, registered, &stored)?)
-    };
+    let removal =
+        disputed.prepare_removal(ports, submission.context.permit()?, submission.user.record.user.clone());
+    let Some(work) = removal.await? else { return Ok(()) };
     let (kind, template) = if disputed.has_answers {
         (TicketKind::EnforceUpdate, EmailTemplate::ProfileChanged)
     } else {
         (TicketKind::WritePrivateAddress, EmailTemplate::PrivateAddressChanged)
     };
     let descriptor = TaskDescriptor { kind, task: "Helpdesk: remove disputed methods", template };
-    let permit = submission.context.permit()?;
-    let work =
-        async move { profile_store::write(&permit, &*directory, &user_ref, &stored, next.as_ref()).await };
+
     submission.run_ticketed(descriptor, work).await?.into_result()?;
-    for method in [MethodId::Answers, MethodId::PrivateAddress] {
-        suspension::release(ports, &submission.context.staff.actor(), submission.user.subject, method).await;
-    }
+    disputed.end_suspension(ports, &submission.context.staff.actor(), submission.user.subject).await;
     Ok(())
 }
 

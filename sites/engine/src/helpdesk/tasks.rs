@@ -88,14 +88,13 @@ pub(crate) async fn clear_objection(submission: &TaskSubmission<'_>) -> Result<M
     )
     .await?;
     let task = "Helpdesk: clear objection";
-    notify::report_helpdesk_task(
+    notify::report_cleared_objection(
         &context.app.ports,
         context.staff.actor(),
         &user.policy,
         &user.record,
-        &user.basis.user,
+        user.subject,
         task,
-        EmailTemplate::LockLifted,
     )
     .await;
     Ok(MessageKey("objection-cleared").into())

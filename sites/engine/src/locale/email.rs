@@ -110,6 +110,9 @@ pub fn render_email(
         EmailTemplate::AdministratorObjection if values.contains(EmailParameter::OnlyAlerted) => {
             Some("administrator-recovery-objection")
         }
+        EmailTemplate::LockLifted if values.contains(EmailParameter::ObjectionCleared) => {
+            Some("report-cleared")
+        }
         _ => None,
     };
     let name = replacement.unwrap_or(template.name());

@@ -47,6 +47,7 @@ pub struct TaskNotification {
     record: Option<UserRecord>,
     /// The methods that allowed the task.
     methods: BTreeSet<MethodId>,
+    clears_objection: bool,
 }
 
 /// The task that a notification is about.
@@ -124,6 +125,7 @@ impl TaskNotification {
             former_address: None,
             record: None,
             methods: BTreeSet::new(),
+            clears_objection: false,
         })
     }
 
@@ -155,6 +157,7 @@ impl TaskNotification {
             former_address: None,
             record: None,
             methods: BTreeSet::new(),
+            clears_objection: false,
         })
     }
 
@@ -229,6 +232,11 @@ impl PreparedNotification {
         };
         let values = user_parameters(ports, record, &notification.task)
             .with(EmailParameter::Reason, reason.map_or("", ErrorCode::as_str));
+        let values = if notification.clears_objection {
+            values.with(EmailParameter::ObjectionCleared, "")
+        } else {
+            values
+        };
         let policy = notification.config.policy(notification.policy);
         let values = objection_link::add(ports, policy, &notification.user, &notification.methods, values);
         let Some(settings) = &notification.config.general.email else { return };
@@ -289,6 +297,28 @@ pub async fn report_helpdesk_task(
             .prepare(ports)
             .await
     {
+        prepared.queue(ports, Ok(())).await;
+    }
+}
+
+/// Tells the user that their suspended methods work again.
+pub(crate) async fn report_cleared_objection(
+    ports: &Ports,
+    actor: Actor,
+    policy: &ManagementPolicy,
+    record: &UserRecord,
+    subject: KeyedHash,
+    task: &str,
+) {
+    let Some(config) = ports.local_config() else { return };
+    let template = EmailTemplate::LockLifted;
+    let Some(mut notification) =
+        TaskNotification::for_helpdesk_task(&config, policy, &record.user, subject, actor, task, template)
+    else {
+        return;
+    };
+    notification.clears_objection = true;
+    if let Some(prepared) = notification.with_record(Some(record.clone())).prepare(ports).await {
         prepared.queue(ports, Ok(())).await;
     }
 }

@@ -11,11 +11,12 @@ use crate::methods::guard::ChangePermit;
 use crate::methods::passcodes::{NewPasscode, PasscodeSource};
 use crate::methods::{credential_changes, credentials, factor_status, passcodes, suspension};
 use crate::ports::Ports;
+use crate::profiles::disputed_profile::DisputedProfile;
 use crate::users::{DirectoryMatches, UserMatch, standing};
 use crate::visitor::session::StaffSession;
 use crate::{notify, users};
 use passquorum_domain::authentication::credential::CredentialKind;
-use passquorum_domain::authentication::grant::{Basis, Sponsor};
+use passquorum_domain::authentication::grant::{Basis, MethodId, Sponsor};
 use passquorum_domain::authentication::passcode::{HelpdeskPasscode, PasscodeText};
 use passquorum_domain::authentication::revocation::PasswordDate;
 use passquorum_domain::config::RealmConfig;
@@ -27,7 +28,7 @@ use passquorum_domain::policy::methods::{ListedMethod, MethodList};
 use passquorum_domain::policy::scope::ScopeDecision;
 use passquorum_domain::policy::workflow::{Activity, RegistrableMethod, WorkflowKind};
 use passquorum_domain::state::RealmState;
-use passquorum_domain::state::audit::Actor;
+use passquorum_domain::state::audit::{Actor, AuditEvent};
 use passquorum_domain::state::command::GrantStep;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::feature_level::FeatureLevel;
@@ -126,6 +127,37 @@ pub struct UserMethods {
     /// The logon name, with the alias of the connection.
     user: String,
     credentials: Vec<CredentialJson>,
+    /// The suspended methods that are not credentials, or those that were just removed or cleared.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    disputed_methods: Vec<String>,
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    has_open_objection: bool,
+}
+
+impl UserMethods {
+    fn new(
+        user: String,
+        credentials: &[CredentialSummary],
+        disputed: impl IntoIterator<Item = MethodId>,
+    ) -> Self {
+        Self {
+            user,
+            credentials: credentials.iter().map(CredentialJson::from).collect(),
+            disputed_methods: disputed.into_iter().filter_map(method_name).collect(),
+            has_open_objection: false,
+        }
+    }
+}
+
+fn method_name(method: MethodId) -> Option<String> {
+    Some(match method {
+        MethodId::Credential(..) => return None,
+        MethodId::Answers => "questions".into(),
+        MethodId::PrivateAddress => "private-address".into(),
+        MethodId::WorkAddress => "work-address".into(),
+        MethodId::DirectoryNumber => "directory-number".into(),
+        MethodId::External(factor) => factor,
+    })
 }
 
 /// The credentials to remove.
@@ -134,6 +166,9 @@ pub enum CredentialSelection {
     One(CredentialId),
     /// This one, if an objection has suspended it.
     Suspended(CredentialId),
+    /// No credential, but suspended answers and a suspended private address.
+    SuspendedProfile,
+    /// All credentials, and those parts of the profile.
     All,
 }
 
@@ -171,9 +206,13 @@ async fn find_user(
 }
 
 pub async fn list(ports: &Ports, name: &LoginName) -> Result<UserMethods, AppError> {
-    let UserCredentials { name, credentials, .. } =
+    let UserCredentials { name, subject, credentials, .. } =
         find_user(ports, &*ports.current_config().await?, name).await?;
-    Ok(UserMethods { user: name, credentials: credentials.iter().map(CredentialJson::from).collect() })
+    let state = ports.consensus.local_state();
+    Ok(UserMethods {
+        has_open_objection: state.has_open_objection(subject, ports.now()),
+        ..UserMethods::new(name, &credentials, state.suspended_methods(subject))
+    })
 }
 
 /// Removes credentials and returns them. Fails if the user does not have the one that is named.
@@ -188,9 +227,12 @@ pub async fn remove(
     credentials.retain(|credential| match selection {
         CredentialSelection::One(id) => credential.id == id,
         CredentialSelection::Suspended(id) => credential.id == id && credential.is_suspended,
+        CredentialSelection::SuspendedProfile => false,
         CredentialSelection::All => true,
     });
-    if credentials.is_empty() && selection != CredentialSelection::All {
+    let includes_profile =
+        matches!(selection, CredentialSelection::SuspendedProfile | CredentialSelection::All);
+    if credentials.is_empty() && !includes_profile {
         let reason = "This user has no method with this id. List their methods again.";
         return Err(AppError::new(ErrorCode::NotFound).with_message(reason));
     }
@@ -206,7 +248,19 @@ pub async fn remove(
         )
         .await?;
     }
-    Ok(UserMethods { user: name, credentials: credentials.iter().map(CredentialJson::from).collect() })
+    let disputed = DisputedProfile::from_state(&ports.consensus.local_state(), subject);
+    if includes_profile
+        && !disputed.is_empty()
+        && let Some(removal) =
+            disputed.prepare_removal(ports, ChangePermit::for_staff(actor)?, owner.user.clone()).await?
+    {
+        removal.await?;
+        let note = format!("{name}: suspended methods removed");
+        ports.record_audit(actor.clone(), AuditEvent::ProfileRewritten, Some(subject), &note).await?;
+        disputed.end_suspension(ports, actor, subject).await;
+        return Ok(UserMethods::new(name, &credentials, disputed.methods()));
+    }
+    Ok(UserMethods::new(name, &credentials, []))
 }
 
 /// Clears an objection, and returns the credentials that the user has. Fails if none is open.
@@ -222,23 +276,23 @@ pub async fn clear_objection(
             "This is your own account. Ask another administrator, or use passquorum methods clear.",
         ));
     }
+    let cleared = ports.consensus.local_state().suspended_methods(subject);
     suspension::clear_objection(ports, actor, subject, &name).await?;
     let state = ports.current_state().await?;
     let policy = users::find_likely_policy(&config, &matches).await.ok().flatten();
     if let Some(policy) = policy.or(config.policies.first()) {
-        notify::report_helpdesk_task(
+        notify::report_cleared_objection(
             ports,
             actor.clone(),
             policy,
             &matches.first.record,
-            &state.party(subject),
+            subject,
             "Administrator: clear objection",
-            EmailTemplate::LockLifted,
         )
         .await;
     }
     let credentials = credentials::list(ports, &state, subject);
-    Ok(UserMethods { user: name, credentials: credentials.iter().map(CredentialJson::from).collect() })
+    Ok(UserMethods::new(name, &credentials, cleared))
 }
 
 /// A passcode that was just assigned.
@@ -381,5 +435,5 @@ pub async fn withdraw_passcode(
     if !passcodes::withdraw(ports, actor, subject, &name).await? {
         return Err(AppError::new(ErrorCode::NotFound).with_message("This user has no passcode."));
     }
-    Ok(UserMethods { user: name, credentials: credentials.iter().map(CredentialJson::from).collect() })
+    Ok(UserMethods::new(name, &credentials, []))
 }

@@ -18,7 +18,7 @@ use serde_json::json;
 const CLEAR: &str = "/admin/users/clear-objection";
 const LEVELS: [FeatureLevel; 2] = [FeatureLevel::NINTH, FeatureLevel::TENTH];
 
-pub(super) async fn object(world: &World, account: &str) {
+pub(crate) async fn object(world: &World, account: &str) {
     let ports = world.ports();
     let objection = NewObjection {
         subject: subject(world, account),

@@ -7,7 +7,7 @@ use passquorum_domain::types::ids::NodeId;
 
 pub(super) const LEVELS: [u32; 2] = [9, 10];
 
-pub(super) fn raise_to(world: &World, level: u32) {
+pub(crate) fn raise_to(world: &World, level: u32) {
     for from in (world.consensus.state().level().number()..level).map(FeatureLevel::from) {
         world
             .consensus

@@ -23,6 +23,8 @@ async fn a_weaker_way_in_is_reported_to_present_and_former_administrators() {
     assert!(letters(&world).is_empty());
     commit(&world, |config| {
         config.policies.first_mut().unwrap().safeguards.registration_inside_only = false;
+        config.policies.first_mut().unwrap().lockout.threshold += 1;
+        config.general.factors.staff.fresh_for.0 += 60_000;
         config.general.email.as_mut().unwrap().administrators = vec!["new@corp.example".parse().unwrap()];
     })
     .await;
@@ -30,7 +32,13 @@ async fn a_weaker_way_in_is_reported_to_present_and_former_administrators() {
     let mut recipients: Vec<_> = emails.iter().map(|email| email.to.to_string()).collect();
     recipients.sort();
     assert_eq!(recipients, ["admin@corp.example", "new@corp.example"]);
-    for words in ["gets weaker", "register-inside", "admin@corp.example no longer"] {
+    for words in [
+        "gets weaker",
+        "more guesses",
+        "recent for longer",
+        "register-inside",
+        "admin@corp.example no longer",
+    ] {
         assert!(emails.iter().all(|email| email.text.contains(words)), "{words}");
     }
 }

@@ -53,7 +53,7 @@ async fn after_ten_minutes_only_harmless_forms_are_accepted() {
         notes(&world, AuditEvent::AccessRefused(Site::Admin)).contains("POST /admin/roles, by Rita Root")
     );
     browser.submit("/admin/tokens/1/revoke", &[]).await;
-    assert_eq!(location(&sign_in(&mut browser, "admin", "root", PASSWORD).await), "/admin/tokens");
+    assert_eq!(location(&sign_in(&mut browser, "admin", "root", PASSWORD).await), "/admin/");
 }
 
 #[tokio::test]

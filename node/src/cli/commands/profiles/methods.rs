@@ -119,6 +119,10 @@ async fn send_first_password_link(args: &FirstPasswordArgs) -> Result<(), CliErr
 struct UserMethods {
     user: String,
     credentials: Vec<CredentialListEntry>,
+    #[serde(default)]
+    disputed_methods: Vec<String>,
+    #[serde(default)]
+    has_open_objection: bool,
 }
 
 #[derive(Deserialize)]
@@ -148,7 +152,8 @@ async fn post_and_print_credentials(
 }
 
 pub(in crate::cli::commands) fn print_credentials(response: Value, outcome: &str) -> Result<(), CliError> {
-    let UserMethods { user, credentials } = serde_json::from_value(response)?;
+    let UserMethods { user, credentials, disputed_methods, has_open_objection } =
+        serde_json::from_value(response)?;
     print_line(&format!("{}: {} {outcome}", escape_controls(&user), credentials.len()))?;
     for CredentialListEntry { id, kind, name, added, last_used, codes_left, is_suspended } in credentials {
         let suspension = if is_suspended { ", suspended" } else { "" };
@@ -164,6 +169,15 @@ pub(in crate::cli::commands) fn print_credentials(response: Value, outcome: &str
             escape_controls(&id),
             format_date(added)
         ))?;
+    }
+    for method in disputed_methods {
+        let status = if has_open_objection { "suspended" } else { outcome };
+        print_line(&format!("{}: {status}", escape_controls(&method)))?;
+    }
+    if has_open_objection {
+        print_line(
+            "an objection is open: remove stolen methods and set a new password before `passquorum methods clear`",
+        )?;
     }
     Ok(())
 }

@@ -355,3 +355,25 @@ async fn a_private_address_gets_notices_until_it_is_suspended() {
         }
     }
 }
+
+#[tokio::test]
+async fn an_administrator_sees_and_removes_a_suspended_address_before_clearing() {
+    for selection in
+        [user_methods::CredentialSelection::All, user_methods::CredentialSelection::SuspendedProfile]
+    {
+        let account = Account::new(10, Kind::Address).await;
+        let (world, ports) = (&account.world, account.world.ports());
+        let (actor, name) =
+            (Actor::LocalOperator(ports.consensus.node_id()), LoginName::parse("alice").unwrap());
+        assert!(account.resets(Entrance::Voter, NEW).await);
+        object(world).await;
+        send_all(world);
+        let listed = json!(user_methods::list(&ports, &name).await.unwrap());
+        assert_eq!(listed["disputed_methods"], json!(["private-address"]));
+        let removed = json!(user_methods::remove(&ports, &actor, &name, selection).await.unwrap());
+        assert_eq!(removed["disputed_methods"], listed["disputed_methods"]);
+        user_methods::clear_objection(&ports, &actor, &name).await.unwrap();
+        assert!(letters(world).iter().all(|email| email.to.as_str() != PRIVATE));
+        assert!(letters(world).iter().any(|email| email.text.contains("work again")));
+    }
+}

@@ -13,6 +13,8 @@ use crate::visitor::FormData;
 use crate::visitor::session::{BrowserId, SealedCookie, StaffSession};
 use crate::visitor::step_form::StepForm;
 use passquorum_domain::authentication::credential::CredentialKind;
+use passquorum_domain::authentication::grant::{GrantKind, Party};
+use passquorum_domain::authentication::revocation::RevocationMark;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::policy::workflow::Factor;
 use passquorum_domain::types::feature_level::FeatureLevel;
@@ -33,9 +35,12 @@ pub(super) enum EnrolmentStep {
 #[derive(Serialize, Deserialize)]
 struct FirstAdministrator {
     subject: KeyedHash,
+    #[serde(default)]
+    mark: RevocationMark,
 }
 
 /// The value of the set-up's cookie once it has ended. With it this user registers their first factor without a passcode.
+/// It ends like a session.
 pub fn seal_first_admin_cookie(
     ports: &Ports,
     browser: BrowserId,
@@ -45,7 +50,7 @@ pub fn seal_first_admin_cookie(
         ports,
         browser,
         ports.now().plus(SETUP_ENROLMENT_TTL),
-        &FirstAdministrator { subject },
+        &FirstAdministrator { subject, mark: ports.consensus.local_state().party(subject).mark },
     )
 }
 
@@ -67,7 +72,11 @@ impl SignInContext<'_> {
         let Some(factor) = self.registrable_factors(config, pending).into_iter().next() else { return false };
         let first: Option<FirstAdministrator> = setup_cookie
             .and_then(|cookie| SealedCookie::Setup.open(&self.app.ports, self.visitor.browser(), cookie));
-        let is_first = first.is_some_and(|first| first.subject == pending.subject);
+        let state = self.app.ports.consensus.local_state();
+        let is_first = first.is_some_and(|FirstAdministrator { subject, mark }| {
+            subject == pending.subject
+                && state.basis_holds(GrantKind::Session, &Party { mark, ..state.party(subject) }.into())
+        });
         let may_register = is_first || pending.has_used_passcode;
         pending.enrolment =
             Some(if may_register { EnrolmentStep::Registration } else { EnrolmentStep::Passcode });
