@@ -21,11 +21,12 @@ use crate::member::leader_contact::LeaderContact;
 use crate::member::tuning::RaftTuning;
 use crate::member::{Member, proposals, read_index, status};
 use crate::net::Net;
-use crate::replication::network::{DeferredCommit, NetworkFactory};
+use crate::replication::Raft;
+use crate::replication::network::NetworkFactory;
 use crate::replication::state_machine::Replica;
 use crate::replication::witness::WitnessTable;
 use crate::tasks::{
-    announce, commits, comparison, engines, introduction, leader, missed_roles, snapshots, state_publisher,
+    announce, comparison, engines, introduction, leader, missed_roles, snapshots, state_publisher,
     supersession,
 };
 use crate::transport::client::PeerPool;
@@ -35,9 +36,9 @@ use crate::transport::tls::PeerTls;
 use crate::types::{NodeInfo, TypeConfig};
 use crate::wire::introduction::{HighWaterMark, IntroductionRequest};
 use crate::wire::{MembershipChange, RenewalRequest};
-use openraft::Raft;
-use openraft::error::{InitializeError, RaftError};
-use openraft::storage::RaftLogStorage as _;
+use openraft::RaftLogReader as _;
+use openraft::errors::{InitializeError, RaftError};
+use openraft::rt::WatchReceiver as _;
 use passquorum_domain::ports::{Clock, Leadership, MembershipError};
 use passquorum_domain::rate_limit::RefusalCounters;
 use passquorum_domain::state::RealmState;
@@ -165,7 +166,7 @@ impl Cluster {
             .listen(&listen)
             .await
             .map_err(|source| ClusterStartError::Listen { address: listen.clone(), source })?;
-        store.log.set_owner(node.0);
+
         let incarnations = store::begin_incarnation(&records)?;
         let witnesses = Arc::new(WitnessTable::load(&records)?);
         drop(records);
@@ -179,7 +180,7 @@ impl Cluster {
         peers.overrides.send_replace(overrides);
         let durable = store.log.watch_durability();
         let engine = store.log.engine_probe();
-        let deferred_commit = DeferredCommit::new();
+
         let snapshot_damaged = watch::Sender::new(false);
         let network = NetworkFactory {
             running: watch::Sender::new(()),
@@ -187,7 +188,6 @@ impl Cluster {
             peers: Arc::clone(&peers),
             witnesses: Arc::clone(&witnesses),
             durable: durable.clone(),
-            deferred_commit: Arc::clone(&deferred_commit),
         };
         let integrity_store = IntegrityStore::open(&mut store.log).await;
         let raft = Raft::new(node.0, Arc::new(config), network, store.log, store.state)
@@ -206,7 +206,7 @@ impl Cluster {
             published,
             leadership,
             peers: Arc::clone(&peers),
-            durable: durable.clone(),
+            durable,
             engine,
             engines: watch::Sender::default(),
             leader_contact: LeaderContact::new(),
@@ -222,6 +222,7 @@ impl Cluster {
             snapshot_receiver: Default::default(),
             snapshot_damaged,
             is_transferring: AtomicBool::new(false),
+            is_disk_stalled: AtomicBool::new(false),
             election_lock: Default::default(),
             membership_lock: Default::default(),
             admission_lock: Default::default(),
@@ -239,7 +240,7 @@ impl Cluster {
         let (state_sender, states) = watch::channel(state);
         let phase = watch::Sender::new(MemberPhase::Running);
         let mut tasks = JoinSet::new();
-        tasks.spawn(commits::run(deferred_commit, Arc::downgrade(&member), durable));
+
         tasks.spawn(election::run(Arc::downgrade(&member)));
         tasks.spawn(leadership::publish(raft, leaders));
         tasks.spawn(rounds.run(Arc::downgrade(&member)));
@@ -370,7 +371,7 @@ impl Cluster {
     /// The reason, if the storage has failed.
     #[must_use]
     pub fn storage_failure(&self) -> Option<String> {
-        self.member.metrics.borrow().running_state.as_ref().err().map(ToString::to_string)
+        self.member.metrics.borrow_watched().running_state.as_ref().err().map(ToString::to_string)
     }
 
     /// Whether Raft responds within this time, with or without a leader. If not, it is stuck or has stopped.
@@ -468,8 +469,11 @@ async fn watch_phase(member: Arc<Member>, phase: watch::Sender<MemberPhase>) {
         };
         if is_closed {
             drop(
-                timeout(STORAGE_RELEASE_TIMEOUT, metrics.wait_for(|current| current.running_state.is_err()))
-                    .await,
+                timeout(
+                    STORAGE_RELEASE_TIMEOUT,
+                    metrics.wait_until(|current| current.running_state.is_err()),
+                )
+                .await,
             );
         }
     }

@@ -17,8 +17,10 @@
 //! simulation can repeat a run.
 
 pub(crate) mod leadership;
+mod older_peers;
 mod tie_breaker;
 mod transfer;
+mod voting;
 
 use crate::member::Member;
 use crate::member::tuning::RaftTuning;
@@ -27,8 +29,10 @@ use crate::types::JitterRng;
 use crate::wire::{PreVoteRequest, PreVoteResponse};
 use futures::StreamExt;
 use futures::stream::FuturesUnordered;
-use openraft::{LogId, ServerState};
+use openraft::ServerState;
+use openraft::rt::WatchReceiver as _;
 use passquorum_domain::types::ids::NodeId;
+use passquorum_storage::raft_types::LogId;
 use rand::Rng;
 use std::collections::BTreeSet;
 use std::sync::Weak;
@@ -92,7 +96,7 @@ fn random_duration(min: Duration, max: Duration) -> Duration {
 /// Watches the leader as long as the member lives.
 pub(crate) async fn run(member: Weak<Member>) {
     let mut timer: Option<ElectionTimer> = None;
-    let mut disk = DiskWatchdog { since: Instant::now(), durable: None, heartbeats_stopped: false };
+    let mut disk = DiskWatchdog { since: Instant::now(), durable: None };
     loop {
         let wake = {
             let Some(member) = member.upgrade() else { return };
@@ -130,8 +134,7 @@ pub(crate) async fn run(member: Weak<Member>) {
 /// Watches the disk of a leader.
 struct DiskWatchdog {
     since: Instant,
-    durable: Option<LogId<u64>>,
-    heartbeats_stopped: bool,
+    durable: Option<LogId>,
 }
 
 impl DiskWatchdog {
@@ -141,7 +144,7 @@ impl DiskWatchdog {
         let durable = member.durable.last_durable();
         if member.durable.is_behind() && durable == self.durable && member.is_in_state(ServerState::Leader) {
             if now > self.since + member.tuning.election_max {
-                if !std::mem::replace(&mut self.heartbeats_stopped, true) {
+                if !member.is_disk_stalled.swap(true, Ordering::SeqCst) {
                     tracing::error!("disk writes are stalled; the leader stops its heartbeats");
                 }
                 // Repeated each time, because a failed transfer of leadership switches the heartbeats on again.
@@ -150,7 +153,9 @@ impl DiskWatchdog {
             return;
         }
         (self.since, self.durable) = (now, durable);
-        if std::mem::take(&mut self.heartbeats_stopped) && !member.is_transferring.load(Ordering::SeqCst) {
+        if member.is_disk_stalled.swap(false, Ordering::SeqCst)
+            && !member.is_transferring.load(Ordering::SeqCst)
+        {
             member.raft.runtime_config().heartbeat(true);
         }
     }
@@ -158,7 +163,7 @@ impl DiskWatchdog {
 
 impl Member {
     fn is_in_state(&self, state: ServerState) -> bool {
-        self.metrics.borrow().state == state
+        self.metrics.borrow_watched().state == state
     }
 
     fn is_candidate(&self) -> bool {
@@ -178,7 +183,7 @@ impl Member {
 
     /// Whether the leader's address refuses connections, as after the end of its process.
     async fn is_leader_dead(&self, deadline: Instant) -> bool {
-        let leader = self.metrics.borrow().current_leader.map(NodeId);
+        let leader = self.metrics.borrow_watched().current_leader.map(NodeId);
         let Some(leader) = leader else { return false };
         let Some(recorded) = self.address_of(leader) else { return false };
         let address = self.peers.overrides.borrow().resolve(leader, &recorded);
@@ -201,14 +206,14 @@ impl Member {
     /// Starts a new term, unless one is being started. Returns false if Raft has stopped. Returns only after this
     /// node's own vote is on its disk and the other voters were asked. An earlier attempt would start yet another
     /// term, in which the answers to this one do not count.
-    pub(crate) async fn start_term(&self) -> bool {
+    async fn start_term(&self) -> bool {
         let Ok(_one_at_a_time) = self.election_lock.try_lock() else { return true };
-        self.raft.trigger().elect().await.is_ok() && self.raft.with_raft_state(|_| ()).await.is_ok()
+        self.raft.trigger().elect(false).await.is_ok() && self.raft.with_raft_state(|_| ()).await.is_ok()
     }
 
     /// Whether a majority would vote for this node.
     async fn wins_pre_vote(&self) -> bool {
-        let groups = self.metrics.borrow().membership_config.membership().get_joint_config().clone();
+        let groups = self.metrics.borrow_watched().membership_config.membership().get_joint_config().clone();
         let mut granted = BTreeSet::from([self.node.0]);
         let majority = |granted: &BTreeSet<u64>| {
             groups.iter().all(|group| group.intersection(granted).count() > group.len() / 2)
@@ -237,17 +242,5 @@ impl Member {
             };
         }
         true
-    }
-
-    /// Whether this node would vote for a peer that has lost contact with the leader.
-    pub(crate) fn handle_pre_vote(&self, request: &PreVoteRequest) -> PreVoteResponse {
-        let misses_leader = if self.is_in_state(ServerState::Leader) {
-            !self.has_quorum()
-        } else {
-            self.leader_contact.last() + self.tuning.lease() < Instant::now()
-        };
-        // Another term would end the one that this node is starting.
-        let is_campaigning = self.election_lock.try_lock().is_err();
-        PreVoteResponse(misses_leader && !is_campaigning && request.last >= self.durable.last_appended())
     }
 }

@@ -25,15 +25,18 @@ use crate::member::read_index::ReadQueue;
 use crate::member::status::ReceivedReport;
 use crate::member::tuning::RaftTuning;
 use crate::planted::{self, RaftBug};
+use crate::replication::Raft;
 use crate::replication::peer::PeerClient;
 use crate::replication::snapshot_stream;
 use crate::replication::state_machine::Replica;
 use crate::transport::client::PeerPool;
 use crate::transport::request::PeerRequestKind;
-use crate::types::{NodeInfo, TypeConfig};
+use crate::types::TypeConfig;
 use crate::wire::member_list::MemberList;
 use bytes::Bytes;
-use openraft::{Raft, RaftMetrics, ServerState};
+use openraft::rt::WatchReceiver as _;
+use openraft::type_config::alias::WatchReceiverOf;
+use openraft::{Instant as _, RaftMetrics, ServerState};
 use passquorum_domain::ports::{Clock, Leadership};
 use passquorum_domain::rate_limit::RefusalCounters;
 use passquorum_domain::state::RealmState;
@@ -60,9 +63,9 @@ pub(crate) struct Member {
     pub(crate) certified_role: NodeRole,
     /// The newest list of members that a voter has sent.
     pub(crate) reported_members: watch::Sender<MemberList>,
-    pub(crate) raft: Raft<TypeConfig>,
-    pub(crate) metrics: watch::Receiver<RaftMetrics<u64, NodeInfo>>,
-    pub(crate) published: watch::Receiver<Arc<PublishedState<TypeConfig, Replica>>>,
+    pub(crate) raft: Raft,
+    pub(crate) metrics: WatchReceiverOf<TypeConfig, RaftMetrics<TypeConfig>>,
+    pub(crate) published: watch::Receiver<Arc<PublishedState<Replica>>>,
     pub(crate) leadership: watch::Receiver<Leadership>,
     pub(crate) peers: Arc<PeerPool>,
     /// How far this node's log is on its disk.
@@ -86,6 +89,8 @@ pub(crate) struct Member {
     pub(crate) snapshot_damaged: watch::Sender<bool>,
     /// Set while leadership is being transferred. This leader then accepts no proposals and no reads.
     pub(crate) is_transferring: AtomicBool,
+    /// Set while this leader sends no heartbeats because of its disk.
+    pub(crate) is_disk_stalled: AtomicBool,
     /// Held while this node starts a new term.
     pub(crate) election_lock: Mutex<()>,
     /// Allows one membership change at a time.
@@ -123,7 +128,7 @@ impl Member {
     }
 
     pub(crate) fn leader_location(&self) -> LeaderLocation {
-        let metrics = self.metrics.borrow();
+        let metrics = self.metrics.borrow_watched();
         match metrics.current_leader {
             Some(leader) if leader == self.node.0 => {
                 if metrics.state == ServerState::Leader {
@@ -152,8 +157,12 @@ impl Member {
     /// Whether this leader heard from a quorum within the longest election time. That proves no leadership.
     pub(crate) fn has_quorum(&self) -> bool {
         let limit = self.tuning.election_max;
-        let metrics = self.metrics.borrow();
-        let Some(age) = metrics.millis_since_quorum_ack.map(Duration::from_millis) else { return false };
+        let metrics = self.metrics.borrow_watched();
+        let groups = metrics.membership_config.get_joint_config();
+        if groups.iter().flatten().all(|voter| *voter == self.node.0) {
+            return metrics.state == ServerState::Leader;
+        }
+        let Some(age) = metrics.last_quorum_acked.map(|sent_at| sent_at.elapsed()) else { return false };
         // openraft dates an answer by its request, so the answers of far voters are old when they arrive.
         let has_answered = |voter: u64| {
             let arrival = self.peers.acknowledged_at.borrow().get(&NodeId(voter)).copied();
@@ -162,32 +171,32 @@ impl Member {
         let has_majority = |group: &BTreeSet<u64>| {
             group.iter().filter(|voter| has_answered(**voter)).count() > group.len() / 2
         };
-        let groups = metrics.membership_config.membership().get_joint_config();
+
         age <= limit || (age <= limit * 2 && groups.iter().all(has_majority))
     }
 
     /// Whether a leader has sent this node the list of members. A new node, or one whose disk was emptied, has none
     /// and must not vote.
     pub(crate) fn has_been_member(&self) -> bool {
-        self.metrics.borrow().membership_config.log_id().is_some()
+        self.metrics.borrow_watched().membership_config.log_id().is_some()
     }
 
     pub(crate) fn address_of(&self, node: NodeId) -> Option<String> {
-        let metrics = self.metrics.borrow();
+        let metrics = self.metrics.borrow_watched();
         metrics.membership_config.membership().get_node(&node.0).map(|info| info.cluster_address.clone())
     }
 
     pub(crate) fn voters(&self) -> BTreeSet<u64> {
-        self.metrics.borrow().membership_config.voter_ids().collect()
+        self.metrics.borrow_watched().membership_config.voter_ids().collect()
     }
 
     pub(crate) fn is_member(&self, node: NodeId) -> bool {
-        self.metrics.borrow().membership_config.membership().get_node(&node.0).is_some()
+        self.metrics.borrow_watched().membership_config.membership().get_node(&node.0).is_some()
     }
 
     /// Whether a member is close enough to the leader's log, as far as the leader knows.
     pub(crate) fn has_caught_up(&self, node: NodeId) -> bool {
-        let metrics = self.metrics.borrow();
+        let metrics = self.metrics.borrow_watched();
         let matched = metrics.replication.as_ref().and_then(|all| all.get(&node.0)).copied().flatten();
         matched.is_some_and(|log| {
             metrics.last_log_index.unwrap_or(0).saturating_sub(log.index) <= self.tuning.max_lag
@@ -195,7 +204,7 @@ impl Member {
     }
 
     pub(crate) fn leading_term(&self) -> Option<u64> {
-        let metrics = self.metrics.borrow();
+        let metrics = self.metrics.borrow_watched();
         let is_leader = metrics.state == ServerState::Leader && metrics.current_leader == Some(self.node.0);
         is_leader.then_some(metrics.current_term)
     }
@@ -224,7 +233,7 @@ impl Member {
     /// Waits for a change of leadership or a short time before the next attempt. Returns false if the deadline has
     /// passed, or if Raft has stopped and no attempt can succeed.
     pub(crate) async fn wait_to_retry(&self, deadline: Instant) -> bool {
-        if self.metrics.borrow().running_state.is_err() {
+        if self.metrics.borrow_watched().running_state.is_err() {
             return false;
         }
         let pause = RETRY_DELAY.min(deadline.saturating_duration_since(Instant::now()));

@@ -26,7 +26,8 @@ use crate::transport::request::PeerRequestKind;
 use crate::types::NodeInfo;
 use crate::wire::{MembershipChange, MembershipResponse, ProposeResponse, WireMessage};
 use openraft::ChangeMembers;
-use openraft::error::{ClientWriteError, RaftError};
+use openraft::errors::{ClientWriteError, RaftError};
+use openraft::rt::WatchReceiver as _;
 use passquorum_domain::ports::{MembershipError, ProposeError, RemovalMode};
 use passquorum_domain::state::audit::{Actor, AuditEvent};
 use passquorum_domain::state::command::Action;
@@ -210,7 +211,7 @@ impl Member {
     }
 
     async fn leave_joint(&self) -> Result<(), MembershipChangeError> {
-        let groups = self.metrics.borrow().membership_config.membership().get_joint_config().clone();
+        let groups = self.metrics.borrow_watched().membership_config.membership().get_joint_config().clone();
         match groups.as_slice() {
             [_, .., target] => self.write_membership(ChangeMembers::ReplaceAllVoters(target.clone())).await,
             _ => Ok(()),
@@ -334,9 +335,9 @@ impl Member {
     ) -> Result<(), MembershipChangeError> {
         match timeout(self.tuning.request_timeout, self.raft.change_membership(change, true)).await {
             Ok(Ok(_)) => Ok(()),
-            Ok(Err(RaftError::APIError(ClientWriteError::ForwardToLeader(_)))) => {
-                Err(MembershipChangeError::NotLeader)
-            }
+            Ok(Err(RaftError::APIError(
+                ClientWriteError::ForwardToLeader(_) | ClientWriteError::LogEntryDiscarded(_),
+            ))) => Err(MembershipChangeError::NotLeader),
             Ok(Err(error)) => Err(refusal_error(error).into()),
             Err(_) => Err(ProposeError::Unknown.into()),
         }

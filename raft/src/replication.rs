@@ -8,3 +8,8 @@ pub(crate) mod peer;
 pub(crate) mod snapshot_stream;
 pub(crate) mod state_machine;
 pub(crate) mod witness;
+
+use crate::types::TypeConfig;
+use passquorum_storage::StateStore;
+
+pub(crate) type Raft = openraft::Raft<TypeConfig, StateStore<TypeConfig, state_machine::Replica>>;

@@ -6,7 +6,7 @@
 
 mod absences;
 pub(crate) mod announce;
-pub(crate) mod commits;
+
 pub(crate) mod comparison;
 pub(crate) mod engines;
 mod failure_detector;

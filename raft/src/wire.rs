@@ -1,20 +1,21 @@
 //! The messages between peers. Each has an envelope of the storage codec with its own kind.
 
+pub(crate) mod consensus;
 pub(crate) mod digests;
 pub(crate) mod incarnation;
 pub(crate) mod introduction;
 pub(crate) mod member_list;
 
 use crate::transport::frame::PeerRefusal;
-use crate::types::{NodeInfo, TypeConfig};
+use crate::types::CommandBatch;
+use crate::wire::consensus::{
+    AppendRequest, AppendResponse, SnapshotResponse, TransferRequest, TransferVoteRequest, VoteRequest,
+    VoteResponse,
+};
 use crate::wire::digests::DigestReport;
 use crate::wire::introduction::{IntroductionRequest, IntroductionResponse};
 use crate::wire::member_list::MembersResponse;
 use bytes::Bytes;
-use openraft::raft::{
-    AppendEntriesRequest, AppendEntriesResponse, SnapshotResponse, VoteRequest, VoteResponse,
-};
-use openraft::{LogId, SnapshotMeta, Vote};
 use passquorum_domain::ports::{MembershipError, RemovalMode, RoleChange};
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::Command;
@@ -24,6 +25,8 @@ use passquorum_domain::types::blob::Blob;
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::NodeId;
 use passquorum_storage::codec::{self, CodecError, PayloadKind};
+use passquorum_storage::raft_format::{Formatted, RaftFormat};
+use passquorum_storage::raft_types::{Entry, LogId, SnapshotMeta, Vote};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
@@ -65,15 +68,15 @@ macro_rules! messages {
 }
 
 messages! {
-    110 AppendEntriesRequest<TypeConfig>;
-    111 AppendEntriesResponse<u64>;
-    112 VoteRequest<u64>;
-    113 VoteResponse<u64>;
+    110 AppendRequest;
+    111 AppendResponse;
+    112 VoteRequest;
+    113 VoteResponse;
     114 SnapshotBegin;
     115 SnapshotLength;
     116 SnapshotChunk;
     117 SnapshotInstall;
-    118 SnapshotResponse<u64>;
+    118 SnapshotResponse;
     119 EmptyMessage;
     120 Command;
     121 ProposeResponse;
@@ -82,7 +85,7 @@ messages! {
     124 MembershipChange;
     125 MembershipResponse;
     126 DigestReport;
-    127 openraft::Entry<TypeConfig>;
+    127 Formatted<Entry<CommandBatch>>;
     128 IntroductionRequest;
     129 IntroductionResponse;
     130 PreVoteRequest;
@@ -94,13 +97,17 @@ messages! {
     136 LevelResponse;
     137 CaConfirmation;
     139 MembersResponse;
+    146 TransferRequest;
+    147 TransferVoteRequest;
 }
 
 /// Starts a snapshot, or resumes an interrupted one.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct SnapshotBegin {
-    pub(crate) vote: Vote<u64>,
-    pub(crate) meta: SnapshotMeta<u64, NodeInfo>,
+    #[serde(with = "RaftFormat")]
+    pub(crate) vote: Vote,
+    #[serde(with = "RaftFormat")]
+    pub(crate) meta: SnapshotMeta,
     pub(crate) length: u64,
 }
 
@@ -117,7 +124,8 @@ pub(crate) struct SnapshotChunk {
 /// Installs the snapshot after all of it was sent.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct SnapshotInstall {
-    pub(crate) vote: Vote<u64>,
+    #[serde(with = "RaftFormat")]
+    pub(crate) vote: Vote,
     pub(crate) snapshot_id: String,
 }
 
@@ -179,7 +187,8 @@ pub(crate) enum ReadIndexResponse {
 /// Asks whether the receiver has also lost contact with the leader and would vote for the sender.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct PreVoteRequest {
-    pub(crate) last: Option<LogId<u64>>,
+    #[serde(with = "RaftFormat")]
+    pub(crate) last: Option<LogId>,
 }
 
 /// Whether the receiver would vote for the sender.

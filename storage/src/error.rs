@@ -3,7 +3,6 @@
 use std::io;
 use std::path::{Path, PathBuf};
 
-use openraft::{AnyError, ErrorSubject, ErrorVerb, StorageError, StorageIOError};
 use thiserror::Error;
 
 /// A storage error. The node never repairs its log, but stops: a member with a wrong log endangers the others.
@@ -71,9 +70,10 @@ impl StoreError {
         let path = path.to_owned();
         move |source| Self::Io { operation, path, source }
     }
+}
 
-    /// Converts the error to one of openraft that stops the node.
-    pub(crate) fn to_raft_error(&self, subject: ErrorSubject<u64>, verb: ErrorVerb) -> StorageError<u64> {
-        StorageIOError::new(subject, verb, AnyError::error(self)).into()
+impl From<StoreError> for io::Error {
+    fn from(error: StoreError) -> Self {
+        Self::other(error.to_string())
     }
 }

@@ -4,8 +4,8 @@
 //!
 //! | call | durable when it returns |
 //! |---|---|
-//! | `save_vote`, `truncate` | yes |
-//! | `append` | no; openraft gets the callback later, but at once for a leader's own proposals: see [`log`] |
+//! | `save_vote`, `truncate_after` | yes |
+//! | `append` | no; openraft gets the callback when it is |
 //! | `save_committed`, `purge` | no, but with the next durable write |
 //! | `apply` | yes: it waits for the log and writes nothing; the state on disk is the newest snapshot and the log after it |
 //! | `build_snapshot`, `install_snapshot` | yes, the snapshot file |
@@ -30,6 +30,8 @@ pub mod log;
 pub mod planted;
 #[cfg(not(feature = "planted"))]
 mod planted;
+pub mod raft_format;
+pub mod raft_types;
 pub mod records;
 pub mod snapshot;
 pub mod state;
@@ -42,6 +44,7 @@ pub use digest::CellsDigest;
 pub use engine::{Durability, EngineKind, EngineProbe};
 pub use error::StoreError;
 pub use log::{DurabilityWatch, LogStore};
+pub use raft_types::RaftConfig;
 pub use records::MemberRecords;
 pub use snapshot::SnapshotBody;
 pub use state::{PublishedState, StateStore};
@@ -49,17 +52,3 @@ pub use state_machine::{CommandPosition, StateMachine, StateMachineError};
 #[cfg(feature = "testing")]
 pub use store::MemoryDisk;
 pub use store::RaftStore;
-
-use openraft::{Entry, RaftTypeConfig};
-
-/// The openraft type configurations that this crate can store. Ids are `u64` and entries are openraft's own. Commands
-/// must be cheap to clone, since each reader gets a copy of each entry.
-pub trait RaftConfig:
-    RaftTypeConfig<NodeId = u64, Entry = Entry<Self>, SnapshotData = SnapshotBody, D: Clone>
-{
-}
-
-impl<C> RaftConfig for C where
-    C: RaftTypeConfig<NodeId = u64, Entry = Entry<C>, SnapshotData = SnapshotBody, D: Clone>
-{
-}

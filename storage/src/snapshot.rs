@@ -21,6 +21,9 @@ use std::time::Duration;
 
 use crate::blocking::spawn_if_blocking;
 use crate::error::StoreError;
+use crate::raft_types::{LeaderId, Membership};
+
+pub type Snapshot = openraft::Snapshot<LeaderId, Membership, SnapshotBody>;
 
 /// A sync of the log may have to wait for this many bytes of a snapshot.
 const SYNC_INTERVAL_BYTES: u64 = 1 << 20;
@@ -159,7 +162,7 @@ impl SnapshotBody {
     ///
     /// # Errors
     /// As [`SnapshotBody::verify`].
-    pub async fn verify_async(self: Box<Self>) -> Result<Box<Self>, StoreError> {
+    pub async fn verify_async(self) -> Result<Self, StoreError> {
         let is_blocking = matches!(self.0, SnapshotSource::Stored { .. } | SnapshotSource::Partial(_));
         spawn_if_blocking(is_blocking, move || self.verify().map(|()| self)).await
     }
@@ -184,8 +187,8 @@ mod tests {
     }
 
     /// An empty snapshot, which fails its verification.
-    fn empty(snapshots: &SnapshotStore) -> Box<SnapshotBody> {
-        Box::new(snapshots.create_partial().unwrap())
+    fn empty(snapshots: &SnapshotStore) -> SnapshotBody {
+        snapshots.create_partial().unwrap()
     }
 
     #[test]

@@ -4,13 +4,13 @@
 //! applies the entries after the snapshot again. Readers get a consistent copy of the machine, which is replaced after
 //! each applied batch. This module must not know the meaning of a command.
 
+use std::io;
+use std::marker::PhantomData;
 use std::sync::Arc;
 
-use openraft::storage::RaftStateMachine;
-use openraft::{
-    Entry, EntryPayload, ErrorSubject, ErrorVerb, LogId, OptionalSend, RaftSnapshotBuilder, Snapshot,
-    SnapshotMeta, StorageError, StoredMembership,
-};
+use futures::{Stream, TryStreamExt as _};
+use openraft::storage::{EntryResponder, RaftStateMachine};
+use openraft::{OptionalSend, RaftSnapshotBuilder};
 use tokio::sync::watch;
 
 use crate::RaftConfig;
@@ -19,37 +19,39 @@ use crate::error::StoreError;
 use crate::format::StorageFormat;
 use crate::log::DurabilityWatch;
 use crate::planted::{self, StorageBug};
+use crate::raft_types::{Entry, EntryPayload, LogId, SnapshotMeta, StoredMembership};
 use crate::snapshot::format::{self as snapshot_format, SnapshotContents};
-use crate::snapshot::{SnapshotBody, SnapshotStore};
+use crate::snapshot::{Snapshot, SnapshotBody, SnapshotStore};
 use crate::state_machine::{CommandPosition, StateMachine};
 
 /// A copy of the state at one moment.
 #[derive(Debug, Clone)]
-pub struct PublishedState<C: RaftConfig, M> {
+pub struct PublishedState<M> {
     pub machine: M,
     /// The last applied entry.
-    pub last_applied: Option<LogId<u64>>,
+    pub last_applied: Option<LogId>,
     /// The membership after that entry.
-    pub membership: StoredMembership<u64, C::Node>,
+    pub membership: StoredMembership,
 }
 
 /// The last applied entry, with the membership after it.
-struct LastApplied<C: RaftConfig> {
-    last: Option<LogId<u64>>,
-    membership: StoredMembership<u64, C::Node>,
+struct LastApplied {
+    last: Option<LogId>,
+    membership: StoredMembership,
 }
 
 /// The applied state of one member.
-pub struct StateStore<C: RaftConfig, M> {
+pub struct StateStore<C, M> {
     snapshots: Arc<SnapshotStore>,
     format: Arc<StorageFormat>,
-    applied: LastApplied<C>,
+    applied: LastApplied,
     machine: M,
-    published: watch::Sender<Arc<PublishedState<C, M>>>,
+    published: watch::Sender<Arc<PublishedState<M>>>,
     durable: DurabilityWatch,
+    config: PhantomData<C>,
 }
 
-impl<C: RaftConfig, M: StateMachine> PublishedState<C, M> {
+impl<M: StateMachine> PublishedState<M> {
     /// Stores a snapshot of this state durably.
     fn save_snapshot(&self, snapshots: &SnapshotStore) -> Result<(), StoreError> {
         let meta = SnapshotMeta {
@@ -59,25 +61,21 @@ impl<C: RaftConfig, M: StateMachine> PublishedState<C, M> {
             } else {
                 self.membership.clone()
             },
-            snapshot_id: self.last_applied.map_or_else(|| "empty".into(), |id| id.to_string()),
         };
         let mut body = snapshots.create_partial()?;
-        snapshot_format::write::<C>(&mut body, &meta, self.machine.cells(), self.machine.digest())?;
-        snapshots.persist::<C>(body)
+        snapshot_format::write(&mut body, &meta, self.machine.cells(), self.machine.digest())?;
+        snapshots.persist(body)
     }
 }
 
 /// Builds a snapshot of the state at the moment when the builder was created.
-pub struct SnapshotBuilder<C: RaftConfig, M> {
+pub struct SnapshotBuilder<C, M> {
     snapshots: Arc<SnapshotStore>,
-    state: Arc<PublishedState<C, M>>,
+    state: Arc<PublishedState<M>>,
+    config: PhantomData<C>,
 }
 
-impl<C, M> StateStore<C, M>
-where
-    C: RaftConfig + openraft::RaftTypeConfig<D = M::Command, R = M::Outcome>,
-    M: StateMachine,
-{
+impl<C, M: StateMachine> StateStore<C, M> {
     /// Restores the machine from the newest snapshot, if there is one. It applies only entries that are durable in the
     /// log.
     pub(crate) fn open(
@@ -85,32 +83,40 @@ where
         format: Arc<StorageFormat>,
         durable: DurabilityWatch,
     ) -> Result<Self, StoreError> {
-        let (machine, applied) = match snapshots.newest::<C>()? {
+        let (machine, applied) = match snapshots.newest()? {
             None => (M::empty(), LastApplied { last: None, membership: StoredMembership::default() }),
             Some(body) => {
-                let (machine, meta) = restore::<C, M>(&M::empty(), &body)?;
+                let (machine, meta) = restore(&M::empty(), &body)?;
                 (machine, LastApplied { last: meta.last_log_id, membership: meta.last_membership })
             }
         };
         format.raise_to(machine.format_version())?;
         *snapshots.lock_last_log_id() = applied.last;
         let (published, _) = watch::channel(Arc::new(copy_state(&machine, &applied)));
-        Ok(Self { snapshots: Arc::new(snapshots), format, applied, machine, published, durable })
+        Ok(Self {
+            snapshots: Arc::new(snapshots),
+            format,
+            applied,
+            machine,
+            published,
+            durable,
+            config: PhantomData,
+        })
     }
 
     /// Returns a receiver that always has the newest copy of the state.
     #[must_use]
-    pub fn subscribe(&self) -> watch::Receiver<Arc<PublishedState<C, M>>> {
+    pub fn subscribe(&self) -> watch::Receiver<Arc<PublishedState<M>>> {
         self.published.subscribe()
     }
 
     #[must_use]
-    pub fn last_applied(&self) -> Option<LogId<u64>> {
+    pub fn last_applied(&self) -> Option<LogId> {
         self.applied.last
     }
 
     /// Replaces the empty state by this one. Its snapshot is durable when this returns.
-    pub(crate) fn replace_empty(&mut self, state: PublishedState<C, M>) -> Result<(), StoreError> {
+    pub(crate) fn replace_empty(&mut self, state: PublishedState<M>) -> Result<(), StoreError> {
         self.format.raise_to(state.machine.format_version())?;
         state.save_snapshot(&self.snapshots)?;
         let PublishedState { machine, last_applied, membership } = state;
@@ -120,7 +126,25 @@ where
         Ok(())
     }
 
-    fn apply_all(&mut self, entries: impl IntoIterator<Item = Entry<C>>) -> Result<Vec<C::R>, StoreError> {
+    /// An empty file for a snapshot from a peer.
+    ///
+    /// # Errors
+    /// The disk refuses it.
+    pub fn begin_receiving_snapshot(&self) -> Result<SnapshotBody, StoreError> {
+        self.snapshots.create_partial()
+    }
+
+    /// Applies entries once they are durable in this member's log. Peers take a member that has lost an applied entry for an old disk.
+    ///
+    /// # Errors
+    /// The log cannot be written, or an entry is applied already.
+    pub async fn apply_entries(
+        &mut self,
+        entries: Vec<Entry<M::Command>>,
+    ) -> Result<Vec<M::Outcome>, StoreError> {
+        if let Some(last) = entries.last() {
+            self.durable.wait_for(last.log_id).await?;
+        }
         let mut outcomes = Vec::new();
         for entry in entries {
             let id = entry.log_id;
@@ -150,7 +174,7 @@ where
     }
 }
 
-fn copy_state<C: RaftConfig, M: Clone>(machine: &M, applied: &LastApplied<C>) -> PublishedState<C, M> {
+fn copy_state<M: Clone>(machine: &M, applied: &LastApplied) -> PublishedState<M> {
     PublishedState {
         machine: machine.clone(),
         last_applied: applied.last,
@@ -159,12 +183,9 @@ fn copy_state<C: RaftConfig, M: Clone>(machine: &M, applied: &LastApplied<C>) ->
 }
 
 /// The machine in a snapshot. It must have the same digest as the machine that wrote the snapshot.
-fn restore<C: RaftConfig, M: StateMachine>(
-    current: &M,
-    body: &SnapshotBody,
-) -> Result<(M, SnapshotMeta<u64, C::Node>), StoreError> {
+fn restore<M: StateMachine>(current: &M, body: &SnapshotBody) -> Result<(M, SnapshotMeta), StoreError> {
     let SnapshotContents { meta, value: restored, digest } =
-        snapshot_format::read::<C, _>(body, |cells| current.restore(cells))?;
+        snapshot_format::read(body, |cells| current.restore(cells))?;
     let machine = restored.map_err(|e| StoreError::corrupt("applied state", e.to_string()))?;
     match digest {
         Some(expected) if expected != machine.digest() => {
@@ -175,14 +196,14 @@ fn restore<C: RaftConfig, M: StateMachine>(
     }
 }
 
-fn to_raft_snapshot<C: RaftConfig>(body: SnapshotBody) -> Result<Snapshot<C>, StoreError> {
-    Ok(Snapshot { meta: snapshot_format::read_meta::<C>(&body)?, snapshot: Box::new(body) })
+fn to_raft_snapshot(body: SnapshotBody) -> Result<Snapshot, StoreError> {
+    Ok(Snapshot { meta: snapshot_format::read_meta(&body)?, snapshot: body })
 }
 
 /// The stored snapshot. An error would stop Raft, although the state in memory is sound. So a file that is gone or has no
 /// readable header gives an empty body, which fails its verification like any other damage.
-fn current_snapshot<C: RaftConfig>(snapshots: &SnapshotStore) -> Result<Option<Snapshot<C>>, StoreError> {
-    let read = || snapshots.newest::<C>().and_then(|body| body.map(to_raft_snapshot::<C>).transpose());
+fn current_snapshot(snapshots: &SnapshotStore) -> Result<Option<Snapshot>, StoreError> {
+    let read = || snapshots.newest().and_then(|body| body.map(to_raft_snapshot).transpose());
     if let Ok(Some(snapshot)) = read() {
         return Ok(Some(snapshot));
     }
@@ -190,19 +211,12 @@ fn current_snapshot<C: RaftConfig>(snapshots: &SnapshotStore) -> Result<Option<S
     let last_log_id = snapshots.lock_last_log_id();
     match read() {
         Ok(None) | Err(_) if last_log_id.is_some() => {
-            let meta = SnapshotMeta {
-                last_log_id: *last_log_id,
-                last_membership: StoredMembership::default(),
-                snapshot_id: "unreadable".into(),
-            };
-            Ok(Some(Snapshot { meta, snapshot: Box::new(snapshots.create_partial()?) }))
+            let meta =
+                SnapshotMeta { last_log_id: *last_log_id, last_membership: StoredMembership::default() };
+            Ok(Some(Snapshot { meta, snapshot: snapshots.create_partial()? }))
         }
         result => result,
     }
-}
-
-fn snapshot_error(error: &StoreError, verb: ErrorVerb) -> StorageError<u64> {
-    error.to_raft_error(ErrorSubject::Snapshot(None), verb)
 }
 
 impl<C, M> RaftStateMachine<C> for StateStore<C, M>
@@ -210,80 +224,74 @@ where
     C: RaftConfig + openraft::RaftTypeConfig<D = M::Command, R = M::Outcome>,
     M: StateMachine,
 {
+    type SnapshotData = SnapshotBody;
     type SnapshotBuilder = SnapshotBuilder<C, M>;
 
-    async fn applied_state(
-        &mut self,
-    ) -> Result<(Option<LogId<u64>>, StoredMembership<u64, C::Node>), StorageError<u64>> {
+    async fn applied_state(&mut self) -> io::Result<(Option<LogId>, StoredMembership)> {
         Ok((self.applied.last, self.applied.membership.clone()))
     }
 
-    async fn apply<I>(&mut self, entries: I) -> Result<Vec<C::R>, StorageError<u64>>
+    async fn apply<S>(&mut self, entries: S) -> io::Result<()>
     where
-        I: IntoIterator<Item = Entry<C>> + OptionalSend,
-        I::IntoIter: OptionalSend,
+        S: Stream<Item = io::Result<EntryResponder<C>>> + Unpin + OptionalSend,
     {
-        let map_error = |e: StoreError| e.to_raft_error(ErrorSubject::StateMachine, ErrorVerb::Write);
-        let entries: Vec<Entry<C>> = entries.into_iter().collect();
-        if let Some(last) = entries.last() {
-            self.durable.wait_for(last.log_id).await.map_err(map_error)?;
+        let (entries, responders): (Vec<_>, Vec<_>) = entries.try_collect().await?;
+        for (outcome, responder) in self.apply_entries(entries).await?.into_iter().zip(responders) {
+            if let Some(responder) = responder {
+                responder.send(outcome);
+            }
         }
-        self.apply_all(entries).map_err(map_error)
+        Ok(())
     }
 
     async fn get_snapshot_builder(&mut self) -> SnapshotBuilder<C, M> {
         SnapshotBuilder {
             snapshots: Arc::clone(&self.snapshots),
             state: Arc::clone(&self.published.borrow()),
+            config: PhantomData,
         }
     }
 
-    async fn begin_receiving_snapshot(&mut self) -> Result<Box<SnapshotBody>, StorageError<u64>> {
-        self.snapshots.create_partial().map(Box::new).map_err(|e| snapshot_error(&e, ErrorVerb::Write))
-    }
-
-    async fn install_snapshot(
-        &mut self,
-        meta: &SnapshotMeta<u64, C::Node>,
-        snapshot: Box<SnapshotBody>,
-    ) -> Result<(), StorageError<u64>> {
+    async fn install_snapshot(&mut self, meta: &SnapshotMeta, snapshot: SnapshotBody) -> io::Result<()> {
         let meta = meta.clone();
         let snapshots = Arc::clone(&self.snapshots);
         let format = Arc::clone(&self.format);
         let current = self.machine.clone();
         let installed = spawn_if_blocking(self.snapshots.is_blocking(), move || {
-            let found = snapshot_format::read_meta::<C>(&snapshot)?;
+            let found = snapshot_format::read_meta(&snapshot)?;
             if found != meta {
                 return Err(StoreError::corrupt("snapshot", format!("it is {found}, announced as {meta}")));
             }
-            let (machine, _) = restore::<C, M>(&current, &snapshot)?;
+            let (machine, _) = restore(&current, &snapshot)?;
             // The format rises before the snapshot is stored. Otherwise an older release would report a damaged
             // snapshot.
             format.raise_to(machine.format_version())?;
-            snapshots.persist::<C>(*snapshot)?;
+            snapshots.persist(snapshot)?;
             Ok((machine, LastApplied { last: meta.last_log_id, membership: meta.last_membership }))
         });
-        (self.machine, self.applied) = installed.await.map_err(|e| snapshot_error(&e, ErrorVerb::Write))?;
+        (self.machine, self.applied) = installed.await?;
         self.publish();
         Ok(())
     }
 
-    async fn get_current_snapshot(&mut self) -> Result<Option<Snapshot<C>>, StorageError<u64>> {
-        current_snapshot::<C>(&self.snapshots).map_err(|e| snapshot_error(&e, ErrorVerb::Read))
+    async fn get_current_snapshot(&mut self) -> io::Result<Option<Snapshot>> {
+        current_snapshot(&self.snapshots).map_err(io::Error::from)
     }
 }
 
 impl<C: RaftConfig, M: StateMachine> RaftSnapshotBuilder<C> for SnapshotBuilder<C, M> {
-    async fn build_snapshot(&mut self) -> Result<Snapshot<C>, StorageError<u64>> {
+    type SnapshotData = SnapshotBody;
+
+    async fn build_snapshot(&mut self) -> io::Result<Snapshot> {
         let snapshots = Arc::clone(&self.snapshots);
         let state = Arc::clone(&self.state);
         let built = spawn_if_blocking(self.snapshots.is_blocking(), move || {
             state.save_snapshot(&snapshots)?;
-            let newest = snapshots.newest::<C>()?;
+            let newest = snapshots.newest()?;
             newest
                 .ok_or_else(|| StoreError::corrupt("snapshot", "it is gone just after it was written"))
-                .and_then(to_raft_snapshot::<C>)
+                .and_then(to_raft_snapshot)
         });
-        built.await.map_err(|e| snapshot_error(&e, ErrorVerb::Write))
+        built.await.map_err(io::Error::from)
     }
 }

@@ -24,11 +24,11 @@ use crate::engine::{DiskEngine, EngineKind, journal};
 use crate::error::StoreError;
 use crate::format::{JOURNAL_FOLDER, StorageFormat, has_log, sync_directory};
 use crate::log::LogStore;
+use crate::raft_types::{LogId, Membership, StoredMembership, Vote};
 use crate::snapshot::SnapshotStore;
 use crate::state::{PublishedState, StateStore};
 use crate::state_machine::StateMachine;
 use openraft::storage::RaftLogStorage as _;
-use openraft::{LogId, Vote};
 
 /// How long to wait until another process releases the lock.
 const LOCK_TIMEOUT: Duration = Duration::from_secs(1);
@@ -79,9 +79,9 @@ where
     pub async fn create_with_state(
         directory: &Path,
         node: u64,
-        last: LogId<u64>,
+        last: LogId,
         machine: M,
-        membership: openraft::Membership<u64, C::Node>,
+        membership: Membership,
     ) -> Result<(), StoreError> {
         let store = Self::open(directory, EngineKind::Sled)?;
         if store.log.last_log_id().is_some() || store.state.last_applied().is_some() {
@@ -97,15 +97,15 @@ where
     pub async fn fill(
         mut self,
         node: u64,
-        last: LogId<u64>,
+        last: LogId,
         machine: M,
-        membership: openraft::Membership<u64, C::Node>,
+        membership: Membership,
     ) -> Result<(), StoreError> {
-        let membership = openraft::StoredMembership::new(Some(last), membership);
+        let membership = StoredMembership::new(Some(last), membership);
         self.state.replace_empty(PublishedState { machine, last_applied: Some(last), membership })?;
-        let map_error = |error: openraft::StorageError<u64>| StoreError::Stopped(error.to_string());
+        let map_error = |error: std::io::Error| StoreError::Stopped(error.to_string());
         self.log.purge(last).await.map_err(map_error)?;
-        // The pending purge is written before the vote, and becomes durable with it.
+        // The purge is written before the vote, and becomes durable with it.
         self.log.save_vote(&Vote::new(last.leader_id.term, node)).await.map_err(map_error)
     }
 
@@ -124,8 +124,7 @@ where
         }
         // After a crash between the two writes, the log may end before the snapshot. Its entries can have a later term
         // than the snapshot's last entry. Then openraft would take the log for the newer of the two.
-        let ends_before =
-            |applied: &LogId<u64>| log.last_log_id().is_none_or(|last| last.index < applied.index);
+        let ends_before = |applied: &LogId| log.last_log_id().is_none_or(|last| last.index < applied.index);
         if let Some(applied) = applied.filter(ends_before) {
             log.purge_upto(applied)?;
         }

@@ -7,12 +7,12 @@ use crate::integrity::store::{ExpulsionReason, SupersessionRecord};
 use crate::replication::state_machine::Replica;
 use crate::transport::address_overrides::AddressOverrides;
 use crate::types::{NodeInfo, TypeConfig};
-use openraft::storage::RaftStateMachine as _;
-use openraft::{CommittedLeaderId, LogId, Membership, RaftLogReader as _, StorageError};
+use openraft::RaftLogReader as _;
 use passquorum_domain::state::RealmState;
 use passquorum_domain::types::ids::NodeId;
+use passquorum_storage::raft_types::{LogId, Membership, log_id};
 use passquorum_storage::{EngineKind, MemberRecords, RaftStore, StoreError};
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::path::Path;
 use std::sync::Arc;
 
@@ -37,7 +37,7 @@ pub struct RecoveredState {
     pub(super) overrides: AddressOverrides,
 }
 
-fn to_store_error(error: StorageError<u64>) -> StoreError {
+fn to_store_error(error: std::io::Error) -> StoreError {
     StoreError::Stopped(error.to_string())
 }
 
@@ -88,7 +88,7 @@ pub async fn recover_store(
         if entries.is_empty() {
             return Err(StoreError::Refused(format!("the log has no entry {next}")).into());
         }
-        state.apply(entries).await.map_err(to_store_error)?;
+        state.apply_entries(entries).await?;
     }
     let log_end = last
         .map_or(LogEnd { term: 0, index: 0 }, |last| LogEnd { term: last.leader_id.term, index: last.index });
@@ -138,13 +138,13 @@ pub async fn fill_store(
     store.fill(node.0, last, Replica::from_state(state), sole_voter(node, cluster_address)).await
 }
 
-fn first_log_id(state: &RealmState, node: NodeId, log_end: LogEnd) -> LogId<u64> {
+fn first_log_id(state: &RealmState, node: NodeId, log_end: LogEnd) -> LogId {
     let epoch = state.realm().map_or(0, |realm| realm.epoch);
     let term = (u64::from(epoch) << EPOCH_TERM_BITS).max(log_end.term.saturating_add(1));
-    LogId::new(CommittedLeaderId::new(term, node.0), log_end.index.saturating_add(1))
+    log_id(term, node.0, log_end.index.saturating_add(1))
 }
 
-fn sole_voter(node: NodeId, cluster_address: &str) -> Membership<u64, NodeInfo> {
+fn sole_voter(node: NodeId, cluster_address: &str) -> Membership {
     let info = NodeInfo { cluster_address: cluster_address.to_owned() };
-    Membership::new(vec![BTreeSet::from([node.0])], BTreeMap::from([(node.0, info)]))
+    Membership::from(BTreeMap::from([(node.0, info)]))
 }

@@ -9,15 +9,16 @@ use crate::replication::peer::{PeerClient, PeerError};
 use crate::transport::client::CallError;
 use crate::transport::frame::PeerRefusal;
 use crate::transport::request::PeerRequestKind;
+use crate::wire::consensus::{AppendRequest, AppendResponse, VoteRequest, VoteResponse};
 use crate::wire::{
     EmptyMessage, MembershipChange, MembershipResponse, PreVoteRequest, PreVoteResponse, ProposeResponse,
     SnapshotBegin, SnapshotLength, WireMessage,
 };
-use openraft::raft::{AppendEntriesRequest, AppendEntriesResponse, VoteRequest, VoteResponse};
-use openraft::{SnapshotMeta, Vote};
+use openraft::rt::WatchReceiver as _;
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::Command;
 use passquorum_domain::types::ids::NodeId;
+use passquorum_storage::raft_types::{SnapshotMeta, Vote};
 use std::fmt::Debug;
 use std::time::Duration;
 
@@ -67,22 +68,17 @@ impl Cluster {
         let member = &self.member;
         let Some(address) = member.address_of(target) else { return RogueResponse::NoResponse };
         let peer = member.peer(target, address);
-        let term = member.metrics.borrow().current_term + 1;
+        let term = member.metrics.borrow_watched().current_term + 1;
         let candidate = Vote::new(term, member.node.0);
         let leader = Vote::new_committed(term, member.node.0);
         match request {
             RogueRequest::Vote => {
-                let rpc = VoteRequest::new(candidate, member.durable.last_appended());
-                send::<_, VoteResponse<u64>>(&peer, PeerRequestKind::Vote, &rpc).await
+                let rpc = VoteRequest { vote: candidate, last_log_id: member.durable.last_appended() };
+                send::<_, VoteResponse>(&peer, PeerRequestKind::Vote, &rpc).await
             }
             RogueRequest::Follow => {
-                let rpc = AppendEntriesRequest {
-                    vote: leader,
-                    prev_log_id: None,
-                    entries: Vec::new(),
-                    leader_commit: None,
-                };
-                send::<_, AppendEntriesResponse<u64>>(&peer, PeerRequestKind::Append, &rpc).await
+                let rpc = AppendRequest::empty(leader);
+                send::<_, AppendResponse>(&peer, PeerRequestKind::Append, &rpc).await
             }
             RogueRequest::Snapshot => {
                 let begin = SnapshotBegin { vote: leader, meta: SnapshotMeta::default(), length: 1 };

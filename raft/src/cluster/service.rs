@@ -8,27 +8,24 @@ use crate::transport::frame::PeerRefusal;
 use crate::transport::identity::PeerIdentity;
 use crate::transport::request::PeerRequestKind;
 use crate::transport::server::PeerService;
-use crate::types::TypeConfig;
+use crate::wire::consensus::{AppendRequest, AppendResponse, TransferVoteRequest, VoteRequest};
 use crate::wire::introduction::{IntroductionRequest, IntroductionResponse};
 use crate::wire::{
     AddressAnnouncement, CaConfirmation, EmptyMessage, MembershipChange, MembershipResponse, PreVoteRequest,
     RenewalRequest, SnapshotBegin, SnapshotChunk, SnapshotInstall, WireMessage,
 };
 use async_trait::async_trait;
-use openraft::Vote;
-use openraft::raft::{AppendEntriesRequest, AppendEntriesResponse, VoteRequest};
+use openraft::rt::WatchReceiver as _;
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::Command;
 use passquorum_domain::state::instance::NodeRole;
+use passquorum_storage::raft_types::Vote;
 use std::io;
 use zeroize::Zeroizing;
 
 /// A peer may only send its own vote.
-fn check_own_vote(peer: &PeerIdentity, vote: &Vote<u64>) -> Result<(), PeerRefusal> {
-    match vote.leader_id().voted_for() {
-        Some(node) if node == peer.node.0 => Ok(()),
-        _ => Err(PeerRefusal::Malformed),
-    }
+fn check_own_vote(peer: &PeerIdentity, vote: &Vote) -> Result<(), PeerRefusal> {
+    if vote.leader_id.node_id == peer.node.0 { Ok(()) } else { Err(PeerRefusal::Malformed) }
 }
 
 /// Whether only the current leader may send this request.
@@ -89,40 +86,32 @@ impl PeerService for Member {
         }
         match request {
             PeerRequestKind::Append => {
-                let rpc = AppendEntriesRequest::<TypeConfig>::decode_request(&payload)?;
+                let rpc = AppendRequest::decode_request(&payload)?;
                 check_own_vote(peer, &rpc.vote)?;
                 self.check_leader_log(rpc.vote, rpc.prev_log_id, &rpc.entries).await?;
                 let vote = rpc.vote;
                 let commit = rpc.leader_commit;
-                if vote >= self.metrics.borrow().vote {
+                if vote >= self.metrics.borrow_watched().vote {
                     // Recorded before the new leader's vote is written to this node's disk.
                     self.leader_contact.record();
                 }
-                let response = self.raft.append_entries(rpc).await.map_err(|_| PeerRefusal::NotRunning)?;
-                if !matches!(response, AppendEntriesResponse::HigherVote(_)) {
+                let result = self.raft.append_entries(rpc.into()).await;
+                let response = AppendResponse::from(result.map_err(|_| PeerRefusal::NotRunning)?);
+                if !matches!(response, AppendResponse::HigherVote(_)) {
                     self.leader_contact.record();
                 }
-                if response.is_success() {
+                if response == AppendResponse::Success {
                     self.integrity.witnesses().record_leader(peer.node, vote, commit);
                 }
                 response.into_response()
             }
             PeerRequestKind::Vote => {
-                let rpc = VoteRequest::<u64>::decode_request(&payload)?;
-                check_own_vote(peer, &rpc.vote)?;
-                // The candidate that this node last voted for never became leader: this node's slow disk may make
-                // every vote arrive too late. Then only this node can win an election.
-                let last_vote = self.metrics.borrow().vote;
-                let was_wasted = !last_vote.is_committed() && check_own_vote(peer, &last_vote).is_ok();
-                if !was_wasted && self.handle_pre_vote(&PreVoteRequest { last: rpc.last_log_id }).0 {
-                    // While the disk writes the vote, this node must not start an election against the candidate.
-                    self.leader_contact.record();
-                }
-                let response = self.raft.vote(rpc).await.map_err(|_| PeerRefusal::NotRunning)?;
-                if response.vote_granted {
-                    self.leader_contact.record();
-                }
-                response.into_response()
+                let (request, transfer_from) = match TransferVoteRequest::decode(&payload) {
+                    Ok(TransferVoteRequest { request, leader }) => (request, Some(leader)),
+                    Err(_) => (VoteRequest::decode_request(&payload)?, None),
+                };
+                check_own_vote(peer, &request.vote)?;
+                self.handle_vote(request, transfer_from).await?.into_response()
             }
             PeerRequestKind::PreVote => {
                 self.handle_pre_vote(&PreVoteRequest::decode_request(&payload)?).into_response()
@@ -143,19 +132,7 @@ impl PeerService for Member {
                 self.snapshot_receiver.install(&self.raft, peer.node, install).await?.into_response()
             }
             PeerRequestKind::Elect => {
-                if !self.integrity.clock_allows_leading() {
-                    return Err(PeerRefusal::Malformed);
-                }
-                // Only the leader may transfer its leadership. A former leader will notice by itself that it was
-                // replaced.
-                if self.leadership.borrow().leader == Some(peer.node) {
-                    // Neither another voter nor this node's timer may start the next term before this election is
-                    // decided.
-                    self.leader_contact.record();
-                    if !self.start_term().await {
-                        return Err(PeerRefusal::NotRunning);
-                    }
-                }
+                self.handle_transfer(peer.node, &payload).await?;
                 EmptyMessage.into_response()
             }
             PeerRequestKind::Membership => {

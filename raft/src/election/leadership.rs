@@ -1,18 +1,20 @@
 //! Publishes the current leader and its term. The term protects actions outside the cluster that only the leader may
 //! take.
 
-use crate::types::{NodeInfo, TypeConfig};
-use openraft::{Raft, RaftMetrics};
+use crate::replication::Raft;
+use crate::types::TypeConfig;
+use openraft::RaftMetrics;
+use openraft::rt::WatchReceiver as _;
 use passquorum_domain::ports::Leadership;
 use passquorum_domain::types::ids::NodeId;
 use tokio::sync::watch;
 
-fn from_metrics(metrics: &RaftMetrics<u64, NodeInfo>) -> Leadership {
+fn from_metrics(metrics: &RaftMetrics<TypeConfig>) -> Leadership {
     Leadership { leader: metrics.current_leader.map(NodeId), term: metrics.current_term }
 }
 
 /// Follows Raft's metrics until Raft stops.
-pub(crate) async fn publish(raft: Raft<TypeConfig>, leadership: watch::Sender<Leadership>) {
+pub(crate) async fn publish(raft: Raft, leadership: watch::Sender<Leadership>) {
     let mut metrics = raft.metrics();
     loop {
         let current = {

@@ -1,23 +1,23 @@
-//! Transfers leadership on request. openraft 0.9 has no message for this, so it is done in these steps:
+//! Transfers leadership on request.
 //!
-//! 1. The leader accepts no proposals and no reads, and waits until the target has its whole log.
-//! 2. It sends a last heartbeat and waits until its lease has expired on all voters.
-//! 3. It asks the target to start an election, which the target wins before any other voter starts one.
-//! 4. If the target does not become leader soon, the old leader resumes its heartbeats and keeps leading.
-//!
-//! The cluster accepts no writes for about the longest election time. A crash during the transfer leads to a normal
-//! election.
+//! The leader pauses proposals and reads until its successor has the whole log. openraft then holds the election, in which no voter
+//! waits for the lease. Its own trigger is not used, because a transfer that it has begun cannot be called off when the successor refuses.
 
+use super::older_peers;
 use crate::member::Member;
 use crate::replication::peer::PeerError;
 use crate::transport::client::CallError;
+use crate::transport::frame::PeerRefusal;
 use crate::transport::request::PeerRequestKind;
-use crate::wire::EmptyMessage;
+use crate::wire::consensus::TransferRequest;
+use crate::wire::{EmptyMessage, WireMessage as _};
+use openraft::raft::TransferLeaderRequest;
+use openraft::rt::WatchReceiver as _;
 use passquorum_domain::ports::MembershipError;
 use passquorum_domain::types::ids::NodeId;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
-use tokio::time::{Instant, sleep, timeout};
+use tokio::time::{Instant, timeout};
 
 /// The time limit for the target to receive the rest of the log.
 const CATCH_UP_TIMEOUT: Duration = Duration::from_secs(2);
@@ -58,28 +58,25 @@ impl Member {
         let Some(guard) = TransferGuard::try_acquire(&self.is_transferring, resume_heartbeats) else {
             return Err(MembershipError::Refused("leadership is already being transferred".into()));
         };
+        let vote = self.metrics.borrow_watched().vote;
         self.wait_for_log(target).await?;
-        self.raft.runtime_config().heartbeat(false);
-        // The previous heartbeat may be almost a whole interval old. Without this last one, another voter could start
-        // an election before the target is asked.
-        if self.raft.trigger().heartbeat().await.is_err() {
-            return Err(MembershipError::Refused("this node is stopping".into()));
+        let has_older_peers = self.may_have_older_peers();
+        if has_older_peers {
+            self.let_lease_expire().await;
         }
-        // Waits for the end of the lease, but not until other voters miss the leader.
-        sleep(self.tuning.lease() + self.tuning.heartbeat / 4).await;
         let peer = self.peer(target, address);
         for _ in 0..MAX_ELECTION_ATTEMPTS {
-            match peer
-                .send::<EmptyMessage, EmptyMessage>(
-                    PeerRequestKind::Elect,
-                    &EmptyMessage,
-                    ELECTION_RETRY_DELAY,
-                )
-                .await
-            {
-                // Without an immediate heartbeat, another voter would soon become leader. The next regular one is up
-                // to one and a half intervals away.
-                Err(PeerError::Call(CallError::Refused(_))) if to.is_some() => {
+            let response = if has_older_peers {
+                older_peers::request_election(&peer, ELECTION_RETRY_DELAY).await
+            } else {
+                let request = TransferRequest { leader: vote, last_log_id: self.durable.last_appended() };
+                peer.send(PeerRequestKind::Elect, &request, ELECTION_RETRY_DELAY).await
+            };
+            match response {
+                // Without an immediate heartbeat, another voter would soon become leader.
+                Err(PeerError::Call(CallError::Refused(refusal))) if to.is_some() => {
+                    tracing::warn!(node = %target, %refusal, "the next leader refuses to start an election");
+
                     drop(self.raft.trigger().heartbeat().await);
                     let reason =
                         format!("node {target} cannot start an election now; this node remains the leader");
@@ -104,21 +101,47 @@ impl Member {
         Err(MembershipError::Refused(format!("node {target} was not elected; this node remains the leader")))
     }
 
+    /// Stands for election at the request of a peer.
+    pub(crate) async fn handle_transfer(&self, from: NodeId, payload: &[u8]) -> Result<(), PeerRefusal> {
+        // A node that has just started compares its clock in a moment.
+        let mut clock = self.integrity.clock.subscribe();
+        drop(timeout(self.tuning.lease(), clock.wait_for(|clock| clock.compared)).await);
+        if !self.integrity.clock_allows_leading() {
+            return Err(PeerRefusal::Malformed);
+        }
+        // A former leader will notice by itself that it was replaced.
+        if self.leadership.borrow().leader != Some(from) {
+            return Ok(());
+        }
+        // Neither another voter nor this node's timer may start the next term before this election is decided.
+        self.leader_contact.record();
+        let Ok(TransferRequest { leader, last_log_id }) = TransferRequest::decode(payload) else {
+            return self.handle_election_request().await;
+        };
+        let Ok(_one_at_a_time) = self.election_lock.try_lock() else { return Ok(()) };
+        let request = TransferLeaderRequest::new(leader, self.node.0, last_log_id);
+        let Ok(Ok(())) = self.raft.handle_transfer_leader(request).await else {
+            return Err(PeerRefusal::NotRunning);
+        };
+        // Waits until the vote is on disk.
+        self.raft.with_raft_state(|_| ()).await.map_err(|_| PeerRefusal::NotRunning)
+    }
+
     /// The given voter, or the one with the most complete log.
     fn choose_successor(&self, to: Option<NodeId>) -> Result<NodeId, MembershipError> {
-        let metrics = self.metrics.borrow();
-        let mut voters = metrics.membership_config.voter_ids().filter(|voter| *voter != self.node.0);
+        let mut voters = self.voters().into_iter().filter(|voter| *voter != self.node.0);
         if let Some(target) = to {
             if !voters.any(|voter| voter == target.0) {
                 return Err(MembershipError::NoSuchNode(target));
             }
-            drop(metrics);
+
             return if self.has_caught_up(target) {
                 Ok(target)
             } else {
                 Err(MembershipError::NotCaughtUp(target))
             };
         }
+        let metrics = self.metrics.borrow_watched();
         let matched =
             |voter: &u64| metrics.replication.as_ref().and_then(|all| all.get(voter)).copied().flatten();
         let state = self.state();
@@ -129,10 +152,12 @@ impl Member {
     }
 
     async fn wait_for_log(&self, target: NodeId) -> Result<(), MembershipError> {
+        // Entries that were proposed just before may not be in the metrics yet.
+        let last = self.raft.with_raft_state(|state| state.log_ids.last().copied()).await.ok().flatten();
         let mut metrics = self.metrics.clone();
-        let complete = metrics.wait_for(|current| {
+        let complete = metrics.wait_until(|current| {
             let matched = current.replication.as_ref().and_then(|all| all.get(&target.0)).copied().flatten();
-            matched.map(|log| log.index) >= current.last_log_index
+            matched >= last && matched.map(|log| log.index) >= current.last_log_index
         });
         match timeout(CATCH_UP_TIMEOUT, complete).await {
             Ok(Ok(_)) => Ok(()),

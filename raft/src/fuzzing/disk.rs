@@ -2,12 +2,13 @@
 
 use super::{split_parts, wrap_in_envelope};
 use crate::MemberStore;
-use crate::types::NodeInfo;
 use futures::FutureExt;
 use openraft::storage::{RaftLogStorage, RaftStateMachine};
-use openraft::{RaftLogReader, RaftSnapshotBuilder, SnapshotMeta};
-use passquorum_storage::codec::{self, PayloadKind};
+use openraft::{RaftLogReader, RaftSnapshotBuilder};
+use passquorum_storage::codec::PayloadKind;
 use passquorum_storage::engine::{Durability, KvEngine, WriteBatch};
+use passquorum_storage::raft_format::RaftFormat as _;
+use passquorum_storage::raft_types::SnapshotMeta;
 use passquorum_storage::{MemoryDisk, SnapshotBody};
 use sha2::{Digest, Sha256};
 
@@ -100,7 +101,7 @@ pub fn snapshots(data: &[u8]) {
     bytes.extend_from_slice(&count.to_be_bytes());
     let digest = Sha256::digest(&bytes);
     bytes.extend_from_slice(&digest);
-    let meta: Result<SnapshotMeta<u64, NodeInfo>, _> = codec::decode(META_KIND, &header);
+    let meta = SnapshotMeta::decode(META_KIND, &header);
     receive_snapshot(&bytes, &meta.unwrap_or_default());
 }
 
@@ -108,11 +109,11 @@ fn length_prefix(bytes: &[u8]) -> [u8; 4] {
     u32::try_from(bytes.len()).expect("a fuzzer's input is small").to_be_bytes()
 }
 
-fn receive_snapshot(bytes: &[u8], meta: &SnapshotMeta<u64, NodeInfo>) {
+fn receive_snapshot(bytes: &[u8], meta: &SnapshotMeta) {
     let disk = MemoryDisk::default();
     let MemberStore { mut state, log } = MemberStore::open_in_memory(&disk).expect("an empty disk opens");
-    let mut body: Box<SnapshotBody> =
-        expect_ready(state.begin_receiving_snapshot()).expect("the disk in memory takes everything");
+    let mut body: SnapshotBody =
+        state.begin_receiving_snapshot().expect("the disk in memory takes everything");
     body.append(0, bytes).expect("the disk in memory takes everything");
     let verified = body.verify().is_ok();
     let Ok(()) = expect_ready(state.install_snapshot(meta, body)) else { return };

@@ -4,7 +4,11 @@ use super::wrap_in_envelope;
 use crate::transport::frame::{self, FrameTag, PeerRefusal};
 use crate::transport::identity::PeerIdentity;
 use crate::transport::request::{MAX_RESPONSE_BYTES, PeerRequestKind};
-use crate::types::{NodeInfo, TypeConfig};
+use crate::types::CommandBatch;
+use crate::wire::consensus::{
+    AppendRequest, AppendResponse, SnapshotResponse, TransferRequest, TransferVoteRequest, VoteRequest,
+    VoteResponse,
+};
 use crate::wire::digests::DigestReport;
 use crate::wire::introduction::{IntroductionRequest, IntroductionResponse};
 use crate::wire::member_list::MembersResponse;
@@ -15,14 +19,12 @@ use crate::wire::{
     SnapshotLength, WireMessage,
 };
 use futures::FutureExt;
-use openraft::raft::{
-    AppendEntriesRequest, AppendEntriesResponse, SnapshotResponse, VoteRequest, VoteResponse,
-};
-use openraft::{Entry, LogId, SnapshotMeta, StoredMembership, Vote};
 use passquorum_domain::state::command::Command;
 use passquorum_domain::state::{CellKey, StateCell};
 use passquorum_domain::types::health_report::HealthMessage;
 use passquorum_storage::codec::{self, PayloadKind};
+use passquorum_storage::raft_format::Formatted;
+use passquorum_storage::raft_types::{Entry, LogId, SnapshotMeta, Vote};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
@@ -50,8 +52,8 @@ pub fn peer_frames(data: &[u8]) {
 /// Decodes a request like the service does.
 fn decode_request(request: PeerRequestKind, payload: &[u8]) {
     match request {
-        PeerRequestKind::Append => drop(AppendEntriesRequest::<TypeConfig>::decode_request(payload)),
-        PeerRequestKind::Vote => drop(VoteRequest::<u64>::decode_request(payload)),
+        PeerRequestKind::Append => drop(AppendRequest::decode_request(payload)),
+        PeerRequestKind::Vote => drop(VoteRequest::decode_request(payload)),
         PeerRequestKind::SnapshotBegin => drop(SnapshotBegin::decode_request(payload)),
         PeerRequestKind::SnapshotChunk => drop(SnapshotChunk::decode_request(payload)),
         PeerRequestKind::SnapshotInstall => drop(SnapshotInstall::decode_request(payload)),
@@ -81,23 +83,22 @@ fn decode_request(request: PeerRequestKind, payload: &[u8]) {
 pub fn peer_messages(data: &[u8]) {
     let Some((kind, payload)) = data.split_first() else { return };
     match kind {
-        1 => roundtrip_stored::<Entry<TypeConfig>>(1, payload),
-        2 => roundtrip_stored::<Vote<u64>>(2, payload),
-        3 => roundtrip_stored::<LogId<u64>>(3, payload),
-        4 => roundtrip_stored::<Option<LogId<u64>>>(4, payload),
-        6 => roundtrip_stored::<SnapshotMeta<u64, NodeInfo>>(6, payload),
-        7 => roundtrip_stored::<StoredMembership<u64, NodeInfo>>(7, payload),
+        1 => roundtrip_stored::<Formatted<Entry<CommandBatch>>>(1, payload),
+        2 => roundtrip_stored::<Formatted<Vote>>(2, payload),
+        3 => roundtrip_stored::<Formatted<LogId>>(3, payload),
+        4 => roundtrip_stored::<Formatted<Option<LogId>>>(4, payload),
+        6 => roundtrip_stored::<Formatted<SnapshotMeta>>(6, payload),
         100 => roundtrip_stored::<CellKey>(100, payload),
         101 => roundtrip_stored::<StateCell>(101, payload),
-        110 => roundtrip_message::<AppendEntriesRequest<TypeConfig>>(payload),
-        111 => roundtrip_message::<AppendEntriesResponse<u64>>(payload),
-        112 => roundtrip_message::<VoteRequest<u64>>(payload),
-        113 => roundtrip_message::<VoteResponse<u64>>(payload),
+        110 => roundtrip_message::<AppendRequest>(payload),
+        111 => roundtrip_message::<AppendResponse>(payload),
+        112 => roundtrip_message::<VoteRequest>(payload),
+        113 => roundtrip_message::<VoteResponse>(payload),
         114 => roundtrip_message::<SnapshotBegin>(payload),
         115 => roundtrip_message::<SnapshotLength>(payload),
         116 => roundtrip_message::<SnapshotChunk>(payload),
         117 => roundtrip_message::<SnapshotInstall>(payload),
-        118 => roundtrip_message::<SnapshotResponse<u64>>(payload),
+        118 => roundtrip_message::<SnapshotResponse>(payload),
         119 => roundtrip_message::<EmptyMessage>(payload),
         120 => roundtrip_message::<Command>(payload),
         121 => roundtrip_message::<ProposeResponse>(payload),
@@ -117,6 +118,8 @@ pub fn peer_messages(data: &[u8]) {
         136 => roundtrip_message::<LevelResponse>(payload),
         137 => roundtrip_message::<CaConfirmation>(payload),
         139 => roundtrip_message::<MembersResponse>(payload),
+        146 => roundtrip_message::<TransferRequest>(payload),
+        147 => roundtrip_message::<TransferVoteRequest>(payload),
         _ => {}
     }
 }

@@ -6,12 +6,9 @@ use crate::replication::state_machine::Replica;
 use crate::transport::frame::{self, FrameTag, PeerRefusal};
 use crate::transport::identity::PeerIdentity;
 use crate::transport::request::PeerRequestKind;
-use crate::types::{CommandBatch, NodeInfo, TypeConfig};
+use crate::types::{CommandBatch, NodeInfo};
+use crate::wire::consensus::{AppendRequest, VoteRequest};
 use crate::wire::{MembershipChange, ProposeResponse, SnapshotChunk, WireMessage};
-use openraft::raft::{AppendEntriesRequest, VoteRequest};
-use openraft::{
-    CommittedLeaderId, Entry, EntryPayload, LogId, Membership, SnapshotMeta, StoredMembership, Vote,
-};
 use passquorum_domain::authentication::lockout::AttemptTarget;
 use passquorum_domain::config::{ConfigChange, RealmConfig};
 use passquorum_domain::email::{EmailClaim, EmailResult};
@@ -29,6 +26,10 @@ use passquorum_domain::types::ids::{
 };
 use passquorum_domain::types::sealed::Sealed;
 use passquorum_domain::types::time::{Span, Timestamp};
+use passquorum_storage::raft_format::Formatted;
+use passquorum_storage::raft_types::{
+    Entry, EntryPayload, LogId, Membership, SnapshotMeta, StoredMembership, Vote, log_id,
+};
 use passquorum_storage::state_machine::StateMachine;
 use serde::Serialize;
 use std::collections::BTreeMap;
@@ -154,13 +155,13 @@ fn tagged(tag: u8, bytes: &[u8]) -> Vec<u8> {
     [&[tag], bytes].concat()
 }
 
-fn id(index: u64) -> LogId<u64> {
-    LogId::new(CommittedLeaderId::new(1, 7), index)
+fn id(index: u64) -> LogId {
+    log_id(1, 7, index)
 }
 
-fn entries() -> Vec<Entry<TypeConfig>> {
+fn entries() -> Vec<Entry<CommandBatch>> {
     let member = (7, NodeInfo { cluster_address: "host:1".into() });
-    let membership = Membership::new(vec![[7].into()], BTreeMap::from([member]));
+    let membership = Membership::new(vec![[7].into()], BTreeMap::from([member])).unwrap();
     let commands = CommandBatch(some_commands().into_iter().take(2).collect());
     vec![
         Entry { log_id: id(1), payload: EntryPayload::Membership(membership) },
@@ -169,14 +170,10 @@ fn entries() -> Vec<Entry<TypeConfig>> {
     ]
 }
 
-fn meta() -> SnapshotMeta<u64, NodeInfo> {
+fn meta() -> SnapshotMeta {
     let member = (7, NodeInfo { cluster_address: "host:1".into() });
-    let membership = Membership::new(vec![[7].into()], BTreeMap::from([member]));
-    SnapshotMeta {
-        last_log_id: Some(id(3)),
-        last_membership: StoredMembership::new(Some(id(1)), membership),
-        snapshot_id: "1-7-3".into(),
-    }
+    let membership = Membership::new(vec![[7].into()], BTreeMap::from([member])).unwrap();
+    SnapshotMeta { last_log_id: Some(id(3)), last_membership: StoredMembership::new(Some(id(1)), membership) }
 }
 
 /// The payloads of the cells of a small state. Each pair begins with the length of its key.
@@ -194,7 +191,7 @@ fn cells() -> Vec<Vec<u8>> {
 #[test]
 fn every_input_of_peer_frames_passes() {
     let mut requests = Vec::new();
-    let vote = VoteRequest::<u64>::new(Vote::new(1, 7), Some(id(3)));
+    let vote = VoteRequest { vote: Vote::new(1, 7), last_log_id: Some(id(3)) };
     frame::encode(&mut requests, 1, FrameTag::Request(PeerRequestKind::Vote), &vote.encode().unwrap());
     frame::encode(&mut requests, 2, FrameTag::Request(PeerRequestKind::Ping), &[]);
     let command = some_commands().remove(6).encode().unwrap();
@@ -208,7 +205,7 @@ fn every_input_of_peer_frames_passes() {
 
 #[test]
 fn every_input_of_peer_messages_passes() {
-    let append = AppendEntriesRequest::<TypeConfig> {
+    let append = AppendRequest {
         vote: Vote::new_committed(1, 7),
         prev_log_id: Some(id(0)),
         entries: entries(),
@@ -218,14 +215,14 @@ fn every_input_of_peer_messages_passes() {
     let chunk = SnapshotChunk { offset: 3, bytes: vec![1, 2, 3].into() };
     let seeds = vec![
         ("append", tagged(110, &payload(&append))),
-        ("vote", tagged(112, &payload(&VoteRequest::<u64>::new(Vote::new(1, 7), Some(id(3)))))),
+        ("vote", tagged(112, &payload(&VoteRequest { vote: Vote::new(1, 7), last_log_id: Some(id(3)) }))),
         ("chunk", tagged(116, &payload(&chunk))),
         ("command", tagged(120, &payload(&some_commands()[0]))),
         ("proposed", tagged(121, &payload(&ProposeResponse::Unknown))),
         ("change", tagged(124, &payload(&raise))),
         ("supported", tagged(136, &payload(&crate::membership::upgrade::local_support()))),
-        ("entry", tagged(1, &payload(&entries()[0]))),
-        ("meta", tagged(6, &payload(&meta()))),
+        ("entry", tagged(1, &payload(&Formatted(entries().remove(0))))),
+        ("meta", tagged(6, &payload(&Formatted(meta())))),
     ];
     replay("peer_messages", peer_messages, seeds);
 }
@@ -238,16 +235,16 @@ fn every_input_of_commands_passes() {
 
 #[test]
 fn every_input_of_stored_state_passes() {
-    let mut disk = vec![tagged(1, &payload(&Vote::new_committed(1_u64, 7_u64)))];
-    let entry = |entry: &Entry<TypeConfig>| {
+    let mut disk = vec![tagged(1, &payload(&Formatted(Vote::new_committed(1_u64, 7_u64))))];
+    let entry = |entry: &Entry<CommandBatch>| {
         let index = u8::try_from(entry.log_id.index).unwrap();
-        tagged(0, &tagged(index, &payload(entry)))
+        tagged(0, &tagged(index, &payload(&Formatted(entry.clone()))))
     };
     let first = Entry { log_id: id(0), payload: EntryPayload::Blank };
     disk.extend([first].iter().chain(&entries()).map(entry));
-    disk.push(tagged(3, &payload(&Some(id(2)))));
+    disk.push(tagged(3, &payload(&Formatted(Some(id(2))))));
     let whole: Vec<u8> = disk.iter().flat_map(|one| part(one)).collect();
-    disk.push(tagged(2, &payload(&id(0))));
+    disk.push(tagged(2, &payload(&Formatted(id(0)))));
     let purged: Vec<u8> = disk.iter().flat_map(|one| part(one)).collect();
     let vote = part(&disk[0]);
     replay("stored_state", stored_state, vec![("whole", whole), ("vote", vote), ("purged", purged)]);
@@ -255,7 +252,7 @@ fn every_input_of_stored_state_passes() {
 
 #[test]
 fn every_input_of_snapshots_passes() {
-    let header = part(&payload(&meta()));
+    let header = part(&payload(&Formatted(meta())));
     let cells: Vec<u8> = cells().iter().flat_map(|pair| part(pair)).collect();
     let seeds = vec![
         ("whole", [&[1], header.as_slice(), &cells].concat()),

@@ -4,13 +4,15 @@
 
 use crate::replication::witness::WitnessTable;
 use crate::transport::address_overrides::AddressOverrides;
-use crate::types::TypeConfig;
+use crate::types::{CommandBatch, TypeConfig};
 use crate::wire::WireMessage;
 use crate::wire::incarnation::IncarnationHistory;
 use crate::wire::member_list::MemberList;
-use openraft::{Entry, RaftLogReader};
+use openraft::RaftLogReader;
 use passquorum_storage::codec::PayloadKind;
 use passquorum_storage::log::LogReader;
+use passquorum_storage::raft_format::Formatted;
+use passquorum_storage::raft_types::Entry;
 use passquorum_storage::{Durability, LogStore, MemberRecords, StoreError, spawn_if_blocking};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
@@ -145,7 +147,7 @@ impl IntegrityStore {
     }
 
     /// An entry of the log. `None` if it is purged or unreadable.
-    pub(crate) async fn read_entry(&self, index: u64) -> Option<Entry<TypeConfig>> {
+    pub(crate) async fn read_entry(&self, index: u64) -> Option<Entry<CommandBatch>> {
         let mut handles = self.handles.lock().await;
         handles.as_mut()?.log.try_get_log_entries(index..=index).await.ok()?.pop()
     }
@@ -188,9 +190,11 @@ impl IntegrityStore {
         let from = after.max(last.saturating_sub(MAX_EVIDENCE_ENTRIES));
         let Some(handles) = &mut *self.handles.lock().await else { return Vec::new() };
         match handles.log.try_get_log_entries(from..=last).await {
-            Ok(entries) => {
-                entries.iter().filter_map(|entry| entry.encode().ok()).map(|bytes| bytes.to_vec()).collect()
-            }
+            Ok(entries) => entries
+                .into_iter()
+                .filter_map(|entry| Formatted(entry).encode().ok())
+                .map(|bytes| bytes.to_vec())
+                .collect(),
             Err(error) => {
                 tracing::warn!(%error, "cannot read the log's last entries for the evidence folder");
                 Vec::new()

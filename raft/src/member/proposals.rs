@@ -1,7 +1,6 @@
 //! Group commit: commands that arrive while an entry is being written are put into the next entry together.
 //!
-//! openraft sends each follower one request at a time, and each entry wakes several tasks. Without group commit, many
-//! proposals would wait for one another.
+//! Each entry wakes several tasks on every member, so one entry for each command would cost much more processor time.
 //!
 //! The queue is limited by number and by size. When it is full, a command is refused at once. Otherwise all callers
 //! would wait until their time runs out.
@@ -10,6 +9,8 @@ use crate::member::Member;
 use crate::transport::refuse::record_refusal;
 use crate::types::CommandBatch;
 use crate::wire::ProposeResponse;
+use openraft::errors::ClientWriteError;
+use openraft::impls::ProgressResponder;
 use passquorum_domain::rate_limit::{LimitKind, RefusalCounters};
 use passquorum_domain::state::command::Command;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -134,17 +135,20 @@ async fn write_batch(
     if !member.is_leader() {
         return reply_not_leader(replies);
     }
-    let Ok(written) = member.raft.client_write_ff(CommandBatch(commands)).await else {
+    let (responder, written) = ProgressResponder::complete_only();
+    if member.raft.client_write_ff(CommandBatch(commands), Some(responder)).await.is_err() {
         // Raft accepts no more messages, so it did not receive this one.
         return reply_not_leader(replies);
-    };
-    // The wait is limited, because an entry that a snapshot replaced is never answered and must not delay the
-    // following ones. After any other result the outcome is unknown, and dropping the answers reports this. An entry
-    // that a new leader cut from this log may still be in another log and be committed later.
-    if let Ok(Ok(Ok(written))) = timeout(member.tuning.request_timeout, written).await {
-        for (reply, outcome) in replies.into_iter().zip(written.data.0) {
-            reply.send(ProposeResponse::Committed(outcome)).ok();
+    }
+    match timeout(member.tuning.request_timeout, written).await {
+        Ok(Ok(Ok(written))) => {
+            for (reply, outcome) in replies.into_iter().zip(written.data.0) {
+                reply.send(ProposeResponse::Committed(outcome)).ok();
+            }
         }
+        Ok(Ok(Err(ClientWriteError::ForwardToLeader(_)))) => reply_not_leader(replies),
+        // Dropping the replies reports an unknown outcome. An entry that was cut from this log may be committed from another.
+        _ => {}
     }
 }
 

@@ -7,12 +7,13 @@ use crate::planted::{self, RaftBug};
 use crate::replication::state_machine::Replica;
 use crate::transport::refuse::record_refusal;
 use crate::transport::request::PeerRequestKind;
-use crate::types::TypeConfig;
 use crate::wire::{EmptyMessage, ReadIndexResponse};
+use openraft::ReadPolicy;
 use passquorum_domain::ports::{LeaderRead, ReadError};
 use passquorum_domain::rate_limit::{LimitKind, RefusalCounters};
 use passquorum_domain::state::RealmState;
 use passquorum_storage::PublishedState;
+use std::sync::atomic::Ordering;
 use std::sync::{Arc, Weak};
 use std::time::Duration;
 use tokio::sync::mpsc::error::TrySendError;
@@ -110,7 +111,7 @@ impl Member {
         }
     }
 
-    async fn read_current(&self) -> Result<Arc<PublishedState<TypeConfig, Replica>>, ReadError> {
+    async fn read_current(&self) -> Result<Arc<PublishedState<Replica>>, ReadError> {
         // A DMZ node sends whole steps to voters and never decides anything itself.
         if !self.integrity.is_serving() || !self.role().holds_keys() {
             return Err(ReadError::NoQuorum);
@@ -170,13 +171,12 @@ impl Member {
             return ReadIndexResponse::At(self.published.borrow().last_applied.map(|id| id.index));
         }
         // To the followers a round counts as contact with the leader. A leader that stopped its heartbeats because of
-        // its disk must not renew that contact only because clients read. The quorum that is checked here is not
-        // renewed by rounds.
-        if !self.has_quorum() {
+        // its disk must not renew that contact only because clients read.
+        if !self.has_quorum() || (self.is_disk_stalled.load(Ordering::SeqCst) && self.voters().len() > 1) {
             return ReadIndexResponse::NotHere;
         }
-        match self.raft.get_read_log_id().await {
-            Ok((read, _applied)) => ReadIndexResponse::At(read.map(|id| id.index)),
+        match self.raft.get_read_log_id(ReadPolicy::ReadIndex).await {
+            Ok((read, _applied)) => ReadIndexResponse::At(Some(read.index())),
             Err(error) => {
                 tracing::debug!(%error, "leadership could not be confirmed for a read");
                 ReadIndexResponse::NotHere

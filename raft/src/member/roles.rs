@@ -6,6 +6,7 @@
 
 use crate::member::{Member, effective_role};
 use crate::wire::member_list::MemberList;
+use openraft::rt::WatchReceiver as _;
 use passquorum_domain::state::instance::NodeRole;
 use passquorum_domain::types::ids::NodeId;
 
@@ -28,9 +29,9 @@ impl Member {
     }
 
     fn is_promoted(&self, node: NodeId) -> bool {
-        let vote = self.metrics.borrow().vote;
+        let vote = self.metrics.borrow_watched().vote;
         // A new member replays the time in which its leader was a site learner.
-        let is_leader = vote.is_committed() && vote.leader_id().voted_for() == Some(node.0);
+        let is_leader = vote.is_committed() && vote.leader_id.node_id == node.0;
         let applied = self.published.borrow().last_applied;
         is_leader || self.voters().contains(&node.0) || {
             let reported = self.reported_members.borrow();

@@ -3,10 +3,11 @@
 use crate::member::{LeaderLocation, Member};
 use crate::transport::request::PeerRequestKind;
 use crate::wire::{EmptyMessage, LeaderReport};
-use openraft::LogId;
+use openraft::rt::WatchReceiver as _;
 use passquorum_domain::ports::{ClusterStatus, Leadership, LogPositions, MemberRole, MemberStatus};
 use passquorum_domain::types::finding::FindingCode;
 use passquorum_domain::types::ids::NodeId;
+use passquorum_storage::raft_types::LogId;
 use std::collections::BTreeMap;
 use std::sync::Weak;
 use std::time::Duration;
@@ -117,7 +118,7 @@ impl Member {
             return None;
         }
         let quorum = self.has_quorum();
-        let metrics = self.metrics.borrow();
+        let metrics = self.metrics.borrow_watched();
         let replication = metrics.replication.as_ref()?;
         let members =
             replication.iter().map(|(id, matched)| (NodeId(*id), matched.map(|log| log.index))).collect();
@@ -151,8 +152,8 @@ impl Member {
         let last_log = report.as_ref().filter(|_| fresh).map(|report| report.last_log);
         let due = report.as_ref().filter(|_| fresh).and_then(|report| self.due_entries(report.term));
         let clock = *self.integrity.clock.borrow();
-        let index = |id: Option<LogId<u64>>| id.map_or(0, |id| id.index);
-        let metrics = self.metrics.borrow();
+        let index = |id: Option<LogId>| id.map_or(0, |id| id.index);
+        let metrics = self.metrics.borrow_watched();
         let groups = metrics.membership_config.membership().get_joint_config();
         let responsive = self.integrity.responsive.borrow().clone();
         let members = state.instances().filter(|instance| !instance.is_removed()).map(|instance| {

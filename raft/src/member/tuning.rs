@@ -99,18 +99,22 @@ impl RaftTuning {
         if self.snapshot_every == 0 || self.append_entries == 0 {
             return Err(TuningError::OutOfRange("a number of entries"));
         }
-        // `election` decides when a node starts an election. openraft uses these times only for its lease, which is
-        // its longest timeout, and for the wait for votes, which is its shortest.
-        let lease = self.lease();
+        // `election` decides when a node starts an election, so openraft uses its election times only as a lease. It refuses writes
+        // outside that lease, which must therefore cover the slowest quorum that `has_quorum` accepts.
+        let lease = millis(max * 2);
         let config = openraft::Config {
             cluster_name: "passquorum".into(),
             enable_elect: false,
+            enable_leader_restore: Some(false),
+            // With this the leader announces only commits that it has applied, which are on its own disk: `WitnessTable::record_leader`
+            // relies on that. No read is relaxed.
+            enable_relaxed_read: Some(true),
             heartbeat_interval: millis(self.heartbeat),
-            election_timeout_min: millis(lease * 9 / 10),
-            election_timeout_max: millis(lease),
+            election_timeout_min: lease - 1,
+            election_timeout_max: lease,
             install_snapshot_timeout: 30_000,
             max_payload_entries: self.append_entries,
-            replication_lag_threshold: self.keep_entries.max(self.snapshot_every).saturating_mul(2),
+
             // `tasks::snapshots` decides.
             snapshot_policy: openraft::SnapshotPolicy::Never,
             max_in_snapshot_log_to_keep: self.keep_entries,

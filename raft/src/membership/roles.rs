@@ -11,6 +11,7 @@ use crate::planted::{self, RaftBug};
 use crate::wire::MembershipChange;
 use futures::future::join_all;
 use openraft::ChangeMembers;
+use openraft::rt::WatchReceiver as _;
 use passquorum_domain::ports::{MembershipError, ProposeError, RemovalMode, RoleChange};
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::Actor;
@@ -216,7 +217,7 @@ impl Member {
         }
         let last = self.durable.last_appended();
         let mut metrics = self.metrics.clone();
-        let complete = metrics.wait_for(|current| {
+        let complete = metrics.wait_until(|current| {
             current.replication.as_ref().and_then(|all| all.get(&node.0)).copied().flatten() >= last
         });
         node == self.node || matches!(timeout(self.tuning.request_timeout, complete).await, Ok(Ok(_)))

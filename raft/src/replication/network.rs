@@ -1,10 +1,4 @@
 //! Implements openraft's network with the peer protocol.
-//!
-//! A leader may replicate entries that its own disk has not written yet. So it announces a commit only as far as its
-//! own log is durable, and announces the rest as soon as it is.
-//!
-//! openraft sends a member one request at a time. For far or slow members, heartbeats therefore go on beside an unanswered request,
-//! and new entries do not wait for the answer to a heartbeat.
 
 use crate::replication::peer::PeerClient;
 use crate::replication::snapshot_stream;
@@ -13,16 +7,18 @@ use crate::transport::client::PeerPool;
 use crate::transport::request::PeerRequestKind;
 use crate::types::{NodeInfo, TypeConfig};
 use crate::wire::EmptyMessage;
-use openraft::error::{
-    Fatal, NetworkError, RPCError, RaftError, ReplicationClosed, StreamingError, Unreachable,
+use crate::wire::consensus::{
+    AppendRequest, AppendResponse, SnapshotResponse, TransferVoteRequest, VoteRequest, VoteResponse,
 };
-use openraft::network::{Backoff, RPCOption, RaftNetwork, RaftNetworkFactory};
-use openraft::raft::{
-    AppendEntriesRequest, AppendEntriesResponse, SnapshotResponse, VoteRequest, VoteResponse,
-};
-use openraft::{AnyError, EntryPayload, LogId, Snapshot, Vote};
+use futures::future::BoxFuture;
+use futures::stream::{BoxStream, Stream, StreamExt as _};
+use openraft::errors::{NetworkError, RPCError, ReplicationClosed, StreamingError, Unreachable};
+use openraft::network::{Backoff, RPCOption, RaftNetworkFactory, RaftNetworkV2};
+use openraft::raft::{self, AppendEntriesRequest, AppendError, AppendResult};
 use passquorum_domain::types::ids::NodeId;
-use passquorum_storage::DurabilityWatch;
+use passquorum_storage::raft_types::{EntryPayload, Vote};
+use passquorum_storage::snapshot::Snapshot;
+use passquorum_storage::{DurabilityWatch, SnapshotBody};
 use std::convert::Infallible;
 use std::future::Future;
 use std::sync::Arc;
@@ -32,12 +28,10 @@ use tokio::time::{Instant, sleep};
 
 /// How long openraft waits before it tries an unreachable node again.
 const RETRY_BACKOFF: Duration = Duration::from_millis(200);
-/// The time for the answer to an append, beyond openraft's own limit. It covers a large entry on a new connection.
+/// The time for the answer to an append. It covers a large entry on a new connection.
 const APPEND_TIMEOUT: Duration = Duration::from_secs(5);
-/// The same for a vote or a confirmation of leadership. With a new connection they take four round trips.
-const CONFIRM_TIMEOUT: Duration = Duration::from_millis(1500);
-/// A near member answers a heartbeat within this time, so new entries wait this long.
-const HEARTBEAT_GRACE: Duration = Duration::from_millis(2);
+/// The most unanswered appends to one member. Heartbeats wait behind them.
+const MAX_APPENDS_IN_FLIGHT: usize = 4;
 
 /// Creates clients. All clients of one node share its connections.
 pub(crate) struct NetworkFactory {
@@ -47,36 +41,6 @@ pub(crate) struct NetworkFactory {
     pub(crate) peers: Arc<PeerPool>,
     pub(crate) witnesses: Arc<WitnessTable>,
     pub(crate) durable: DurabilityWatch,
-    pub(crate) deferred_commit: Arc<DeferredCommit>,
-}
-
-/// The newest commit that was not announced to a follower.
-pub(crate) struct DeferredCommit(watch::Sender<Option<LogId<u64>>>);
-
-impl DeferredCommit {
-    pub(crate) fn new() -> Arc<Self> {
-        Arc::new(Self(watch::Sender::new(None)))
-    }
-
-    /// The part of a commit that may be announced.
-    fn limit_to_durable(
-        &self,
-        commit: Option<LogId<u64>>,
-        durable: Option<LogId<u64>>,
-    ) -> Option<LogId<u64>> {
-        if commit > durable {
-            self.0.send_if_modified(|newest| {
-                let newer = commit > *newest;
-                *newest = commit.max(*newest);
-                newer
-            });
-        }
-        commit.min(durable)
-    }
-
-    pub(crate) fn subscribe(&self) -> watch::Receiver<Option<LogId<u64>>> {
-        self.0.subscribe()
-    }
 }
 
 impl RaftNetworkFactory<TypeConfig> for NetworkFactory {
@@ -88,12 +52,15 @@ impl RaftNetworkFactory<TypeConfig> for NetworkFactory {
         ReplicationClient {
             peer: PeerClient { peers, node: NodeId(target), address },
             running: self.running.subscribe(),
-            is_replicating: false,
+            is_for_heartbeats: false,
             witnesses: Arc::clone(&self.witnesses),
             durable: self.durable.clone(),
             snapshot_damaged: self.snapshot_damaged.clone(),
-            deferred_commit: Arc::clone(&self.deferred_commit),
         }
+    }
+
+    async fn new_heartbeat_client(&mut self, target: u64, node: &NodeInfo) -> ReplicationClient {
+        ReplicationClient { is_for_heartbeats: true, ..self.new_client(target, node).await }
     }
 }
 
@@ -101,42 +68,73 @@ impl RaftNetworkFactory<TypeConfig> for NetworkFactory {
 pub(crate) struct ReplicationClient {
     peer: PeerClient,
     running: watch::Receiver<()>,
-    /// Whether the last append was answered. openraft confirms leadership with a new client each time.
-    is_replicating: bool,
+    is_for_heartbeats: bool,
     snapshot_damaged: watch::Sender<bool>,
     witnesses: Arc<WitnessTable>,
     durable: DurabilityWatch,
-    deferred_commit: Arc<DeferredCommit>,
 }
 
 impl ReplicationClient {
-    /// Keeps the member from starting an election. These heartbeats say nothing about the log, and their answers count for nothing.
-    async fn keep_contact(&self, vote: Vote<u64>, interval: Duration) -> Infallible {
-        let heartbeat = AppendEntriesRequest::<TypeConfig> {
-            vote,
-            prev_log_id: None,
-            entries: Vec::new(),
-            leader_commit: None,
-        };
+    /// openraft sends no heartbeat while the last is unanswered. These keep a slow member from starting an election meanwhile.
+    async fn keep_contact(&self, vote: Vote, interval: Duration) -> Infallible {
+        let heartbeat = AppendRequest::empty(vote);
         sleep(interval).await;
         loop {
-            let call = self.peer.send::<_, AppendEntriesResponse<u64>>(
-                PeerRequestKind::Append,
-                &heartbeat,
-                interval,
-            );
+            let call = self.peer.send::<_, AppendResponse>(PeerRequestKind::Append, &heartbeat, interval);
             drop(futures::future::join(call, sleep(interval)).await);
         }
     }
 
-    async fn wait_for_new_entries(&self, last_sent: Option<LogId<u64>>) {
-        sleep(HEARTBEAT_GRACE).await;
-        self.durable.clone().wait_for_append(last_sent).await;
+    async fn append(&self, request: AppendEntriesRequest<TypeConfig>, interval: Duration) -> AppendOutcome {
+        let (node, last) = (self.peer.node, request.last_log_id());
+        let request = AppendRequest::from(request);
+        let AppendRequest { vote, prev_log_id, .. } = request;
+        // If only the node that loses its vote kept this entry, it would neither stand nor vote for the shorter log.
+        let membership =
+            request.entries.iter().rfind(|entry| matches!(entry.payload, EntryPayload::Membership(_)));
+        if let Some(entry) = membership {
+            self.durable.clone().wait_for(entry.log_id).await.map_err(|e| Unreachable::new(&e))?;
+        }
+        let was_confirmed = self.witnesses.has_confirmed(node, vote, prev_log_id);
+        let mut running = self.running.clone();
+        let response = tokio::select! {
+            biased;
+            _ = running.changed() => return Err(Unreachable::from_string("Raft has stopped").into()),
+            response = self.peer.send(PeerRequestKind::Append, &request, interval + APPEND_TIMEOUT) => response,
+            never = self.keep_contact(vote, interval), if self.is_for_heartbeats => match never {},
+        };
+        let result = match (response.map_err(|e| Unreachable::new(&e))?, prev_log_id) {
+            (AppendResponse::Success, _) => {
+                self.witnesses.record_append(node, vote, last);
+                Ok(last)
+            }
+            (AppendResponse::Conflict, Some(_)) if was_confirmed => return Err(self.expel().await),
+            (AppendResponse::Conflict, Some(log_id)) => Err(AppendError::Conflict { log_id, hint: None }),
+            (AppendResponse::HigherVote(higher), _) => return Ok(Err(AppendError::HigherVote(higher))),
+            (AppendResponse::Conflict | AppendResponse::Reserved, _) => {
+                return Err(Unreachable::from_string("the answer does not fit the request").into());
+            }
+        };
+        self.peer.peers.acknowledged_at.send_modify(|times| _ = times.insert(node, Instant::now()));
+        Ok(result)
+    }
+
+    /// An append that overtook the one before it finds a gap. openraft would take that conflict for lost entries, and panic.
+    fn retry_if_reordered(&self, vote: Vote, outcome: AppendOutcome) -> AppendOutcome {
+        match outcome {
+            Ok(Err(AppendError::Conflict { log_id, .. }))
+                if self.witnesses.has_confirmed(self.peer.node, vote, Some(log_id)) =>
+            {
+                Err(NetworkError::from_string("appends arrived out of order").into())
+            }
+            outcome => outcome,
+        }
     }
 
     /// Notifies a peer that its disk is an old copy, and reports it to Raft as unreachable.
     async fn expel(&self) -> RpcError {
         tracing::error!(node = %self.peer.node, "a node lost log entries that it had confirmed: its disk is an old copy");
+        self.witnesses.mark_outdated(self.peer.node);
         let result = self
             .peer
             .send::<EmptyMessage, EmptyMessage>(PeerRequestKind::Expel, &EmptyMessage, RETRY_BACKOFF)
@@ -144,85 +142,77 @@ impl ReplicationClient {
         if let Err(error) = &result {
             tracing::debug!(%error, "could not notify the node that its disk is an old copy");
         }
-        Unreachable::new(&AnyError::error("its disk is an old copy")).into()
+        Unreachable::from_string("its disk is an old copy").into()
     }
 }
 
-type RpcError = RPCError<u64, NodeInfo, RaftError<u64>>;
+type RpcError = RPCError<TypeConfig>;
+type AppendOutcome = Result<AppendResult<TypeConfig>, RpcError>;
 
-impl RaftNetwork<TypeConfig> for ReplicationClient {
+impl RaftNetworkV2<TypeConfig> for ReplicationClient {
+    type SnapshotData = SnapshotBody;
+
     async fn append_entries(
         &mut self,
-        mut rpc: AppendEntriesRequest<TypeConfig>,
+        request: AppendEntriesRequest<TypeConfig>,
         option: RPCOption,
-    ) -> Result<AppendEntriesResponse<u64>, RpcError> {
-        // If only the node that loses its vote kept this entry, it would neither stand nor vote for the shorter log.
-        let membership =
-            rpc.entries.iter().rfind(|entry| matches!(entry.payload, EntryPayload::Membership(_)));
-        if let Some(entry) = membership {
-            self.durable.wait_for(entry.log_id).await.map_err(|e| Unreachable::new(&e))?;
-        }
-        rpc.leader_commit =
-            self.deferred_commit.limit_to_durable(rpc.leader_commit, self.durable.last_durable());
-        let is_heartbeat = self.is_replicating && rpc.entries.is_empty();
-        let is_replication = self.is_replicating || !rpc.entries.is_empty();
-        let interval = option.hard_ttl();
-        let time_limit = interval + if is_replication { APPEND_TIMEOUT } else { CONFIRM_TIMEOUT };
-        let mut running = self.running.clone();
-        let response: Result<AppendEntriesResponse<u64>, _> = tokio::select! {
-            biased;
-            _ = running.changed() => return Err(Unreachable::new(&AnyError::error("Raft has stopped")).into()),
-            response = self.peer.send(PeerRequestKind::Append, &rpc, time_limit) => response,
-            () = self.wait_for_new_entries(rpc.prev_log_id), if is_heartbeat => {
-                // After this kind of error openraft sends its next request at once.
-                return Err(NetworkError::new(&AnyError::error("new entries replace this heartbeat")).into());
-            }
-            never = self.keep_contact(rpc.vote, interval), if is_replication => match never {},
-        };
-        self.is_replicating = response.is_ok();
-        let response = response.map_err(|e| Unreachable::new(&e))?;
-        if !self.witnesses.record_append(self.peer.node, &rpc, &response) {
-            return Err(self.expel().await);
-        }
-        if is_replication && !matches!(response, AppendEntriesResponse::HigherVote(_)) {
-            self.peer
-                .peers
-                .acknowledged_at
-                .send_modify(|times| _ = times.insert(self.peer.node, Instant::now()));
-        }
-        Ok(response)
+    ) -> AppendOutcome {
+        self.append(request, option.hard_ttl()).await
+    }
+
+    fn stream_append<'s, S>(
+        &'s mut self,
+        requests: S,
+        option: RPCOption,
+    ) -> BoxFuture<'s, Result<BoxStream<'s, AppendOutcome>, RpcError>>
+    where
+        S: Stream<Item = AppendEntriesRequest<TypeConfig>> + Send + Unpin + 'static,
+    {
+        let (client, interval) = (&*self, option.hard_ttl());
+        let outcomes = requests
+            .map(move |request| async move { (request.vote, client.append(request, interval).await) })
+            .buffered(MAX_APPENDS_IN_FLIGHT)
+            .map(|(vote, outcome)| client.retry_if_reordered(vote, outcome))
+            .boxed();
+        Box::pin(std::future::ready(Ok(outcomes)))
     }
 
     async fn vote(
         &mut self,
-        rpc: VoteRequest<u64>,
+        rpc: raft::VoteRequest<TypeConfig>,
         option: RPCOption,
-    ) -> Result<VoteResponse<u64>, RpcError> {
-        let response = self.peer.send(PeerRequestKind::Vote, &rpc, option.hard_ttl() + CONFIRM_TIMEOUT).await;
-        let response: VoteResponse<u64> = response.map_err(|e| Unreachable::new(&e))?;
-        if response.vote_granted {
+    ) -> Result<raft::VoteResponse<TypeConfig>, RpcError> {
+        let request = VoteRequest { vote: rpc.vote, last_log_id: rpc.last_log_id };
+        let (kind, time_limit) = (PeerRequestKind::Vote, option.hard_ttl());
+        let response = match rpc.leadership_transfer_from {
+            Some(leader) => self.peer.send(kind, &TransferVoteRequest { request, leader }, time_limit).await,
+            None => self.peer.send(kind, &request, time_limit).await,
+        };
+        let VoteResponse { vote, vote_granted, last_log_id } = response.map_err(|e| Unreachable::new(&e))?;
+        if vote_granted {
             self.witnesses.record_vote(self.peer.node, &rpc.vote);
         }
-        Ok(response)
+        Ok(raft::VoteResponse { vote, vote_granted, last_log_id })
     }
 
     async fn full_snapshot(
         &mut self,
-        vote: Vote<u64>,
-        snapshot: Snapshot<TypeConfig>,
+        vote: Vote,
+        snapshot: Snapshot,
         cancel: impl Future<Output = ReplicationClosed> + Send + 'static,
         _option: RPCOption,
-    ) -> Result<SnapshotResponse<u64>, StreamingError<TypeConfig, Fatal<u64>>> {
+    ) -> Result<raft::SnapshotResponse<TypeConfig>, StreamingError<TypeConfig>> {
         tokio::select! {
             biased;
             closed = cancel => Err(closed.into()),
             sent = snapshot_stream::send(&self.peer, vote, snapshot, &self.snapshot_damaged) => {
-                sent.map_err(|e| Unreachable::new(&e).into())
+                let SnapshotResponse(vote) = sent.map_err(|e| Unreachable::new(&e))?;
+                Ok(raft::SnapshotResponse { vote })
             }
         }
     }
 
-    fn backoff(&self) -> Backoff {
-        Backoff::new(std::iter::repeat(RETRY_BACKOFF))
+    fn backoff(&self) -> Option<Backoff> {
+        Some(Backoff::new(std::iter::repeat(RETRY_BACKOFF)))
     }
 }

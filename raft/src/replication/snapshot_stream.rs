@@ -1,14 +1,16 @@
 //! Transfers snapshots in pieces. An interrupted transfer is resumed, and the complete snapshot is verified before it
 //! is sent and before it is installed.
 
+use crate::replication::Raft;
 use crate::replication::peer::{PeerClient, PeerError};
 use crate::transport::frame::PeerRefusal;
 use crate::transport::request::{PeerRequestKind, SNAPSHOT_CHUNK_BYTES};
-use crate::types::{NodeInfo, TypeConfig};
+use crate::wire::consensus::SnapshotResponse;
 use crate::wire::{SnapshotBegin, SnapshotChunk, SnapshotInstall, SnapshotLength};
-use openraft::raft::SnapshotResponse;
-use openraft::{Raft, Snapshot, SnapshotMeta, Vote};
 use passquorum_domain::types::ids::NodeId;
+use passquorum_storage::raft_format::snapshot_id;
+use passquorum_storage::raft_types::{SnapshotMeta, Vote};
+use passquorum_storage::snapshot::Snapshot;
 use passquorum_storage::{SnapshotBody, StoreError};
 use std::time::Duration;
 use tokio::sync::{Mutex, watch};
@@ -36,10 +38,10 @@ pub(crate) enum SnapshotSendError {
 
 pub(crate) async fn send(
     peer: &PeerClient,
-    vote: Vote<u64>,
-    snapshot: Snapshot<TypeConfig>,
+    vote: Vote,
+    snapshot: Snapshot,
     damaged: &watch::Sender<bool>,
-) -> Result<SnapshotResponse<u64>, SnapshotSendError> {
+) -> Result<SnapshotResponse, SnapshotSendError> {
     let Snapshot { meta, snapshot: body } = snapshot;
     let begin = SnapshotBegin { vote, meta: meta.clone(), length: body.len() };
     let SnapshotLength(mut offset) = peer.send(PeerRequestKind::SnapshotBegin, &begin, CHUNK_TIMEOUT).await?;
@@ -58,16 +60,21 @@ pub(crate) async fn send(
         let chunk = SnapshotChunk { offset, bytes };
         SnapshotLength(offset) = peer.send(PeerRequestKind::SnapshotChunk, &chunk, CHUNK_TIMEOUT).await?;
     }
-    let install = SnapshotInstall { vote, snapshot_id: meta.snapshot_id };
+    let install = SnapshotInstall { vote, snapshot_id: snapshot_id(&meta) };
     let time_limit = INSTALL_TIMEOUT + Duration::from_secs(body.len() / INSTALL_BYTES_PER_SEC);
     Ok(peer.send(PeerRequestKind::SnapshotInstall, &install, time_limit).await?)
 }
 
+fn storage_refusal(error: StoreError) -> PeerRefusal {
+    tracing::error!(%error, "cannot store a part of an incoming snapshot");
+    PeerRefusal::NotRunning
+}
+
 struct IncomingSnapshot {
     from: NodeId,
-    meta: SnapshotMeta<u64, NodeInfo>,
+    meta: SnapshotMeta,
     length: u64,
-    body: Box<SnapshotBody>,
+    body: SnapshotBody,
 }
 
 /// The snapshot that is arriving. There is at most one.
@@ -78,7 +85,7 @@ impl SnapshotReceiver {
     /// Starts a snapshot, or returns how much of the same snapshot has already arrived.
     pub(crate) async fn begin(
         &self,
-        raft: &Raft<TypeConfig>,
+        raft: &Raft,
         from: NodeId,
         begin: SnapshotBegin,
     ) -> Result<SnapshotLength, PeerRefusal> {
@@ -94,7 +101,9 @@ impl SnapshotReceiver {
         {
             return Ok(SnapshotLength(incoming.body.len()));
         }
-        let body = raft.begin_receiving_snapshot().await.map_err(|_| PeerRefusal::NotRunning)?;
+        let created =
+            raft.with_state_machine(|store| Box::pin(async { store.begin_receiving_snapshot() })).await;
+        let body = created.map_err(|_| PeerRefusal::NotRunning)?.map_err(storage_refusal)?;
         *slot = Some(IncomingSnapshot { from, meta: begin.meta, length: begin.length, body });
         Ok(SnapshotLength(0))
     }
@@ -114,10 +123,7 @@ impl SnapshotReceiver {
             return Err(PeerRefusal::Malformed);
         }
         if chunk.offset == received_len {
-            incoming.body.append(received_len, bytes).map_err(|error| {
-                tracing::error!(%error, "cannot store a part of an incoming snapshot");
-                PeerRefusal::NotRunning
-            })?;
+            incoming.body.append(received_len, bytes).map_err(storage_refusal)?;
         }
         Ok(SnapshotLength(incoming.body.len()))
     }
@@ -125,14 +131,14 @@ impl SnapshotReceiver {
     /// Verifies and installs the snapshot. A damaged one is deleted and sent again from the start.
     pub(crate) async fn install(
         &self,
-        raft: &Raft<TypeConfig>,
+        raft: &Raft,
         from: NodeId,
         install: SnapshotInstall,
-    ) -> Result<SnapshotResponse<u64>, PeerRefusal> {
+    ) -> Result<SnapshotResponse, PeerRefusal> {
         let arrived = self.0.lock().await.take();
         let IncomingSnapshot { meta, body, .. } = arrived
             .filter(|a| {
-                a.from == from && a.meta.snapshot_id == install.snapshot_id && a.body.len() == a.length
+                a.from == from && snapshot_id(&a.meta) == install.snapshot_id && a.body.len() == a.length
             })
             .ok_or(PeerRefusal::Malformed)?;
         let snapshot = body.verify_async().await.map_err(|error| {
@@ -140,6 +146,8 @@ impl SnapshotReceiver {
             PeerRefusal::Malformed
         })?;
         let snapshot = Snapshot { meta, snapshot };
-        raft.install_full_snapshot(install.vote, snapshot).await.map_err(|_| PeerRefusal::NotRunning)
+        let response =
+            raft.install_full_snapshot(install.vote, snapshot).await.map_err(|_| PeerRefusal::NotRunning)?;
+        Ok(SnapshotResponse(response.vote))
     }
 }

@@ -3,13 +3,11 @@
 //! The information is stored in memory before Raft acts on an answer, and on disk with the next durable write of the
 //! log.
 
-use crate::types::TypeConfig;
 use crate::wire::incarnation::Incarnation;
 use crate::wire::introduction::{HighWaterMark, IntroductionRefusal, IntroductionRequest};
-use openraft::raft::{AppendEntriesRequest, AppendEntriesResponse};
-use openraft::{LogId, Vote};
 use passquorum_domain::types::ids::NodeId;
 use passquorum_storage::codec::PayloadKind;
+use passquorum_storage::raft_types::{LogId, Vote};
 use passquorum_storage::{Durability, MemberRecords, StoreError};
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
@@ -86,43 +84,29 @@ impl WitnessTable {
     }
 
     /// Records the vote of a peer.
-    pub(crate) fn record_vote(&self, node: NodeId, vote: &Vote<u64>) {
+    pub(crate) fn record_vote(&self, node: NodeId, vote: &Vote) {
         self.raise_mark(node, HighWaterMark { leader: *vote.leader_id(), log: None });
     }
 
     /// Records that a peer leads, and how far its log is committed. A leader reports only commits that are durable on
     /// its own disk.
-    pub(crate) fn record_leader(&self, node: NodeId, vote: Vote<u64>, commit: Option<LogId<u64>>) {
+    pub(crate) fn record_leader(&self, node: NodeId, vote: Vote, commit: Option<LogId>) {
         self.raise_mark(node, HighWaterMark { leader: *vote.leader_id(), log: commit });
     }
 
-    /// Records a peer's answer to an append. Returns false if the peer lacks entries that it had confirmed to this
-    /// very leader. Raft must not see such an answer, because openraft assumes that it cannot happen.
-    pub(crate) fn record_append(
-        &self,
-        node: NodeId,
-        request: &AppendEntriesRequest<TypeConfig>,
-        response: &AppendEntriesResponse<u64>,
-    ) -> bool {
-        let leader = *request.vote.leader_id();
-        let log = match response {
-            AppendEntriesResponse::Success => {
-                request.entries.last().map_or(request.prev_log_id, |entry| Some(entry.log_id))
-            }
-            AppendEntriesResponse::PartialSuccess(log) => *log,
-            AppendEntriesResponse::Conflict => {
-                let known = self.lock().peers.get(&node).map(|record| record.high_water_mark);
-                let is_outdated =
-                    known.is_some_and(|known| known.leader == leader && known.log >= request.prev_log_id);
-                if is_outdated {
-                    self.lock().outdated.insert(node);
-                }
-                return !is_outdated;
-            }
-            AppendEntriesResponse::HigherVote(_) => return true,
-        };
-        self.raise_mark(node, HighWaterMark { leader, log });
-        true
+    /// Records that a peer has this leader's log up to an entry.
+    pub(crate) fn record_append(&self, node: NodeId, vote: Vote, log: Option<LogId>) {
+        self.raise_mark(node, HighWaterMark { leader: vote.leader_id, log });
+    }
+
+    /// Whether a peer has confirmed an entry to this very leader.
+    pub(crate) fn has_confirmed(&self, node: NodeId, vote: Vote, entry: Option<LogId>) -> bool {
+        let known = self.lock().peers.get(&node).map(|record| record.high_water_mark);
+        known.is_some_and(|known| known.leader == vote.leader_id && known.log >= entry)
+    }
+
+    pub(crate) fn mark_outdated(&self, node: NodeId) {
+        self.lock().outdated.insert(node);
     }
 
     fn raise_mark(&self, node: NodeId, mark: HighWaterMark) {
@@ -139,17 +123,13 @@ impl WitnessTable {
 mod tests {
     use super::*;
     use crate::wire::incarnation::IncarnationHistory;
-    use openraft::CommittedLeaderId;
+    use passquorum_storage::raft_types::log_id;
 
-    fn log(term: u64, index: u64) -> Option<LogId<u64>> {
-        Some(LogId::new(CommittedLeaderId::new(term, 1), index))
+    fn log(term: u64, index: u64) -> Option<LogId> {
+        Some(log_id(term, 1, index))
     }
 
-    fn introduce(
-        witnesses: &WitnessTable,
-        term: u64,
-        log: Option<LogId<u64>>,
-    ) -> Result<(), IntroductionRefusal> {
+    fn introduce(witnesses: &WitnessTable, term: u64, log: Option<LogId>) -> Result<(), IntroductionRefusal> {
         let mark = HighWaterMark::from_disk(Some(Vote::new(term, 1)), log, None);
         witnesses.check_introduction(
             NodeId(2),
@@ -157,19 +137,10 @@ mod tests {
         )
     }
 
-    fn append(prev: Option<LogId<u64>>) -> AppendEntriesRequest<TypeConfig> {
-        AppendEntriesRequest {
-            vote: Vote::new_committed(3, 1),
-            prev_log_id: prev,
-            entries: Vec::new(),
-            leader_commit: None,
-        }
-    }
-
     #[test]
     fn a_member_that_lacks_what_it_confirmed_is_recognised() {
         let all = WitnessTable::default();
-        assert!(all.record_append(NodeId(2), &append(log(3, 10)), &AppendEntriesResponse::Success));
+        all.record_append(NodeId(2), Vote::new_committed(3, 1), log(3, 10));
         assert_eq!(introduce(&all, 3, log(3, 9)), Err(IntroductionRefusal::Behind), "its log is shorter");
         assert_eq!(introduce(&all, 2, log(3, 10)), Err(IntroductionRefusal::Behind), "its vote is older");
         assert_eq!(introduce(&all, 3, log(3, 10)), Ok(()));
@@ -189,15 +160,13 @@ mod tests {
     }
 
     #[test]
-    fn a_conflict_is_possible_only_where_nothing_was_confirmed_to_the_same_leader() {
+    fn a_confirmation_counts_only_for_its_leader_and_entries() {
         let all = WitnessTable::default();
-        let conflict = AppendEntriesResponse::Conflict;
-        assert!(all.record_append(NodeId(2), &append(log(3, 10)), &conflict));
-        assert!(all.record_append(NodeId(2), &append(log(2, 7)), &AppendEntriesResponse::Success));
-        assert!(
-            all.record_append(NodeId(2), &append(log(3, 10)), &conflict),
-            "openraft searches between 7 and 10"
-        );
-        assert!(!all.record_append(NodeId(2), &append(log(2, 7)), &conflict));
+        let leader = Vote::new_committed(3, 1);
+        assert!(!all.has_confirmed(NodeId(2), leader, log(2, 7)));
+        all.record_append(NodeId(2), leader, log(2, 7));
+        assert!(all.has_confirmed(NodeId(2), leader, log(2, 7)));
+        assert!(!all.has_confirmed(NodeId(2), leader, log(3, 10)));
+        assert!(!all.has_confirmed(NodeId(2), Vote::new_committed(4, 1), log(2, 7)));
     }
 }

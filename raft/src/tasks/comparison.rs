@@ -12,6 +12,7 @@ use crate::wire::EmptyMessage;
 use crate::wire::digests::{DigestCheckpoint, DigestReport, StateDigests};
 use bytes::Bytes;
 use futures::future::join_all;
+use openraft::rt::WatchReceiver as _;
 use passquorum_domain::state::instance::NodeRole;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::finding::Finding;
@@ -178,7 +179,7 @@ impl Member {
     /// members may not be able to reach them.
     async fn ping_learners(&self) -> BTreeMap<NodeId, Result<(), String>> {
         let members: Vec<(NodeId, String)> = {
-            let metrics = self.metrics.borrow();
+            let metrics = self.metrics.borrow_watched();
             let membership = metrics.membership_config.membership();
             let voters: BTreeSet<u64> = membership.voter_ids().collect();
             let targets =
@@ -196,7 +197,7 @@ impl Member {
     /// The answers of all voters, including this member, or the reasons why they did not answer.
     async fn query_voters(&self) -> BTreeMap<NodeId, Result<PeerObservation, String>> {
         let members: Vec<(NodeId, String)> = {
-            let metrics = self.metrics.borrow();
+            let metrics = self.metrics.borrow_watched();
             let membership = metrics.membership_config.membership();
             let voters: BTreeSet<u64> = membership.voter_ids().collect();
             let targets = membership.nodes().filter(|(id, _)| voters.contains(id) || **id == self.node.0);
@@ -279,7 +280,7 @@ impl Member {
             "this node's state differs from the majority's; the node leaves the cluster for good"
         );
         self.integrity.stop_serving();
-        let last = self.metrics.borrow().last_log_index.unwrap_or(0);
+        let last = self.metrics.borrow_watched().last_log_index.unwrap_or(0);
         let log = self.integrity.store.read_log_tail(agreed.unwrap_or(0), last).await;
         let replica = self.published.borrow().machine.clone();
         self.integrity.evidence.send_replace(Some(Arc::new(DivergenceEvidence::new(

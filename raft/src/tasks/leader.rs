@@ -9,6 +9,7 @@ use crate::member::tuning::RaftTuning;
 use crate::planted::{self, RaftBug};
 use crate::tasks::failure_detector::FailureDetector;
 use crate::wire::{MembershipChange, MembershipResponse};
+use openraft::rt::WatchReceiver as _;
 use passquorum_domain::ports::MembershipError;
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::Actor;
@@ -60,8 +61,8 @@ pub(crate) async fn run(member: Weak<Member>) {
 impl Member {
     fn caught_up_learners(&self) -> BTreeSet<NodeId> {
         let learners: Vec<NodeId> = {
-            let metrics = self.metrics.borrow();
-            metrics.membership_config.membership().learner_ids().map(NodeId).collect()
+            let metrics = self.metrics.borrow_watched();
+            metrics.membership_config.membership().non_write_voter_ids().map(NodeId).collect()
         };
         learners.into_iter().filter(|node| self.has_caught_up(*node)).collect()
     }
@@ -142,7 +143,7 @@ impl Member {
     }
 
     fn is_joint(&self) -> bool {
-        self.metrics.borrow().membership_config.membership().get_joint_config().len() > 1
+        self.metrics.borrow_watched().membership_config.membership().get_joint_config().len() > 1
     }
 
     /// The voters that are not leaving.

@@ -5,20 +5,20 @@
 
 use crate::member::Member;
 use crate::transport::frame::PeerRefusal;
-use crate::types::TypeConfig;
-use openraft::{Entry, EntryPayload, LogId, Vote};
+use crate::types::CommandBatch;
 use passquorum_domain::state::instance::NodeRole;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::finding::Finding;
 use passquorum_domain::types::finding_code::FindingCode;
+use passquorum_storage::raft_types::{Entry, EntryPayload, LogId, Vote};
 
 impl Member {
     /// Refuses a leader whose log, which has `previous` and `entries`, lacks what this learner has applied.
     pub(crate) async fn check_leader_log(
         &self,
-        vote: Vote<u64>,
-        previous: Option<LogId<u64>>,
-        entries: &[Entry<TypeConfig>],
+        vote: Vote,
+        previous: Option<LogId>,
+        entries: &[Entry<CommandBatch>],
     ) -> Result<(), PeerRefusal> {
         let applied = self.published.borrow().last_applied;
         let Some(applied) = applied.filter(|_| self.role() != NodeRole::Voter) else { return Ok(()) };
@@ -40,7 +40,7 @@ impl Member {
     }
 
     /// After a rollback the same node may lead the same term again, and use its log ids a second time.
-    async fn has_applied_other_commands(&self, entries: &[Entry<TypeConfig>], applied: LogId<u64>) -> bool {
+    async fn has_applied_other_commands(&self, entries: &[Entry<CommandBatch>], applied: LogId) -> bool {
         let Some(sent) = entries.iter().rfind(|entry| entry.log_id.index <= applied.index) else {
             return false;
         };
@@ -79,7 +79,7 @@ impl Member {
 }
 
 /// Whether no log can hold both entries. In one log, leaders only grow with the index.
-fn exclude_each_other(one: LogId<u64>, other: LogId<u64>) -> bool {
+fn exclude_each_other(one: LogId, other: LogId) -> bool {
     let leaders = one.leader_id.cmp(&other.leader_id);
     leaders.is_ne() && leaders != one.index.cmp(&other.index)
 }
@@ -87,11 +87,11 @@ fn exclude_each_other(one: LogId<u64>, other: LogId<u64>) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use openraft::CommittedLeaderId;
+    use passquorum_storage::raft_types::log_id;
 
     #[test]
     fn entries_exclude_each_other_if_leader_and_index_disagree() {
-        let id = |term, index| LogId::new(CommittedLeaderId::new(term, 1), index);
+        let id = |term, index| log_id(term, 1, index);
         for possible in [id(4, 9), id(5, 9), id(5, 10), id(5, 11), id(6, 11)] {
             assert!(!exclude_each_other(possible, id(5, 10)), "{possible}");
         }

@@ -4,6 +4,7 @@
 //! then the cost for each command does not grow with the realm, and a restart applies a log in proportion to the state.
 
 use crate::member::Member;
+use openraft::rt::WatchReceiver as _;
 use passquorum_domain::projections::findings::{Finding, FindingCode};
 use passquorum_domain::state::RealmState;
 use passquorum_domain::types::time::Span;
@@ -49,7 +50,7 @@ pub(crate) async fn run(member: Weak<Member>, mut states: watch::Receiver<Arc<Re
     while states.changed().await.is_ok() {
         let Some(member) = member.upgrade() else { return };
         let mut metrics = member.metrics.clone();
-        let newest = metrics.borrow().snapshot;
+        let newest = metrics.borrow_watched().snapshot;
         let (applied, written, state_bytes) = {
             let published = member.published.borrow();
             (published.last_applied, published.machine.written_bytes(), published.machine.bytes())
@@ -66,7 +67,7 @@ pub(crate) async fn run(member: Weak<Member>, mut states: watch::Receiver<Arc<Re
             return;
         }
         drop(member);
-        if metrics.wait_for(|current| current.snapshot != newest).await.is_err() {
+        if metrics.wait_until(|current| current.snapshot != newest).await.is_err() {
             return;
         }
         states.mark_changed();
@@ -116,7 +117,7 @@ async fn rewrite(member: &Member) -> Option<()> {
         member.raft.trigger().snapshot().await.ok()?;
         for seconds in REWRITE_PAUSES {
             sleep(Duration::from_secs(seconds)).await;
-            let is_known = member.metrics.borrow().snapshot >= applied;
+            let is_known = member.metrics.borrow_watched().snapshot >= applied;
             if is_known && verify(member).await?.is_ok() {
                 return Some(());
             }

@@ -268,7 +268,7 @@ async fn read_requests(
         }
         let service = Arc::clone(service);
         let responses = responses.clone();
-        in_flight.spawn(async move {
+        let mut task = Box::pin(async move {
             let response = match request {
                 PeerRequestKind::Ping => Ok(service.ping_response()),
                 _ => service.serve(&peer, role, request, payload).await,
@@ -277,6 +277,10 @@ async fn read_requests(
             drop(responses.send(ResponseFrame { id: header.id, response }).await);
             drop(permit);
         });
+        // Tasks start in any order, and appends should reach Raft in the order in which they were sent.
+        if request != PeerRequestKind::Append || futures::poll!(&mut task).is_pending() {
+            in_flight.spawn(task);
+        }
     }
 }
 

@@ -2,28 +2,33 @@
 
 use super::member_list::MemberList;
 use crate::wire::incarnation::IncarnationHistory;
-use openraft::{LeaderId, LogId, Vote};
+use passquorum_storage::raft_format::RaftFormat;
+use passquorum_storage::raft_types::{LeaderId, LogId, Vote};
 use serde::{Deserialize, Serialize};
 
 /// How much a member's disk contains: its last vote or the last leader that it followed, and then the end of its log.
 ///
 /// On a working disk this value only grows. Entries that were confirmed to a leader stay in the log while the member
 /// follows that leader. A later leader may remove entries, but only after the vote has grown.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Default, Serialize, Deserialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub(crate) struct HighWaterMark {
-    pub(crate) leader: LeaderId<u64>,
-    pub(crate) log: Option<LogId<u64>>,
+    #[serde(with = "RaftFormat")]
+    pub(crate) leader: LeaderId,
+    #[serde(with = "RaftFormat")]
+    pub(crate) log: Option<LogId>,
+}
+
+impl Default for HighWaterMark {
+    fn default() -> Self {
+        Self::from_disk(None, None, None)
+    }
 }
 
 impl HighWaterMark {
     /// The value for a disk. A snapshot is durable before the log that it replaces is deleted. So after a power
     /// failure the log may end before the snapshot, and the entries in the snapshot still count.
-    pub(crate) fn from_disk(
-        vote: Option<Vote<u64>>,
-        log: Option<LogId<u64>>,
-        snapshot: Option<LogId<u64>>,
-    ) -> Self {
-        let leader = vote.map_or_else(LeaderId::default, |vote| *vote.leader_id());
+    pub(crate) fn from_disk(vote: Option<Vote>, log: Option<LogId>, snapshot: Option<LogId>) -> Self {
+        let leader = vote.map_or(LeaderId { term: 0, node_id: 0 }, |vote| *vote.leader_id());
         Self { leader, log: log.max(snapshot) }
     }
 }

@@ -1,15 +1,16 @@
 //! The members of the realm as of one log entry. A member receives this list when it is welcomed, so that it does not
 //! wait for voters that were removed while it was away.
 
-use crate::types::NodeInfo;
-use openraft::{EffectiveMembership, LogId};
 use passquorum_domain::types::ids::NodeId;
+use passquorum_storage::raft_format::RaftFormat;
+use passquorum_storage::raft_types::{LogId, StoredMembership};
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
 pub(crate) struct MemberList {
-    as_of: Option<LogId<u64>>,
+    #[serde(with = "RaftFormat")]
+    as_of: Option<LogId>,
     /// The cluster addresses.
     addresses: BTreeMap<NodeId, String>,
     voters: BTreeSet<NodeId>,
@@ -24,7 +25,7 @@ pub(crate) struct MembersResponse {
 }
 
 impl MemberList {
-    pub(crate) fn from_membership(membership: &EffectiveMembership<u64, NodeInfo>) -> Self {
+    pub(crate) fn from_membership(membership: &StoredMembership) -> Self {
         let addresses = membership.nodes().map(|(id, info)| (NodeId(*id), info.cluster_address.clone()));
         Self {
             as_of: *membership.log_id(),
@@ -46,7 +47,7 @@ impl MemberList {
         self.addresses.get(&node).cloned().unwrap_or_default()
     }
 
-    pub(crate) fn as_of(&self) -> Option<LogId<u64>> {
+    pub(crate) fn as_of(&self) -> Option<LogId> {
         self.as_of
     }
 
@@ -68,11 +69,11 @@ impl MemberList {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use openraft::CommittedLeaderId;
+    use passquorum_storage::raft_types::log_id;
 
     fn member_list(index: u64, voters: impl IntoIterator<Item = u64>) -> MemberList {
         MemberList {
-            as_of: Some(LogId::new(CommittedLeaderId::new(1, 1), index)),
+            as_of: Some(log_id(1, 1, index)),
             addresses: BTreeMap::new(),
             voters: voters.into_iter().map(NodeId).collect(),
         }

@@ -87,8 +87,12 @@ async fn a_far_learner_follows_a_burst_and_needs_one_round_trip_for_each_request
 #[tokio::test(start_paused = true)]
 async fn a_far_quorum_costs_the_leader_one_round_trip_and_a_follower_two() {
     let rig = far_voters().await;
-    assert_eq!(measure(&rig.node(rig.leader().await.0)).await, [1; 4]);
-    assert_eq!(measure(&rig.node(rig.follower().await.0)).await, [2; 4]);
+    for (node, rounds) in [(rig.leader().await, 1), (rig.follower().await, 2)] {
+        let [write, two_writes, read, overlapping_read] = measure(&rig.node(node.0)).await;
+        assert_eq!([write, two_writes], [rounds; 2]);
+        // openraft confirms a read only after the heartbeat that is on its way.
+        assert!(read.max(overlapping_read) <= rounds + 1, "{read}, {overlapping_read}");
+    }
     rig.stop().await;
 }
 
@@ -178,9 +182,43 @@ async fn a_node_whose_vote_is_not_committed_can_be_elected() {
         result = leader.change_roles(change, RemovalMode::Safe, Actor::Realm) => panic!("too early: {result:?}"),
     }
     // Only the promoted node gets this entry, so no other can win.
+    let distant = rig.crash(NodeId(2)).await;
     assert!(timeout(ROUND_TRIP / 10, leader.propose(put("last", "1"))).await.is_err());
     rig.crash(NodeId(1)).await;
+    rig.restart(distant).await;
     rig.restart(absent).await;
     assert_eq!(rig.leader().await, promoted);
+    rig.stop().await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_far_learner_gets_several_appends_in_each_round_trip() {
+    let mut rig = near_voters().await;
+    let id = rig.join(NodeRole::SiteLearner, Disk::memory()).await;
+    let leader = rig.node(rig.leader().await.0);
+    let learner = rig.node(id.0);
+    eventually("it knows itself", || learner.local_state().instance(id).map(|_| ())).await;
+    move_away(&rig, id);
+    // Twelve full appends.
+    for number in 0..160 {
+        commit(&leader, put(&format!("l{number}"), &"x".repeat(10_000))).await.unwrap();
+    }
+    let taken =
+        round_trips(eventually("it has the last write", || label(&learner.local_state(), "l159"))).await;
+    assert!(taken <= 4, "{taken}");
+    rig.stop().await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_transfer_waits_for_the_lease_only_while_older_peers_are_possible() {
+    let rig = near_voters().await;
+    for waits in [true, false] {
+        let (leader, successor) = (rig.node(rig.leader().await.0), rig.follower().await);
+        commit(&leader, put("before", "1")).await.unwrap();
+        let started_at = Instant::now();
+        assert_eq!(leader.transfer_leader(Some(successor), Actor::Realm).await, Ok(successor));
+        assert_eq!(started_at.elapsed() > RaftTuning::default().heartbeat, waits);
+        leader.finalise_upgrade(Actor::Realm).await.unwrap();
+    }
     rig.stop().await;
 }

@@ -1,7 +1,6 @@
 //! Members whose state does not match their log.
 
 use crate::rig::{Disk, Node, Rig, commit, eventually, label, put, record, tuning};
-use openraft::{Entry, EntryPayload};
 use passquorum_domain::ports::{Consensus, Consistency, MembershipAdmin, RemovalMode};
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::Action;
@@ -9,10 +8,12 @@ use passquorum_domain::state::instance::NodeRole;
 use passquorum_domain::state::outcome::CommandEffect;
 use passquorum_domain::types::blob::Blob;
 use passquorum_domain::types::ids::NodeId;
-use passquorum_raft::types::{CommandBatch, TypeConfig};
+use passquorum_raft::types::CommandBatch;
 use passquorum_raft::{ClusterStartError, MemberPhase, RaftTuning};
-use passquorum_storage::codec::{self, PayloadKind};
+use passquorum_storage::codec::PayloadKind;
 use passquorum_storage::engine::{self, Durability, KvEngine};
+use passquorum_storage::raft_format::RaftFormat as _;
+use passquorum_storage::raft_types::{Entry, EntryPayload};
 use std::collections::BTreeSet;
 
 /// The envelope of a log entry.
@@ -27,7 +28,7 @@ fn forge_label(node: &Node, name: &str) {
     };
     let key = disk.raft.keys().into_iter().find(|key| key.starts_with(b"L") && holds(key)).unwrap();
     let bytes = disk.raft.get(&key).unwrap().unwrap();
-    let mut entry: Entry<TypeConfig> = codec::decode(ENTRY, &bytes).unwrap();
+    let mut entry: Entry<CommandBatch> = Entry::decode(ENTRY, &bytes).unwrap();
     let EntryPayload::Normal(CommandBatch(commands)) = &mut entry.payload else { panic!("no commands") };
     for command in commands {
         if let Action::PutLabel { value, .. } = &mut command.action {
@@ -35,7 +36,7 @@ fn forge_label(node: &Node, name: &str) {
         }
     }
     let mut batch = engine::WriteBatch::default();
-    batch.put(key, codec::encode(ENTRY, &entry).unwrap());
+    batch.put(key, entry.encode(ENTRY).unwrap());
     disk.raft.write(batch, Durability::Synced).unwrap();
 }
 

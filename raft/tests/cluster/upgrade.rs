@@ -3,7 +3,6 @@
 
 use crate::rig::{Disk, Rig, command, eventually, new_node, realm, tuning};
 use openraft::storage::{RaftLogStorage as _, RaftLogStorageExt as _};
-use openraft::{CommittedLeaderId, Entry, EntryPayload, LogId, Membership as RaftMembership, Vote};
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::ports::{
     Consensus, Consistency, LevelSupport, MembershipAdmin, MembershipError, ProposeError, RemovalMode,
@@ -18,8 +17,9 @@ use passquorum_domain::types::blob::Blob;
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::NodeId;
 use passquorum_domain::types::sealed::Sealed;
-use passquorum_raft::types::{CommandBatch, NodeInfo, TypeConfig};
+use passquorum_raft::types::{CommandBatch, NodeInfo};
 use passquorum_raft::{LogEnd, MemberPhase, MemberStore, format_with_code};
+use passquorum_storage::raft_types::{Entry, EntryPayload, Membership as RaftMembership, Vote, log_id};
 use passquorum_storage::{MemoryDisk, StoreError};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -118,8 +118,8 @@ async fn a_program_that_is_too_old_for_the_disk_does_not_start_on_it() {
     assert!(format_with_code(&refused).starts_with("PQ-PROGRAM-TOO-OLD"), "{refused}");
 }
 
-fn entry(index: u64, payload: EntryPayload<TypeConfig>) -> Entry<TypeConfig> {
-    Entry { log_id: LogId::new(CommittedLeaderId::new(1, 1), index), payload }
+fn entry(index: u64, payload: EntryPayload<CommandBatch>) -> Entry<CommandBatch> {
+    Entry { log_id: log_id(1, 1, index), payload }
 }
 
 /// The disk of a single-node realm whose log raises the feature level beyond what this program supports.
@@ -138,7 +138,7 @@ async fn a_log_that_rises_too_high(address: &str) -> MemoryDisk {
         config: RealmConfig::empty(),
     })));
     let member = (1, NodeInfo { cluster_address: address.to_owned() });
-    let membership = RaftMembership::new(vec![BTreeSet::from([1])], BTreeMap::from([member]));
+    let membership = RaftMembership::new(vec![BTreeSet::from([1])], BTreeMap::from([member])).unwrap();
     let steps = (1..=FeatureLevel::CURRENT.number()).map(|from| raise(FeatureLevel::from(from)));
     let commands = std::iter::once(create).chain(steps).collect();
     let entries = vec![

@@ -17,16 +17,14 @@ mod webhooks;
 
 use data_encoding::HEXLOWER;
 use openraft::storage::{RaftLogStorageExt as _, RaftStateMachine as _};
-use openraft::{
-    CommittedLeaderId, Entry, EntryPayload, LogId, Membership, RaftLogReader as _, RaftSnapshotBuilder as _,
-    SnapshotMeta,
-};
+use openraft::{RaftLogReader as _, RaftSnapshotBuilder as _};
 use passquorum_domain::state::command::Command;
 use passquorum_domain::state::outcome::{CommandOutcome, Rejection};
 use passquorum_raft::MemberStore;
-use passquorum_raft::types::{CommandBatch, NodeInfo, TypeConfig};
+use passquorum_raft::types::{CommandBatch, NodeInfo};
 use passquorum_storage::MemoryDisk;
 use passquorum_storage::engine::{Durability, KvEngine, WriteBatch as Writes};
+use passquorum_storage::raft_types::{Entry, EntryPayload, LogId, Membership, SnapshotMeta, log_id};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
 use std::path::PathBuf;
@@ -43,14 +41,14 @@ fn bytes(hex: &str) -> Vec<u8> {
     HEXLOWER.decode(hex.as_bytes()).unwrap()
 }
 
-fn id(index: u64) -> LogId<u64> {
-    LogId::new(CommittedLeaderId::new(1, 1), index)
+fn id(index: u64) -> LogId {
+    log_id(1, 1, index)
 }
 
 /// A membership, a blank entry, and one entry for every few commands.
-fn entries(commands: &[Command]) -> Vec<Entry<TypeConfig>> {
+fn entries(commands: &[Command]) -> Vec<Entry<CommandBatch>> {
     let member = (1, NodeInfo { cluster_address: "host:1".into() });
-    let membership = Membership::new(vec![BTreeSet::from([1])], BTreeMap::from([member]));
+    let membership = Membership::new(vec![BTreeSet::from([1])], BTreeMap::from([member])).unwrap();
     let mut payloads = vec![EntryPayload::Membership(membership), EntryPayload::Blank];
     payloads.extend(commands.chunks(5).map(|some| EntryPayload::Normal(CommandBatch(some.to_vec()))));
     (0..).zip(payloads).map(|(index, payload)| Entry { log_id: id(index), payload }).collect()
@@ -59,7 +57,7 @@ fn entries(commands: &[Command]) -> Vec<Entry<TypeConfig>> {
 struct Written {
     log: String,
     snapshot: String,
-    meta: SnapshotMeta<u64, NodeInfo>,
+    meta: SnapshotMeta,
     outcomes: Vec<CommandOutcome>,
 }
 
@@ -68,8 +66,13 @@ async fn written(commands: &[Command]) -> Written {
     let disk = MemoryDisk::default();
     let MemberStore { mut log, mut state } = MemberStore::open_in_memory(&disk).unwrap();
     log.blocking_append(entries(commands)).await.unwrap();
-    let outcomes =
-        state.apply(entries(commands)).await.unwrap().into_iter().flat_map(|answer| answer.0).collect();
+    let outcomes = state
+        .apply_entries(entries(commands))
+        .await
+        .unwrap()
+        .into_iter()
+        .flat_map(|answer| answer.0)
+        .collect();
     let built = state.get_snapshot_builder().await.build_snapshot().await.unwrap();
     let mut text = String::new();
     let mut add = |key: &[u8], value: &[u8]| {
@@ -106,12 +109,12 @@ async fn read_released(level: u32, commands: &[Command]) {
     let MemberStore { mut log, mut state } = MemberStore::open_in_memory(&disk).unwrap();
     let read = log.try_get_log_entries(..).await.unwrap();
     assert_eq!(read, entries(commands));
-    state.apply(read).await.unwrap();
+    state.apply_entries(read).await.unwrap();
     let replayed = state.subscribe().borrow().machine.state();
     assert_eq!(replayed.level().number(), level);
 
     let MemberStore { mut state, .. } = MemberStore::open_in_memory(&MemoryDisk::default()).unwrap();
-    let mut body = state.begin_receiving_snapshot().await.unwrap();
+    let mut body = state.begin_receiving_snapshot().unwrap();
     let snapshot = std::fs::read_to_string(golden(level, "snapshot")).unwrap();
     body.append(0, &bytes(snapshot.trim_end())).unwrap();
     body.verify().unwrap();

@@ -3,17 +3,17 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use openraft::LogId;
-use openraft::storage::LogFlushed;
+use openraft::storage::IOFlushed;
 use tokio::sync::oneshot;
 
 use crate::RaftConfig;
-use crate::codec;
 use crate::engine::{Durability, KeyValue, KvEngine, WriteBatch};
 use crate::error::StoreError;
 use crate::log::layout::{self, entry_key};
 use crate::log::log_cache::SharedLog;
 use crate::planted::{self, StorageBug};
+use crate::raft_format::RaftFormat as _;
+use crate::raft_types::LogId;
 
 /// How many keys of purged entries one batch deletes. The limit keeps a long purge from delaying writes.
 const PURGE_BATCH_SIZE: usize = 256;
@@ -30,17 +30,17 @@ pub(crate) enum LogOperation<C: RaftConfig> {
     Append {
         pairs: Vec<KeyValue>,
         bytes: usize,
-        last: Option<LogId<u64>>,
-        callback: Option<LogFlushed<C>>,
+        last: Option<LogId>,
+        callback: IOFlushed<C>,
     },
     /// `new_last` is the last remaining entry.
     Truncate {
         from: u64,
-        new_last: Option<LogId<u64>>,
+        new_last: Option<LogId>,
         done: CompletionSender,
     },
     Purge {
-        upto: LogId<u64>,
+        upto: LogId,
         bytes: Vec<u8>,
     },
 }
@@ -57,7 +57,7 @@ impl<C: RaftConfig> LogOperation<C> {
 
 enum WriteAck<C: RaftConfig> {
     Done(CompletionSender),
-    Flushed(LogFlushed<C>),
+    Flushed(IOFlushed<C>),
 }
 
 impl<C: RaftConfig> WriteAck<C> {
@@ -67,7 +67,7 @@ impl<C: RaftConfig> WriteAck<C> {
                 // An error means that the caller no longer waits, which does not matter.
                 drop(done.send(result.map_err(StoreError::Stopped)));
             }
-            Self::Flushed(callback) => callback.log_io_completed(result.map_err(std::io::Error::other)),
+            Self::Flushed(callback) => callback.io_completed(result.map_err(std::io::Error::other)),
         }
     }
 }
@@ -79,12 +79,12 @@ pub(crate) struct PreparedWrite<C: RaftConfig> {
     /// The index after the last entry in the engine after this batch, if the batch changes it.
     written_end: Option<u64>,
     /// The last durable entry after this batch.
-    last: Option<LogId<u64>>,
+    last: Option<LogId>,
     durability: Durability,
 }
 
 impl<C: RaftConfig> PreparedWrite<C> {
-    fn new(last: Option<LogId<u64>>) -> Self {
+    fn new(last: Option<LogId>) -> Self {
         let batch = WriteBatch::default();
         let acknowledgements = Vec::new();
         Self { batch, acknowledgements, written_end: None, last, durability: Durability::Buffered }
@@ -101,7 +101,7 @@ pub(crate) struct BatchWriter<C: RaftConfig> {
     /// Entries up to this index are purged, but may still have keys in the engine.
     purge_upto: Option<u64>,
     /// The last durable entry after all batches so far.
-    last: Option<LogId<u64>>,
+    last: Option<LogId>,
 }
 
 impl<C: RaftConfig> BatchWriter<C> {
@@ -143,10 +143,7 @@ impl<C: RaftConfig> BatchWriter<C> {
                 }
                 LogOperation::Append { pairs, last, callback, .. } => {
                     write.batch.changes.extend(pairs.into_iter().map(|(key, value)| (key, Some(value))));
-                    write.durability = Durability::Synced;
-                    if let Some(callback) = callback {
-                        write.add_acknowledgement(WriteAck::Flushed(callback));
-                    }
+                    write.add_acknowledgement(WriteAck::Flushed(callback));
                     write.written_end = last.map(|last| last.index + 1);
                     write.last = last;
                 }
@@ -223,7 +220,7 @@ impl<C: RaftConfig> BatchWriter<C> {
         };
         match committed {
             Some(id) => {
-                let bytes = codec::encode(layout::COMMITTED_KIND, &id).map_err(|e| e.to_string())?;
+                let bytes = id.encode(layout::COMMITTED_KIND).map_err(|e| e.to_string())?;
                 write.batch.put(layout::COMMITTED_KEY, bytes);
             }
             None => write.batch.delete(layout::COMMITTED_KEY.to_vec()),

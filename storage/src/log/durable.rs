@@ -2,19 +2,18 @@
 //!
 //! Positions are compared as whole log ids. An index alone is ambiguous after another leader has replaced entries.
 
-use openraft::LogId;
 use tokio::sync::watch;
 
 use crate::error::StoreError;
+use crate::raft_types::LogId;
 
 /// The present end of the log, and how much of it is durable.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub(crate) struct LogProgress {
     /// The last readable entry.
-    pub(crate) appended: Option<LogId<u64>>,
-    /// The last durable entry, or the last purged one. A purged entry is in a snapshot, or in one that is being stored;
-    /// the node does nothing else until it is.
-    pub(crate) durable: Option<LogId<u64>>,
+    pub(crate) appended: Option<LogId>,
+    /// The last durable entry, or the last purged one. A purged entry is in a snapshot.
+    pub(crate) durable: Option<LogId>,
     /// The error after which no more entries become durable.
     pub(crate) failure: Option<String>,
 }
@@ -30,13 +29,13 @@ impl DurabilityWatch {
 
     /// The last entry that survives a power failure.
     #[must_use]
-    pub fn last_durable(&self) -> Option<LogId<u64>> {
+    pub fn last_durable(&self) -> Option<LogId> {
         self.0.borrow().durable
     }
 
     /// The last entry of the log.
     #[must_use]
-    pub fn last_appended(&self) -> Option<LogId<u64>> {
+    pub fn last_appended(&self) -> Option<LogId> {
         self.0.borrow().appended
     }
 
@@ -47,16 +46,11 @@ impl DurabilityWatch {
         progress.durable < progress.appended
     }
 
-    /// Waits until the log has an entry after this one, or its writer has ended.
-    pub async fn wait_for_append(&mut self, last: Option<LogId<u64>>) {
-        drop(self.0.wait_for(|progress| progress.appended > last).await);
-    }
-
     /// Waits until an entry is durable. Returns at once for an entry that is not in the log.
     ///
     /// # Errors
     /// [`StoreError::Stopped`] if the log can no longer be written.
-    pub async fn wait_for(&mut self, entry: LogId<u64>) -> Result<(), StoreError> {
+    pub async fn wait_for(&mut self, entry: LogId) -> Result<(), StoreError> {
         let stopped_error = |_| StoreError::Stopped("the log writer has ended".into());
         let is_reached = |progress: &LogProgress| {
             progress.failure.is_some() || progress.durable >= Some(entry) || progress.appended < Some(entry)

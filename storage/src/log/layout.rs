@@ -9,12 +9,12 @@
 //!
 //! Numbers are big-endian, so that the order of the keys is the order of the log.
 
-use openraft::Entry;
-
 use crate::RaftConfig;
-use crate::codec::{self, PayloadKind};
+use crate::codec::PayloadKind;
 use crate::engine::{KeyValue, KvEngine, MAX_VALUE_BYTES};
 use crate::error::StoreError;
+use crate::raft_format::RaftFormat;
+use crate::raft_types::Entry;
 
 pub(crate) const ENTRY_KIND: PayloadKind = PayloadKind::new(1, 1);
 pub(crate) const VOTE_KIND: PayloadKind = PayloadKind::new(2, 1);
@@ -46,9 +46,10 @@ fn parse_key(key: &[u8]) -> Option<(u64, u16)> {
 }
 
 /// Encodes an entry as keys and values. Returns them with the size in bytes.
-pub(crate) fn encode_entry<C: RaftConfig>(entry: &Entry<C>) -> Result<(Vec<KeyValue>, usize), StoreError> {
+pub(crate) fn encode_entry<C: RaftConfig>(entry: &Entry<C::D>) -> Result<(Vec<KeyValue>, usize), StoreError> {
     let index = entry.log_id.index;
-    let bytes = codec::encode(ENTRY_KIND, entry)
+    let bytes = entry
+        .encode(ENTRY_KIND)
         .map_err(|e| StoreError::Refused(format!("log entry {index} cannot be stored: {e}")))?;
     let size = bytes.len();
     if size <= MAX_VALUE_BYTES {
@@ -120,8 +121,8 @@ pub(crate) fn scan_entries(
 }
 
 /// Decodes an entry, and checks that its index is that of its key.
-pub(crate) fn decode_entry<C: RaftConfig>(index: u64, bytes: &[u8]) -> Result<Entry<C>, StoreError> {
-    let entry: Entry<C> = codec::decode(ENTRY_KIND, bytes)
+pub(crate) fn decode_entry<C: RaftConfig>(index: u64, bytes: &[u8]) -> Result<Entry<C::D>, StoreError> {
+    let entry: Entry<C::D> = Entry::decode(ENTRY_KIND, bytes)
         .map_err(|e| StoreError::corrupt("log", format!("entry {index}: {e}")))?;
     if entry.log_id.index == index {
         Ok(entry)
@@ -131,7 +132,7 @@ pub(crate) fn decode_entry<C: RaftConfig>(index: u64, bytes: &[u8]) -> Result<En
 }
 
 /// Reads the vote, the purge record or the commit record.
-pub(crate) fn read_record<T: serde::de::DeserializeOwned>(
+pub(crate) fn read_record<T: RaftFormat>(
     engine: &dyn KvEngine,
     component: &'static str,
     kind: PayloadKind,
@@ -139,6 +140,6 @@ pub(crate) fn read_record<T: serde::de::DeserializeOwned>(
 ) -> Result<Option<T>, StoreError> {
     engine
         .get(key)?
-        .map(|bytes| codec::decode(kind, &bytes).map_err(|e| StoreError::corrupt(component, e.to_string())))
+        .map(|bytes| T::decode(kind, &bytes).map_err(|e| StoreError::corrupt(component, e.to_string())))
         .transpose()
 }

@@ -7,7 +7,6 @@
 use std::collections::VecDeque;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
-use openraft::{Entry, EntryPayload, LogId, Vote};
 use tokio::sync::watch;
 
 use crate::RaftConfig;
@@ -16,6 +15,7 @@ use crate::error::StoreError;
 use crate::log::durable::LogProgress;
 use crate::log::layout::{self, decode_entry, scan_entries};
 use crate::planted::{self, StorageBug};
+use crate::raft_types::{Entry, LogId, Vote};
 
 /// The encoded size above which the oldest entries leave the memory.
 const MAX_CACHED_BYTES: usize = 4 << 20;
@@ -23,21 +23,19 @@ const MAX_CACHED_BYTES: usize = 4 << 20;
 const MAX_CACHED_ENTRIES: usize = 8192;
 
 pub(crate) struct LogCache<C: RaftConfig> {
-    /// The node to which this log belongs, once it is known.
-    pub(crate) owner: Option<u64>,
-    pub(crate) vote: Option<Vote<u64>>,
-    pub(crate) committed: Option<LogId<u64>>,
+    pub(crate) vote: Option<Vote>,
+    pub(crate) committed: Option<LogId>,
     /// Whether `committed` must still be written, with the next batch.
     pub(crate) is_commit_dirty: bool,
-    pub(crate) purged: Option<LogId<u64>>,
-    pub(crate) last: Option<LogId<u64>>,
+    pub(crate) purged: Option<LogId>,
+    pub(crate) last: Option<LogId>,
     /// The index of the oldest entry, if there is one.
     first_index: u64,
     /// The engine has all entries below this index.
     pub(crate) written_end: u64,
     /// The number of removals, by which a reader detects one that happened during its read.
     removals: u64,
-    entries: VecDeque<(Entry<C>, usize)>,
+    entries: VecDeque<(Entry<C::D>, usize)>,
     bytes: usize,
     /// The error after which the log acknowledges no more writes.
     pub(crate) failure: Option<String>,
@@ -58,7 +56,7 @@ impl<C: RaftConfig> SharedLog<C> {
         // failure, so it syncs first.
         engine.sync()?;
         let read = |component, kind, key| layout::read_record(&*engine, component, kind, key);
-        let purged: Option<LogId<u64>> = read("purge record", layout::PURGED_KIND, layout::PURGED_KEY)?;
+        let purged: Option<LogId> = read("purge record", layout::PURGED_KIND, layout::PURGED_KEY)?;
         let committed = read("commit record", layout::COMMITTED_KIND, layout::COMMITTED_KEY)?;
         let vote = layout::read_record(&*engine, "vote", layout::VOTE_KIND, layout::VOTE_KEY)?;
         let first_index = purged.map_or(0, |id| id.index + 1);
@@ -74,7 +72,6 @@ impl<C: RaftConfig> SharedLog<C> {
         }
         let (progress, _) = watch::channel(LogProgress { appended: last, durable: last, failure: None });
         let cache = LogCache {
-            owner: None,
             vote,
             committed,
             is_commit_dirty: false,
@@ -95,12 +92,12 @@ impl<C: RaftConfig> SharedLog<C> {
     }
 
     /// Publishes the new end of the log.
-    pub(crate) fn publish_appended(&self, last: Option<LogId<u64>>) {
+    pub(crate) fn publish_appended(&self, last: Option<LogId>) {
         self.progress.send_if_modified(|progress| std::mem::replace(&mut progress.appended, last) != last);
     }
 
     /// Publishes that the entries up to `upto` are purged, and count as durable.
-    pub(crate) fn publish_purged(&self, upto: LogId<u64>, last: Option<LogId<u64>>) {
+    pub(crate) fn publish_purged(&self, upto: LogId, last: Option<LogId>) {
         self.progress.send_modify(|progress| {
             progress.appended = last;
             if progress.durable.is_none_or(|durable| durable.index < upto.index) {
@@ -110,8 +107,13 @@ impl<C: RaftConfig> SharedLog<C> {
     }
 
     /// The existing entries in `start..end`, up to `max_bytes` encoded bytes.
-    pub(crate) fn read(&self, start: u64, end: u64, max_bytes: usize) -> Result<Vec<Entry<C>>, StoreError> {
-        let mut entries: Vec<Entry<C>> = Vec::new();
+    pub(crate) fn read(
+        &self,
+        start: u64,
+        end: u64,
+        max_bytes: usize,
+    ) -> Result<Vec<Entry<C::D>>, StoreError> {
+        let mut entries: Vec<Entry<C::D>> = Vec::new();
         let mut used_bytes = 0;
         loop {
             let (from, to, removals) = {
@@ -138,7 +140,7 @@ impl<C: RaftConfig> SharedLog<C> {
             };
             let scanned = scan_entries(&*self.engine, from, to, |index, bytes| {
                 used_bytes += bytes.len();
-                entries.push(decode_entry(index, bytes)?);
+                entries.push(decode_entry::<C>(index, bytes)?);
                 Ok(used_bytes < max_bytes)
             });
             if self.cache().removals != removals {
@@ -155,32 +157,6 @@ impl<C: RaftConfig> SharedLog<C> {
 }
 
 impl<C: RaftConfig> LogCache<C> {
-    /// Sets the node to which this log belongs. A restarted leader may have lost entries that other nodes have under
-    /// its vote, so it must not continue under that vote. Therefore the vote is returned as not committed, and the node
-    /// stands for election.
-    pub(crate) fn set_owner(&mut self, node: u64) {
-        self.owner = Some(node);
-        if let Some(vote) = self.vote.as_mut().filter(|vote| vote.leader_id.node_id == node) {
-            vote.committed = false;
-        }
-    }
-
-    /// Whether these entries are this node's own proposals, and none changes the membership. The node's durable vote
-    /// decides whether it leads. A membership entry must be durable on a quorum before the next change.
-    pub(crate) fn are_own_proposals<'a>(&self, entries: impl IntoIterator<Item = &'a Entry<C>>) -> bool
-    where
-        C: 'a,
-    {
-        let leader_vote =
-            self.vote.filter(|vote| vote.committed && Some(vote.leader_id.node_id) == self.owner);
-        leader_vote.is_some_and(|vote| {
-            entries.into_iter().all(|entry| {
-                entry.log_id.leader_id == vote.leader_id
-                    && !matches!(entry.payload, EntryPayload::Membership(_))
-            })
-        })
-    }
-
     /// The index of the next entry.
     fn next_index(&self) -> u64 {
         self.last.map_or(self.first_index, |id| id.index + 1)
@@ -191,7 +167,7 @@ impl<C: RaftConfig> LogCache<C> {
     }
 
     /// Adds an entry after the last one. A log that was always empty may start at any index.
-    pub(crate) fn push(&mut self, entry: Entry<C>, size: usize) -> Result<(), StoreError> {
+    pub(crate) fn push(&mut self, entry: Entry<C::D>, size: usize) -> Result<(), StoreError> {
         let index = entry.log_id.index;
         if self.last.is_none() {
             self.first_index = index;
@@ -221,7 +197,7 @@ impl<C: RaftConfig> LogCache<C> {
     }
 
     /// Removes the entries from `index` on. `new_last` is the id of the entry before it.
-    pub(crate) fn truncate(&mut self, index: u64, new_last: Option<LogId<u64>>) {
+    pub(crate) fn truncate(&mut self, index: u64, new_last: Option<LogId>) {
         while let Some((entry, size)) = self.entries.pop_back() {
             if entry.log_id.index < index {
                 self.entries.push_back((entry, size));
@@ -234,7 +210,7 @@ impl<C: RaftConfig> LogCache<C> {
     }
 
     /// Removes the entries up to and including `upto`.
-    pub(crate) fn purge(&mut self, upto: LogId<u64>) {
+    pub(crate) fn purge(&mut self, upto: LogId) {
         while let Some((entry, size)) = self.entries.front() {
             if entry.log_id.index > upto.index {
                 break;

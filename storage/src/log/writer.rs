@@ -101,22 +101,14 @@ fn run_writer<C: RaftConfig>(mut writer: BatchWriter<C>, queue: &Receiver<LogOpe
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::codec;
     use crate::engine::{CrashMode, Durability, KvEngine, MemoryEngine, WriteBatch};
     use crate::log::layout;
-    use openraft::{LogId, Vote};
+    use crate::raft_format::RaftFormat as _;
+    use crate::raft_types::{Entry, NodeInfo, Vote, log_id};
     use tokio::sync::oneshot;
 
-    openraft::declare_raft_types!(
-        Config:
-            D = u64,
-            R = u64,
-            NodeId = u64,
-            Node = openraft::EmptyNode,
-            Entry = openraft::Entry<Config>,
-            SnapshotData = crate::SnapshotBody,
-            AsyncRuntime = openraft::TokioRuntime,
-    );
+    openraft::declare_raft_types!(Config: D = u64, R = u64, Node = NodeInfo);
+    impl RaftConfig for Config {}
 
     fn writer(disk: &MemoryEngine) -> BatchWriter<Config> {
         BatchWriter::new(shared(disk))
@@ -128,7 +120,7 @@ mod tests {
 
     fn vote(term: u64) -> (LogOperation<Config>, oneshot::Receiver<Result<(), StoreError>>) {
         let (done, waiting) = oneshot::channel();
-        let bytes = codec::encode(layout::VOTE_KIND, &Vote::<u64>::new(term, 1)).unwrap();
+        let bytes = Vote::new(term, 1).encode(layout::VOTE_KIND).unwrap();
         (LogOperation::Vote { bytes, done }, waiting)
     }
 
@@ -136,7 +128,7 @@ mod tests {
     fn data_that_was_read_at_opening_is_durable_even_if_it_was_never_synced() {
         let disk = MemoryEngine::default();
         let mut batch = WriteBatch::default();
-        batch.put(layout::VOTE_KEY, codec::encode(layout::VOTE_KIND, &Vote::<u64>::new(5, 1)).unwrap());
+        batch.put(layout::VOTE_KEY, Vote::new(5, 1).encode(layout::VOTE_KIND).unwrap());
         KvEngine::write(&disk, batch, Durability::Buffered).unwrap();
         // The process ends here, but the operating system still has its data.
         assert_eq!(shared(&disk).cache().vote, Some(Vote::new(5, 1)));
@@ -171,16 +163,13 @@ mod tests {
         let disk = MemoryEngine::default();
         let mut batch = WriteBatch::default();
         for index in 0..1000 {
-            let entry = openraft::Entry::<Config> {
-                log_id: LogId::new(openraft::CommittedLeaderId::new(1, 1), index),
-                payload: openraft::EntryPayload::Normal(index),
-            };
-            for (key, value) in layout::encode_entry(&entry).unwrap().0 {
+            let entry = Entry { log_id: log_id(1, 1, index), payload: openraft::EntryPayload::Normal(index) };
+            for (key, value) in layout::encode_entry::<Config>(&entry).unwrap().0 {
                 batch.put(key, value);
             }
         }
-        let purged = LogId::<u64>::new(openraft::CommittedLeaderId::new(1, 1), 899);
-        batch.put(layout::PURGED_KEY, codec::encode(layout::PURGED_KIND, &purged).unwrap());
+        let purged = log_id(1, 1, 899);
+        batch.put(layout::PURGED_KEY, purged.encode(layout::PURGED_KIND).unwrap());
         KvEngine::write(&disk, batch, Durability::Synced).unwrap();
 
         let mut writer = writer(&disk);

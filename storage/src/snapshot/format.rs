@@ -4,14 +4,14 @@
 //! depend only on the state, so equal states have equal snapshots. The digest is that of the writer's machine. The code
 //! that restores a machine from the cells compares the machine's digest with it.
 
-use openraft::SnapshotMeta;
 use sha2::{Digest, Sha256};
 
-use crate::RaftConfig;
 use crate::codec::{self, PayloadKind};
 use crate::digest::CellsDigest;
 use crate::engine::KeyValue;
 use crate::error::StoreError;
+use crate::raft_format::RaftFormat as _;
+use crate::raft_types::SnapshotMeta;
 use crate::snapshot::SnapshotBody;
 
 const META_KIND: PayloadKind = PayloadKind::new(6, 2);
@@ -20,16 +20,15 @@ const DIGEST_LEN: usize = 32;
 const END_MARKER: u32 = u32::MAX;
 const BUFFER_BYTES: usize = 256 << 10;
 
-type SnapshotMetaOf<C> = SnapshotMeta<u64, <C as openraft::RaftTypeConfig>::Node>;
-
-pub(crate) fn write<C: RaftConfig>(
+pub(crate) fn write(
     body: &mut SnapshotBody,
-    meta: &SnapshotMetaOf<C>,
+    meta: &SnapshotMeta,
     cells: impl Iterator<Item = KeyValue>,
     machine_digest: CellsDigest,
 ) -> Result<(), StoreError> {
     let mut output = SnapshotWriter { body, buffer: Vec::with_capacity(BUFFER_BYTES), digest: Sha256::new() };
-    let header = codec::encode(META_KIND, meta)
+    let header = meta
+        .encode(META_KIND)
         .map_err(|e| StoreError::Refused(format!("the snapshot header cannot be stored: {e}")))?;
     output.put(&checked_len(&header)?.to_be_bytes())?;
     output.put(&header)?;
@@ -54,8 +53,8 @@ pub(crate) fn write<C: RaftConfig>(
 }
 
 /// The content of a snapshot.
-pub(crate) struct SnapshotContents<C: RaftConfig, T> {
-    pub(crate) meta: SnapshotMetaOf<C>,
+pub(crate) struct SnapshotContents<T> {
+    pub(crate) meta: SnapshotMeta,
     /// What was made of the cells.
     pub(crate) value: T,
     /// The digest of the writer's machine; absent in version 1.
@@ -64,20 +63,20 @@ pub(crate) struct SnapshotContents<C: RaftConfig, T> {
 
 /// Passes the cells to `build` one by one, so that they are never all in memory. Returns the result only if the whole
 /// snapshot is intact.
-pub(crate) fn read<C: RaftConfig, T>(
+pub(crate) fn read<T>(
     body: &SnapshotBody,
     build: impl FnOnce(&mut dyn Iterator<Item = KeyValue>) -> T,
-) -> Result<SnapshotContents<C, T>, StoreError> {
+) -> Result<SnapshotContents<T>, StoreError> {
     let mut input = SnapshotReader::new(body);
     let header = input.read_header()?;
-    let meta = decode_meta::<C>(&header)?;
+    let meta = decode_meta(&header)?;
     let mut cells = CellReader::new(input);
     let value = build(&mut cells);
     Ok(SnapshotContents { meta, value, digest: cells.finish(has_digest(&header)?)? })
 }
 
-pub(crate) fn read_meta<C: RaftConfig>(body: &SnapshotBody) -> Result<SnapshotMetaOf<C>, StoreError> {
-    decode_meta::<C>(&SnapshotReader::new(body).read_header()?)
+pub(crate) fn read_meta(body: &SnapshotBody) -> Result<SnapshotMeta, StoreError> {
+    decode_meta(&SnapshotReader::new(body).read_header()?)
 }
 
 /// Verifies the whole snapshot without keeping its content.
@@ -92,9 +91,9 @@ fn has_digest(header: &[u8]) -> Result<bool, StoreError> {
     Ok(kind != META_KIND_WITHOUT_DIGEST)
 }
 
-fn decode_meta<C: RaftConfig>(header: &[u8]) -> Result<SnapshotMetaOf<C>, StoreError> {
+fn decode_meta(header: &[u8]) -> Result<SnapshotMeta, StoreError> {
     let kind = if has_digest(header)? { META_KIND } else { META_KIND_WITHOUT_DIGEST };
-    codec::decode(kind, header).map_err(|e| corrupt(&e.to_string()))
+    SnapshotMeta::decode(kind, header).map_err(|e| corrupt(&e.to_string()))
 }
 
 fn corrupt(detail: &str) -> StoreError {

@@ -7,11 +7,9 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
-use openraft::LogId;
-
-use crate::RaftConfig;
 use crate::error::StoreError;
 use crate::format::sync_directory;
+use crate::raft_types::LogId;
 use crate::snapshot::{PartialSnapshot, SnapshotBody, SnapshotSource, format};
 
 const SNAPSHOT_EXTENSION: &str = "snapshot";
@@ -61,7 +59,7 @@ pub(crate) struct SnapshotStore {
     next_partial_id: AtomicU64,
     /// The last entry of the stored snapshot, whose file may be damaged. Held while a snapshot replaces the old one, so
     /// that an older one never replaces a newer one.
-    last_log_id: Mutex<Option<LogId<u64>>>,
+    last_log_id: Mutex<Option<LogId>>,
 }
 
 impl SnapshotStore {
@@ -84,7 +82,7 @@ impl SnapshotStore {
         Self { location, next_partial_id: AtomicU64::new(0), last_log_id: Mutex::new(None) }
     }
 
-    pub(crate) fn lock_last_log_id(&self) -> MutexGuard<'_, Option<LogId<u64>>> {
+    pub(crate) fn lock_last_log_id(&self) -> MutexGuard<'_, Option<LogId>> {
         self.last_log_id.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
@@ -112,14 +110,14 @@ impl SnapshotStore {
         }
     }
 
-    pub(crate) fn newest<C: RaftConfig>(&self) -> Result<Option<SnapshotBody>, StoreError> {
+    pub(crate) fn newest(&self) -> Result<Option<SnapshotBody>, StoreError> {
         match &self.location {
             #[cfg(feature = "testing")]
             SnapshotLocation::Memory(snapshots) => {
                 Ok(snapshots.slot().clone().map(|bytes| SnapshotBody(SnapshotSource::StoredInMemory(bytes))))
             }
             SnapshotLocation::Directory(path) => loop {
-                match find_newest::<C>(path) {
+                match find_newest(path) {
                     // A newer snapshot has replaced this one since the directory was listed, so the loop lists it
                     // again.
                     Err(StoreError::Io { source, path: missing, .. })
@@ -132,9 +130,9 @@ impl SnapshotStore {
 
     /// Stores a verified snapshot durably as the newest one, and deletes the former one. Drops a snapshot that is older
     /// than the stored one.
-    pub(crate) fn persist<C: RaftConfig>(&self, body: SnapshotBody) -> Result<(), StoreError> {
+    pub(crate) fn persist(&self, body: SnapshotBody) -> Result<(), StoreError> {
         let mut stored = self.lock_last_log_id();
-        let last = format::read_meta::<C>(&body)?.last_log_id;
+        let last = format::read_meta(&body)?.last_log_id;
         if *stored > last {
             return Ok(());
         }
@@ -205,11 +203,11 @@ pub fn verify_snapshots(directory: &Path) -> Result<(), StoreError> {
         .try_for_each(|file| SnapshotBody::open(file)?.verify())
 }
 
-fn find_newest<C: RaftConfig>(directory: &Path) -> Result<Option<SnapshotBody>, StoreError> {
-    let mut newest: Option<(Option<LogId<u64>>, SnapshotBody)> = None;
+fn find_newest(directory: &Path) -> Result<Option<SnapshotBody>, StoreError> {
+    let mut newest: Option<(Option<LogId>, SnapshotBody)> = None;
     for file in list_files(directory, SNAPSHOT_EXTENSION)? {
         let body = SnapshotBody::open(file)?;
-        let last = format::read_meta::<C>(&body)?.last_log_id;
+        let last = format::read_meta(&body)?.last_log_id;
         if newest.as_ref().is_none_or(|(newest, _)| *newest < last) {
             newest = Some((last, body));
         }

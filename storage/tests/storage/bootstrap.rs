@@ -1,7 +1,7 @@
 //! Tests data directories that start with a given state.
 
-use openraft::storage::RaftLogStorage;
-use openraft::{BasicNode, Membership, Vote};
+use openraft::RaftLogReader as _;
+use passquorum_storage::raft_types::{Membership, NodeInfo, Vote};
 use passquorum_storage::{RaftStore, StoreError};
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
@@ -9,9 +9,9 @@ use tempfile::TempDir;
 
 use crate::state_machine::{Config, Notes, SPAWNING, append, id, note, open};
 
-fn alone() -> Membership<u64, BasicNode> {
-    let nodes = BTreeMap::from([(1, BasicNode::new("localhost:1"))]);
-    Membership::new(vec![BTreeSet::from([1])], nodes)
+fn alone() -> Membership {
+    let nodes = BTreeMap::from([(1, NodeInfo { cluster_address: "localhost:1".into() })]);
+    Membership::new(vec![BTreeSet::from([1])], nodes).unwrap()
 }
 
 #[expect(clippy::await_holding_lock, reason = "no other test waits until these release the lock")]

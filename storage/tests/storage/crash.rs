@@ -4,7 +4,8 @@ use std::io::{BufRead, BufReader, Write};
 use std::process::{Command, Stdio};
 
 use openraft::storage::{RaftLogStorage, RaftStateMachine};
-use openraft::{RaftLogReader, RaftSnapshotBuilder, Vote};
+use openraft::{RaftLogReader, RaftSnapshotBuilder};
+use passquorum_storage::raft_types::Vote;
 use passquorum_storage::{EngineKind, RaftStore};
 
 use crate::state_machine::{ENGINES, SPAWNING, append, directory_for_any_engine, id, notes, open_with};
@@ -23,7 +24,7 @@ async fn child_that_writes_until_it_is_killed() {
     let RaftStore { mut log, mut state } = open_with(directory.as_ref(), engine).unwrap();
     let mut next = log.last_log_id().map_or(0, |last| last.index + 1);
     let applied = state.last_applied().map_or(0, |last| last.index + 1);
-    state.apply(log.try_get_log_entries(applied..next).await.unwrap()).await.unwrap();
+    state.apply_entries(log.try_get_log_entries(applied..next).await.unwrap()).await.unwrap();
     loop {
         log.save_vote(&Vote::new(next + 1, 1)).await.unwrap();
         acknowledge("vote", next + 1);
@@ -32,7 +33,7 @@ async fn child_that_writes_until_it_is_killed() {
         next += size;
         acknowledge("entry", next - 1);
         log.save_committed(Some(id(1, next - 1))).await.unwrap();
-        state.apply(notes(next - size..next)).await.unwrap();
+        state.apply_entries(notes(next - size..next)).await.unwrap();
         if next % 11 == 0 {
             state.get_snapshot_builder().await.build_snapshot().await.unwrap();
             log.purge(id(1, next.saturating_sub(100))).await.unwrap();
@@ -112,7 +113,7 @@ async fn kill_repeatedly(choose: impl Fn(EngineKind) -> EngineKind, during_moves
 
         let RaftStore { mut log, state } = open_with(directory.path(), present()).unwrap();
         assert!(!is_moving(), "a start removes what a move has left");
-        assert!(log.read_vote().await.unwrap().unwrap_or_default().leader_id.term >= vote);
+        assert!(log.read_vote().await.unwrap().map_or(0, |vote| vote.leader_id.term) >= vote);
         let last = log.last_log_id().map(|last| last.index);
         assert!(
             last >= entry,

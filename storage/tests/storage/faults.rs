@@ -1,8 +1,9 @@
 //! Tests how the store handles simulated failures of the disk in memory.
 
 use openraft::storage::{RaftLogStorage, RaftStateMachine};
-use openraft::{RaftLogReader, RaftSnapshotBuilder, Vote};
+use openraft::{RaftLogReader, RaftSnapshotBuilder};
 use passquorum_storage::engine::{CrashMode, WriteFault};
+use passquorum_storage::raft_types::Vote;
 use passquorum_storage::{MemoryDisk, RaftStore, StoreError};
 
 use crate::state_machine::{Config, Notes, append, id, note, notes};
@@ -25,7 +26,7 @@ async fn acknowledged_writes_survive_the_loss_of_all_unsynced_ones() {
         log.save_vote(&Vote::new(4, 2)).await.unwrap();
         append(&mut log, notes(0..20)).await.unwrap();
         log.save_committed(Some(id(1, 19))).await.unwrap();
-        state.apply(notes(0..20)).await.unwrap();
+        state.apply_entries(notes(0..20)).await.unwrap();
     }
     disk.crash(CrashMode::LoseUnsynced);
     let RaftStore { mut log, mut state } = open(&disk);
@@ -58,7 +59,7 @@ async fn the_loss_of_an_unacknowledged_batch_leaves_the_others_intact() {
     {
         let RaftStore { mut log, mut state } = open(&disk);
         append(&mut log, notes(0..10)).await.unwrap();
-        state.apply(notes(0..10)).await.unwrap();
+        state.apply_entries(notes(0..10)).await.unwrap();
     }
     disk.crash(CrashMode::TearLast(0));
     let RaftStore { mut log, mut state } = open(&disk);
@@ -79,7 +80,7 @@ async fn a_refused_write_is_an_error_and_nothing_is_acknowledged_after_it() {
             disk.raft.refuse_writes(None);
             assert!(append(&mut log, notes(6..7)).await.is_err(), "the log stays stopped");
             assert!(log.save_vote(&Vote::new(2, 1)).await.is_err());
-            assert!(log.truncate(id(1, 2)).await.is_err());
+            assert!(log.truncate_after(Some(id(1, 1))).await.is_err());
         }
         disk.crash(CrashMode::KeepUnsynced);
         let RaftStore { mut log, .. } = open(&disk);
@@ -156,7 +157,7 @@ async fn a_disk_can_be_searched_for_bytes() {
     {
         let RaftStore { mut log, mut state } = open(&disk);
         append(&mut log, vec![note(0, "place", b"in the log".to_vec())]).await.unwrap();
-        state.apply(vec![note(0, "place", b"in the snapshot".to_vec())]).await.unwrap();
+        state.apply_entries(vec![note(0, "place", b"in the snapshot".to_vec())]).await.unwrap();
         state.get_snapshot_builder().await.build_snapshot().await.unwrap();
     }
     assert!(disk.contains_bytes(b"in the log") && disk.contains_bytes(b"in the snapshot"));

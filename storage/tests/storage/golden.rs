@@ -2,20 +2,22 @@
 //! byte, and read the older ones too.
 
 use data_encoding::HEXLOWER;
-use openraft::storage::{RaftLogStorage, RaftStateMachine, Snapshot};
-use openraft::{BasicNode, Entry, EntryPayload, Membership, RaftLogReader, RaftSnapshotBuilder, Vote};
+use openraft::storage::{RaftLogStorage, RaftStateMachine};
+use openraft::{RaftLogReader, RaftSnapshotBuilder};
 use passquorum_storage::engine::{Durability, KvEngine, WriteBatch};
+use passquorum_storage::raft_types::{Entry, EntryPayload, Membership, NodeInfo, Vote};
+use passquorum_storage::snapshot::Snapshot;
 use passquorum_storage::{MemoryDisk, RaftStore};
 
-use crate::state_machine::{Config, Notes, append, id, note};
+use crate::state_machine::{Config, Note, Notes, append, id, note};
 
 const RAFT: &str = include_str!("golden/raft-1.txt");
 const SNAPSHOT_1: &str = include_str!("golden/snapshot-1.txt");
 const SNAPSHOT: &str = include_str!("golden/snapshot-2.txt");
 
-fn entries() -> Vec<Entry<Config>> {
-    let member = (7, BasicNode::new("node7.example.test:9000"));
-    let membership = Membership::new(vec![[7].into()], std::collections::BTreeMap::from([member]));
+fn entries() -> Vec<Entry<Note>> {
+    let member = (7, NodeInfo { cluster_address: "node7.example.test:9000".into() });
+    let membership = Membership::new(vec![[7].into()], std::collections::BTreeMap::from([member])).unwrap();
     let mut entries = vec![
         Entry { log_id: id(0, 0), payload: EntryPayload::Membership(membership) },
         Entry { log_id: id(1, 1), payload: EntryPayload::Blank },
@@ -25,15 +27,15 @@ fn entries() -> Vec<Entry<Config>> {
     entries
 }
 
-async fn written() -> (MemoryDisk, Snapshot<Config>) {
+async fn written() -> (MemoryDisk, Snapshot) {
     let disk = MemoryDisk::default();
     let RaftStore { mut log, mut state } = RaftStore::<Config, Notes>::open_in_memory(&disk).unwrap();
     append(&mut log, entries()).await.unwrap();
     log.save_committed(Some(id(1, 3))).await.unwrap();
-    state.apply(entries()).await.unwrap();
+    state.apply_entries(entries()).await.unwrap();
     let built = state.get_snapshot_builder().await.build_snapshot().await.unwrap();
     log.purge(id(0, 0)).await.unwrap();
-    // The pending purge is written with the vote.
+    // The purge becomes durable with the vote.
     log.save_vote(&Vote::new_committed(1, 7)).await.unwrap();
     (disk, built)
 }
@@ -78,7 +80,7 @@ async fn every_format_version_is_readable() {
     let meta = written().await.1.meta;
     for snapshot in [SNAPSHOT_1, SNAPSHOT] {
         let RaftStore { mut state, .. } = RaftStore::<Config, Notes>::open_in_memory(&disk).unwrap();
-        let mut body = state.begin_receiving_snapshot().await.unwrap();
+        let mut body = state.begin_receiving_snapshot().unwrap();
         body.append(0, &bytes(snapshot.trim_end())).unwrap();
         body.verify().unwrap();
         state.install_snapshot(&meta, body).await.unwrap();

@@ -4,9 +4,10 @@ use std::fs::{self, File};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-use openraft::storage::{RaftLogStorage as _, RaftStateMachine as _};
-use openraft::{RaftLogReader as _, Vote};
+use openraft::RaftLogReader as _;
+use openraft::storage::RaftLogStorage as _;
 use passquorum_storage::engine::{Durability, JournalEngine, KeyValue, KvEngine, MemoryEngine, WriteBatch};
+use passquorum_storage::raft_types::Vote;
 use passquorum_storage::store::verify_log;
 use passquorum_storage::{EngineKind, RaftStore, StoreError};
 use proptest::prelude::*;
@@ -248,7 +249,7 @@ async fn the_log_moves_out_of_sled_at_the_new_format_whatever_a_crash_has_left()
     log.save_vote(&Vote::new(3, 2)).await.unwrap();
     for some in [&entries[..601], &entries[601..]] {
         append(&mut log, some.to_vec()).await.unwrap();
-        state.apply(some.to_vec()).await.unwrap();
+        state.apply_entries(some.to_vec()).await.unwrap();
         assert_eq!(has(directory.path()), [true, false, false], "the release before reads only sled");
     }
     copy(directory.path(), before.path());
@@ -280,7 +281,7 @@ async fn sled_goes_on_serving_if_the_log_cannot_be_moved() {
     fs::write(&obstacle, "no folder").unwrap();
     let entries = vec![note(0, "version", "7"), note(1, "after", "the failure")];
     append(&mut log, entries[..1].to_vec()).await.unwrap();
-    state.apply(entries[..1].to_vec()).await.unwrap();
+    state.apply_entries(entries[..1].to_vec()).await.unwrap();
     append(&mut log, entries[1..].to_vec()).await.unwrap();
     drop((log, state));
     assert!(!directory.path().join("log").exists());

@@ -4,9 +4,10 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use openraft::storage::{RaftLogStorage, RaftStateMachine};
-use openraft::{CommittedLeaderId, Entry, EntryPayload, LogId, Membership, RaftLogReader, Vote};
+use openraft::RaftLogReader;
+use openraft::storage::{IOFlushed, RaftLogStorage};
 use passquorum_storage::engine::{CrashMode, WriteFault};
+use passquorum_storage::raft_types::Vote;
 use passquorum_storage::{LogStore, MemoryDisk, RaftStore};
 use tokio::time::timeout;
 
@@ -20,7 +21,6 @@ const SOON: Duration = Duration::from_secs(10);
 /// Node 1 as the leader of term 1 with five durable entries. From now on each sync takes [`LATENCY`].
 async fn leader(disk: &MemoryDisk) -> RaftStore<Config, Notes> {
     let mut store = RaftStore::open_in_memory(disk).unwrap();
-    store.log.set_owner(NODE);
     store.log.save_vote(&Vote::new_committed(1, NODE)).await.unwrap();
     append(&mut store.log, notes(0..5)).await.unwrap();
     disk.raft.set_latency(LATENCY);
@@ -28,71 +28,30 @@ async fn leader(disk: &MemoryDisk) -> RaftStore<Config, Notes> {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_leaders_own_proposals_count_as_appended_and_are_not_applied_before_they_are_durable() {
+async fn entries_are_readable_but_not_applied_before_they_are_durable() {
     let disk = MemoryDisk::default();
     let RaftStore { mut log, mut state } = leader(&disk).await;
     let mut durable = log.watch_durability();
-    timeout(SOON, append(&mut log, notes(5..8)))
+    timeout(SOON, log.append(notes(5..8), IOFlushed::noop()))
         .await
         .expect("the append does not wait for the disk")
         .unwrap();
     assert_eq!(log.try_get_log_entries(5..8).await.unwrap(), notes(5..8));
     assert_eq!(durable.last_durable(), Some(id(1, 4)));
 
-    state.apply(notes(0..5)).await.unwrap();
-    assert!(timeout(SOON, state.apply(notes(5..8))).await.is_err(), "the state waits for the disk");
+    state.apply_entries(notes(0..5)).await.unwrap();
+    assert!(timeout(SOON, state.apply_entries(notes(5..8))).await.is_err(), "the state waits for the disk");
     assert_eq!(state.last_applied(), Some(id(1, 4)));
 
     timeout(LATENCY, durable.wait_for(id(1, 7))).await.expect("the disk is done by then").unwrap();
-    timeout(SOON, state.apply(notes(5..8))).await.expect("the entries are durable").unwrap();
+    timeout(SOON, state.apply_entries(notes(5..8))).await.expect("the entries are durable").unwrap();
     assert_eq!(state.last_applied(), Some(id(1, 7)));
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_leader_that_lost_entries_does_not_continue_to_lead_under_the_same_vote() {
-    let disk = MemoryDisk::default();
-    {
-        let RaftStore { mut log, .. } = leader(&disk).await;
-        append(&mut log, notes(5..8)).await.unwrap();
-        log.save_committed(Some(id(1, 7))).await.unwrap();
-    }
-    disk.crash(CrashMode::LoseUnsynced);
-    disk.raft.set_latency(Duration::ZERO);
-    let RaftStore { mut log, mut state } = RaftStore::<Config, Notes>::open_in_memory(&disk).unwrap();
-    log.set_owner(NODE);
-    assert_eq!(log.last_log_id(), Some(id(1, 4)), "otherwise this test proves nothing");
-    assert_eq!(log.read_vote().await.unwrap(), Some(Vote::new(1, NODE)));
-    assert!(log.read_committed().await.unwrap() <= Some(id(1, 4)));
-    assert_eq!(state.applied_state().await.unwrap().0, None);
-}
-
-#[tokio::test(start_paused = true)]
-async fn appends_of_all_other_entries_wait_for_the_disk() {
-    let foreign = |index| Entry::<Config> {
-        log_id: LogId::new(CommittedLeaderId::new(2, 7), index),
-        payload: EntryPayload::Blank,
-    };
-    let membership = Entry { log_id: id(1, 5), payload: EntryPayload::Membership(Membership::default()) };
-    for (what, vote, owner, entry) in [
-        ("another leader's", Vote::new_committed(2, 7), Some(NODE), foreign(5)),
-        ("another leader's, under our vote", Vote::new_committed(1, NODE), Some(NODE), foreign(5)),
-        ("own of an earlier term", Vote::new_committed(2, 7), Some(NODE), notes(5..6).remove(0)),
-        ("a candidate's", Vote::new(1, NODE), Some(NODE), notes(5..6).remove(0)),
-        ("another node's", Vote::new_committed(1, NODE), Some(7), notes(5..6).remove(0)),
-        ("a log without an owner", Vote::new_committed(1, NODE), None, notes(5..6).remove(0)),
-        ("a change of the membership", Vote::new_committed(1, NODE), Some(NODE), membership),
-    ] {
-        let disk = MemoryDisk::default();
-        let mut log = RaftStore::<Config, Notes>::open_in_memory(&disk).unwrap().log;
-        if let Some(owner) = owner {
-            log.set_owner(owner);
-        }
-        log.save_vote(&vote).await.unwrap();
-        append(&mut log, notes(0..5)).await.unwrap();
-        disk.raft.set_latency(LATENCY);
-        let appended = timeout(SOON, append(&mut log, vec![entry])).await;
-        assert!(appended.is_err(), "{what}");
-    }
+async fn an_append_is_reported_only_once_it_is_durable() {
+    let RaftStore { mut log, .. } = leader(&MemoryDisk::default()).await;
+    assert!(timeout(SOON, append(&mut log, notes(5..6))).await.is_err());
 }
 
 #[tokio::test(start_paused = true)]
@@ -100,7 +59,7 @@ async fn a_vote_for_another_leader_is_durable_only_after_the_whole_log() {
     let disk = MemoryDisk::default();
     {
         let RaftStore { mut log, .. } = leader(&disk).await;
-        append(&mut log, notes(5..8)).await.unwrap();
+        log.append(notes(5..8), IOFlushed::noop()).await.unwrap();
         log.save_vote(&Vote::new(2, 7)).await.unwrap();
     }
     disk.crash(CrashMode::LoseUnsynced);
@@ -113,11 +72,11 @@ async fn the_commit_position_never_exceeds_the_entries_on_disk() {
     let disk = MemoryDisk::default();
     {
         let RaftStore { mut log, .. } = leader(&disk).await;
-        append(&mut log, notes(5..6)).await.unwrap();
+        log.append(notes(5..6), IOFlushed::noop()).await.unwrap();
         tokio::task::yield_now().await;
-        append(&mut log, notes(6..8)).await.unwrap();
+        log.append(notes(6..8), IOFlushed::noop()).await.unwrap();
         log.save_committed(Some(id(1, 7))).await.unwrap();
-        append(&mut log, notes(8..9)).await.unwrap();
+        log.append(notes(8..9), IOFlushed::noop()).await.unwrap();
         log.watch_durability().wait_for(id(1, 5)).await.unwrap();
         assert_eq!(
             log.watch_durability().last_durable(),
@@ -135,12 +94,12 @@ async fn the_commit_position_is_limited_to_the_entries_on_disk_and_follows_them(
     let disk = MemoryDisk::default();
     let RaftStore { mut log, .. } = leader(&disk).await;
     // The commit position is set before the entries are written, and is beyond the first batch.
-    append(&mut log, notes(5..6)).await.unwrap();
+    log.append(notes(5..6), IOFlushed::noop()).await.unwrap();
     log.save_committed(Some(id(1, 9))).await.unwrap();
     log.watch_durability().wait_for(id(1, 5)).await.unwrap();
     let stored = |disk: &MemoryDisk| RaftStore::<Config, Notes>::open_in_memory(disk).unwrap().log;
     assert_eq!(stored(&disk).read_committed().await.unwrap(), Some(id(1, 5)));
-    append(&mut log, notes(6..10)).await.unwrap();
+    log.append(notes(6..10), IOFlushed::noop()).await.unwrap();
     log.watch_durability().wait_for(id(1, 9)).await.unwrap();
     assert_eq!(stored(&disk).read_committed().await.unwrap(), Some(id(1, 9)));
 }
@@ -149,11 +108,11 @@ async fn the_commit_position_is_limited_to_the_entries_on_disk_and_follows_them(
 async fn when_a_leaders_disk_fails_the_waiting_calls_end_with_an_error() {
     let disk = MemoryDisk::default();
     let RaftStore { mut log, mut state } = leader(&disk).await;
-    state.apply(notes(0..5)).await.unwrap();
-    append(&mut log, notes(5..6)).await.unwrap();
+    state.apply_entries(notes(0..5)).await.unwrap();
+    log.append(notes(5..6), IOFlushed::noop()).await.unwrap();
     tokio::task::yield_now().await;
     disk.raft.refuse_writes(Some(WriteFault::IoError));
-    assert!(state.apply(notes(5..6)).await.is_err());
+    assert!(state.apply_entries(notes(5..6)).await.is_err());
     assert_eq!(state.last_applied(), Some(id(1, 4)));
     assert!(append(&mut log, notes(6..7)).await.is_err());
 }
@@ -163,13 +122,12 @@ async fn when_a_leaders_disk_fails_the_waiting_calls_end_with_an_error() {
 async fn entries_that_the_disk_refused_do_not_count_as_durable_when_the_log_is_closed() {
     let disk = MemoryDisk::default();
     let mut log = LogStore::<Config>::open_threaded(Arc::new(disk.raft.clone())).unwrap();
-    log.set_owner(NODE);
     log.save_vote(&Vote::new_committed(1, NODE)).await.unwrap();
     let mut durable = log.watch_durability();
-    append(&mut log, notes(0..5)).await.unwrap();
+    log.append(notes(0..5), IOFlushed::noop()).await.unwrap();
     durable.wait_for(id(1, 4)).await.unwrap();
     disk.raft.refuse_writes(Some(WriteFault::IoError));
-    append(&mut log, notes(5..8)).await.unwrap();
+    log.append(notes(5..8), IOFlushed::noop()).await.unwrap();
     drop(log);
     assert_eq!(durable.last_durable(), Some(id(1, 4)));
 }
@@ -179,21 +137,18 @@ async fn on_disk_too_a_leaders_proposals_become_durable_and_are_applied() {
     let directory = tempfile::tempdir().unwrap();
     {
         let RaftStore { mut log, mut state } = open(directory.path()).unwrap();
-        log.set_owner(NODE);
         log.save_vote(&Vote::new_committed(1, NODE)).await.unwrap();
         for index in 0..50 {
-            append(&mut log, notes(index..index + 1)).await.unwrap();
+            log.append(notes(index..index + 1), IOFlushed::noop()).await.unwrap();
         }
-        state.apply(notes(0..30)).await.unwrap();
+        state.apply_entries(notes(0..30)).await.unwrap();
         assert!(log.watch_durability().last_durable() >= Some(id(1, 29)));
         log.watch_durability().wait_for(id(1, 49)).await.unwrap();
         assert_eq!(log.watch_durability().last_durable(), Some(id(1, 49)));
-        log.truncate(id(1, 30)).await.unwrap();
+        log.truncate_after(Some(id(1, 29))).await.unwrap();
         assert_eq!(log.watch_durability().last_durable(), Some(id(1, 29)));
         assert_eq!(log.watch_durability().last_appended(), Some(id(1, 29)));
     }
     let RaftStore { mut log, .. } = open(directory.path()).unwrap();
     assert_eq!(log.read_vote().await.unwrap(), Some(Vote::new_committed(1, NODE)));
-    log.set_owner(NODE);
-    assert_eq!(log.read_vote().await.unwrap(), Some(Vote::new(1, NODE)));
 }

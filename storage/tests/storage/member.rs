@@ -5,13 +5,13 @@ use std::path::Path;
 use std::sync::Arc;
 use std::time::Duration;
 
-use openraft::error::{Fatal, RPCError, RaftError, ReplicationClosed, StreamingError, Unreachable};
-use openraft::network::{RPCOption, RaftNetwork, RaftNetworkFactory};
-use openraft::raft::{
-    AppendEntriesRequest, AppendEntriesResponse, SnapshotResponse, VoteRequest, VoteResponse,
-};
-use openraft::{AnyError, BasicNode, OptionalSend, Raft, Snapshot, Vote};
-use passquorum_storage::{EngineKind, PublishedState};
+use openraft::errors::{RPCError, ReplicationClosed, StreamingError, Unreachable};
+use openraft::network::{RPCOption, RaftNetworkFactory, RaftNetworkV2};
+use openraft::raft::{AppendEntriesRequest, AppendResult, SnapshotResponse, VoteRequest, VoteResponse};
+use openraft::{AnyError, OptionalSend, Raft};
+use passquorum_storage::raft_types::{NodeInfo, Vote};
+use passquorum_storage::snapshot::Snapshot;
+use passquorum_storage::{EngineKind, PublishedState, SnapshotBody, StateStore};
 use tokio::sync::watch;
 
 use crate::state_machine::{Config, ENGINES, Note, Notes, directory_for_any_engine, open_with};
@@ -19,49 +19,51 @@ use crate::state_machine::{Config, ENGINES, Note, Notes, directory_for_any_engin
 /// A network for a member that has no peers.
 struct NoPeers;
 
-fn unreachable() -> Unreachable {
+fn unreachable() -> Unreachable<Config> {
     Unreachable::new(&AnyError::error("there are no peers"))
 }
 
 impl RaftNetworkFactory<Config> for NoPeers {
     type Network = Self;
 
-    async fn new_client(&mut self, _: u64, _: &BasicNode) -> Self {
+    async fn new_client(&mut self, _: u64, _: &NodeInfo) -> Self {
         Self
     }
 }
 
-impl RaftNetwork<Config> for NoPeers {
+impl RaftNetworkV2<Config> for NoPeers {
+    type SnapshotData = SnapshotBody;
+
     async fn append_entries(
         &mut self,
         _: AppendEntriesRequest<Config>,
         _: RPCOption,
-    ) -> Result<AppendEntriesResponse<u64>, RPCError<u64, BasicNode, RaftError<u64>>> {
+    ) -> Result<AppendResult<Config>, RPCError<Config>> {
         Err(unreachable().into())
     }
 
     async fn vote(
         &mut self,
-        _: VoteRequest<u64>,
+        _: VoteRequest<Config>,
         _: RPCOption,
-    ) -> Result<VoteResponse<u64>, RPCError<u64, BasicNode, RaftError<u64>>> {
+    ) -> Result<VoteResponse<Config>, RPCError<Config>> {
         Err(unreachable().into())
     }
 
     async fn full_snapshot(
         &mut self,
-        _: Vote<u64>,
-        _: Snapshot<Config>,
+        _: Vote,
+        _: Snapshot,
         _: impl Future<Output = ReplicationClosed> + OptionalSend + 'static,
         _: RPCOption,
-    ) -> Result<SnapshotResponse<u64>, StreamingError<Config, Fatal<u64>>> {
+    ) -> Result<SnapshotResponse<Config>, StreamingError<Config>> {
         Err(unreachable().into())
     }
 }
 
-type State = watch::Receiver<Arc<PublishedState<Config, Notes>>>;
+type State = watch::Receiver<Arc<PublishedState<Notes>>>;
 
-async fn start(directory: &Path, engine: EngineKind) -> (Raft<Config>, State) {
+async fn start(directory: &Path, engine: EngineKind) -> (Raft<Config, StateStore<Config, Notes>>, State) {
     let config = openraft::Config { max_in_snapshot_log_to_keep: 5, ..Default::default() };
     let store = open_with(directory, engine).unwrap();
     let state = store.state.subscribe();
@@ -77,7 +79,9 @@ async fn a_member_keeps_committed_entries_over_restarts_snapshots_purges_and_cha
     for round in 0..6_u8 {
         let (raft, state) = start(directory.path(), ENGINES[usize::from(round / 2 % 2)]).await;
         if round == 0 {
-            raft.initialize(BTreeMap::from([(1, BasicNode::new("only.example.test"))])).await.unwrap();
+            raft.initialize(BTreeMap::from([(1, NodeInfo { cluster_address: "only.example.test".into() })]))
+                .await
+                .unwrap();
         }
         raft.wait(DEADLINE).current_leader(1, "it elects itself").await.unwrap();
         assert!(round == 0 || state.borrow().machine.0 == expected, "round {round}: the state is whole");

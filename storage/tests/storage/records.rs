@@ -1,8 +1,8 @@
 //! Tests the records that a member stores beside its log.
 
-use openraft::Vote;
 use openraft::storage::RaftLogStorage;
 use passquorum_storage::engine::CrashMode;
+use passquorum_storage::raft_types::Vote;
 use passquorum_storage::{Durability, LogStore, MemoryDisk, PayloadKind, RaftStore, StoreError};
 
 use crate::state_machine::{Config, Notes, append, notes};
@@ -48,7 +48,7 @@ async fn records_are_separate_from_the_log_and_a_damaged_one_is_detected() {
     let mut store = log(&disk);
     store.records().write(NUMBER, "beside", &1_u64, Durability::Buffered).unwrap();
     append(&mut store, notes(0..3)).await.unwrap();
-    store.truncate(crate::state_machine::id(1, 1)).await.unwrap();
+    store.truncate_after(Some(crate::state_machine::id(1, 0))).await.unwrap();
     assert_eq!(store.records().read(NUMBER, "beside").unwrap(), Some(1_u64));
     drop(store);
     assert!(disk.raft.flip_bit(b"Nbeside", 100));

@@ -1,9 +1,10 @@
 //! Tests the content of a store after it was closed and opened again.
 
 use openraft::storage::{RaftLogStorage, RaftStateMachine};
-use openraft::{LogState, RaftLogReader, RaftSnapshotBuilder, Vote};
+use openraft::{LogState, RaftLogReader, RaftSnapshotBuilder};
 use passquorum_storage::engine::MAX_VALUE_BYTES;
 use passquorum_storage::format::MAX_VERSION;
+use passquorum_storage::raft_types::Vote;
 use passquorum_storage::{RaftStore, StoreError};
 use tempfile::TempDir;
 
@@ -37,10 +38,10 @@ async fn truncation_and_purge_are_there_after_reopening() {
     {
         let RaftStore { mut log, mut state } = open(&directory);
         append(&mut log, notes(0..1000)).await.unwrap();
-        state.apply(notes(0..700)).await.unwrap();
+        state.apply_entries(notes(0..700)).await.unwrap();
         state.get_snapshot_builder().await.build_snapshot().await.unwrap();
         log.purge(id(1, 699)).await.unwrap();
-        log.truncate(id(1, 900)).await.unwrap();
+        log.truncate_after(Some(id(1, 899))).await.unwrap();
         let mut newer = note(900, "newer", "text");
         newer.log_id = id(2, 900);
         append(&mut log, vec![newer]).await.unwrap();
@@ -77,13 +78,13 @@ async fn the_state_after_reopening_is_the_newest_snapshot_and_the_log_adds_the_r
     {
         let RaftStore { mut log, mut state } = open(&directory);
         append(&mut log, notes(0..9)).await.unwrap();
-        state.apply(notes(0..6)).await.unwrap();
+        state.apply_entries(notes(0..6)).await.unwrap();
         state.get_snapshot_builder().await.build_snapshot().await.unwrap();
-        state.apply(notes(6..9)).await.unwrap();
+        state.apply_entries(notes(6..9)).await.unwrap();
     }
     let RaftStore { mut log, mut state } = open(&directory);
     assert_eq!(state.last_applied(), Some(id(1, 5)));
-    state.apply(log.try_get_log_entries(6..9).await.unwrap()).await.unwrap();
+    state.apply_entries(log.try_get_log_entries(6..9).await.unwrap()).await.unwrap();
     let texts = |name: &str| state.subscribe().borrow().machine.0.get(name.as_bytes()).cloned();
     assert_eq!((texts("note 1"), texts("note 6")), (Some(b"text 8".to_vec()), Some(b"text 6".to_vec())));
 }
@@ -94,7 +95,7 @@ async fn a_purged_log_without_its_snapshot_is_refused() {
     {
         let RaftStore { mut log, mut state } = open(&directory);
         append(&mut log, notes(0..9)).await.unwrap();
-        state.apply(notes(0..9)).await.unwrap();
+        state.apply_entries(notes(0..9)).await.unwrap();
         state.get_snapshot_builder().await.build_snapshot().await.unwrap();
         log.purge(id(1, 5)).await.unwrap();
         append(&mut log, notes(9..10)).await.unwrap();
@@ -162,16 +163,16 @@ async fn the_format_rises_with_the_state_and_never_falls() {
     let too_new = format!("passquorum storage format {beyond}\n");
     let RaftStore { mut log, mut state } = open(&directory);
     append(&mut log, vec![note(0, "other", "1")]).await.unwrap();
-    state.apply(vec![note(0, "other", "1")]).await.unwrap();
+    state.apply_entries(vec![note(0, "other", "1")]).await.unwrap();
     assert_eq!(format_of(&directory), "passquorum storage format 1\n");
     let raise = vec![note(1, "version", "2"), note(2, "more", "1")];
     append(&mut log, raise.clone()).await.unwrap();
-    state.apply(raise).await.unwrap();
+    state.apply_entries(raise).await.unwrap();
     assert_eq!(format_of(&directory), second);
     let built = state.get_snapshot_builder().await.build_snapshot().await.unwrap();
     {
         let RaftStore { mut state, .. } = open(&other);
-        let mut body = state.begin_receiving_snapshot().await.unwrap();
+        let mut body = state.begin_receiving_snapshot().unwrap();
         body.append(0, &built.snapshot.read_at(0, usize::MAX).unwrap()).unwrap();
         body.verify().unwrap();
         state.install_snapshot(&built.meta, body).await.unwrap();
@@ -182,7 +183,7 @@ async fn the_format_rises_with_the_state_and_never_falls() {
     assert_eq!(format_of(&other), second, "a stored snapshot raises it too");
     let raise = vec![note(3, "version", beyond.to_string())];
     append(&mut log, raise.clone()).await.unwrap();
-    state.apply(raise).await.unwrap();
+    state.apply_entries(raise).await.unwrap();
     assert_eq!(format_of(&directory), too_new);
     drop((log, state));
     let refused = state_machine::open(directory.path());
@@ -203,7 +204,7 @@ async fn a_directory_that_lost_its_log_is_refused() {
     {
         let RaftStore { mut log, mut state } = open(&directory);
         append(&mut log, notes(0..9)).await.unwrap();
-        state.apply(notes(0..9)).await.unwrap();
+        state.apply_entries(notes(0..9)).await.unwrap();
     }
     std::fs::remove_dir_all(directory.path().join("raft")).unwrap();
     let refused = state_machine::open(directory.path()).err().unwrap();

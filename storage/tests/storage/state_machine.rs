@@ -5,9 +5,9 @@ use std::path::Path;
 use std::sync::RwLock;
 
 use openraft::storage::RaftLogStorageExt;
-use openraft::{CommittedLeaderId, Entry, EntryPayload, LogId};
+use passquorum_storage::raft_types::{Entry, EntryPayload, LogId, NodeInfo, log_id};
 use passquorum_storage::{
-    CommandPosition, EngineKind, LogStore, RaftStore, SnapshotBody, StateMachine, StateMachineError,
+    CommandPosition, EngineKind, LogStore, RaftConfig, RaftStore, StateMachine, StateMachineError,
     StoreError, format,
 };
 use serde::{Deserialize, Serialize};
@@ -31,11 +31,16 @@ openraft::declare_raft_types!(
         D = Note,
         R = Before,
         NodeId = u64,
-        Node = openraft::BasicNode,
-        Entry = Entry<Config>,
-        SnapshotData = SnapshotBody,
-        AsyncRuntime = openraft::TokioRuntime,
+        Node = NodeInfo,
 );
+
+impl RaftConfig for Config {}
+
+impl std::fmt::Display for Note {
+    fn fmt(&self, formatter: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        formatter.write_str(&self.name)
+    }
+}
 
 impl StateMachine for Notes {
     type Command = Note;
@@ -99,24 +104,24 @@ pub(crate) fn open_with(
     RaftStore::open(directory, engine)
 }
 
-pub(crate) fn id(term: u64, index: u64) -> LogId<u64> {
-    LogId::new(CommittedLeaderId::new(term, 1), index)
+pub(crate) fn id(term: u64, index: u64) -> LogId {
+    log_id(term, 1, index)
 }
 
-pub(crate) fn note(index: u64, name: &str, text: impl Into<Vec<u8>>) -> Entry<Config> {
+pub(crate) fn note(index: u64, name: &str, text: impl Into<Vec<u8>>) -> Entry<Note> {
     let note = Note { name: name.into(), text: Some(text.into()) };
     Entry { log_id: id(1, index), payload: EntryPayload::Normal(note) }
 }
 
 /// Notes with these indexes, each with a different text.
-pub(crate) fn notes(indexes: std::ops::Range<u64>) -> Vec<Entry<Config>> {
+pub(crate) fn notes(indexes: std::ops::Range<u64>) -> Vec<Entry<Note>> {
     indexes.map(|index| note(index, &format!("note {}", index % 7), format!("text {index}"))).collect()
 }
 
 /// Appends entries and waits until they are durable.
 pub(crate) async fn append(
     log: &mut LogStore<Config>,
-    entries: Vec<Entry<Config>>,
-) -> Result<(), openraft::StorageError<u64>> {
+    entries: Vec<Entry<Note>>,
+) -> Result<(), openraft::StorageError<Config>> {
     log.blocking_append(entries).await
 }

@@ -2,7 +2,7 @@
 
 use crate::state_machine::{Config, ENGINES, Notes, directory_for_any_engine, open_with};
 use openraft::StorageError;
-use openraft::testing::{StoreBuilder, Suite};
+use openraft::testing::log::{StoreBuilder, Suite};
 use passquorum_storage::{EngineKind, LogStore, MemoryDisk, RaftStore, StateStore};
 use tempfile::TempDir;
 
@@ -12,7 +12,7 @@ struct OnDisk(EngineKind);
 struct InMemory;
 
 impl StoreBuilder<Config, LogStore<Config>, State, TempDir> for OnDisk {
-    async fn build(&self) -> Result<(TempDir, LogStore<Config>, State), StorageError<u64>> {
+    async fn build(&self) -> Result<(TempDir, LogStore<Config>, State), StorageError<Config>> {
         let directory = directory_for_any_engine();
         let RaftStore { log, state } = open_with(directory.path(), self.0).unwrap();
         assert_eq!(log.engine_probe().kind(), Some(self.0));
@@ -21,20 +21,20 @@ impl StoreBuilder<Config, LogStore<Config>, State, TempDir> for OnDisk {
 }
 
 impl StoreBuilder<Config, LogStore<Config>, State> for InMemory {
-    async fn build(&self) -> Result<((), LogStore<Config>, State), StorageError<u64>> {
+    async fn build(&self) -> Result<((), LogStore<Config>, State), StorageError<Config>> {
         let RaftStore { log, state } = RaftStore::open_in_memory(&MemoryDisk::default()).unwrap();
         Ok(((), log, state))
     }
 }
 
-#[test]
-fn each_engine_passes_the_suite_of_openraft() {
+#[tokio::test]
+async fn each_engine_passes_the_suite_of_openraft() {
     for engine in ENGINES {
-        Suite::test_all(OnDisk(engine)).unwrap();
+        Suite::test_all(OnDisk(engine)).await.unwrap();
     }
 }
 
-#[test]
-fn the_store_in_memory_passes_the_suite_of_openraft() {
-    Suite::test_all(InMemory).unwrap();
+#[tokio::test]
+async fn the_store_in_memory_passes_the_suite_of_openraft() {
+    Suite::test_all(InMemory).await.unwrap();
 }

@@ -16,7 +16,8 @@ use tracing_subscriber::filter::Directive;
 
 /// These targets log every attempt to reach a node that is down, five times a second. `passquorum_raft` logs once
 /// that the node is down, and the node itself logs why it stopped.
-const NOISY_TARGETS: [&str; 2] = ["openraft::replication", "openraft::core::raft_core"];
+const NOISY_TARGETS: [&str; 3] =
+    ["openraft::replication", "openraft::core::heartbeat", "openraft::core::raft_core"];
 
 /// A parsed filter.
 #[derive(Debug, Clone, PartialEq, Eq)]
