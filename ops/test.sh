@@ -222,7 +222,7 @@ suite_cli() { run_unprivileged --test cli --test processes --; }
 # These tests wait most of their time, so more of them are begun than there are processors.
 suite_journeys() { run_tests --test e2e -- --test-threads 4 "${journeys[@]}"; }
 suite_e2e() { run_tests --test e2e -- --test-threads 4 "${journeys[@]/#/--skip=}"; }
-suite_faults() { run_tests --test faults -- --test-threads 4; }
+suite_faults() { run_tests --test faults -- --test-threads 4 --skip upgrade::; }
 
 suite_failures() { run_tests --test failures -- --show-output; }
 suite_operations() { run_tests --test operations -- --skip upgrade::; }
@@ -242,7 +242,7 @@ suite_upgrade() {
     elif ((code != 0)); then
         return "$code"
     fi
-    run_tests --test operations -- upgrade::
+    run_tests --test operations --test faults -- upgrade::
 }
 
 suite_slow-failures() {

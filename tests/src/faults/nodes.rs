@@ -2,6 +2,7 @@
 //! slot in the network. A place keeps its address and directory when its node is replaced.
 #![allow(clippy::indexing_slicing, reason = "indexing a JSON value by a name gives null, it does not panic")]
 
+use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
@@ -23,6 +24,9 @@ pub struct Nodes {
     pub network: Network,
     dir: PathBuf,
     count: u64,
+    default_program: PathBuf,
+    /// The places that have changed their program.
+    programs: BTreeMap<u64, PathBuf>,
 }
 
 impl Nodes {
@@ -31,8 +35,28 @@ impl Nodes {
     /// # Errors
     /// [`RigError::Failed`] with the output of the failed command.
     pub async fn start(dir: &Path, network: Network, count: u64) -> Result<(Self, Api), RigError> {
+        Self::start_with(cluster::binary()?, dir, network, count).await
+    }
+
+    /// As [`Nodes::start`], with the program of another release.
+    ///
+    /// # Errors
+    /// As [`Nodes::start`].
+    pub async fn start_with(
+        default_program: PathBuf,
+        dir: &Path,
+        network: Network,
+        count: u64,
+    ) -> Result<(Self, Api), RigError> {
         let cluster = Cluster::start(dir, Vec::new()).await?;
-        let mut nodes = Self { cluster, network, dir: dir.to_owned(), count: 1 };
+        let mut nodes = Self {
+            cluster,
+            network,
+            dir: dir.to_owned(),
+            count: 1,
+            default_program,
+            programs: BTreeMap::new(),
+        };
         nodes.command(1, &with_own(&["init"], 1), None).await?;
         nodes.cluster.add(nodes.info(1)?).await?;
         for _ in 1..count {
@@ -53,6 +77,19 @@ impl Nodes {
         self.count += 1;
         self.join(self.count, 1, role).await?;
         self.cluster.add(self.info(self.count)?).await
+    }
+
+    /// Starts a stopped node with another program, which its place keeps from then on.
+    ///
+    /// # Errors
+    /// As [`Cluster::restart`].
+    pub async fn restart_with(&mut self, slot: u64, program: PathBuf) -> Result<(), RigError> {
+        self.programs.insert(slot, program);
+        self.cluster.add(self.info(slot)?).await
+    }
+
+    fn program(&self, slot: u64) -> &Path {
+        self.programs.get(&slot).unwrap_or(&self.default_program)
     }
 
     pub fn slots(&self) -> Vec<u64> {
@@ -125,7 +162,7 @@ impl Nodes {
     ) -> Result<String, RigError> {
         let arguments: Vec<&str> = arguments.iter().map(T::as_ref).collect();
         let mut command = Command::new("env");
-        command.args(self.network.enter(slot)?).arg(cluster::binary()?).args(&arguments);
+        command.args(self.network.enter(slot)?).arg(self.program(slot)).args(&arguments);
         command.env("PASSQUORUM_DIR", self.data(slot));
         command_line::run(command, &format!("passquorum {}", arguments.join(" ")), input).await
     }
@@ -133,7 +170,7 @@ impl Nodes {
     fn info(&self, slot: u64) -> Result<NodeInfo, RigError> {
         let url = format!("https://{}:{PORT}", network::address(slot));
         let mut restart = self.network.enter(slot)?;
-        restart.push(cluster::binary()?.display().to_string());
+        restart.push(self.program(slot).display().to_string());
         restart.extend(["run", "--dir"].map(str::to_owned));
         restart.push(self.data(slot).display().to_string());
         Ok(NodeInfo {

@@ -10,6 +10,7 @@ use serde::Serialize;
 use serde_json::Value;
 use tokio::process::Command;
 
+use super::api::Api;
 use super::audit;
 use super::editor::{Edit, Editor};
 use super::history::{self, Operation};
@@ -83,6 +84,14 @@ pub async fn run(plan: Plan, dir: &Path) -> Result<Report, RigError> {
         mount_small_disks(plan.nodes, dir).await?;
     }
     let (nodes, api) = Nodes::start(dir, network, plan.nodes).await?;
+    run_on(plan, dir, nodes, api).await
+}
+
+/// As [`run`], on a realm that the caller has created in `dir`.
+///
+/// # Errors
+/// As [`run`].
+pub async fn run_on(plan: Plan, dir: &Path, nodes: Nodes, api: Api) -> Result<Report, RigError> {
     let length = plan.length * 3 / 5;
     let mut world = World { nodes, api, length, notes: Vec::new(), problems: Vec::new() };
     world.all_equal().await?;

@@ -15,6 +15,7 @@ mod readiness;
 mod resets;
 mod scenario;
 mod servers;
+mod upgrade;
 
 use passquorum_tests::faults::verdict::LINEARIZABLE;
 use passquorum_tests::rig::process;
