@@ -129,6 +129,7 @@ class Realm:
         self.cleanup = cleanup
         self.base_port = base_port
         self.relay = Relay()
+        self.processes: dict[int, subprocess.Popen[bytes]] = {}
         self.folder = Path(cleanup.enter_context(tempfile.TemporaryDirectory(prefix="bench.", dir=ROOT / "target")))
         command = [str(program), "demo", f"--dir={self.folder}", f"--base-port={base_port}", f"--nodes={voters}", "--json"]
         with subprocess.Popen(command, stdout=subprocess.PIPE, text=True) as demo:
@@ -154,9 +155,13 @@ class Realm:
         settings.write_text(settings.read_text().replace("\n[cluster]\n", f'\n[cluster]\nlisten = "{HOST}:{port}"\n'))
         listener = socket.create_server((HOST, self.port(node) + CLUSTER_PORT_OFFSET))
         threading.Thread(target=self.relay.serve, args=(listener, port), daemon=True).start()
+        self.run(node)
+
+    def run(self, node: int) -> None:
         with (self.folder / f"node-{node}.log").open("w") as log:
             process = self.cleanup.enter_context(subprocess.Popen(self.command(node, "run"), stdout=log, stderr=log))
         self.cleanup.callback(process.kill)
+        self.processes[node] = process
 
     def wait_until_ready(self, node: int) -> None:
         for _ in range(300):

@@ -29,6 +29,9 @@ struct Run {
     pace: Option<Duration>,
     begin: Instant,
     sent: AtomicU64,
+    last_success_us: AtomicU64,
+    /// The longest time in which no client's request succeeded.
+    max_pause_us: AtomicU64,
 }
 
 /// Runs all clients and prints one line.
@@ -49,7 +52,16 @@ pub(crate) async fn run(
     let servers_before = cpu::of(servers)?;
     let own_before = cpu::of(&own)?;
     let begin = Instant::now();
-    let run = Arc::new(Run { target, kind, length, pace, begin, sent: AtomicU64::new(0) });
+    let run = Arc::new(Run {
+        target,
+        kind,
+        length,
+        pace,
+        begin,
+        sent: AtomicU64::new(0),
+        last_success_us: AtomicU64::new(0),
+        max_pause_us: AtomicU64::new(0),
+    });
     let tasks: Vec<_> = connections
         .into_iter()
         .enumerate()
@@ -63,6 +75,11 @@ pub(crate) async fn run(
         errors += failed;
     }
     let elapsed = begin.elapsed().as_secs_f64();
+    // A pause may last to the end of the run.
+    if let Length::Time(length) = length {
+        run.end_pause(length);
+    }
+    let max_pause_ms = run.max_pause_us.load(Ordering::Relaxed) as f64 / 1000.0;
     let per_request = |used: Duration| used.as_secs_f64() * 1e6 / latencies.len().max(1) as f64;
     let servers_cpu = per_request(cpu::of(servers)?.saturating_sub(servers_before));
     let own_cpu = per_request(cpu::of(&own)?.saturating_sub(own_before));
@@ -72,7 +89,7 @@ pub(crate) async fn run(
         latencies.get(index).map_or(f64::NAN, |latency| latency.as_secs_f64() * 1000.0)
     };
     println!(
-        r#"{{"clients":{clients},"per_second":{:.1},"p50_ms":{:.3},"p99_ms":{:.3},"max_ms":{:.3},"errors":{errors},"server_cpu_us_per_op":{servers_cpu:.1},"client_cpu_us_per_op":{own_cpu:.1}}}"#,
+        r#"{{"clients":{clients},"per_second":{:.1},"p50_ms":{:.3},"p99_ms":{:.3},"max_ms":{:.3},"max_pause_ms":{max_pause_ms:.3},"errors":{errors},"server_cpu_us_per_op":{servers_cpu:.1},"client_cpu_us_per_op":{own_cpu:.1}}}"#,
         latencies.len() as f64 / elapsed,
         at(0.5),
         at(0.99),
@@ -97,7 +114,10 @@ async fn one(
         };
         let sent = Instant::now();
         match connection.exchange(&request).await {
-            Ok(()) => latencies.push(sent.elapsed()),
+            Ok(()) => {
+                latencies.push(sent.elapsed());
+                run.end_pause(run.begin.elapsed());
+            }
             Err(_) => {
                 errors += 1;
                 connection = run.target.connect(client).await?;
@@ -111,6 +131,12 @@ async fn one(
 }
 
 impl Run {
+    fn end_pause(&self, elapsed: Duration) {
+        let now_us = u64::try_from(elapsed.as_micros()).unwrap_or(u64::MAX);
+        let previous_us = self.last_success_us.swap(now_us, Ordering::Relaxed);
+        self.max_pause_us.fetch_max(now_us.saturating_sub(previous_us), Ordering::Relaxed);
+    }
+
     fn goes_on(&self) -> bool {
         match self.length {
             Length::Time(length) => self.begin.elapsed() < length,
