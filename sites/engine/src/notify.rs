@@ -9,7 +9,7 @@ mod owner;
 mod task;
 
 pub use language::preferred_language;
-pub(crate) use owner::{AccountOwner, notice_addresses};
+pub(crate) use owner::{AccountOwner, has_suspended_address, notice_addresses};
 pub use task::{
     NotifiedTask, PreparedNotification, TaskNotification, ensure_notifiable, report_helpdesk_task,
 };

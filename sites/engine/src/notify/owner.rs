@@ -10,7 +10,8 @@ use passquorum_domain::authentication::grant::MethodId;
 use passquorum_domain::directory::UserRecord;
 use passquorum_domain::email::{EmailAddress, EmailSettings};
 use passquorum_domain::policy::ManagementPolicy;
-use passquorum_domain::types::ids::EmailId;
+use passquorum_domain::state::RealmState;
+use passquorum_domain::types::ids::{EmailId, KeyedHash};
 use passquorum_domain::types::language::Language;
 use passquorum_domain::types::sealed::Sealed;
 use tokio::time::timeout;
@@ -32,6 +33,13 @@ pub(crate) fn notice_addresses(
         .filter(|(method, _)| !suspended.contains(method))
         .filter_map(|(_, address)| address)
         .collect()
+}
+
+/// Then `require_notification` does not stop the helpdesk or a passcode, or an impostor's password would stay in place.
+pub(crate) fn has_suspended_address(state: &RealmState, subject: KeyedHash) -> bool {
+    [MethodId::WorkAddress, MethodId::PrivateAddress]
+        .iter()
+        .any(|address| state.is_suspended(subject, address))
 }
 
 pub(crate) struct AccountOwner {

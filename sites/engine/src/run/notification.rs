@@ -21,6 +21,11 @@ impl RunContext<'_> {
 
     async fn has_notice_address(&self) -> Result<bool, AppError> {
         let ports = &self.app.ports;
+        if self.has_passcode()
+            && notify::has_suspended_address(&ports.consensus.local_state(), self.subject())
+        {
+            return Ok(true);
+        }
         let record = self.read_account().await?;
         if !notify::notice_addresses(ports, &record, None).is_empty() || self.has_passcode_removed_address() {
             return Ok(true);

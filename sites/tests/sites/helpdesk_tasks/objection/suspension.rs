@@ -377,3 +377,35 @@ async fn an_administrator_sees_and_removes_a_suspended_address_before_clearing()
         assert!(letters(world).iter().any(|email| email.text.contains("work again")));
     }
 }
+
+#[tokio::test]
+async fn a_suspended_work_address_does_not_stop_the_recovery() {
+    for by_passcode in [false, true] {
+        let account = Account::new(10, Kind::Address).await;
+        let world = &account.world;
+        world.directory.edit("alice", |user| user.profile = Default::default());
+        world
+            .set_steps(vec![Activity::AuthenticateWithMailCode(EmailCodeAuthentication::default()), reset()]);
+        set_steps(
+            world,
+            WorkflowKind::UsePasscode,
+            vec![Activity::AuthenticateWithPasscode(PasscodeAuthentication {}), reset()],
+        );
+        edit_policy(world, |policy| policy.safeguards.require_notification = true);
+        assert!(account.resets(Entrance::Voter, NEW).await);
+        object(world).await;
+        send_all(world);
+        if by_passcode {
+            let code = passcode(world, "alice").await;
+            let mut browser = Browser::new(world.node("n1"));
+            start(&mut browser, "use-passcode", "alice").await;
+            browser.post(STEP, &[("passcode", &code)]).await;
+            browser.post(STEP, &[("new", "Tide-Lamp-Cork-7"), ("confirm", "Tide-Lamp-Cork-7")]).await;
+        } else {
+            act(&mut hilda(world).await, "/helpdesk/reset", &named(world, "alice", "1"), &[("how", "made")])
+                .await;
+        }
+        assert_ne!(world.directory.user("alice").password, NEW, "{by_passcode}");
+        assert!(letters(world).iter().all(|email| !email.to.as_str().starts_with("alice")));
+    }
+}
