@@ -35,7 +35,10 @@ async fn fail_follower(dir: &Path) -> String {
     servers.nodes.cluster.terminate(FOLLOWER).await.unwrap();
     use_host_name(&data);
     move_to_own_disk(&data);
-    servers.nodes.cluster.restart(FOLLOWER).await.unwrap();
+    // With one thread, any write that blocks the runtime silences the node.
+    let mut follower = servers.nodes.cluster.node(FOLLOWER).unwrap().clone();
+    follower.restart.splice(..0, ["env", "TOKIO_WORKER_THREADS=1"].map(str::to_owned));
+    servers.nodes.cluster.add(follower).await.unwrap();
     let has_name =
         || async { servers.run(1, &["status", "--json"]).await.contains(FOLLOWER_HOST).then_some(()) };
     wait::until("the realm knows the follower by its name", TIMEOUT, has_name).await.unwrap();
