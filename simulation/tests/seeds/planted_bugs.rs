@@ -56,7 +56,7 @@ caught! {
     endless_codes: "codes-bounded", 7, "--unmixed";
     forget_ends: "ended-runs", 14;
     forget_passwords: "no-password-twice", 91, "--unmixed";
-    ignore_learner_role: "liveness", 4, "--unmixed";
+    ignore_learner_role: "liveness", 12, "--unmixed";
     ignore_recovered_learner: "one-realm", 0;
     keep_erased_notes: "history-complete", 0, "--unmixed";
     keep_revoked_proofs: "safeguards-hold", 1;
@@ -66,12 +66,12 @@ caught! {
     no_request_dedup: "at-most-once", 91, "--unmixed";
     panic_in_request: "no-panic", 0;
     promote_learner: "learners-refused", 0, "--unmixed";
-    read_without_read_index: "linearizability", 26, "--unmixed";
+    read_without_read_index: "linearizability", 30, "--unmixed";
     repeat_exchange: "asked-once", 7, "--unmixed";
     replay_ticket: "one-change-per-ticket", 91, "--unmixed";
-    reset_by_name: "reset-of-the-proved", 91, "--unmixed";
+    reset_by_name: "reset-of-the-proved", 94, "--unmixed";
     reuse_app_code: "factor-once", 33, "--unmixed";
-    reuse_code: "code-in-its-run", 62, "--unmixed";
+    reuse_code: "code-in-its-run", 63, "--unmixed";
     reuse_passcode: "passcode-once", 91, "--unmixed";
     reuse_recovery_code: "factor-once", 10, "--unmixed";
     send_unclaimed: "mails-delivered", 1;
