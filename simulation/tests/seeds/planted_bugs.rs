@@ -75,7 +75,7 @@ caught! {
     reuse_passcode: "passcode-once", 91, "--unmixed";
     reuse_recovery_code: "factor-once", 10, "--unmixed";
     send_unclaimed: "mails-delivered", 1;
-    skip_vote_flush: "election-safety", 22, "--unmixed";
+    skip_vote_flush: "election-safety", 47, "--unmixed";
     snapshot_without_membership: "membership", 0, "--unmixed";
 }
 
