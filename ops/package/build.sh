@@ -5,5 +5,5 @@
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/../.."
 
-# mimalloc embeds this date. Whenever it changes, cargo compiles the C libraries again, and every crate that depends on them.
+# Whenever this date changes, cargo compiles the C libraries again, and every crate that depends on them.
 SOURCE_DATE_EPOCH=0 exec cargo build --locked --profile dist --target-dir target "$@"

@@ -13,7 +13,7 @@
 //! one. openraft would continue, since it does not wait for the leader's disk. Without heartbeats the leader soon loses its
 //! quorum, and answers no reads either.
 //!
-//! Learners never start an election. Time and randomness come from the runtime and from [`JitterRng`], so that a
+//! Learners never start an election. Time and randomness come from the runtime and from [`random`], so that a
 //! simulation can repeat a run.
 
 pub(crate) mod leadership;
@@ -25,7 +25,7 @@ mod voting;
 use crate::member::Member;
 use crate::member::tuning::RaftTuning;
 use crate::transport::request::PeerRequestKind;
-use crate::types::JitterRng;
+use crate::types::random;
 use crate::wire::{PreVoteRequest, PreVoteResponse};
 use futures::StreamExt;
 use futures::stream::FuturesUnordered;
@@ -33,7 +33,6 @@ use openraft::ServerState;
 use openraft::rt::WatchReceiver as _;
 use passquorum_domain::types::ids::NodeId;
 use passquorum_storage::raft_types::LogId;
-use rand::Rng;
 use std::collections::BTreeSet;
 use std::sync::Weak;
 use std::sync::atomic::Ordering;
@@ -90,7 +89,7 @@ impl ElectionTimer {
 
 /// A random time between `min` and `max`.
 fn random_duration(min: Duration, max: Duration) -> Duration {
-    min + (max.saturating_sub(min)).mul_f64(JitterRng.gen_range(0.0..=1.0))
+    min + (max.saturating_sub(min)).mul_f64(random())
 }
 
 /// Watches the leader as long as the member lives.

@@ -3,8 +3,9 @@
 use passquorum_domain::state::command::Command;
 use passquorum_domain::state::outcome::CommandOutcome;
 use passquorum_storage::RaftConfig;
+use rand::distr::{Distribution, StandardUniform};
 use rand::rngs::SmallRng;
-use rand::{RngCore, SeedableRng};
+use rand::{RngExt as _, SeedableRng};
 use serde::{Deserialize, Serialize};
 use std::cell::RefCell;
 use std::fmt;
@@ -46,36 +47,12 @@ pub fn seed_election_jitter(seed: u64) {
     JITTER.with_borrow_mut(|jitter| *jitter = Some(SmallRng::seed_from_u64(seed)));
 }
 
-/// The generator of random election delays. [`seed_election_jitter`] seeds it; otherwise it uses the operating
-/// system.
-#[derive(Debug, Clone, Copy)]
-pub struct JitterRng;
-
-impl JitterRng {
-    fn with<T>(draw: impl FnOnce(&mut dyn RngCore) -> T) -> T {
-        JITTER.with_borrow_mut(|jitter| match jitter {
-            Some(seeded) => draw(seeded),
-            None => draw(&mut rand::thread_rng()),
-        })
-    }
-}
-
-impl RngCore for JitterRng {
-    fn next_u32(&mut self) -> u32 {
-        Self::with(|rng| rng.next_u32())
-    }
-
-    fn next_u64(&mut self) -> u64 {
-        Self::with(|rng| rng.next_u64())
-    }
-
-    fn fill_bytes(&mut self, dest: &mut [u8]) {
-        Self::with(|rng| rng.fill_bytes(dest));
-    }
-
-    fn try_fill_bytes(&mut self, dest: &mut [u8]) -> Result<(), rand::Error> {
-        Self::with(|rng| rng.try_fill_bytes(dest))
-    }
+/// A random value: from the operating system, unless [`seed_election_jitter`] was called.
+pub(crate) fn random<T>() -> T
+where
+    StandardUniform: Distribution<T>,
+{
+    JITTER.with_borrow_mut(|jitter| jitter.as_mut().map_or_else(rand::random, SmallRng::random))
 }
 
 #[cfg(test)]
@@ -85,9 +62,9 @@ mod tests {
     #[test]
     fn the_same_seed_gives_the_same_jitter() {
         seed_election_jitter(7);
-        let first = [JitterRng.next_u64(), JitterRng.next_u64()];
+        let first = [random::<u64>(), random::<u64>()];
         seed_election_jitter(7);
-        assert_eq!(first, [JitterRng.next_u64(), JitterRng.next_u64()]);
+        assert_eq!(first, [random::<u64>(), random::<u64>()]);
         assert_ne!(first[0], first[1]);
     }
 }

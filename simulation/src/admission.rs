@@ -12,7 +12,7 @@ use passquorum_domain::state::token::JoinToken;
 use passquorum_domain::types::blob::Blob;
 use passquorum_domain::types::ids::{JoinTokenId, KeyedHash, NodeId, RequestId};
 use passquorum_domain::types::time::Timestamp;
-use rand::Rng as _;
+use rand::RngExt as _;
 use rand::rngs::SmallRng;
 use std::sync::Arc;
 use std::time::Duration;
@@ -31,7 +31,7 @@ pub async fn admit(
     deadline: Instant,
 ) -> Option<Arc<SimulatedNode>> {
     let id = JoinTokenId(clients::uuid(rng));
-    let secret = KeyedHash([rng.r#gen(); 32]);
+    let secret = KeyedHash([rng.random(); 32]);
     let token = JoinToken { id, secret, role, expires_at: Timestamp(u64::MAX), used_by: None };
     let create = match replaces {
         Some(replaces) => Action::CreateReplacement { token, replaces },

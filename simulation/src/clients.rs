@@ -17,8 +17,8 @@ use passquorum_domain::state::outcome::{CommandEffect, CommandOutcome, Rejection
 use passquorum_domain::types::blob::Blob;
 use passquorum_domain::types::ids::RequestId;
 use rand::rngs::SmallRng;
-use rand::seq::SliceRandom as _;
-use rand::{Rng as _, RngCore as _};
+use rand::seq::IndexedRandom as _;
+use rand::{Rng as _, RngExt as _};
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::time::{sleep, timeout};
@@ -49,9 +49,9 @@ impl LabelClient {
     /// Runs until the faults end.
     pub async fn work(mut self) {
         while self.stage.act() == SimPhase::Faults {
-            let pause = self.stage.plan.pause.mul_f64(self.rng.r#gen());
+            let pause = self.stage.plan.pause.mul_f64(self.rng.random());
             sleep(pause).await;
-            let label = self.rng.gen_range(0..self.seen_revisions.len());
+            let label = self.rng.random_range(0..self.seen_revisions.len());
             let op = self.draw(label);
             let Some(node) = self.pick() else { continue };
             self.perform(label, op, node).await;
@@ -79,12 +79,12 @@ impl LabelClient {
 
     fn draw(&mut self, label: usize) -> LabelOp {
         let seen = self.seen_revisions.get(label).copied().flatten();
-        let condition = match self.rng.gen_range(0..10) {
+        let condition = match self.rng.random_range(0..10) {
             0 => WriteCondition::Absent,
             1..=4 => seen.map_or(WriteCondition::Absent, WriteCondition::Revision),
             _ => WriteCondition::Always,
         };
-        match self.rng.gen_range(0..10) {
+        match self.rng.random_range(0..10) {
             0..=3 => LabelOp::Get { key: key_of(label) },
             4 if condition != WriteCondition::Absent => LabelOp::Delete { key: key_of(label), condition },
             _ => self.put(label, condition),
@@ -137,7 +137,7 @@ impl LabelClient {
     /// Sends a write until its outcome is known, but at most [`MAX_ATTEMPTS`] times. `Some(None)` means that nothing was written.
     async fn write(&mut self, action: Action, first: &Arc<SimulatedNode>) -> Option<Option<CommandOutcome>> {
         let uuid = uuid(&mut self.rng);
-        let request = if self.rng.r#gen() { RequestId::Internal(uuid) } else { RequestId::Client(uuid) };
+        let request = if self.rng.random() { RequestId::Internal(uuid) } else { RequestId::Client(uuid) };
         let at = first.clock.now();
         let command = Command { request, at, actor: Actor::Anonymous, detail: None, action };
         let mut node = Arc::clone(first);
@@ -150,7 +150,7 @@ impl LabelClient {
                 Some(Err(_)) if !in_doubt => return Some(None),
                 Some(Err(_)) => {}
             }
-            sleep(Duration::from_millis(self.rng.gen_range(0..300))).await;
+            sleep(Duration::from_millis(self.rng.random_range(0..300))).await;
             node = self.pick().unwrap_or(node);
         }
         None

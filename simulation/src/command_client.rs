@@ -16,8 +16,8 @@ use passquorum_domain::state::instance::NodeRole;
 use passquorum_domain::state::outcome::{CommandEffect, CommandOutcome, Rejection};
 use passquorum_domain::types::ids::{RequestId, Revision};
 use rand::rngs::SmallRng;
-use rand::seq::SliceRandom as _;
-use rand::{Rng as _, SeedableRng as _};
+use rand::seq::IndexedRandom as _;
+use rand::{RngExt as _, SeedableRng as _};
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::time::sleep;
@@ -41,7 +41,7 @@ impl CommandClient {
     #[must_use]
     pub fn new(stage: Arc<SimContext>, user: u8) -> Self {
         let mut rng = stage.generator();
-        let mut workload = CommandGenerator::new(SmallRng::seed_from_u64(rng.r#gen()));
+        let mut workload = CommandGenerator::new(SmallRng::seed_from_u64(rng.random()));
         if let Some(policy) = stage.policy() {
             workload = workload.with_policy(policy);
         }
@@ -60,7 +60,7 @@ impl CommandClient {
     /// Runs until the faults end.
     pub async fn work(mut self) -> Result<(), InvariantError> {
         while self.stage.act() == SimPhase::Faults {
-            sleep(self.stage.plan.pause.mul_f64(self.rng.gen_range(0.5..4.0))).await;
+            sleep(self.stage.plan.pause.mul_f64(self.rng.random_range(0.5..4.0))).await;
             let Some(node) = pick(&self.stage, &mut self.rng) else { continue };
             let action = self.workload.about(self.user, self.revision);
             let at = node.clock.now();
@@ -71,7 +71,7 @@ impl CommandClient {
                 continue;
             };
             self.observe(&command, &outcome)?;
-            if self.rng.gen_bool(0.2)
+            if self.rng.random_bool(0.2)
                 && let Some(node) = pick(&self.stage, &mut self.rng)
                 && let Some(again) = commit(&self.stage, &mut self.rng, &command, node).await
             {
@@ -129,7 +129,7 @@ async fn commit(
             Some(Err(ProposeError::Unknown)) | None => in_doubt = true,
             Some(Err(_)) => {}
         }
-        sleep(Duration::from_millis(rng.gen_range(0..200))).await;
+        sleep(Duration::from_millis(rng.random_range(0..200))).await;
         node = pick(stage, rng).unwrap_or(node);
     }
     None

@@ -17,7 +17,7 @@ use passquorum_domain::state::RealmState;
 use passquorum_domain::types::blob::Blob;
 use passquorum_domain::types::ids::NodeId;
 use rand::rngs::SmallRng;
-use rand::{Rng as _, SeedableRng as _};
+use rand::{RngExt as _, SeedableRng as _};
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
@@ -149,11 +149,11 @@ impl MirrorController {
         let mut inner = self.inner();
         let calm = inner.calm;
         let rng = &mut inner.rng;
-        let mut ms = |range| Duration::from_millis(rng.gen_range(range));
+        let mut ms = |range| Duration::from_millis(rng.random_range(range));
         let quick = ms(1..30);
         let slow = ms(30..12_000);
         let back = ms(1..30);
-        let draw = if calm { 9 } else { rng.gen_range(0..10) };
+        let draw = if calm { 9 } else { rng.random_range(0..10) };
         RequestFaults {
             there: if draw < 3 { slow } else { quick },
             back,

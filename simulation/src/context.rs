@@ -11,7 +11,7 @@ use passquorum_domain::state::RealmState;
 use passquorum_domain::state::instance::NodeRole;
 use passquorum_domain::types::ids::{NodeId, PolicyId};
 use rand::rngs::SmallRng;
-use rand::{Rng as _, SeedableRng as _};
+use rand::{RngExt as _, SeedableRng as _};
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
@@ -101,7 +101,7 @@ impl SimContext {
     /// A new random generator for a task.
     #[must_use]
     pub fn generator(&self) -> SmallRng {
-        SmallRng::seed_from_u64(self.inner().rng.r#gen())
+        SmallRng::seed_from_u64(self.inner().rng.random())
     }
 
     /// The name of the next host.
@@ -115,8 +115,8 @@ impl SimContext {
     /// Adds a node with an empty disk. Its process starts at the next step of the simulation.
     pub fn bring_on(&self, id: NodeId, role: NodeRole, host: String) -> Arc<SimulatedNode> {
         let mut inner = self.inner();
-        let drift = inner.rng.gen_range(-self.plan.drift..=self.plan.drift);
-        let seed = inner.rng.r#gen();
+        let drift = inner.rng.random_range(-self.plan.drift..=self.plan.drift);
+        let seed = inner.rng.random();
         let surroundings = Arc::clone(&self.surroundings);
         let clock = NodeClock::new(drift + surroundings.clock_gain());
         let node = Arc::new(SimulatedNode::new(id, role, host, clock, seed, surroundings));

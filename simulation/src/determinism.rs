@@ -5,8 +5,8 @@
 //! that starts after the seed was set. The linked override also stops the process's clock, which a run does not need.
 
 use mad_turmoil::rand::set_rng;
-use rand_for_std::SeedableRng as _;
-use rand_for_std::rngs::StdRng;
+use rand::SeedableRng as _;
+use rand::rngs::StdRng;
 
 /// Runs a function whose randomness comes only from the seed. Call it once in a process.
 pub fn with_seed<T: Send + 'static>(

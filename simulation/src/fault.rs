@@ -12,9 +12,9 @@ use crate::time;
 use crate::trace::TraceEventKind;
 use passquorum_domain::types::ids::NodeId;
 use passquorum_storage::engine::{CrashMode, WriteFault};
-use rand::Rng as _;
+use rand::RngExt as _;
 use rand::rngs::SmallRng;
-use rand::seq::SliceRandom as _;
+use rand::seq::IndexedRandom as _;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 use std::time::Duration;
@@ -111,7 +111,7 @@ impl FaultInjector {
                 self.black_out(sim, now);
             }
             if now >= self.next {
-                self.next = now + self.stage.plan.fault_every.mul_f64(self.rng.gen_range(0.2..1.8));
+                self.next = now + self.stage.plan.fault_every.mul_f64(self.rng.random_range(0.2..1.8));
                 self.begin(sim, now);
             }
         }
@@ -167,7 +167,7 @@ impl FaultInjector {
     /// Restarts a process that ended by itself after a short time, as a service manager does.
     pub fn supervise(&mut self, node: Arc<SimulatedNode>) {
         if self.down.insert(node.id) {
-            let until = time::now() + Duration::from_millis(self.rng.gen_range(100..1000));
+            let until = time::now() + Duration::from_millis(self.rng.random_range(100..1000));
             self.faults += 1;
             self.ongoing.push(ActiveFault { id: self.faults, until, what: Fault::Crash(node) });
         }
@@ -199,7 +199,7 @@ impl FaultInjector {
 
     fn draw_length(&mut self) -> Duration {
         let length = Duration::from_millis(*[300, 1000, 3000, 6000].choose(&mut self.rng).unwrap_or(&1000));
-        length.mul_f64(self.rng.gen_range(0.3..1.5))
+        length.mul_f64(self.rng.random_range(0.3..1.5))
     }
 
     fn record_start(&mut self, description: String, until: Duration, what: Fault) {
@@ -223,12 +223,12 @@ impl FaultInjector {
         let leader = self.stage.surroundings.watch.leader();
         let leader = up.iter().find(|node| Some(node.id) == leader).cloned();
         leader
-            .filter(|_| self.rng.gen_bool(self.stage.plan.at_leader))
+            .filter(|_| self.rng.random_bool(self.stage.plan.at_leader))
             .or_else(|| up.choose(&mut self.rng).cloned())
     }
 
     fn crash(&mut self, sim: &mut Sim<'_>, victim: Arc<SimulatedNode>) -> (String, Fault) {
-        if self.rng.gen_bool(self.stage.plan.power_cuts) {
+        if self.rng.random_bool(self.stage.plan.power_cuts) {
             return self.power_cut(sim, victim);
         }
         sim.crash(victim.host.as_str());
@@ -245,7 +245,7 @@ impl FaultInjector {
         }
         sim.crash(victim.host.as_str());
         let unsynced = victim.disk().raft.unsynced_count();
-        let kept = self.rng.gen_range(0..=unsynced);
+        let kept = self.rng.random_range(0..=unsynced);
         victim.disk().crash(CrashMode::KeepFirst(kept));
         self.is_down(victim, format!("power cut, {kept} of {unsynced} unsynced batches kept"))
     }
@@ -258,7 +258,7 @@ impl FaultInjector {
     }
 
     fn cut(&mut self, sim: &mut Sim<'_>, victim: &SimulatedNode) -> (String, Fault) {
-        let direction = self.rng.gen_range(0..4);
+        let direction = self.rng.random_range(0..4);
         let mut cut = Vec::new();
         for (from, to) in self.links(victim, 0.8) {
             if direction != 1 {
@@ -278,8 +278,8 @@ impl FaultInjector {
 
     fn spoil(&mut self, sim: &mut Sim<'_>, victim: &SimulatedNode) -> (String, Fault) {
         let links = self.links(victim, 0.8);
-        let latency = Duration::from_millis(self.rng.gen_range(20..400));
-        let loss = if self.rng.gen_bool(0.5) { self.rng.gen_range(0.001..0.05) } else { 0.0 };
+        let latency = Duration::from_millis(self.rng.random_range(20..400));
+        let loss = if self.rng.random_bool(0.5) { self.rng.random_range(0.001..0.05) } else { 0.0 };
         for (from, to) in &links {
             sim.set_link_max_message_latency(from.as_str(), to.as_str(), latency);
             sim.set_link_fail_rate(from.as_str(), to.as_str(), loss);
@@ -290,12 +290,12 @@ impl FaultInjector {
 
     fn links(&mut self, victim: &SimulatedNode, share: f64) -> Vec<NetworkLink> {
         let others: Vec<_> = self.stage.nodes().into_iter().filter(|other| other.id != victim.id).collect();
-        let chosen = others.into_iter().filter(|_| self.rng.gen_bool(share));
+        let chosen = others.into_iter().filter(|_| self.rng.random_bool(share));
         chosen.map(|other| (victim.host.clone(), other.host.clone())).collect()
     }
 
     fn slow_disk(&mut self, victim: Arc<SimulatedNode>) -> (String, Fault) {
-        let latency = Duration::from_millis(self.rng.gen_range(20..700));
+        let latency = Duration::from_millis(self.rng.random_range(20..700));
         victim.disk().raft.set_latency(latency);
         (format!("slow disk of node {}: {latency:?}", victim.id), Fault::Disk(victim))
     }
@@ -306,8 +306,8 @@ impl FaultInjector {
     }
 
     fn skew(&mut self, victim: Arc<SimulatedNode>) -> (String, Fault) {
-        let max_millis = if self.rng.gen_bool(0.2) { 300_000 } else { 20_000 };
-        let offset = self.rng.gen_range(-max_millis..max_millis);
+        let max_millis = if self.rng.random_bool(0.2) { 300_000 } else { 20_000 };
+        let offset = self.rng.random_range(-max_millis..max_millis);
         victim.clock.set_offset(offset);
         (format!("clock of node {} off by {offset} ms", victim.id), Fault::Clock(victim))
     }

@@ -21,8 +21,8 @@ use passquorum_domain::types::time::Timestamp;
 use passquorum_history::{EmbeddedStore, HistoryKeys, HistoryStore as _, peer};
 use passquorum_node::background::history::fill::{FillProgress, HistoryFiller};
 use passquorum_raft::HistorySource;
-use rand::Rng as _;
-use rand::seq::SliceRandom as _;
+use rand::RngExt as _;
+use rand::seq::IndexedRandom as _;
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
@@ -96,10 +96,10 @@ impl HistoryWorkload {
     async fn leave_notes(&self, stage: &SimContext) {
         let mut rng = stage.generator();
         while stage.act() == SimPhase::Faults {
-            sleep(STEP_DELAY.mul_f64(rng.r#gen())).await;
+            sleep(STEP_DELAY.mul_f64(rng.random())).await;
             let Some(node) = stage.nodes().choose(&mut rng).cloned() else { continue };
-            let subject = Some(KeyedHash([rng.gen_range(200..204); 32]));
-            let (event, detail) = match rng.gen_bool(0.15) {
+            let subject = Some(KeyedHash([rng.random_range(200..204); 32]));
+            let (event, detail) = match rng.random_bool(0.15) {
                 true => (AuditEvent::PersonErased, None),
                 false => (
                     AuditEvent::PeopleSearched,

@@ -17,9 +17,9 @@ use passquorum_domain::types::blob::Blob;
 use passquorum_domain::types::ids::{JoinTokenId, KeyedHash, NodeId, RequestId};
 use passquorum_domain::types::time::Timestamp;
 use passquorum_raft::rogue::{RogueRequest, RogueResponse};
-use rand::Rng as _;
+use rand::RngExt as _;
 use rand::rngs::SmallRng;
-use rand::seq::SliceRandom as _;
+use rand::seq::IndexedRandom as _;
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::time::{sleep, timeout};
@@ -35,7 +35,7 @@ const UNKNOWN_NODE: NodeId = NodeId(999);
 pub async fn work(stage: Arc<SimContext>) {
     let mut rng = stage.generator();
     while stage.act() == SimPhase::Faults {
-        sleep(MEAN_REQUEST_INTERVAL.mul_f64(rng.gen_range(0.2..1.8))).await;
+        sleep(MEAN_REQUEST_INTERVAL.mul_f64(rng.random_range(0.2..1.8))).await;
         let (voters, learners): (Vec<_>, Vec<_>) = stage
             .nodes()
             .into_iter()
@@ -44,7 +44,7 @@ pub async fn work(stage: Arc<SimContext>) {
         let (Some(rogue), Some(target)) = (learners.choose(&mut rng), voters.choose(&mut rng)) else {
             continue;
         };
-        let (what, reply) = if rng.gen_bool(0.15) {
+        let (what, reply) = if rng.random_bool(0.15) {
             call_own_node(rogue, target.id, &mut rng).await
         } else {
             let demand = draw(rogue, target.id, &mut rng);
@@ -73,7 +73,7 @@ async fn call_own_node(
     rng: &mut SmallRng,
 ) -> (String, Option<RogueResponse>) {
     let own = rogue.id;
-    let removes = rng.r#gen();
+    let removes = rng.random();
     let actor = learners_refused::actor(own);
     let asking = rogue.run_job(move |ports| async move {
         let done = if removes {
@@ -92,7 +92,7 @@ async fn call_own_node(
 }
 
 fn draw(rogue: &SimulatedNode, other: NodeId, rng: &mut SmallRng) -> RogueRequest {
-    match rng.gen_range(0..14) {
+    match rng.random_range(0..14) {
         0 | 1 => RogueRequest::Vote,
         2 => RogueRequest::Follow,
         3 => RogueRequest::Snapshot,
@@ -110,7 +110,7 @@ fn draw(rogue: &SimulatedNode, other: NodeId, rng: &mut SmallRng) -> RogueReques
 /// A command that a node with this role may not propose.
 fn forbidden(rogue: &SimulatedNode, other: NodeId, rng: &mut SmallRng) -> Command {
     let choices = if rogue.role == NodeRole::DmzLearner { 5 } else { 4 };
-    let action = match rng.gen_range(0..choices) {
+    let action = match rng.random_range(0..choices) {
         0 => Action::SetNodeRole(rogue.id, NodeRole::Voter),
         1 => Action::RemoveNode(other),
         2 => Action::Sweep,

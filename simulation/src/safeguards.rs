@@ -12,7 +12,7 @@ use passquorum_domain::ports::Clock as _;
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::command::Action;
 use passquorum_domain::state::outcome::Rejection;
-use rand::Rng as _;
+use rand::RngExt as _;
 use rand::rngs::SmallRng;
 use std::sync::Arc;
 use std::time::Duration;
@@ -60,7 +60,7 @@ async fn set_up(stage: &SimContext, rng: &mut SmallRng) -> Option<()> {
                 }
             }
         }
-        sleep(MAX_STEP_DELAY.mul_f64(rng.r#gen())).await;
+        sleep(MAX_STEP_DELAY.mul_f64(rng.random())).await;
     }
     None
 }
@@ -76,7 +76,7 @@ async fn try_users(stage: &SimContext) {
 /// Ends at the first command with an unknown outcome, since that may take effect at any later time.
 async fn carry_out(stage: &SimContext, rng: &mut SmallRng, trial: SafeguardScenario) -> Option<()> {
     for (index, step) in trial.steps.into_iter().enumerate() {
-        sleep(MAX_STEP_DELAY.mul_f64(rng.r#gen())).await;
+        sleep(MAX_STEP_DELAY.mul_f64(rng.random())).await;
         if stage.act() != SimPhase::Faults {
             return None;
         }

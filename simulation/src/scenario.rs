@@ -8,8 +8,8 @@ use passquorum_domain::planted::PlantedBug;
 use passquorum_raft::RaftTuning;
 use passquorum_raft::planted::RaftBug;
 use rand::rngs::SmallRng;
-use rand::seq::SliceRandom as _;
-use rand::{Rng as _, SeedableRng as _};
+use rand::seq::IndexedRandom as _;
+use rand::{RngExt as _, SeedableRng as _};
 use std::time::Duration;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -131,18 +131,18 @@ impl Scenario {
     pub fn of(seed: u64) -> Self {
         let mut plan = Self::unmixed(seed);
         let mut rng = SmallRng::seed_from_u64(seed ^ 0x5_3a23);
-        let count = rng.gen_range(1..=FAULT_WEIGHTS.len());
-        let on: Vec<_> = FAULT_WEIGHTS.choose_multiple(&mut rng, count).map(|(kind, _)| *kind).collect();
+        let count = rng.random_range(1..=FAULT_WEIGHTS.len());
+        let on: Vec<_> = FAULT_WEIGHTS.sample(&mut rng, count).map(|(kind, _)| *kind).collect();
         plan.faults.retain(|kind| on.contains(kind));
         plan.power_cuts = *[0.2, 0.6, 1.0].choose(&mut rng).unwrap_or(&0.6);
-        plan.at_leader = if rng.r#gen() { 0.4 } else { 0.9 };
-        plan.clients_beside_users = rng.gen_bool(0.5);
-        plan.clerks *= u8::from(rng.gen_bool(0.4));
-        plan.mirror = rng.gen_bool(0.25);
-        plan.safeguards = rng.r#gen();
-        plan.theme = rng.r#gen();
+        plan.at_leader = if rng.random() { 0.4 } else { 0.9 };
+        plan.clients_beside_users = rng.random_bool(0.5);
+        plan.clerks *= u8::from(rng.random_bool(0.4));
+        plan.mirror = rng.random_bool(0.25);
+        plan.safeguards = rng.random();
+        plan.theme = rng.random();
         // Between frequent faults a user rarely reaches the end of a task.
-        if rng.r#gen() {
+        if rng.random() {
             plan.fault_every *= 3;
         }
         plan
@@ -180,46 +180,46 @@ impl Scenario {
         let mut rng = SmallRng::seed_from_u64(seed);
         let ms = Duration::from_millis;
         let heartbeat = *[50, 100, 150].choose(&mut rng).unwrap_or(&100);
-        let election = heartbeat * rng.gen_range(4..=6);
+        let election = heartbeat * rng.random_range(4..=6);
         let tuning = RaftTuning {
             heartbeat: ms(heartbeat),
             election_min: ms(election),
             election_max: ms(election * 2),
-            snapshot_every: rng.gen_range(20..200),
-            keep_entries: rng.gen_range(0..60),
-            append_entries: rng.gen_range(2..64),
+            snapshot_every: rng.random_range(20..200),
+            keep_entries: rng.random_range(0..60),
+            append_entries: rng.random_range(2..64),
             request_timeout: ms((election * 6).max(3000)),
-            max_lag: rng.gen_range(0..50),
+            max_lag: rng.random_range(0..50),
             // These come from the seed's number and not from the generator, so that they do not change the draws after them.
             stabilisation: ms(seed % 4 * 600),
             dead_voter_after: seed.is_multiple_of(3).then_some(ms(1500)),
             dead_learner_after: None,
             min_voters: 3,
         };
-        let slow_net = rng.gen_bool(0.2);
-        let fastest = rng.gen_range(0..3);
-        let slowest = if slow_net { rng.gen_range(20..heartbeat) } else { rng.gen_range(3..20) };
+        let slow_net = rng.random_bool(0.2);
+        let fastest = rng.random_range(0..3);
+        let slowest = if slow_net { rng.random_range(20..heartbeat) } else { rng.random_range(3..20) };
         let mut plan = Self {
             seed,
             plant: None,
-            voters: if rng.gen_bool(0.7) { 3 } else { 5 },
-            learners: (rng.gen_bool(0.25), rng.gen_bool(0.25)),
+            voters: if rng.random_bool(0.7) { 3 } else { 5 },
+            learners: (rng.random_bool(0.25), rng.random_bool(0.25)),
             tick: ms(*[2, 4, 5, 10].choose(&mut rng).unwrap_or(&5)),
             latency: (ms(fastest), ms(slowest)),
-            loss: if rng.gen_bool(0.3) { rng.gen_range(0.0001..0.003) } else { 0.0 },
+            loss: if rng.random_bool(0.3) { rng.random_range(0.0001..0.003) } else { 0.0 },
             disk_latency: ms(*[0, 1, 5, 20].choose(&mut rng).unwrap_or(&1)),
             tuning,
-            clients: rng.gen_range(2..8),
+            clients: rng.random_range(2..8),
             clients_beside_users: true,
-            labels: rng.gen_range(1..5),
+            labels: rng.random_range(1..5),
             pause: ms(*[20, 100, 400].choose(&mut rng).unwrap_or(&100)),
-            faults_for: Duration::from_secs(rng.gen_range(12..22)),
-            fault_every: ms(rng.gen_range(300..2500)),
-            clerks: rng.gen_range(1..4),
-            churn: rng.gen_bool(0.6),
-            churn_every: ms(rng.gen_range(500..4000)),
-            drift: if rng.gen_bool(0.5) { rng.gen_range(0..2000) } else { 0 },
-            rogues: rng.gen_bool(0.5),
+            faults_for: Duration::from_secs(rng.random_range(12..22)),
+            fault_every: ms(rng.random_range(300..2500)),
+            clerks: rng.random_range(1..4),
+            churn: rng.random_bool(0.6),
+            churn_every: ms(rng.random_range(500..4000)),
+            drift: if rng.random_bool(0.5) { rng.random_range(0..2000) } else { 0 },
+            rogues: rng.random_bool(0.5),
             blackout_after: None,
             faults: FAULT_WEIGHTS.into_iter().flat_map(|(kind, weight)| vec![kind; weight]).collect(),
             power_cuts: 0.6,
@@ -229,7 +229,8 @@ impl Scenario {
             theme: seed,
             operation: None,
         };
-        plan.blackout_after = rng.gen_bool(0.2).then(|| plan.faults_for.mul_f64(rng.gen_range(0.1..0.8)));
+        plan.blackout_after =
+            rng.random_bool(0.2).then(|| plan.faults_for.mul_f64(rng.random_range(0.1..0.8)));
         plan
     }
 }

@@ -3,7 +3,7 @@
 use passquorum_domain::ports::{Clock, Entropy};
 use passquorum_domain::types::time::Timestamp;
 use rand::rngs::SmallRng;
-use rand::{RngCore as _, SeedableRng as _};
+use rand::{Rng as _, SeedableRng as _};
 use rustls::pki_types::UnixTime;
 use rustls::time_provider::TimeProvider;
 use std::cell::Cell;

@@ -52,8 +52,8 @@ use passquorum_domain::state::command::{Action, Command};
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::RequestId;
 use rand::rngs::SmallRng;
-use rand::seq::SliceRandom as _;
-use rand::{Rng as _, SeedableRng as _};
+use rand::seq::IndexedRandom as _;
+use rand::{RngExt as _, SeedableRng as _};
 use services::SimulatedServices;
 use sites::SimulatedSites;
 use std::sync::Arc;
@@ -102,12 +102,12 @@ pub struct UserWorkload {
 impl UserWorkload {
     pub fn of(seed: u64, sends_mail: bool, plant: Option<SitesBug>) -> Result<Self, NameError> {
         let mut rng = SmallRng::seed_from_u64(seed ^ 0x7e09_1e00);
-        let climate = match rng.gen_range(0..4) {
+        let climate = match rng.random_range(0..4) {
             0 => FaultRates { latency: FaultRates::LOW.latency, ..FaultRates::NONE },
             1 | 2 => FaultRates::LOW,
             _ => FaultRates::HIGH,
         };
-        let mut domain = realm::domain(rng.gen_range(3..7), &mut rng)?;
+        let mut domain = realm::domain(rng.random_range(3..7), &mut rng)?;
         // This has its own generator, so that runs without email do not depend on it.
         let mut lots = SmallRng::seed_from_u64(seed ^ 0x9057);
         if sends_mail {
@@ -115,18 +115,18 @@ impl UserWorkload {
         }
         let ledger = Arc::new(FactLog::default());
         let clock = Arc::new(NodeClock::default());
-        let own = SmallRng::seed_from_u64(rng.r#gen());
+        let own = SmallRng::seed_from_u64(rng.random());
         let by_name = plant == Some(SitesBug::ResetByName);
         let controller = SimulatedController::new(domain, climate, own, clock, Arc::clone(&ledger), by_name);
         let controller = Arc::new(controller);
-        let keys = SimulatedKeys::new(rng.r#gen());
+        let keys = SimulatedKeys::new(rng.random());
         let persons = Arc::new(UserPool::of(Arc::clone(&controller)));
         let loses = plant == Some(SitesBug::LoseEmail);
         let post = sends_mail.then(|| Arc::new(SimulatedMailer::new(Arc::clone(&ledger), lots, loses)));
         let services = SimulatedServices::new(Arc::clone(&ledger), SmallRng::seed_from_u64(seed ^ 0xfac7));
         let sites = Arc::new(SimulatedSites::new(controller, ledger, keys, post, services, plant));
-        let threshold = rng.gen_range(2..6);
-        let active_users = rng.gen_range(2..5);
+        let threshold = rng.random_range(2..6);
+        let active_users = rng.random_range(2..5);
         Ok(Self { sites, persons, threshold, active_users, theme: UserScenario::Basic })
     }
 
@@ -367,9 +367,9 @@ impl UserWorkloadContext {
     async fn work(self: Arc<Self>) {
         let mut rng = self.stage.generator();
         while self.is_on() {
-            sleep(MAX_THINK_TIME.mul_f64(rng.r#gen())).await;
+            sleep(MAX_THINK_TIME.mul_f64(rng.random())).await;
             let Some(person) = self.persons.anybody(&mut rng) else { continue };
-            let task = match person.answers.is_empty() && rng.gen_bool(0.8) {
+            let task = match person.answers.is_empty() && rng.random_bool(0.8) {
                 true => "register",
                 false => USER_TASKS.choose(&mut rng).copied().unwrap_or("register"),
             };
@@ -377,7 +377,7 @@ impl UserWorkloadContext {
             let browser = SimulatedBrowser::new(&self.stage, &self.sites);
             let mut walk = WorkflowDriver::new(&self, browser, person, UserBehaviour::Honest);
             walk.through(&task, 7).await;
-            if let Some(kept) = walk.kept.take().filter(|_| rng.gen_bool(0.3)) {
+            if let Some(kept) = walk.kept.take().filter(|_| rng.random_bool(0.3)) {
                 walk.replay(kept).await;
             }
         }
@@ -387,10 +387,10 @@ impl UserWorkloadContext {
     async fn change_passwords(self: Arc<Self>) {
         let mut rng = self.stage.generator();
         while self.is_on() {
-            sleep(MAX_THINK_TIME.mul_f64(rng.r#gen())).await;
-            let Some(person) = self.persons.all().into_iter().nth(rng.gen_range(0..2)) else { return };
+            sleep(MAX_THINK_TIME.mul_f64(rng.random())).await;
+            let Some(person) = self.persons.all().into_iter().nth(rng.random_range(0..2)) else { return };
             let by_answers = if person.answers.is_empty() { "register" } else { "forgot-password" };
-            let task = if rng.r#gen() { by_answers } else { "change-password" };
+            let task = if rng.random() { by_answers } else { "change-password" };
             WorkflowDriver::new(
                 &self,
                 SimulatedBrowser::new(&self.stage, &self.sites),
@@ -406,15 +406,15 @@ impl UserWorkloadContext {
     async fn attack(self: Arc<Self>) {
         let mut rng = self.stage.generator();
         while self.is_on() {
-            sleep(MAX_THINK_TIME.mul_f64(rng.gen_range(0.0..3.0))).await;
+            sleep(MAX_THINK_TIME.mul_f64(rng.random_range(0.0..3.0))).await;
             let Some(victim) = self.persons.victim(&mut rng) else { return };
             let task = ATTACKED_TASKS.choose(&mut rng).copied().unwrap_or("forgot-password");
             let newer = self.newer_task(&mut rng);
-            let floods = newer.is_some() && rng.r#gen();
+            let floods = newer.is_some() && rng.random();
             let (manner, max_steps) =
                 if floods { (UserBehaviour::Flooding, 8) } else { (UserBehaviour::Guessing, 5) };
             let task = newer.unwrap_or_else(|| task.to_owned());
-            let bursts = (0..rng.gen_range(1..5)).map(|_| {
+            let bursts = (0..rng.random_range(1..5)).map(|_| {
                 let browser = SimulatedBrowser::new(&self.stage, &self.sites);
                 let mut walk = WorkflowDriver::new(&self, browser, victim.clone(), manner);
                 let task = task.clone();
@@ -426,8 +426,8 @@ impl UserWorkloadContext {
 
     /// Sometimes chooses a task that only exists in a realm that sends email.
     fn newer_task(&self, rng: &mut SmallRng) -> Option<String> {
-        self.sites.post.as_ref().filter(|_| rng.gen_bool(0.4))?;
-        Some(if rng.gen_bool(0.7) {
+        self.sites.post.as_ref().filter(|_| rng.random_bool(0.4))?;
+        Some(if rng.random_bool(0.7) {
             realm::EMAIL_CODE_WORKFLOW.to_string()
         } else {
             "use-passcode".to_owned()
@@ -487,8 +487,8 @@ impl UserWorkloadContext {
     async fn upheaval(self: Arc<Self>) {
         let mut rng = self.stage.generator();
         while self.is_on() {
-            sleep(MAX_THINK_TIME.mul_f64(rng.gen_range(0.5..6.0))).await;
-            if rng.r#gen() {
+            sleep(MAX_THINK_TIME.mul_f64(rng.random_range(0.5..6.0))).await;
+            if rng.random() {
                 self.persons.swap_names(&mut rng);
             } else if self.persons.replace(&mut rng).is_err() {
                 return;

@@ -6,6 +6,7 @@ use crate::{ldif, tool};
 use passquorum_client::ClientPlatform as _;
 use passquorum_client::directory::ClientEntry;
 use passquorum_client::offline::{CachedLogon, CachedLogons, LogonError};
+use sha_crypt::{PasswordHasher as _, ShaCrypt};
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::{fs, io};
@@ -13,7 +14,6 @@ use zeroize::Zeroizing;
 
 const HASH_ATTRIBUTE: &str = "cachedPassword";
 const LAST_ONLINE_ATTRIBUTE: &str = "lastOnlineAuth";
-const SALT_ALPHABET: &[u8; 64] = b"./0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz";
 
 /// The values of `sssd.conf` and `conf.d`, by section and name.
 #[derive(Default)]
@@ -181,21 +181,17 @@ impl SssdCache {
 }
 
 fn new_hash(password: &str) -> io::Result<Zeroizing<String>> {
-    let mut random = [0; 16];
-    LinuxPlatform.fill_random(&mut random)?;
-    let salt = random.iter().filter_map(|byte| SALT_ALPHABET.get(usize::from(byte % 64)));
-    sha512_crypt(password, &salt.copied().map(char::from).collect::<String>())
+    let mut salt = [0; 12];
+    LinuxPlatform.fill_random(&mut salt)?;
+    sha512_crypt(password, &salt)
 }
 
-/// SHA-512 crypt with its default rounds, as SSSD writes it.
-fn sha512_crypt(password: &str, salt: &str) -> io::Result<Zeroizing<String>> {
-    let hash = sha_crypt::sha512_crypt_b64(
-        password.as_bytes(),
-        salt.as_bytes(),
-        &sha_crypt::Sha512Params::default(),
-    );
-    let hash = Zeroizing::new(hash.map_err(|_| io::Error::other("the password could not be hashed"))?);
-    Ok(Zeroizing::new(format!("$6${salt}${}", *hash)))
+/// SHA-512 crypt as SSSD writes it: 16 characters of salt, and the default rounds, which it does not name.
+fn sha512_crypt(password: &str, salt: &[u8; 12]) -> io::Result<Zeroizing<String>> {
+    let hash = ShaCrypt::SHA512.hash_password_with_salt(password.as_bytes(), salt);
+    let hash =
+        Zeroizing::new(String::from(hash.map_err(|_| io::Error::other("the password could not be hashed"))?));
+    Ok(Zeroizing::new(hash.replacen("$rounds=5000$", "$", 1)))
 }
 
 impl CachedLogons for SssdCache {
@@ -228,10 +224,10 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_hash_is_that_of_the_specification() {
+    fn the_hash_equals_that_of_openssl_passwd() {
         assert_eq!(
-            *sha512_crypt("Hello world!", "saltstring").unwrap(),
-            "$6$saltstring$svn8UoSVapNtMuq1ukKS4tPQd8iKwSMHWjl/O817G3uBnIFNjnQJuesI68u4OTLiBFdcbYEdFCoEOfaS35inz1"
+            *sha512_crypt("Hello world!", &[0; 12]).unwrap(),
+            "$6$................$xGFjj2cXuwcCKImw6sgKTCu52/t51iH0Som.28NKkglG2v4bOGyJFmQn75IYE37rYLxRhtcPUcd8iMpbCgCWI."
         );
     }
 

@@ -4,7 +4,7 @@ use crate::code::{BITS_PER_CHAR, Challenge, ResponseCode};
 use crate::keys::{PublicKey, SecretKey};
 use argon2::{Algorithm, Argon2, Params, Version};
 use hkdf::Hkdf;
-use hmac::{Hmac, Mac as _};
+use hmac::{Hmac, KeyInit as _, Mac as _};
 use sha2::Sha256;
 use subtle::ConstantTimeEq as _;
 use uuid::Uuid;

@@ -25,7 +25,7 @@ use passquorum_node::keys::node_keys::{KeyFolder, NodeKeys};
 use passquorum_node::server::compose::{peer_tls, start_cluster};
 use passquorum_raft::{Cluster, RecoveredState, create_storage, recover_state};
 use passquorum_sites_engine::methods::credentials;
-use rand::Rng as _;
+use rand::RngExt as _;
 use serde_json::{Value, json};
 use std::ops::RangeInclusive;
 use std::path::Path;
@@ -178,6 +178,6 @@ impl UserGenerator {
 
 fn random_hashes(count: usize) -> Vec<KeyedHash> {
     let mut hashes = vec![KeyedHash([0; 32]); count];
-    hashes.iter_mut().for_each(|hash| rand::thread_rng().fill(&mut hash.0));
+    hashes.iter_mut().for_each(|hash| rand::rng().fill(&mut hash.0));
     hashes
 }

@@ -4,7 +4,7 @@
 use crate::row::EntryRow;
 use crate::store::Result;
 use chacha20poly1305::aead::{Aead as _, Payload};
-use chacha20poly1305::{KeyInit as _, XChaCha20Poly1305, XNonce};
+use chacha20poly1305::{KeyInit as _, XChaCha20Poly1305};
 use passquorum_domain::ports::Vault;
 use passquorum_domain::ports::history::{HistoryEntry, HistoryError};
 use passquorum_domain::ports::history_admin::ChainFindingKind;
@@ -108,16 +108,19 @@ impl HistoryKeys {
 impl HistoryCipher<'_> {
     /// The nonce is a keyed hash of the input, so it repeats only for the same text in the same place.
     pub(crate) fn encrypt(&self, context: &[u8], plaintext: &[u8]) -> Result<Vec<u8>> {
-        let mut stored = self.keys.hash(&[b"nonce", context, plaintext])?.to_vec();
-        stored.truncate(NONCE_LEN);
-        let encrypted =
-            self.cipher.encrypt(XNonce::from_slice(&stored), Payload { msg: plaintext, aad: context });
+        let mut nonce = [0; NONCE_LEN];
+        nonce
+            .iter_mut()
+            .zip(self.keys.hash(&[b"nonce", context, plaintext])?)
+            .for_each(|(to, from)| *to = from);
+        let mut stored = nonce.to_vec();
+        let encrypted = self.cipher.encrypt(&nonce.into(), Payload { msg: plaintext, aad: context });
         stored.extend(encrypted.map_err(|_| HistoryError("a text is too long to encrypt".to_owned()))?);
         Ok(stored)
     }
 
     pub(crate) fn decrypt(&self, context: &[u8], stored: &[u8]) -> Option<Vec<u8>> {
-        let (nonce, msg) = stored.split_at_checked(NONCE_LEN)?;
-        self.cipher.decrypt(XNonce::from_slice(nonce), Payload { msg, aad: context }).ok()
+        let (nonce, msg) = stored.split_first_chunk::<NONCE_LEN>()?;
+        self.cipher.decrypt(nonce.into(), Payload { msg, aad: context }).ok()
     }
 }

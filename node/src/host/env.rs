@@ -5,7 +5,7 @@ use passquorum_domain::ports::{Clock, Entropy};
 use passquorum_domain::types::time::Timestamp;
 use passquorum_raft::net::{Net, TcpNet};
 use passquorum_sites::ManualPage;
-use rand::RngCore as _;
+use rand::Rng as _;
 use std::sync::Arc;
 use std::time::{SystemTime, UNIX_EPOCH};
 
@@ -74,6 +74,6 @@ pub struct SystemEntropy;
 
 impl Entropy for SystemEntropy {
     fn fill(&self, buffer: &mut [u8]) {
-        rand::rngs::OsRng.fill_bytes(buffer);
+        rand::rand_core::UnwrapErr(rand::rngs::SysRng).fill_bytes(buffer);
     }
 }

@@ -5,8 +5,8 @@
 //! Files from before the credential existed are read as they are, and encrypted at the next start with one.
 
 use crate::host::secret_file::{self, SecretFileError};
+use chacha20poly1305::XChaCha20Poly1305;
 use chacha20poly1305::aead::{Aead, KeyInit, Payload};
-use chacha20poly1305::{XChaCha20Poly1305, XNonce};
 use hkdf::Hkdf;
 use passquorum_domain::ports::Entropy;
 use sha2::Sha256;
@@ -99,7 +99,7 @@ impl KeyProtection {
         let mut nonce = [0; NONCE_LEN];
         self.entropy.fill(&mut nonce);
         let payload = Payload { msg: content, aad: associated_data(path) };
-        let sealed = cipher(key).encrypt(XNonce::from_slice(&nonce), payload);
+        let sealed = cipher(key).encrypt(&nonce.into(), payload);
         // XChaCha20-Poly1305 refuses only messages beyond 256 GiB.
         let sealed = sealed.map_err(|_| ProtectionError::DecryptionFailed(path.to_owned()))?;
         Ok(secret_file::write(path, &[MAGIC, &nonce, &sealed].concat())?)
@@ -113,16 +113,15 @@ impl KeyProtection {
         };
         let key = self.key.as_ref().ok_or_else(|| ProtectionError::NoCredential(path.to_owned()))?;
         let decryption_failed = || ProtectionError::DecryptionFailed(path.to_owned());
-        let (nonce, ciphertext) = rest.split_at_checked(NONCE_LEN).ok_or_else(decryption_failed)?;
+        let (nonce, ciphertext) = rest.split_first_chunk::<NONCE_LEN>().ok_or_else(decryption_failed)?;
         let payload = Payload { msg: ciphertext, aad: associated_data(path) };
-        let plaintext =
-            cipher(key).decrypt(XNonce::from_slice(nonce), payload).map_err(|_| decryption_failed())?;
+        let plaintext = cipher(key).decrypt(nonce.into(), payload).map_err(|_| decryption_failed())?;
         Ok(KeyFileContent { content: Zeroizing::new(plaintext), is_up_to_date: true })
     }
 }
 
 fn cipher(key: &Zeroizing<[u8; 32]>) -> XChaCha20Poly1305 {
-    XChaCha20Poly1305::new(key.as_slice().into())
+    XChaCha20Poly1305::new((&**key).into())
 }
 
 /// Binds an encrypted file to its name, so that it cannot replace another file.

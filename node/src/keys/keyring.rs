@@ -18,8 +18,8 @@ pub(crate) use stream::{OpenStream, SealStream};
 pub use wrap::{WrapKey, WrapPublicKey};
 
 use arc_swap::{ArcSwap, ArcSwapOption};
+use chacha20poly1305::XChaCha20Poly1305;
 use chacha20poly1305::aead::{Aead, KeyInit, Payload};
-use chacha20poly1305::{XChaCha20Poly1305, XNonce};
 use hkdf::Hkdf;
 use hmac::{Hmac, Mac};
 use passquorum_domain::ports::{Entropy, Vault, VaultError};
@@ -233,7 +233,7 @@ impl KeyMaterial {
 
     fn cipher(&self, generation: u32, purpose: KeyPurpose) -> Option<XChaCha20Poly1305> {
         let key = self.data_keys.get(&generation)?;
-        Some(XChaCha20Poly1305::new(self.derive_subkey(key, purpose).as_slice().into()))
+        Some(XChaCha20Poly1305::new((&*self.derive_subkey(key, purpose)).into()))
     }
 }
 
@@ -281,7 +281,7 @@ impl Vault for Keyring {
         let payload = Payload { msg: plaintext, aad: &aad };
         let cipher = material.cipher(material.active_generation, purpose).ok_or(VaultError::NoKey)?;
         // XChaCha20-Poly1305 refuses only messages beyond 256 GiB.
-        let sealed = cipher.encrypt(XNonce::from_slice(&nonce), payload);
+        let sealed = cipher.encrypt(&nonce.into(), payload);
         let sealed = sealed.map_err(|_| VaultError::DoesNotOpen)?;
         Ok(Sealed(Blob::from([header.as_slice(), &nonce, &sealed].concat())))
     }
@@ -297,10 +297,10 @@ impl Vault for Keyring {
         let generation = sealed.generation().ok_or(VaultError::DoesNotOpen)?;
         let cipher = material.cipher(generation, purpose).ok_or(VaultError::DoesNotOpen)?;
         let (header, rest) = bytes.split_at_checked(HEADER_LEN - NONCE_LEN).ok_or(VaultError::DoesNotOpen)?;
-        let (nonce, ciphertext) = rest.split_at_checked(NONCE_LEN).ok_or(VaultError::DoesNotOpen)?;
+        let (nonce, ciphertext) = rest.split_first_chunk::<NONCE_LEN>().ok_or(VaultError::DoesNotOpen)?;
         let aad = associated_data(header, purpose, context);
         let payload = Payload { msg: ciphertext, aad: &aad };
-        let plaintext = cipher.decrypt(XNonce::from_slice(nonce), payload);
+        let plaintext = cipher.decrypt(nonce.into(), payload);
         plaintext.map(Zeroizing::new).map_err(|_| VaultError::DoesNotOpen)
     }
 
@@ -308,8 +308,7 @@ impl Vault for Keyring {
         let material = self.material()?;
         let subkey = material.hash_key(purpose);
         // HMAC takes a key of any length.
-        let mut mac =
-            <Hmac<Sha256> as Mac>::new_from_slice(subkey.as_slice()).map_err(|_| VaultError::NoKey)?;
+        let mut mac = Hmac::<Sha256>::new_from_slice(subkey.as_slice()).map_err(|_| VaultError::NoKey)?;
         mac.update(data);
         Ok(KeyedHash(mac.finalize().into_bytes().into()))
     }

@@ -1,7 +1,7 @@
 //! Opens a PKCS#12 file (.pfx, .p12), in which Windows and many CAs hand out a certificate with its key.
 
-use p12_keystore::Pkcs12Archive;
 use p12_keystore::error::Error;
+use p12_keystore::{Pkcs12Archive, Pkcs12Limits};
 use passquorum_containment::contain;
 use passquorum_text::{CertificateFile, ParseCertificateError, lookalike_forms};
 use zeroize::Zeroizing;
@@ -40,7 +40,9 @@ impl Pkcs12 {
         if CertificateFile::parse(bytes) != Err(ParseCertificateError::KeyStore) {
             return Ok(None);
         }
-        let open = |password: &str| Pkcs12Archive::from_pkcs12(bytes, password);
+        // The file is the operator's own, and may be protected at any cost.
+        let limits = Pkcs12Limits::default().max_kdf_cost(u64::MAX);
+        let open = |password: &str| Pkcs12Archive::from_pkcs12_with_limits(bytes, password, &limits);
         let others = lookalike_forms(password.trim()).map(Zeroizing::new);
         let open_other = || others.iter().find_map(|other| open(other.as_str()).ok());
         let archive = contain(|| open(password).or_else(|error| open_other().ok_or(error)))

@@ -29,7 +29,7 @@ use crate::keys::site_tls::{SiteTls, SiteTlsError};
 use crate::realm::admission::LearnerMembership;
 use crate::realm::test_copy;
 use crate::server::local_storage;
-use crate::server::systemd::{self, ProgressProbe, SystemdNotifier};
+use crate::server::systemd::{self, ProgressProbe};
 use crate::telemetry::health::HealthChecker;
 use crate::telemetry::instrumented::InstrumentedConsensus;
 use crate::telemetry::log::LogControl;
@@ -309,10 +309,18 @@ impl Node {
     /// # Errors
     /// systemd's socket cannot be reached.
     pub fn start_systemd_notifier(&mut self) -> io::Result<()> {
-        let Some(notifier) = SystemdNotifier::from_env()? else { return Ok(()) };
+        if !systemd::notify_ready()? {
+            return Ok(());
+        }
         let health = Arc::clone(&self.health);
         let probe = ProgressProbe::new(Arc::clone(&self.cluster));
-        let task = systemd::run_notifier(notifier, health, probe, self.shutdown.subscribe());
+        let task = systemd::run_notifier(
+            systemd::notify,
+            sd_notify::watchdog_enabled(),
+            health,
+            probe,
+            self.shutdown.subscribe(),
+        );
         self.tasks.spawn(named_task("systemd's watch", task));
         Ok(())
     }

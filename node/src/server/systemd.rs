@@ -9,8 +9,7 @@ use crate::telemetry::health::HealthChecker;
 use async_trait::async_trait;
 use passquorum_domain::ports::{Consensus as _, LogPositions};
 use passquorum_raft::Cluster;
-use std::os::linux::net::SocketAddrExt as _;
-use std::os::unix::net::{SocketAddr, UnixDatagram};
+use sd_notify::NotifyState;
 use std::sync::Arc;
 use std::time::Duration;
 use std::{env, io};
@@ -18,71 +17,47 @@ use std::{env, io};
 /// How often the node is checked if there is no watchdog.
 const DEFAULT_CHECK_INTERVAL: Duration = Duration::from_secs(2);
 
-/// The connection to the systemd that started this process.
-pub(crate) struct SystemdNotifier {
-    socket: UnixDatagram,
-    /// systemd ends the process when it receives no notification for this long.
-    watchdog: Option<Duration>,
-}
-
 #[async_trait]
 pub(crate) trait LivenessProbe: Send {
     /// Whether the node makes progress, as far as this can be found out in the given time.
     async fn is_alive(&mut self, timeout: Duration) -> bool;
 }
 
-impl SystemdNotifier {
-    /// The systemd that started this process, or `None`.
-    pub(crate) fn from_env() -> io::Result<Option<Self>> {
-        let Some(address) = env::var_os("NOTIFY_SOCKET").and_then(|address| address.into_string().ok())
-        else {
-            return Ok(None);
-        };
-        let number = |name: &str| env::var(name).ok().and_then(|text| text.parse::<u64>().ok());
-        let is_our_pid = number("WATCHDOG_PID").is_none_or(|pid| pid == u64::from(std::process::id()));
-        let watchdog = number("WATCHDOG_USEC").filter(|_| is_our_pid).map(Duration::from_micros);
-        Self::connect(&address, watchdog).map(Some)
-    }
+/// Tells systemd that the node serves. `false` if systemd did not start this process.
+pub(crate) fn notify_ready() -> io::Result<bool> {
+    sd_notify::notify(&[NotifyState::Ready])?;
+    Ok(env::var_os("NOTIFY_SOCKET").is_some())
+}
 
-    /// The address is a path, or a name after `@` in the abstract namespace.
-    fn connect(address: &str, watchdog: Option<Duration>) -> io::Result<Self> {
-        let socket = UnixDatagram::unbound()?;
-        socket.set_nonblocking(true)?;
-        match address.strip_prefix('@') {
-            Some(name) => socket.connect_addr(&SocketAddr::from_abstract_name(name)?)?,
-            None => socket.connect(address)?,
-        }
-        Ok(Self { socket, watchdog })
-    }
-
-    fn notify(&self, message: &str) {
-        if let Err(error) = self.socket.send(message.as_bytes()) {
-            tracing::warn!(%error, "cannot report the node's status to systemd");
-        }
+pub(crate) fn notify(states: &[NotifyState<'_>]) {
+    // The library waits while systemd's socket is full.
+    if let Err(error) = tokio::task::block_in_place(|| sd_notify::notify(states)) {
+        tracing::warn!(%error, "cannot report the node's status to systemd");
     }
 }
 
 /// Reports the node's status to systemd until the node stops.
 pub(crate) async fn run_notifier(
-    notifier: SystemdNotifier,
+    notify: impl Fn(&[NotifyState<'_>]),
+    watchdog: Option<Duration>,
     health: Arc<HealthChecker>,
     mut probe: impl LivenessProbe,
     mut stop: ShutdownSignal,
 ) {
     // Three checks fit into the watchdog's time, so that a late one does no harm.
     let interval =
-        notifier.watchdog.map_or(DEFAULT_CHECK_INTERVAL, |watchdog| watchdog / 3).min(DEFAULT_CHECK_INTERVAL);
-    notifier.notify("READY=1");
+        watchdog.map_or(DEFAULT_CHECK_INTERVAL, |watchdog| watchdog / 3).min(DEFAULT_CHECK_INTERVAL);
+
     let mut last_status = String::new();
     loop {
         let current = health.readiness().to_string();
         if current != last_status {
-            notifier.notify(&format!("STATUS={current}"));
+            notify(&[NotifyState::Status(&current)]);
             last_status = current;
         }
-        if notifier.watchdog.is_some() {
+        if watchdog.is_some() {
             if probe.is_alive(interval).await {
-                notifier.notify("WATCHDOG=1");
+                notify(&[NotifyState::Watchdog]);
             } else {
                 tracing::error!(
                     "the node makes no progress; it does not notify systemd's watchdog, which will restart it"
@@ -94,7 +69,7 @@ pub(crate) async fn run_notifier(
             () = stop.stopped() => break,
         }
     }
-    notifier.notify("STOPPING=1\nSTATUS=the node is stopping");
+    notify(&[NotifyState::Stopping, NotifyState::Status("the node is stopping")]);
 }
 
 /// Checks Raft and the disk.
@@ -140,15 +115,14 @@ mod tests {
     use passquorum_ad_sync::mirror::MirrorStatus;
     use passquorum_domain::rate_limit::RefusalCounters;
     use passquorum_domain::state::instance::NodeRole;
-    use std::sync::atomic::{AtomicBool, Ordering};
     use tokio::sync::watch;
 
-    struct Given(Arc<AtomicBool>);
+    struct Given(bool);
 
     #[async_trait]
     impl LivenessProbe for Given {
         async fn is_alive(&mut self, _: Duration) -> bool {
-            self.0.load(Ordering::SeqCst)
+            self.0
         }
     }
 
@@ -168,68 +142,33 @@ mod tests {
         ))
     }
 
-    async fn next(socket: &tokio::net::UnixDatagram) -> String {
-        let mut buffer = [0; 512];
-        let received = socket.recv(&mut buffer);
-        let length = tokio::time::timeout(Duration::from_secs(60), received).await.unwrap().unwrap();
-        String::from_utf8(buffer[..length].to_vec()).unwrap()
-    }
-
-    #[tokio::test]
-    async fn systemd_hears_that_the_node_serves_how_it_is_that_it_lives_and_that_it_stops() {
-        let folder = tempfile::tempdir().unwrap();
-        let path = folder.path().join("notify");
-        let socket = tokio::net::UnixDatagram::bind(&path).unwrap();
-        let notifier =
-            SystemdNotifier::connect(path.to_str().unwrap(), Some(Duration::from_millis(30))).unwrap();
-        let (stopper, stop) = shutdown::channel();
-        let alive = Arc::new(AtomicBool::new(true));
-        let notifier = tokio::spawn(run_notifier(notifier, health(), Given(Arc::clone(&alive)), stop));
-        assert_eq!(next(&socket).await, "READY=1");
-        assert_eq!(
-            next(&socket).await,
-            "STATUS=not ready: the node is not a member of the realm; the realm key has not arrived"
-        );
-        for _ in 0..3 {
-            assert_eq!(next(&socket).await, "WATCHDOG=1");
-        }
-        alive.store(false, Ordering::SeqCst);
-        stopper.stop();
-        notifier.await.unwrap();
-        let mut last = next(&socket).await;
-        while last == "WATCHDOG=1" {
-            last = next(&socket).await;
-        }
-        assert_eq!(last, "STOPPING=1\nSTATUS=the node is stopping");
-    }
-
     #[tokio::test(start_paused = true)]
-    async fn a_node_that_makes_no_progress_does_not_feed_the_watchdog() {
-        let folder = tempfile::tempdir().unwrap();
-        let path = folder.path().join("notify");
-        let socket = UnixDatagram::bind(&path).unwrap();
-        socket.set_nonblocking(true).unwrap();
-        let notifier =
-            SystemdNotifier::connect(path.to_str().unwrap(), Some(Duration::from_secs(30))).unwrap();
-        let (stopper, stop) = shutdown::channel();
-        let notifier = tokio::spawn(run_notifier(notifier, health(), Given(Arc::default()), stop));
-        tokio::time::sleep(Duration::from_secs(120)).await;
-        stopper.stop();
-        notifier.await.unwrap();
-        let mut buffer = [0; 512];
-        while let Ok(length) = socket.recv(&mut buffer) {
-            assert_ne!(&buffer[..length], b"WATCHDOG=1");
+    async fn only_a_node_that_makes_progress_feeds_the_watchdog() {
+        for (is_alive, feeds) in [(true, 3), (false, 0)] {
+            let (sender, heard) = std::sync::mpsc::channel();
+            let notify = move |states: &[NotifyState<'_>]| {
+                states.iter().for_each(|state| sender.send(state.to_string()).unwrap())
+            };
+            let (stopper, stop) = shutdown::channel();
+            let notifier = tokio::spawn(run_notifier(
+                notify,
+                Some(Duration::from_secs(30)),
+                health(),
+                Given(is_alive),
+                stop,
+            ));
+            tokio::time::sleep(Duration::from_secs(5)).await;
+            stopper.stop();
+            notifier.await.unwrap();
+            let expected = [
+                vec![
+                    "STATUS=not ready: the node is not a member of the realm; the realm key has not arrived",
+                ],
+                vec!["WATCHDOG=1"; feeds],
+                vec!["STOPPING=1", "STATUS=the node is stopping"],
+            ];
+            assert_eq!(Vec::from_iter(heard), expected.concat());
         }
-    }
-
-    #[test]
-    fn a_name_in_the_abstract_namespace_is_reached_too() {
-        let name = format!("passquorum-test-{}", std::process::id());
-        let socket = UnixDatagram::bind_addr(&SocketAddr::from_abstract_name(&name).unwrap()).unwrap();
-        SystemdNotifier::connect(&format!("@{name}"), None).unwrap().notify("READY=1");
-        let mut buffer = [0; 16];
-        let length = socket.recv(&mut buffer).unwrap();
-        assert_eq!(&buffer[..length], b"READY=1");
     }
 
     #[test]

@@ -1,7 +1,7 @@
 //! Commands that the realm itself commits in the name of an actor.
 
 use crate::member::Member;
-use crate::types::JitterRng;
+use crate::types::random;
 use passquorum_domain::ports::MembershipError;
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::{Action, Command};
@@ -27,9 +27,7 @@ impl Member {
 
     /// Generates a request id, which must be unique but not secret.
     fn random_uuid(&self) -> Uuid {
-        let mut bytes = [0; 16];
-        rand::RngCore::fill_bytes(&mut JitterRng, &mut bytes);
-        uuid::Builder::from_random_bytes(bytes).into_uuid()
+        uuid::Builder::from_random_bytes(random()).into_uuid()
     }
 }
 

@@ -4,8 +4,7 @@
 //! A disk that was restored from an older copy does not contain later incarnations. A member sends its recent ones.
 //! If a peer remembers a later one, or a different one with the same number, the disk is an old copy.
 
-use crate::types::JitterRng;
-use rand::RngCore;
+use crate::types::random;
 use serde::{Deserialize, Serialize};
 
 /// The most incarnations that a member sends.
@@ -24,8 +23,7 @@ pub(crate) struct IncarnationHistory(Vec<Incarnation>);
 impl IncarnationHistory {
     /// Adds a new incarnation.
     pub(crate) fn add(&mut self) {
-        let mut id = [0; 16];
-        JitterRng.fill_bytes(&mut id);
+        let id = random();
         let number = self.last().map_or(1, |incarnation| incarnation.number.saturating_add(1));
         self.0.push(Incarnation { number, id });
         let surplus = self.0.len().saturating_sub(MAX_SENT_INCARNATIONS);

@@ -2,7 +2,7 @@
 
 use passquorum_domain::types::ids::NodeId;
 use passquorum_domain::types::time::{Span, Timestamp};
-use rand::Rng as _;
+use rand::RngExt as _;
 use rand::rngs::SmallRng;
 use std::collections::BTreeMap;
 
@@ -67,20 +67,20 @@ impl DirectoryFaultInjector {
 
     pub(super) fn draw(&mut self, node: NodeId, now: Timestamp) -> CallDelivery {
         let FaultRates { outage, slow, lost_request, lost_answer, latency } = self.climate;
-        if self.rng.gen_bool(outage) {
-            let whom = self.rng.gen_bool(0.7).then_some(node);
-            self.out.insert(whom, now.plus(Span(self.rng.gen_range(200..4000))));
+        if self.rng.random_bool(outage) {
+            let whom = self.rng.random_bool(0.7).then_some(node);
+            self.out.insert(whom, now.plus(Span(self.rng.random_range(200..4000))));
         }
         if [None, Some(node)].iter().any(|whom| self.out.get(whom).is_some_and(|until| now < *until)) {
             return CallDelivery::Down;
         }
-        if self.rng.gen_bool(lost_request) {
+        if self.rng.random_bool(lost_request) {
             return CallDelivery::Lost(CALL_TIMEOUT);
         }
-        let max_latency = if self.rng.gen_bool(slow) { Span(4000) } else { latency };
-        let after = Span(self.rng.gen_range(0..=max_latency.0 / 2));
-        let rest = Span(self.rng.gen_range(0..=max_latency.0 / 2));
-        let answer = if self.rng.gen_bool(lost_answer) { Err(CALL_TIMEOUT) } else { Ok(rest) };
+        let max_latency = if self.rng.random_bool(slow) { Span(4000) } else { latency };
+        let after = Span(self.rng.random_range(0..=max_latency.0 / 2));
+        let rest = Span(self.rng.random_range(0..=max_latency.0 / 2));
+        let answer = if self.rng.random_bool(lost_answer) { Err(CALL_TIMEOUT) } else { Ok(rest) };
         CallDelivery::Delivered { after, answer }
     }
 }

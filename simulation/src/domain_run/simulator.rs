@@ -10,7 +10,7 @@ use passquorum_domain::state::command::Command;
 use passquorum_domain::state::outcome::CommandOutcome;
 use passquorum_domain::types::ids::{RequestId, Revision};
 use rand::rngs::SmallRng;
-use rand::{Rng as _, SeedableRng as _};
+use rand::{RngExt as _, SeedableRng as _};
 use std::collections::BTreeMap;
 
 /// The statistics of a clean run.
@@ -34,7 +34,7 @@ pub enum DomainRunError {
 
 pub fn run(seed: u64, commands: u32) -> Result<RunStatistics, DomainRunError> {
     let mut rng = SmallRng::seed_from_u64(seed);
-    let mut workload = CommandGenerator::new(SmallRng::seed_from_u64(rng.r#gen()));
+    let mut workload = CommandGenerator::new(SmallRng::seed_from_u64(rng.random()));
     let mut log = vec![workload.first()];
     let mut history = OutcomeHistory::default();
     let mut replicas =
@@ -44,14 +44,14 @@ pub fn run(seed: u64, commands: u32) -> Result<RunStatistics, DomainRunError> {
         let revision = replicas.iter().map(revision_of).max().unwrap_or_default();
         log.push(workload.next(revision));
         for replica in &mut replicas {
-            if rng.gen_bool(0.02) {
+            if rng.random_bool(0.02) {
                 replica.crash()?;
                 crashes += 1;
             }
-            for _ in 0..rng.gen_range(0..4) {
+            for _ in 0..rng.random_range(0..4) {
                 follow(replica, &log, &mut history)?;
             }
-            if rng.gen_bool(0.05) {
+            if rng.random_bool(0.05) {
                 replica.flush();
             }
         }

@@ -19,9 +19,9 @@ use passquorum_domain::types::ids::{
 };
 use passquorum_domain::types::sealed::Sealed;
 use passquorum_domain::types::time::{Span, Timestamp};
-use rand::Rng as _;
+use rand::RngExt as _;
 use rand::rngs::SmallRng;
-use rand::seq::SliceRandom as _;
+use rand::seq::IndexedRandom as _;
 use uuid::Uuid;
 
 /// The maximum age of a repeated command. A leader refuses commands that are over a minute old, and much older ones would look as if
@@ -121,10 +121,10 @@ impl CommandGenerator {
 
     /// The next command: a new one, a repeated one, or one from a slow clock.
     pub fn next(&mut self, revision: Revision) -> Command {
-        self.now = self.now.plus(Span(self.rng.gen_range(0..20_000)));
+        self.now = self.now.plus(Span(self.rng.random_range(0..20_000)));
         let earliest = self.now.minus(MAX_REPLAY_AGE);
         self.sent.retain(|command| command.at >= earliest);
-        if self.rng.gen_bool(0.1)
+        if self.rng.random_bool(0.1)
             && let Some(earlier) = self.sent.choose(&mut self.rng)
         {
             return earlier.clone();
@@ -140,8 +140,8 @@ impl CommandGenerator {
     }
 
     fn action(&mut self, revision: Revision) -> Action {
-        let user = KeyedHash([self.rng.gen_range(0..4); 32]);
-        let kind = self.rng.gen_range(0..13);
+        let user = KeyedHash([self.rng.random_range(0..4); 32]);
+        let kind = self.rng.random_range(0..13);
         self.action_of(kind, user, revision)
     }
 
@@ -157,7 +157,7 @@ impl CommandGenerator {
                 Some((attempt, target)) => Action::DecideAttempt {
                     attempt: *attempt,
                     target: *target,
-                    right: self.rng.gen_bool(0.2),
+                    right: self.rng.random_bool(0.2),
                 },
                 None => Action::Sweep,
             },
@@ -170,16 +170,16 @@ impl CommandGenerator {
             8 => self.admit(),
             9 => Action::Sweep,
             10 => Action::RemoveLabel { key: self.label(), condition: LabelCondition::Always },
-            11 => match NodeId(self.rng.gen_range(2..8)) {
+            11 => match NodeId(self.rng.random_range(2..8)) {
                 node if node.0 < 5 => Action::RemoveNode(node),
                 node => Action::BeginRemoval(node),
             },
             _ => Action::PutLabel {
                 key: self.label(),
-                value: Blob::from(vec![self.rng.r#gen(); 8]),
-                condition: match self.rng.gen_range(0..3) {
+                value: Blob::from(vec![self.rng.random(); 8]),
+                condition: match self.rng.random_range(0..3) {
                     0 => LabelCondition::Absent,
-                    1 => LabelCondition::Revision(self.rng.gen_range(0..20)),
+                    1 => LabelCondition::Revision(self.rng.random_range(0..20)),
                     _ => LabelCondition::Always,
                 },
             },
@@ -187,7 +187,7 @@ impl CommandGenerator {
     }
 
     fn open_ticket(&mut self, subject: KeyedHash) -> Action {
-        let replayed = self.rng.gen_bool(0.3);
+        let replayed = self.rng.random_bool(0.3);
         let ticket = match self.tickets.choose(&mut self.rng).filter(|_| replayed) {
             Some(ticket) => *ticket,
             None => {
@@ -206,19 +206,19 @@ impl CommandGenerator {
     }
 
     fn change_config(&mut self, revision: Revision) -> Action {
-        let stale = self.rng.gen_bool(0.3);
+        let stale = self.rng.random_bool(0.3);
         let base = if stale { Revision(revision.0.saturating_sub(1)) } else { revision };
         let mut general = RealmConfig::empty().general;
-        general.organisation = if self.rng.gen_bool(0.2) {
+        general.organisation = if self.rng.random_bool(0.2) {
             String::new()
         } else {
-            format!("Company {}", self.rng.r#gen::<u16>())
+            format!("Company {}", self.rng.random::<u16>())
         };
         Action::change_config(base, ConfigChange::SetGeneral(general))
     }
 
     fn admit(&mut self) -> Action {
-        let brings_token = self.rng.gen_bool(0.6);
+        let brings_token = self.rng.random_bool(0.6);
         match self.tokens.choose(&mut self.rng).filter(|_| brings_token) {
             Some((token, secret)) => Action::AdmitNode(Box::new(AdmitNode {
                 token: *token,
@@ -228,7 +228,7 @@ impl CommandGenerator {
             })),
             None => {
                 let id = JoinTokenId(uuid(&mut self.rng));
-                let secret = KeyedHash([self.rng.r#gen(); 32]);
+                let secret = KeyedHash([self.rng.random(); 32]);
                 self.tokens.push((id, secret));
                 let expires_at = self.now.plus(Span::hours(1));
                 Action::CreateJoinToken(JoinToken {
@@ -249,7 +249,7 @@ impl CommandGenerator {
     }
 
     fn command(&mut self, action: Action) -> Command {
-        let behind = if self.rng.gen_bool(0.1) { Span::seconds(30) } else { Span(0) };
+        let behind = if self.rng.random_bool(0.1) { Span::seconds(30) } else { Span(0) };
         let request = RequestId::Internal(uuid(&mut self.rng));
         let command =
             Command { request, at: self.now.minus(behind), actor: Actor::Anonymous, detail: None, action };
@@ -272,5 +272,5 @@ fn wrap() -> KeyWrap {
 }
 
 fn uuid(rng: &mut SmallRng) -> Uuid {
-    uuid::Builder::from_random_bytes(rng.r#gen()).into_uuid()
+    uuid::Builder::from_random_bytes(rng.random()).into_uuid()
 }

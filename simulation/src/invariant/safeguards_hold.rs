@@ -16,7 +16,7 @@ use passquorum_domain::types::blob::Blob;
 use passquorum_domain::types::ids::{AttemptId, ConnectionId, ExchangeId, KeyedHash, PolicyId};
 use passquorum_domain::types::sealed::Sealed;
 use passquorum_domain::types::time::{Span, Timestamp};
-use rand::Rng as _;
+use rand::RngExt as _;
 use rand::rngs::SmallRng;
 use serde_json::json;
 use uuid::Uuid;
@@ -74,10 +74,10 @@ pub fn configured(mut config: RealmConfig) -> RealmConfig {
 
 /// Any trial about a user who has had none.
 pub fn of_new_user(rng: &mut SmallRng, now: Timestamp) -> SafeguardScenario {
-    let subject = KeyedHash(rng.r#gen());
-    let secret = KeyedHash(rng.r#gen());
+    let subject = KeyedHash(rng.random());
+    let secret = KeyedHash(rng.random());
     let until = now.plus(RECORD_TTL);
-    match rng.gen_range(0..6) {
+    match rng.random_range(0..6) {
         0 | 1 => guesses(rng, subject),
         2 => passcode(rng, subject, secret, until),
         3 => after_proof(subject, secret),
@@ -88,16 +88,16 @@ pub fn of_new_user(rng: &mut SmallRng, now: Timestamp) -> SafeguardScenario {
 
 fn guesses(rng: &mut SmallRng, subject: KeyedHash) -> SafeguardScenario {
     use GuessableMethod::{App, Questions};
-    let own = KeyedHash(rng.r#gen());
+    let own = KeyedHash(rng.random());
     let mut attempt = |method, browser| {
         Box::new(MethodAttempt {
-            id: AttemptId(Uuid::from_u128(rng.r#gen())),
+            id: AttemptId(Uuid::from_u128(rng.random())),
             subject,
             counter: subject,
             policy: Some(POLICY_ID),
             origin: AttemptOrigin::SelfService,
             method: Some(method),
-            dialogue: KeyedHash(rng.r#gen()),
+            dialogue: KeyedHash(rng.random()),
             browser,
             password_limit: None,
         })
@@ -135,12 +135,12 @@ fn passcode(
 ) -> SafeguardScenario {
     let terms = LinkTerms { connection: ConnectionId(Uuid::nil()), from: Timestamp(0) };
     let link = NewLink { subject, secret, terms, until, password: PASSWORD_DATE, mail: None };
-    let issue = match rng.r#gen() {
+    let issue = match rng.random() {
         true => Action::IssuePasscode { subject, secret, life: RECORD_TTL, password: PASSWORD_DATE },
         false => Action::IssueFirstPasswordLink(Box::new(link)),
     };
     let spend = Action::SpendPasscode { subject, secret };
-    let action = match rng.gen_range(0..3) {
+    let action = match rng.random_range(0..3) {
         0 => Action::WithdrawPasscode(subject),
         1 => Action::RevokeProofs { subject, by: None },
         _ => spend.clone(),
@@ -170,8 +170,8 @@ fn after_proof(subject: KeyedHash, secret: KeyedHash) -> SafeguardScenario {
 }
 
 fn sessions(rng: &mut SmallRng, subject: KeyedHash, until: Timestamp) -> SafeguardScenario {
-    let id = CookieId(rng.r#gen());
-    let run = SessionId(KeyedHash(rng.r#gen()));
+    let id = CookieId(rng.random());
+    let run = SessionId(KeyedHash(rng.random()));
     let cookie = StoredCookie { content: Sealed(Blob::from(subject.0.to_vec())), until };
     let is_revoked =
         move |state: &RealmState, run| state.revocation(subject).revokes(RevocationMark::default(), run);

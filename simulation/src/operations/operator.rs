@@ -14,9 +14,9 @@ use passquorum_domain::state::label::LabelCondition;
 use passquorum_domain::types::blob::Blob;
 use passquorum_domain::types::ids::NodeId;
 use passquorum_raft::Cluster;
-use rand::Rng as _;
+use rand::RngExt as _;
 use rand::rngs::SmallRng;
-use rand::seq::SliceRandom as _;
+use rand::seq::IndexedRandom as _;
 use std::collections::BTreeSet;
 use std::fmt::Debug;
 use std::sync::Arc;
@@ -78,12 +78,12 @@ impl RealmOperator {
     pub(super) fn strike_within(&mut self, commits: u32) {
         let plan = &self.stage.plan;
         let commit_time = plan.latency.1 / 2 + plan.disk_latency + plan.tick * 2;
-        self.stage.order(FaultOrder::Strike((commit_time * commits).mul_f64(self.rng.r#gen())));
+        self.stage.order(FaultOrder::Strike((commit_time * commits).mul_f64(self.rng.random())));
     }
 
     /// Cuts the power of nodes, or else their links to the others. Returns whether it was the power.
     pub(super) async fn lose(&mut self, nodes: &[NodeId]) -> bool {
-        let is_power_cut = self.rng.gen_bool(0.5);
+        let is_power_cut = self.rng.random_bool(0.5);
         if is_power_cut {
             for node in nodes {
                 self.stage.order(FaultOrder::PowerOff(*node));

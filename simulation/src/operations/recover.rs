@@ -15,7 +15,7 @@ use passquorum_domain::state::instance::NodeRole;
 use passquorum_domain::types::ids::NodeId;
 use passquorum_raft::{ClusterStartError, MemberStore, RecoveredState, fill_store, recover_store};
 use passquorum_storage::MemoryDisk;
-use rand::Rng as _;
+use rand::RngExt as _;
 use std::error::Error;
 use std::time::Duration;
 use tokio::time::{Instant, sleep};
@@ -89,7 +89,7 @@ async fn write_before_loss(
     voter: &SimulatedNode,
     learner: &SimulatedNode,
 ) -> Result<Vec<String>, InvariantError> {
-    let count: u32 = operator.rng.gen_range(5..60);
+    let count: u32 = operator.rng.random_range(5..60);
     let keys: Vec<String> = (0..count).map(|number| format!("before-{number}")).collect();
     operator.strike_within(count);
     for key in &keys {
@@ -117,7 +117,7 @@ async fn restart_recovered(
     recover(learner).await.map_err(|error| step_error("recover the learner", error))?;
     learner.disk().raft.set_latency(operator.stage.plan.disk_latency);
     operator.stage.order(FaultOrder::PowerOn(learner.id));
-    sleep(Duration::from_millis(operator.rng.gen_range(50..1500))).await;
+    sleep(Duration::from_millis(operator.rng.random_range(50..1500))).await;
     operator.stage.order(FaultOrder::PowerOff(learner.id));
     sleep(CHECK_INTERVAL).await;
     operator.stage.order(FaultOrder::PowerOn(learner.id));

@@ -13,8 +13,8 @@ use passquorum_domain::types::blob::Blob;
 use passquorum_domain::types::ids::NodeId;
 use passquorum_domain::types::sealed::Sealed;
 use passquorum_node::keys::node_keys::is_signed_by;
-use rand::Rng as _;
-use rand::seq::SliceRandom as _;
+use rand::RngExt as _;
+use rand::seq::IndexedRandom as _;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use tokio::time::sleep;
@@ -34,7 +34,7 @@ async fn replace(operator: &mut RealmOperator) -> Result<(), InvariantError> {
     // Only the header is read: the first generation of the data key.
     let key = Sealed(Blob::from(vec![Sealed::FORMAT_VERSION, 0, 0, 0, 1]));
     let begin = CaChange::Begin(SealedCa { certificate: certificate.clone(), key });
-    if operator.rng.gen_bool(0.3) {
+    if operator.rng.random_bool(0.3) {
         run_phase(operator, "begin a replacement", begin.clone()).await?;
         run_phase(operator, "cancel the replacement", CaChange::Cancel).await?;
     }

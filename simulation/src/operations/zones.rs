@@ -9,7 +9,7 @@ use passquorum_domain::state::command::Action;
 use passquorum_domain::state::instance::NodeRole;
 use passquorum_domain::state::placement::{PlacementChange, Zone};
 use passquorum_domain::types::ids::NodeId;
-use rand::Rng as _;
+use rand::RngExt as _;
 use std::collections::BTreeMap;
 
 /// With three zones it is the only voter in the third.
@@ -51,7 +51,7 @@ pub(super) async fn run(operator: &mut RealmOperator) -> Result<(), InvariantErr
 }
 
 async fn place_nodes(operator: &mut RealmOperator) -> Result<BTreeMap<Zone, Vec<NodeId>>, InvariantError> {
-    let count = if operator.rng.gen_bool(0.7) { 3 } else { 2 };
+    let count = if operator.rng.random_bool(0.7) { 3 } else { 2 };
     let voter = operator.pick(NodeRole::Voter, &[])?;
     let mark = Action::PlaceNode(TIE_BREAKER, PlacementChange::TieBreaker(true));
     operator.commit("mark the tie-breaker", &voter, mark).await?;

@@ -13,8 +13,8 @@ use passquorum_domain::types::ids::{BulkTaskId, KeyedHash, RequestId};
 use passquorum_domain::types::time::{Span, Timestamp};
 use passquorum_sites::DailyTasks;
 use rand::rngs::SmallRng;
-use rand::seq::SliceRandom as _;
-use rand::{Rng as _, SeedableRng as _};
+use rand::seq::IndexedRandom as _;
+use rand::{RngExt as _, SeedableRng as _};
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::time::{Instant, sleep};
@@ -70,7 +70,7 @@ impl UserWorkloadContext {
     async fn order(&self, users: &[ObjectGuid]) -> Option<()> {
         let mut rng = self.stage.generator();
         let id = BulkTaskId(clients::uuid(&mut rng));
-        let needs_approval = rng.gen_bool(0.6);
+        let needs_approval = rng.random_bool(0.6);
         let lock = Some(LockChange::Lock(Span::days(1)));
         let measures = BulkMeasures { force_change: true, lock, ..BulkMeasures::default() };
         let plan =
@@ -83,10 +83,10 @@ impl UserWorkloadContext {
         };
         let mut steps =
             vec![(REQUESTER, request.clone()), (REQUESTER, request), (REQUESTER, BulkStep::Approve)];
-        steps.extend(rng.gen_bool(0.7).then_some((APPROVER, BulkStep::Approve)));
-        steps.extend(rng.gen_bool(0.2).then_some((APPROVER, BulkStep::Stop)));
+        steps.extend(rng.random_bool(0.7).then_some((APPROVER, BulkStep::Approve)));
+        steps.extend(rng.random_bool(0.2).then_some((APPROVER, BulkStep::Stop)));
         for (actor, step) in steps {
-            sleep(MAX_THINK_TIME.mul_f64(rng.gen_range(0.0..4.0))).await;
+            sleep(MAX_THINK_TIME.mul_f64(rng.random_range(0.0..4.0))).await;
             let node = self.stage.nodes().choose(&mut rng).cloned().filter(|_| self.is_on())?;
             if (&actor, &step) == (&APPROVER, &BulkStep::Approve) {
                 self.ledger.note(Fact::BulkApproved(id));

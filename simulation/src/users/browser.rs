@@ -12,9 +12,9 @@ use axum::response::Response;
 use http::{Method, Request, header};
 use http_body_util::BodyExt as _;
 use passquorum_sites::PeerAddress;
-use rand::Rng as _;
+use rand::RngExt as _;
 use rand::rngs::SmallRng;
-use rand::seq::SliceRandom as _;
+use rand::seq::IndexedRandom as _;
 use std::collections::BTreeMap;
 use std::net::{IpAddr, Ipv4Addr};
 use std::sync::Arc;
@@ -56,10 +56,10 @@ impl SimulatedBrowser {
     #[must_use]
     pub(super) fn new(stage: &Arc<SimContext>, sites: &Arc<SimulatedSites>) -> Self {
         let mut rng = stage.generator();
-        let address = IpAddr::V4(Ipv4Addr::new(10, rng.r#gen(), rng.r#gen(), rng.r#gen()));
+        let address = IpAddr::V4(Ipv4Addr::new(10, rng.random(), rng.random(), rng.random()));
         let stage = Arc::clone(stage);
         let sites = Arc::clone(sites);
-        Self { stage, sites, roams: rng.r#gen(), rng, cookies: BTreeMap::new(), run: 0, address, at: None }
+        Self { stage, sites, roams: rng.random(), rng, cookies: BTreeMap::new(), run: 0, address, at: None }
     }
 
     /// A second window with the same cookies. It chooses its nodes independently.
@@ -114,7 +114,7 @@ impl SimulatedBrowser {
 
     async fn send(&mut self, method: Method, path: &str, body: String) -> Option<BufferedResponse> {
         let loses = self.stage.act() == SimPhase::Faults;
-        if loses && self.rng.gen_bool(LOSS_RATE) {
+        if loses && self.rng.random_bool(LOSS_RATE) {
             sleep(Duration::from_millis(500)).await;
             return None;
         }
@@ -133,7 +133,7 @@ impl SimulatedBrowser {
         let answer = node.run_job(move |ports| {
             RUN.scope(run, async move { whole(sites.of(ports.node)?.oneshot(request).await.ok()?).await })
         });
-        let lost = loses && self.rng.gen_bool(LOSS_RATE);
+        let lost = loses && self.rng.random_bool(LOSS_RATE);
         let whole = timeout(PAGE_TIMEOUT, answer).await.ok().and_then(Result::ok).flatten();
         let Some(whole) = whole.filter(|_| !lost) else {
             self.at = None;

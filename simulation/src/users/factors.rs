@@ -16,8 +16,8 @@ use passquorum_domain::ports::Clock as _;
 use passquorum_domain::types::ids::WorkflowId;
 use passquorum_factors::passkey::SoftwareAuthenticator;
 use passquorum_factors::totp;
-use rand::Rng as _;
-use rand::seq::SliceRandom as _;
+use rand::RngExt as _;
+use rand::seq::IndexedRandom as _;
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::time::sleep;
@@ -46,7 +46,7 @@ impl UserWorkloadContext {
     pub(super) async fn use_factors(self: Arc<Self>, person: SimulatedUser) {
         let mut rng = self.stage.generator();
         let passkey =
-            SoftwareAuthenticator { seed: rng.r#gen(), origin: settings::SITE_URL.to_owned(), counter: 0 };
+            SoftwareAuthenticator { seed: rng.random(), origin: settings::SITE_URL.to_owned(), counter: 0 };
         let mut holder =
             FactorUser { people: Arc::clone(&self), person, app: None, codes: Vec::new(), passkey };
         while self.is_on() {
@@ -79,7 +79,7 @@ impl BrowserWindow {
     async fn send_twice(&mut self, fields: &[(&str, &str)]) -> Vec<ParsedPage> {
         let Some(form) = self.form(fields) else { return Vec::new() };
         let mut twin = self.browser.twin();
-        let pause = if twin.rng.r#gen() { 0 } else { twin.rng.gen_range(0..300) };
+        let pause = if twin.rng.random() { 0 } else { twin.rng.random_range(0..300) };
         let again = async {
             sleep(Duration::from_millis(pause)).await;
             twin.post(&form).await
@@ -165,7 +165,7 @@ impl FactorUser {
         let proof = OneTimeProof::Factor(format!("{factor} of {}: {secret}", self.person.guid));
         let runs = [own.browser.run, thiefs.browser.run];
         let fields = [(field, secret.as_str())];
-        let pause = sleep(Duration::from_millis(own.browser.rng.gen_range(0..200)));
+        let pause = sleep(Duration::from_millis(own.browser.rng.random_range(0..200)));
         // The thief has no challenge, so the server would read the response as the first passcode of another dialogue.
         let steals = *factor != Factor::Radius;
         let stealing = async {

@@ -7,7 +7,7 @@ use super::{MAX_THINK_TIME, UserWorkloadContext, realm};
 use crate::fact_log::Fact;
 use crate::trace::TraceEventKind;
 use passquorum_domain::directory::ObjectGuid;
-use rand::Rng as _;
+use rand::RngExt as _;
 use std::sync::Arc;
 use tokio::time::sleep;
 
@@ -19,7 +19,7 @@ impl UserWorkloadContext {
         }
         let mut rng = self.stage.generator();
         while self.is_on() {
-            sleep(MAX_THINK_TIME.mul_f64(rng.gen_range(0.5..3.0))).await;
+            sleep(MAX_THINK_TIME.mul_f64(rng.random_range(0.5..3.0))).await;
             let Some(caller) = self.persons.anybody(&mut rng) else { continue };
             let Some((guid, passcode)) = self.assign_passcode(&caller.account).await else { continue };
             self.ledger.note(Fact::PasscodeIssued(guid, passcode.clone()));

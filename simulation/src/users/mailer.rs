@@ -10,7 +10,7 @@ use passquorum_domain::email::{EmailDeliveryError, EmailMessage, EmailSettings, 
 use passquorum_node::background::email::{
     DataSentFlag, EmailTransport, SendOutcome, SmtpAccount, TransientError,
 };
-use rand::Rng as _;
+use rand::RngExt as _;
 use rand::rngs::SmallRng;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
@@ -68,8 +68,8 @@ impl SimulatedMailer {
 
     fn draw(&self) -> DeliveryFaults {
         let mut inner = self.inner();
-        let after = Duration::from_millis(inner.rng.gen_range(1..150));
-        let lot = if inner.calm { 9 } else { inner.rng.gen_range(0..10) };
+        let after = Duration::from_millis(inner.rng.random_range(1..150));
+        let lot = if inner.calm { 9 } else { inner.rng.random_range(0..10) };
         DeliveryFaults { after, is_taken: lot > 1, is_answered: lot != 2 }
     }
 

@@ -17,9 +17,9 @@ use passquorum_domain::types::ids::RequestId;
 use passquorum_offline::code::Challenge;
 use passquorum_offline::keys::{PublicKey, SecretKey};
 use passquorum_offline::record::{ComputerEnrolment, EnrolledKeys};
-use rand::Rng as _;
+use rand::RngExt as _;
 use rand::rngs::SmallRng;
-use rand::seq::SliceRandom as _;
+use rand::seq::IndexedRandom as _;
 use std::sync::Arc;
 use tokio::sync::Mutex;
 use tokio::time::{sleep, timeout};
@@ -49,7 +49,7 @@ impl UserWorkloadContext {
     pub(super) async fn keep_laptops(self: Arc<Self>, screens: &ChallengeLog) {
         let mut rng = self.stage.generator();
         while self.is_on() {
-            sleep(MAX_THINK_TIME.mul_f64(rng.gen_range(0.5..3.0))).await;
+            sleep(MAX_THINK_TIME.mul_f64(rng.random_range(0.5..3.0))).await;
             let Some(offered) = self.tend_keys(&mut rng).await else { continue };
             let Some(name) = LAPTOP_NAMES.choose(&mut rng).copied() else { return };
             let laptop = EnrolledLaptop {
@@ -68,7 +68,7 @@ impl UserWorkloadContext {
                 enrolment,
             };
             self.sites.controller.with(|domain| domain.computers.insert(account, computer));
-            screens.lock().await.push((name, laptop, pairing.derive_challenge(rng.r#gen())));
+            screens.lock().await.push((name, laptop, pairing.derive_challenge(rng.random())));
         }
     }
 
@@ -82,9 +82,9 @@ impl UserWorkloadContext {
         let offered = state.offline().offered_key();
         let change = match state.offline().keys() {
             [oldest, _, _, ..] => OfflineChange::RetireKey(oldest.public),
-            [_, ..] if rng.gen_bool(0.85) => return offered,
+            [_, ..] if rng.random_bool(0.85) => return offered,
             _ => {
-                let secret = SecretKey::from_bytes(rng.r#gen());
+                let secret = SecretKey::from_bytes(rng.random());
                 let sealed = self.sites.keys.seal_offline_key(&secret).ok()?;
                 OfflineChange::AddKey { after: offered, public: secret.public_key(), secret: sealed }
             }
@@ -100,7 +100,7 @@ impl UserWorkloadContext {
     pub(super) async fn travel(self: Arc<Self>, screens: &ChallengeLog) {
         let mut rng = self.stage.generator();
         while self.is_on() {
-            sleep(MAX_THINK_TIME.mul_f64(rng.r#gen())).await;
+            sleep(MAX_THINK_TIME.mul_f64(rng.random())).await;
             let Some(person) = self.persons.anybody(&mut rng) else { continue };
             let shown =
                 screens.lock().await.iter().rev().take(RECENT_CHALLENGES).copied().collect::<Vec<_>>();
@@ -118,7 +118,7 @@ impl UserWorkloadContext {
             };
             self.ledger.note(Fact::Challenged { run: walk.run, user, laptop, challenge });
             walk.through(&format!("forgot-password?computer={name}&challenge={challenge}"), 4).await;
-            if let Some(kept) = walk.kept.take().filter(|_| rng.gen_bool(0.3)) {
+            if let Some(kept) = walk.kept.take().filter(|_| rng.random_bool(0.3)) {
                 walk.replay(kept).await;
             }
         }

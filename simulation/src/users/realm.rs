@@ -23,7 +23,7 @@ use passquorum_domain::types::time::Span;
 use passquorum_domain::types::translations::Translations;
 use passquorum_rules::rule::{HistoryRule, Rule};
 use rand::rngs::SmallRng;
-use rand::{Rng as _, RngCore as _};
+use rand::{Rng as _, RngExt as _};
 use std::collections::BTreeMap;
 use uuid::Uuid;
 
@@ -169,7 +169,7 @@ pub(super) fn domain(users: u32, rng: &mut SmallRng) -> Result<SimulatedDomain, 
     let mut domain = SimulatedDomain {
         rules: SimulatedDomainPolicy {
             min_length: 8,
-            history: if rng.r#gen() { 0 } else { 4 },
+            history: if rng.random() { 0 } else { 4 },
             lockout_threshold: 6,
             lockout_duration: Span::seconds(20),
         },
@@ -190,7 +190,7 @@ pub(super) fn add(
     account: &str,
     rng: &mut SmallRng,
 ) -> Result<ObjectGuid, NameError> {
-    let guid = ObjectGuid(rng.r#gen());
+    let guid = ObjectGuid(rng.random());
     let dn = DistinguishedName::parse(&format!("CN={account},OU=People,{BASE_DN}"))?;
     let mut user = SimulatedAccount::new(account, dn, primary_group()?, &password(rng));
     user.email = mailbox(guid);
@@ -240,7 +240,7 @@ pub(super) fn password(rng: &mut SmallRng) -> String {
 /// A random number in the form of a code.
 pub(super) fn no_code(rng: &mut SmallRng) -> String {
     let digits = usize::from(CODE_DIGITS);
-    format!("{:0digits$}", rng.gen_range(0..10_u64.pow(CODE_DIGITS.into())))
+    format!("{:0digits$}", rng.random_range(0..10_u64.pow(CODE_DIGITS.into())))
 }
 
 /// A new answer.

@@ -9,7 +9,7 @@ use passquorum_domain::directory::ObjectGuid;
 use passquorum_domain::ports::{DatagramSocket, ExternalServices, HttpRequest, HttpResponse, ServiceError};
 use passquorum_domain::types::address::HostPort;
 use passquorum_domain::types::time::Span;
-use rand::Rng as _;
+use rand::RngExt as _;
 use rand::rngs::SmallRng;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
@@ -52,7 +52,7 @@ impl SimulatedServices {
     async fn way_back(&self, within: Span) -> Result<(), ServiceError> {
         let (is_lost, millis) = {
             let rng = &mut self.lock().rng;
-            (rng.gen_bool(0.1), rng.gen_range(1..300).min(within.0))
+            (rng.random_bool(0.1), rng.random_range(1..300).min(within.0))
         };
         sleep(Duration::from_millis(if is_lost { within.0 } else { millis })).await;
         if is_lost { Err(ServiceError::Timeout) } else { Ok(()) }
@@ -114,7 +114,7 @@ impl ExternalServices for SimulatedServices {
         let &[account, code, id] = body.split(' ').collect::<Vec<_>>().as_slice() else {
             return Err(ServiceError::Broken("the request is not of the template".into()));
         };
-        let copy = self.lock().rng.r#gen();
+        let copy = self.lock().rng.random();
         self.ledger.note(Fact::ServiceCalled(format!("the message {id}"), copy));
         self.lock().codes.extend(realm::owner(account).map(|owner| (owner, code.to_owned())));
         self.way_back(request.timeout).await?;

@@ -3,7 +3,7 @@
 use super::realm;
 use crate::directory::SimulatedController;
 use passquorum_domain::directory::{NameError, ObjectGuid};
-use rand::Rng as _;
+use rand::RngExt as _;
 use rand::rngs::SmallRng;
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
@@ -62,17 +62,17 @@ impl UserPool {
     /// Any user except the first, whom only attackers use.
     pub(super) fn anybody(&self, rng: &mut SmallRng) -> Option<SimulatedUser> {
         let people = self.lock();
-        let number = rng.gen_range(1..people.len().max(2));
+        let number = rng.random_range(1..people.len().max(2));
         people.get(number).cloned()
     }
 
     /// The victim of an attack: the first user, any other one, or an unknown name.
     pub(super) fn victim(&self, rng: &mut SmallRng) -> Option<SimulatedUser> {
-        match rng.gen_range(0..4) {
+        match rng.random_range(0..4) {
             0 | 1 => self.lock().first().cloned(),
             2 => self.anybody(rng),
             _ => {
-                let account = format!("stranger-{}", rng.gen_range(0..30));
+                let account = format!("stranger-{}", rng.random_range(0..30));
                 Some(SimulatedUser { guid: ObjectGuid([0; 16]), account, answers: Vec::new() })
             }
         }
@@ -123,8 +123,8 @@ impl UserPool {
     /// Swaps the names of two users.
     pub(super) fn swap_names(&self, rng: &mut SmallRng) {
         let mut people = self.lock();
-        let one = rng.gen_range(0..people.len());
-        let other = rng.gen_range(0..people.len());
+        let one = rng.random_range(0..people.len());
+        let other = rng.random_range(0..people.len());
         let (Some(first), Some(second)) = (people.get(one).cloned(), people.get(other).cloned()) else {
             return;
         };
@@ -152,7 +152,7 @@ impl UserPool {
     /// Deletes a user and creates another one with the same name.
     pub(super) fn replace(&self, rng: &mut SmallRng) -> Result<(), NameError> {
         let mut people = self.lock();
-        let number = rng.gen_range(0..people.len());
+        let number = rng.random_range(0..people.len());
         let Some(person) = people.get_mut(number) else { return Ok(()) };
         person.answers.clear();
         person.guid = self.controller.with(|domain| {

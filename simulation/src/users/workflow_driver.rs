@@ -10,8 +10,8 @@ use super::user_pool::{AnswersByQuestion, SimulatedUser};
 use super::{UserWorkloadContext, realm};
 use crate::fact_log::{Fact, RequestedChange, RunNumber, UserOutcome};
 use crate::trace::TraceEventKind;
-use rand::Rng as _;
-use rand::seq::SliceRandom as _;
+use rand::RngExt as _;
+use rand::seq::IndexedRandom as _;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -151,7 +151,7 @@ impl WorkflowDriver {
         let user = self.person.guid;
         let earlier =
             people.sites.keys.subject(user).ok().and_then(|subject| people.ledger.remembered(user, subject));
-        let earlier = earlier.filter(|_| self.browser.rng.r#gen());
+        let earlier = earlier.filter(|_| self.browser.rng.random());
         self.type_password(form, earlier)
     }
 
@@ -164,7 +164,7 @@ impl WorkflowDriver {
     }
 
     fn knows(&mut self) -> bool {
-        self.manner == UserBehaviour::Honest && self.browser.rng.gen_bool(0.9)
+        self.manner == UserBehaviour::Honest && self.browser.rng.random_bool(0.9)
     }
 
     fn present_password(&mut self) -> String {
@@ -202,7 +202,7 @@ impl WorkflowDriver {
             if let Some((value, text)) = field.options.choose(&mut self.browser.rng) {
                 (field.value, question) = (value.clone(), text.clone());
             } else if field.name.starts_with("question-") {
-                question = format!("Where did I hide number {}?", self.browser.rng.r#gen::<u16>());
+                question = format!("Where did I hide number {}?", self.browser.rng.random::<u16>());
                 field.value.clone_from(&question);
             } else if field.name.starts_with("answer-") {
                 let prompt = if field.label == "Your answer" { &question } else { &field.label };
@@ -230,7 +230,7 @@ impl WorkflowDriver {
         let form_sent = form.clone();
         let cookies = self.browser.cookies.clone();
         self.kept = Some(RecordedForm { form: form_sent, cookies, wish: wish.clone() });
-        let again = self.browser.rng.gen_bool(0.7);
+        let again = self.browser.rng.random_bool(0.7);
         for _ in 0..=u32::from(again) {
             self.note(Fact::ChangeRequested(self.run, wish.clone()));
             let reply = self.browser.post(form).await;

@@ -5,7 +5,7 @@ use passquorum_simulation::history_checker::{HistoryCheckError, judge};
 use passquorum_simulation::linearizable::{self, LinearizabilityError};
 use passquorum_simulation::model::{LabelModel, ModelStep};
 use rand::rngs::SmallRng;
-use rand::{Rng as _, SeedableRng as _};
+use rand::{RngExt as _, SeedableRng as _};
 
 fn parse(lines: &str) -> Vec<ClientOperation> {
     history::read(lines.as_bytes()).unwrap()
@@ -158,15 +158,15 @@ fn random(rng: &mut SmallRng) -> Vec<ClientOperation> {
     let mut history = Vec::new();
     let mut label: Option<(String, u64)> = None;
     let mut revision: u64 = 0;
-    let length = rng.gen_range(3..8);
+    let length = rng.random_range(3..8);
     for point in 0..length {
         let at = point * 10 + 100;
-        let invoked = at - rng.gen_range(0..30);
-        let returned = at + rng.gen_range(0..30);
+        let invoked = at - rng.random_range(0..30);
+        let returned = at + rng.random_range(0..30);
         let key = "k".to_owned();
-        let condition = match rng.gen_range(0..4) {
+        let condition = match rng.random_range(0..4) {
             0 => WriteCondition::Absent,
-            1 => WriteCondition::Revision(rng.gen_range(0..4)),
+            1 => WriteCondition::Revision(rng.random_range(0..4)),
             _ => WriteCondition::Always,
         };
         let now = label.as_ref().map(|(_, revision)| *revision);
@@ -175,10 +175,10 @@ fn random(rng: &mut SmallRng) -> Vec<ClientOperation> {
             WriteCondition::Absent => now.is_none(),
             WriteCondition::Revision(expected) => now == Some(expected),
         };
-        let reported = history::CurrentRevision { revision: rng.gen_bool(0.7).then_some(now) };
-        let (op, result) = match rng.gen_range(0..5) {
+        let reported = history::CurrentRevision { revision: rng.random_bool(0.7).then_some(now) };
+        let (op, result) = match rng.random_range(0..5) {
             0 | 1 => {
-                let value = format!("v{}", rng.gen_range(0..3));
+                let value = format!("v{}", rng.random_range(0..3));
                 let result = if holds {
                     revision += 1;
                     label = Some((value.clone(), revision));
@@ -203,12 +203,12 @@ fn random(rng: &mut SmallRng) -> Vec<ClientOperation> {
                 (LabelOp::Get { key }, OpResponse::Get { value, revision })
             }
         };
-        let known = rng.gen_bool(0.7);
+        let known = rng.random_bool(0.7);
         let (returned, result) = if known { (Some(returned), Some(result)) } else { (None, None) };
         history.push(ClientOperation { client: 1, invoked, returned, op, result });
     }
-    if rng.gen_bool(0.6) {
-        let falsified = rng.gen_range(0..history.len());
+    if rng.random_bool(0.6) {
+        let falsified = rng.random_range(0..history.len());
         match &mut history[falsified].result {
             Some(OpResponse::Get { value: Some(value), .. }) => *value = "v1".to_owned(),
             Some(OpResponse::Get { value, revision }) => {
@@ -261,14 +261,14 @@ fn long(operations: u64) -> Vec<ClientOperation> {
     let mut history = Vec::new();
     for point in 0..operations {
         let at = point * 10 + 1_000;
-        let invoked = at - rng.gen_range(0..150);
-        let returned = at + rng.gen_range(0..150);
+        let invoked = at - rng.random_range(0..150);
+        let returned = at + rng.random_range(0..150);
         let key = "k".to_owned();
-        let unknown = rng.gen_bool(0.1);
-        let (op, result) = match rng.gen_range(0..10) {
+        let unknown = rng.random_bool(0.1);
+        let (op, result) = match rng.random_range(0..10) {
             0..=4 => {
                 let value = format!("v{point}");
-                if !unknown || rng.r#gen() {
+                if !unknown || rng.random() {
                     revision += 1;
                     label = Some((value.clone(), revision));
                 }
@@ -276,7 +276,7 @@ fn long(operations: u64) -> Vec<ClientOperation> {
                 (LabelOp::Put { key, value, condition: WriteCondition::Always }, OpResponse::Put(written))
             }
             5 if label.is_some() => {
-                if !unknown || rng.r#gen() {
+                if !unknown || rng.random() {
                     revision += 1;
                     label = None;
                 }

@@ -7,7 +7,7 @@ use std::time::{Duration, Instant};
 
 use nfq::{Message, Queue, Verdict};
 use rand::rngs::SmallRng;
-use rand::{Rng as _, SeedableRng as _};
+use rand::{RngExt as _, SeedableRng as _};
 
 use crate::rig::RigError;
 
@@ -37,7 +37,7 @@ pub async fn run(by: Duration, jitter: Duration) -> Result<(), RigError> {
                 Ok(packet) => {
                     number += 1;
                     let min_delay = by.saturating_sub(jitter);
-                    let due = Instant::now() + min_delay + jitter.mul_f64(random.gen_range(0.0..=2.0));
+                    let due = Instant::now() + min_delay + jitter.mul_f64(random.random_range(0.0..=2.0));
                     held.insert((due, number), packet);
                 }
                 Err(error) if error.kind() == ErrorKind::WouldBlock => break,

@@ -8,7 +8,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::{Duration, Instant};
 
 use rand::rngs::SmallRng;
-use rand::{Rng as _, SeedableRng as _};
+use rand::{RngExt as _, SeedableRng as _};
 use tokio::task::JoinSet;
 
 use super::api::{Api, Reply};
@@ -123,14 +123,14 @@ impl Client {
     fn choose(&mut self) -> Op {
         self.request_count += 1;
         let labels = self.course.labels();
-        let key = labels.get(self.random.gen_range(0..labels.len())).cloned().unwrap_or_default();
+        let key = labels.get(self.random.random_range(0..labels.len())).cloned().unwrap_or_default();
         let value = format!("{}/{}", self.number, self.request_count);
-        let condition = match (self.random.gen_range(0..4), self.seen.get(&key)) {
+        let condition = match (self.random.random_range(0..4), self.seen.get(&key)) {
             (0 | 1, Some(Some(revision))) => Condition::Revision(*revision),
             (0 | 1, Some(None)) | (2, _) => Condition::Absent,
             _ => Condition::Always,
         };
-        match (self.random.gen_range(0..10), condition) {
+        match (self.random.random_range(0..10), condition) {
             (0..4, _) => Op::Get { key },
             (4, Condition::Revision(_) | Condition::Always) => Op::Delete { key, condition },
             _ => Op::Put { key, value, condition },

@@ -31,7 +31,7 @@ pub fn builder(trust: Trust<'_>) -> Result<reqwest::ClientBuilder, RigError> {
     let _ = rustls::crypto::ring::default_provider().install_default();
     let builder = reqwest::Client::builder();
     Ok(match trust {
-        Trust::Ca(pem) => builder.add_root_certificate(reqwest::Certificate::from_pem(pem)?),
+        Trust::Ca(pem) => builder.tls_certs_only([reqwest::Certificate::from_pem(pem)?]),
         Trust::Anyone => builder.danger_accept_invalid_certs(true),
     })
 }

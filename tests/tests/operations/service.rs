@@ -81,13 +81,13 @@ impl Service {
     }
 }
 
-/// Reads each message at once, as systemd does. The socket holds only ten, and a node does not wait when it is full.
+/// Reads each message at once, as systemd does. The socket holds only ten.
 fn listen(socket: UnixDatagram) -> mpsc::UnboundedReceiver<String> {
     let (sender, heard) = mpsc::unbounded_channel();
     tokio::spawn(async move {
         let mut buffer = [0; 512];
         while let Ok(length) = socket.recv(&mut buffer).await {
-            if sender.send(String::from_utf8_lossy(&buffer[..length]).into_owned()).is_err() {
+            if sender.send(String::from_utf8_lossy(&buffer[..length]).trim_end().to_owned()).is_err() {
                 return;
             }
         }

@@ -4,7 +4,6 @@ use crate::RpcError;
 use hmac::digest::Key as HmacKey;
 use hmac::{Hmac, Mac};
 use md5::{Digest as _, Md5};
-use rc4::consts::U16;
 use rc4::{KeyInit as _, Rc4, StreamCipher as _};
 use subtle::ConstantTimeEq as _;
 use zeroize::{Zeroize as _, Zeroizing};
@@ -17,14 +16,17 @@ pub(super) fn hmac_md5(key: &NtlmKey, parts: &[&[u8]]) -> NtlmKey {
     // HMAC pads a short key with zeros. With the padded key, its constructor cannot fail.
     let mut block = HmacKey::<Hmac<Md5>>::default();
     block.iter_mut().zip(key.iter()).for_each(|(to, from)| *to = *from);
-    let mut mac = <Hmac<Md5> as Mac>::new(&block);
+    let mut mac = Hmac::<Md5>::new(&block);
     block.as_mut_slice().zeroize();
     parts.iter().for_each(|part| mac.update(part));
     NtlmKey::new(mac.finalize().into_bytes().into())
 }
 
-fn rc4(key: &NtlmKey) -> Rc4<U16> {
-    Rc4::new((&**key).into())
+fn rc4(key: &NtlmKey) -> Rc4 {
+    // RC4 repeats its key. Doubled, the key has the length for which the constructor cannot fail.
+    let mut doubled = Zeroizing::new([0; 32]);
+    doubled.iter_mut().zip(key.iter().cycle()).for_each(|(to, from)| *to = *from);
+    Rc4::new((&*doubled).into())
 }
 
 pub(super) fn encrypt_key(wrapping_key: &NtlmKey, key: &NtlmKey) -> [u8; 16] {
@@ -36,7 +38,7 @@ pub(super) fn encrypt_key(wrapping_key: &NtlmKey, key: &NtlmKey) -> [u8; 16] {
 /// The keys and the message counter of one direction.
 struct CipherState {
     signing_key: NtlmKey,
-    cipher: Rc4<U16>,
+    cipher: Rc4,
     sequence: u32,
 }
 

@@ -9,9 +9,6 @@ use rustls::pki_types::{AlgorithmIdentifier, InvalidSignature, SignatureVerifica
 use sha2::{Digest as _, Sha256, Sha384, Sha512};
 use std::sync::LazyLock;
 
-/// The bytes of a scalar of the curve.
-const SCALAR_LEN: usize = 66;
-
 type VerificationAlgorithm = &'static dyn SignatureVerificationAlgorithm;
 
 #[derive(Debug)]
@@ -36,11 +33,7 @@ impl SignatureVerificationAlgorithm for EcdsaP521 {
     ) -> Result<(), InvalidSignature> {
         let key = VerifyingKey::from_sec1_bytes(public_key).map_err(|_| InvalidSignature)?;
         let signature = Signature::from_der(signature).map_err(|_| InvalidSignature)?;
-        // A hash is shorter than a scalar of this curve, so zeros are put before it.
-        let mut number = [0; SCALAR_LEN];
-        let hash = (self.hash)(message);
-        number.iter_mut().rev().zip(hash.iter().rev()).for_each(|(to, from)| *to = *from);
-        key.verify_prehash(&number, &signature).map_err(|_| InvalidSignature)
+        key.verify_prehash(&(self.hash)(message), &signature).map_err(|_| InvalidSignature)
     }
 
     fn public_key_alg_id(&self) -> AlgorithmIdentifier {

@@ -66,7 +66,11 @@ mod tests {
                 .map(str::to_owned),
         );
         let line = |file: String| {
-            format!("{:x}  {file}", Sha256::digest(std::fs::read(project().join(&file)).unwrap()))
+            format!(
+                "{}  {file}",
+                data_encoding::HEXLOWER
+                    .encode(&Sha256::digest(std::fs::read(project().join(&file)).unwrap()))
+            )
         };
         let differing: Vec<_> =
             files.map(line).collect::<BTreeSet<_>>().symmetric_difference(&listed).cloned().collect();

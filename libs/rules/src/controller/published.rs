@@ -9,8 +9,10 @@ use crate::scope::PolicyScope;
 use crate::words::WordLists;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
+use data_encoding::HEXLOWER;
 use serde::{Deserialize, Serialize};
 use sha2::{Digest as _, Sha256};
+use std::io::BufRead as _;
 use std::{fmt, io};
 
 const FORMAT_TAG: &str = "pq-rules-1";
@@ -71,10 +73,16 @@ impl BreachListId {
     pub const MAX_DIRECTORY_BYTES: u64 = 4 << 20;
 
     /// Reads a list to its end.
-    pub fn from_reader(mut list: impl io::Read) -> io::Result<Self> {
+    pub fn from_reader(list: impl io::Read) -> io::Result<Self> {
         let mut hash = Sha256::new();
-        let bytes = io::copy(&mut list, &mut hash)?;
-        Ok(Self { sha256: format!("{:x}", hash.finalize()), bytes })
+        let mut list = io::BufReader::new(list);
+        let mut bytes = 0;
+        while let length @ 1.. = list.fill_buf()?.len() {
+            hash.update(list.buffer());
+            list.consume(length);
+            bytes += length as u64;
+        }
+        Ok(Self { sha256: HEXLOWER.encode(&hash.finalize()), bytes })
     }
 
     /// Whether the list is in the directory, in base64, in the object [`breaches_container`].
@@ -97,7 +105,7 @@ pub struct RulesVersion(String);
 
 impl RulesVersion {
     fn from_json(json: &str) -> Self {
-        Self(format!("{:.12x}", Sha256::digest(json)))
+        Self(format!("{:.12}", HEXLOWER.encode(&Sha256::digest(json))))
     }
 }
 

@@ -1,6 +1,6 @@
 //! A vault with a fixed key, and entries and users to store.
 
-use hmac::{Hmac, Mac as _};
+use hmac::{Hmac, KeyInit as _, Mac as _};
 use passquorum_domain::directory::DistinguishedName;
 use passquorum_domain::ports::history::{CensusRegistration, CensusUser, HistoryEntry};
 use passquorum_domain::ports::{Vault, VaultError};

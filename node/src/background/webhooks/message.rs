@@ -5,7 +5,7 @@ use super::body::WebhookBody;
 use crate::keys::keyring::Keyring;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
-use hmac::{Hmac, Mac as _};
+use hmac::{Hmac, KeyInit as _, Mac as _};
 use http::{HeaderMap, HeaderName, HeaderValue, header};
 use passquorum_domain::ports::Vault as _;
 use passquorum_domain::state::webhook::WebhookBatch;

@@ -15,7 +15,7 @@ use axum::response::IntoResponse as _;
 use axum::routing::post;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
-use hmac::{Hmac, Mac as _};
+use hmac::{Hmac, KeyInit as _, Mac as _};
 use http::{HeaderMap, header};
 use passquorum_domain::config::{ConfigChange, GeneralSettings, RealmConfig};
 use passquorum_domain::ports::{ClusterStatus, Consistency, LeaderRead, ProposeError, ReadError, Vault as _};

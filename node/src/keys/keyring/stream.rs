@@ -5,7 +5,7 @@ use super::wrap::{EntropyRng, KemEncappedKey, WrapKey, WrapPublicKey};
 use hpke::aead::{AeadCtxR, AeadCtxS, ChaCha20Poly1305};
 use hpke::kdf::HkdfSha256;
 use hpke::kem::X25519HkdfSha256;
-use hpke::{Deserializable, OpModeR, OpModeS, Serializable, setup_receiver, setup_sender};
+use hpke::{Deserializable, OpModeR, OpModeS, Serializable, setup_receiver, setup_sender_with_rng};
 use passquorum_domain::ports::{Entropy, VaultError};
 use zeroize::Zeroizing;
 
@@ -55,7 +55,7 @@ impl WrapPublicKey {
         info: &[u8],
         entropy: &dyn Entropy,
     ) -> Result<([u8; 32], SealStream), VaultError> {
-        let result = setup_sender::<ChaCha20Poly1305, HkdfSha256, X25519HkdfSha256, _>(
+        let result = setup_sender_with_rng::<ChaCha20Poly1305, HkdfSha256, X25519HkdfSha256>(
             &OpModeS::Base,
             &self.0,
             info,

@@ -5,8 +5,10 @@
 use hpke::aead::ChaCha20Poly1305;
 use hpke::kdf::HkdfSha256;
 use hpke::kem::X25519HkdfSha256;
-use hpke::rand_core::{CryptoRng, RngCore};
-use hpke::{Deserializable, Kem, OpModeR, OpModeS, Serializable, single_shot_open, single_shot_seal};
+use hpke::rand_core::{Infallible, TryCryptoRng, TryRng, utils};
+use hpke::{
+    Deserializable, Kem, OpModeR, OpModeS, Serializable, single_shot_open, single_shot_seal_with_rng,
+};
 use passquorum_domain::ports::{Entropy, VaultError};
 use passquorum_domain::state::instance::KeyWrap;
 use passquorum_domain::types::blob::Blob;
@@ -96,7 +98,7 @@ impl WrapPublicKey {
         keys: &[u8],
         entropy: &dyn Entropy,
     ) -> Result<KeyWrap, VaultError> {
-        let sealed = single_shot_seal::<ChaCha20Poly1305, HkdfSha256, X25519HkdfSha256, _>(
+        let sealed = single_shot_seal_with_rng::<ChaCha20Poly1305, HkdfSha256, X25519HkdfSha256>(
             &OpModeS::Base,
             &self.0,
             &hpke_info(realm),
@@ -119,22 +121,21 @@ fn hpke_info(realm: RealmId) -> Vec<u8> {
 /// Adapts the injected randomness to the HPKE library.
 pub(super) struct EntropyRng<'a>(pub(super) &'a dyn Entropy);
 
-impl RngCore for EntropyRng<'_> {
-    fn next_u32(&mut self) -> u32 {
-        let mut bytes = [0; 4];
-        self.0.fill(&mut bytes);
-        u32::from_le_bytes(bytes)
+impl TryRng for EntropyRng<'_> {
+    type Error = Infallible;
+
+    fn try_next_u32(&mut self) -> Result<u32, Infallible> {
+        utils::next_word_via_fill(self)
     }
 
-    fn next_u64(&mut self) -> u64 {
-        let mut bytes = [0; 8];
-        self.0.fill(&mut bytes);
-        u64::from_le_bytes(bytes)
+    fn try_next_u64(&mut self) -> Result<u64, Infallible> {
+        utils::next_word_via_fill(self)
     }
 
-    fn fill_bytes(&mut self, buffer: &mut [u8]) {
+    fn try_fill_bytes(&mut self, buffer: &mut [u8]) -> Result<(), Infallible> {
         self.0.fill(buffer);
+        Ok(())
     }
 }
 
-impl CryptoRng for EntropyRng<'_> {}
+impl TryCryptoRng for EntropyRng<'_> {}

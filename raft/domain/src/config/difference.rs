@@ -10,6 +10,7 @@ use crate::email::NoticeRecipients;
 use crate::policy::helpdesk::HelpdeskPolicy;
 use crate::types::time::Span;
 use crate::webhook::ReceiverUrl;
+use data_encoding::HEXLOWER;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use sha2::{Digest as _, Sha256};
@@ -271,7 +272,7 @@ impl LeafContent {
                 url.parse().map_or_else(|_| "(kept)".to_owned(), |url: ReceiverUrl| url.without_path().into())
             }
             Self::Value(Value::String(words)) if field.starts_with("passwords.word_lists.") => {
-                format!("{} words ({:.8x})", words.lines().count(), Sha256::digest(words))
+                format!("{} words ({:.8})", words.lines().count(), HEXLOWER.encode(&Sha256::digest(words)))
             }
             Self::Value(Value::String(text)) => text.clone(),
             Self::Value(Value::Number(length)) if SPAN_FIELDS.iter().any(|span| field.ends_with(span)) => {

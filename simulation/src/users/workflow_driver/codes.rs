@@ -7,8 +7,8 @@ use crate::users::form::{ParsedForm, ParsedPage};
 use crate::users::realm;
 use futures::future::join;
 use passquorum_domain::directory::ObjectGuid;
-use rand::Rng as _;
-use rand::seq::SliceRandom as _;
+use rand::RngExt as _;
+use rand::seq::IndexedRandom as _;
 use std::time::Duration;
 use tokio::time::sleep;
 
@@ -67,8 +67,8 @@ impl WorkflowDriver {
 
     /// Sends a form with a proof, sometimes in two windows at once. Returns the page in the first window.
     async fn send_proof(&mut self, form: &ParsedForm, proof: OneTimeProof) -> Option<ParsedPage> {
-        let twin = self.browser.rng.gen_bool(0.4).then(|| self.browser.twin());
-        let pause = Duration::from_millis(self.browser.rng.gen_range(0..300));
+        let twin = self.browser.rng.random_bool(0.4).then(|| self.browser.twin());
+        let pause = Duration::from_millis(self.browser.rng.random_range(0..300));
         let again = async {
             let mut twin = twin?;
             sleep(pause).await;
@@ -107,7 +107,7 @@ impl WorkflowDriver {
             return self.own(input).pop().map(|last| (Some(guid), last));
         }
         let given = self.given(input);
-        let another = given.choose(&mut self.browser.rng).filter(|_| self.browser.rng.gen_bool(0.7));
+        let another = given.choose(&mut self.browser.rng).filter(|_| self.browser.rng.random_bool(0.7));
         Some(match another {
             Some((owner, text)) => (Some(*owner), text.clone()),
             None => (None, realm::no_code(&mut self.browser.rng)),

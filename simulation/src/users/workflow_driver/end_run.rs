@@ -7,14 +7,14 @@ use crate::fact_log::Fact;
 use crate::users::form::{ParsedForm, ParsedPage};
 use passquorum_domain::state::command::Action;
 use passquorum_domain::types::ids::KeyedHash;
-use rand::Rng as _;
+use rand::RngExt as _;
 
 impl WorkflowDriver {
     /// Whether the user leaves the task at this page. Only a realm at the newest feature level remembers that.
     pub(super) fn leaves(&mut self, page: &ParsedPage, form: &ParsedForm) -> bool {
         let holds_proof = page.heading() == NEW_PASSWORD_HEADING && !form.has("current");
         let can = self.people.sites.post.is_some() && self.manner == UserBehaviour::Honest && holds_proof;
-        can && self.browser.rng.gen_bool(0.25)
+        can && self.browser.rng.random_bool(0.25)
     }
 
     /// Ends the run. When the cluster has confirmed the end, the attacker requests a new password.
@@ -23,7 +23,7 @@ impl WorkflowDriver {
         let Ok(subject) = people.sites.keys.subject(self.person.guid) else { return };
         // Only one user leaves at a time, so that the recorded end belongs to this run.
         let mut in_doubt = people.left_in_doubt.lock().await;
-        let is_revoked = people.stage.plan.safeguards && (*in_doubt || self.browser.rng.r#gen());
+        let is_revoked = people.stage.plan.safeguards && (*in_doubt || self.browser.rng.random());
         if *in_doubt && !is_revoked {
             return;
         }

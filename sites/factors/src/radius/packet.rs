@@ -3,7 +3,7 @@
 use super::{
     MAX_PASSWORD_BYTES, RadiusEndpoint, RadiusError, RadiusRequest, RadiusResponse, RadiusResponseCode,
 };
-use hmac::{Hmac, Mac as _};
+use hmac::{Hmac, KeyInit as _, Mac as _};
 use md5::{Digest as _, Md5};
 use subtle::ConstantTimeEq as _;
 

@@ -2,8 +2,8 @@
 
 #![expect(clippy::unwrap_used, clippy::indexing_slicing, reason = "a fake that is wrong must stop the test")]
 
+use chacha20poly1305::ChaCha20Poly1305;
 use chacha20poly1305::aead::{Aead, KeyInit, Payload};
-use chacha20poly1305::{ChaCha20Poly1305, Nonce};
 use hmac::{Hmac, Mac};
 use passquorum_domain::authentication::secret::Password;
 use passquorum_domain::ports::*;
@@ -32,7 +32,7 @@ impl Vault for FakeVault {
         nonce[..8].copy_from_slice(&self.0.fetch_add(1, Ordering::Relaxed).to_be_bytes());
         let payload = Payload { msg: plaintext, aad: &Self::bound(purpose, context) };
         let cipher = ChaCha20Poly1305::new(&[7; 32].into());
-        let text = cipher.encrypt(Nonce::from_slice(&nonce), payload).unwrap();
+        let text = cipher.encrypt(&nonce.into(), payload).unwrap();
         Ok(Sealed(Blob::from([&Sealed::header(1), nonce.as_slice(), &text].concat())))
     }
 
@@ -43,14 +43,14 @@ impl Vault for FakeVault {
         sealed: &Sealed,
     ) -> Result<Zeroizing<Vec<u8>>, VaultError> {
         let body = sealed.0.as_bytes().strip_prefix(&Sealed::header(1)).ok_or(VaultError::DoesNotOpen)?;
-        let (nonce, text) = body.split_at_checked(12).ok_or(VaultError::DoesNotOpen)?;
+        let (nonce, text) = body.split_first_chunk::<12>().ok_or(VaultError::DoesNotOpen)?;
         let payload = Payload { msg: text, aad: &Self::bound(purpose, context) };
-        let clear = ChaCha20Poly1305::new(&[7; 32].into()).decrypt(Nonce::from_slice(nonce), payload);
+        let clear = ChaCha20Poly1305::new(&[7; 32].into()).decrypt(nonce.into(), payload);
         clear.map(Zeroizing::new).map_err(|_| VaultError::DoesNotOpen)
     }
 
     fn keyed_hash(&self, purpose: KeyPurpose, data: &[u8]) -> Result<KeyedHash, VaultError> {
-        let mut mac = <Hmac<Sha256> as Mac>::new_from_slice(&[9; 32]).unwrap();
+        let mut mac = Hmac::<Sha256>::new_from_slice(&[9; 32]).unwrap();
         mac.update(&Self::bound(purpose, data));
         Ok(KeyedHash(mac.finalize().into_bytes().into()))
     }

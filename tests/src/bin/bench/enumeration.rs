@@ -61,7 +61,7 @@ pub(crate) async fn run(site: Site, list: &str, rounds: Rounds, at_once: usize) 
             .flat_map(|kind| kind.names.iter().map(|name| (kind.label.clone(), name.clone())))
             .map(|(kind, name)| Attempt { kind, name, number, method: method.clone(), is_call })
             .collect();
-        attempts.shuffle(&mut rand::thread_rng());
+        attempts.shuffle(&mut rand::rng());
         round(&site, attempts, at_once).await?;
     }
     Ok(())

@@ -5,7 +5,7 @@ use crate::crowd::{dn, name};
 use crate::ldaps::{Controller, Ldaps};
 use crate::visitor::{Site, factors};
 use crate::{Failure, cpu};
-use rand::RngCore as _;
+use rand::Rng as _;
 use serde_json::json;
 use std::ops::RangeInclusive;
 use std::time::{Duration, Instant};
@@ -110,7 +110,7 @@ async fn reset_raw(ldaps: &mut Ldaps, dn: &str, times: &mut Times) -> Result<(),
 
 /// A password that meets the rules, contains no user's name and is in no password history.
 fn fresh_password() -> String {
-    format!("Zq-{:016x}-7K", rand::thread_rng().next_u64())
+    format!("Zq-{:016x}-7K", rand::rng().next_u64())
 }
 
 struct Spread {

@@ -4,7 +4,7 @@
 pub(super) mod factors;
 
 use crate::Failure;
-use rand::Rng as _;
+use rand::RngExt as _;
 use reqwest::{Certificate, Client, RequestBuilder, StatusCode, redirect};
 use std::collections::hash_map::DefaultHasher;
 use std::hash::{Hash as _, Hasher as _};
@@ -31,10 +31,10 @@ impl Site {
 
     /// A new visitor with a random loopback address, so that the per-source limits do not interfere.
     pub(crate) fn visitor(&self) -> Result<Visitor, Failure> {
-        let [a, b, c] = rand::thread_rng().r#gen::<[u8; 3]>();
+        let [a, b, c] = rand::rng().random::<[u8; 3]>();
         let own = Ipv4Addr::new(127, a.max(1), b, c.clamp(1, 254));
         let client = Client::builder()
-            .add_root_certificate(self.ca_certificate.clone())
+            .tls_certs_only([self.ca_certificate.clone()])
             .local_address(IpAddr::V4(own))
             .cookie_store(true)
             .redirect(redirect::Policy::none())

@@ -20,8 +20,8 @@ use passquorum_factors::totp;
 use passquorum_raft::Cluster;
 use passquorum_sites_engine::methods::credentials;
 use rand::rngs::SmallRng;
-use rand::seq::SliceRandom as _;
-use rand::{Rng as _, SeedableRng as _};
+use rand::seq::IndexedRandom as _;
+use rand::{RngExt as _, SeedableRng as _};
 use std::sync::atomic::{AtomicU64, Ordering};
 
 const HISTORY_DAYS: u32 = 30;
@@ -100,7 +100,7 @@ impl<'a> SampleHistory<'a> {
 
     /// Returns the method that the user resets with, if they register at all. Nobody holds their secrets.
     async fn register_sample(&mut self, user: KeyedHash) -> Result<Option<CredentialKind>, CliError> {
-        let kinds: &[_] = match self.rng.gen_range(0..100) {
+        let kinds: &[_] = match self.rng.random_range(0..100) {
             0..14 => &[],
             14..45 => &[CredentialKind::Passkey],
             45..60 => &[CredentialKind::Passkey, CredentialKind::App],
@@ -124,17 +124,17 @@ impl<'a> SampleHistory<'a> {
         self.clock.advance_to(start);
         self.record_event(Actor::LocalOperator(FIRST_NODE), AuditEvent::BackupBegun, None).await?;
         let visits = match day % 7 {
-            2 | 3 => self.rng.gen_range(1..4),
-            4 => self.rng.gen_range(15..21),
-            _ => self.rng.gen_range(7..14),
+            2 | 3 => self.rng.random_range(1..4),
+            4 => self.rng.random_range(15..21),
+            _ => self.rng.random_range(7..14),
         };
         for visit in 0..visits {
-            let at = start.plus(Span::minutes(7 * 60 + visit * 600 / visits + self.rng.gen_range(0..20)));
+            let at = start.plus(Span::minutes(7 * 60 + visit * 600 / visits + self.rng.random_range(0..20)));
             let Some(&(user, kind)) = users.choose(&mut self.rng).filter(|_| at < SystemClock.now()) else {
                 break;
             };
             self.clock.advance_to(at);
-            let operator = operators.first().filter(|_| self.rng.gen_ratio(1, 6));
+            let operator = operators.first().filter(|_| self.rng.random_ratio(1, 6));
             self.generate_visit(
                 user,
                 kind,
@@ -156,12 +156,12 @@ impl<'a> SampleHistory<'a> {
         method: CredentialKind,
         actor: Actor,
     ) -> Result<(), CliError> {
-        let task = match self.rng.gen_range(0..10) {
+        let task = match self.rng.random_range(0..10) {
             0..3 => TicketKind::Unlock,
             3..5 if actor == Actor::User(user) => TicketKind::Change,
             _ => TicketKind::Reset,
         };
-        if self.rng.gen_ratio(1, 5) {
+        if self.rng.random_ratio(1, 5) {
             self.record_event(Actor::Anonymous, AuditEvent::AttemptFailed, Some(user)).await?;
         }
         let proof = match (&actor, task) {
@@ -191,7 +191,7 @@ impl<'a> SampleHistory<'a> {
         let id = CredentialId(random_uuid(&SystemEntropy));
         let content = credentials::seal(self.keyring, subject, id, RECORD_DETAIL.to_owned(), secret)?;
         let count = if kind == CredentialKind::RecoveryCodes { Credential::RECOVERY_CODE_COUNT } else { 0 };
-        let codes = (0..count).map(|_| KeyedHash(self.rng.r#gen())).collect();
+        let codes = (0..count).map(|_| KeyedHash(self.rng.random())).collect();
         let credential = Credential {
             id,
             kind,
