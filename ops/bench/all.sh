@@ -6,7 +6,7 @@
 # After a benchmark fails it runs the others, and then exits with 1. README.md explains PROGRAMS=FOLDER.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/../.."
-readonly benchmarks=(etcd failover users resets sites rush flood distance)
+readonly benchmarks=(etcd failover handover catch_up users resets sites rush flood distance)
 
 options=() selected=() failed=() time_limit=45m
 for argument in "$@"; do

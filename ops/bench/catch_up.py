@@ -63,7 +63,9 @@ def measure(realm: Realm, bench: Path) -> Row:
 
 
 def main() -> None:
-    argparse.ArgumentParser(description=__doc__).parse_args()
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--quick", action="store_true", help="for all.sh; the benchmark is always quick")
+    parser.parse_args()
     programs = Path(subprocess.check_output([ROOT / "ops/bench/programs.sh", "passquorum", "bench"], text=True).strip())
     with ExitStack() as cleanup:
         realm = Realm(programs / "passquorum", cleanup, voters=1, base_port=24410)

@@ -24,6 +24,10 @@ def failover:
   {system: "ours", "min ms": .ours_min, "median ms": .ours, "max ms": .ours_max, "ratio of medians": .ratio},
   {system: "etcd", "min ms": .etcd_min, "median ms": .etcd, "max ms": .etcd_max, "ratio of medians": 1};
 
+def handover: {system, "min ms": .min, "median ms": .median, "max ms": .max, failed: .errors};
+
+def catch_up: {entries, "from the start, ms": .ms, "transfer alone, ms": .transfer_ms};
+
 def users: {
   users,
   "encoded state, MB": .state_mb,
@@ -81,6 +85,8 @@ split("\n") | map(select(startswith("{")) | fromjson)
 | map(
   if $name == "etcd" then etcd
   elif $name == "failover" then failover
+  elif $name == "handover" then handover
+  elif $name == "catch_up" then catch_up
   elif $name == "users" then users
   elif $name == "resets" then resets
   elif $name == "sites" then sites
