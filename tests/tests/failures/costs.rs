@@ -34,8 +34,17 @@ fn logged_binds(domain: &Samba) -> usize {
 pub(crate) async fn compare_idle_time(dir: PathBuf) {
     let old_dir = dir.join("previous");
     std::fs::create_dir(&old_dir).unwrap();
-    let old =
-        Cluster::demo_of(&previous_binary().unwrap(), &old_dir, ports::block(103).unwrap()).await.unwrap();
+    let (program, port) = (previous_binary().unwrap(), ports::block(103).unwrap());
+    let first = Cluster::demo_of(&program, &old_dir, port).await.unwrap();
+    // 0.3.0 sends a heartbeat every one and a half `heartbeat_ms`. With this value, both realms send equally many.
+    for node in first.nodes() {
+        let path = PathBuf::from(node.restart.last().unwrap()).join("node.toml");
+        let settings = std::fs::read_to_string(&path).unwrap();
+        assert!(settings.contains("heartbeat_ms = 150"), "{settings}");
+        std::fs::write(path, settings.replace("heartbeat_ms = 150", "heartbeat_ms = 100")).unwrap();
+    }
+    first.stop_demo().await.unwrap();
+    let old = Cluster::demo_of(&program, &old_dir, port).await.unwrap();
     let new = Cluster::demo(&dir, ports::block(103).unwrap()).await.unwrap();
     wait::last(WARM_UP).await;
     let (old_ticks, new_ticks) = tokio::join!(ticks_in_a_minute(&old), ticks_in_a_minute(&new));
