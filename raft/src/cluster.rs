@@ -414,6 +414,8 @@ impl Cluster {
 /// Takes a member out of service when it was removed or its storage has failed.
 async fn watch_phase(member: Arc<Member>, phase: watch::Sender<MemberPhase>) {
     let mut metrics = member.metrics.clone();
+    // It closes when Raft fails, and changes far less often than the metrics.
+    let mut leadership = member.leadership.clone();
     let mut published = member.published.clone();
     let mut removed_by_peers = member.peers.watch_removed();
     let mut expulsion = member.integrity.expulsion.subscribe();
@@ -463,7 +465,7 @@ async fn watch_phase(member: Arc<Member>, phase: watch::Sender<MemberPhase>) {
                 false
             }
             changed = published.changed() => changed.is_err(),
-            changed = metrics.changed() => changed.is_err(),
+            changed = leadership.changed() => changed.is_err(),
             changed = removed_by_peers.changed() => changed.is_err(),
             changed = expulsion.changed() => changed.is_err(),
         };

@@ -5,6 +5,7 @@
 pub(crate) mod checkpoints;
 pub(crate) mod network;
 pub(crate) mod peer;
+mod pipeline;
 pub(crate) mod snapshot_stream;
 pub(crate) mod state_machine;
 pub(crate) mod witness;

@@ -1,6 +1,7 @@
 //! Implements openraft's network with the peer protocol.
 
 use crate::replication::peer::PeerClient;
+use crate::replication::pipeline::{self, AppendOutcome};
 use crate::replication::snapshot_stream;
 use crate::replication::witness::WitnessTable;
 use crate::transport::client::PeerPool;
@@ -12,9 +13,9 @@ use crate::wire::consensus::{
 };
 use futures::future::BoxFuture;
 use futures::stream::{BoxStream, Stream, StreamExt as _};
-use openraft::errors::{NetworkError, RPCError, ReplicationClosed, StreamingError, Unreachable};
+use openraft::errors::{RPCError, ReplicationClosed, StreamingError, Unreachable};
 use openraft::network::{Backoff, RPCOption, RaftNetworkFactory, RaftNetworkV2};
-use openraft::raft::{self, AppendEntriesRequest, AppendError, AppendResult};
+use openraft::raft::{self, AppendEntriesRequest, AppendError};
 use passquorum_domain::types::ids::NodeId;
 use passquorum_storage::raft_types::{EntryPayload, Vote};
 use passquorum_storage::snapshot::Snapshot;
@@ -30,8 +31,6 @@ use tokio::time::{Instant, sleep};
 const RETRY_BACKOFF: Duration = Duration::from_millis(200);
 /// The time for the answer to an append. It covers a large entry on a new connection.
 const APPEND_TIMEOUT: Duration = Duration::from_secs(5);
-/// The most unanswered appends to one member. Heartbeats wait behind them.
-const MAX_APPENDS_IN_FLIGHT: usize = 4;
 
 /// Creates clients. All clients of one node share its connections.
 pub(crate) struct NetworkFactory {
@@ -119,18 +118,6 @@ impl ReplicationClient {
         Ok(result)
     }
 
-    /// An append that overtook the one before it finds a gap. openraft would take that conflict for lost entries, and panic.
-    fn retry_if_reordered(&self, vote: Vote, outcome: AppendOutcome) -> AppendOutcome {
-        match outcome {
-            Ok(Err(AppendError::Conflict { log_id, .. }))
-                if self.witnesses.has_confirmed(self.peer.node, vote, Some(log_id)) =>
-            {
-                Err(NetworkError::from_string("appends arrived out of order").into())
-            }
-            outcome => outcome,
-        }
-    }
-
     /// Notifies a peer that its disk is an old copy, and reports it to Raft as unreachable.
     async fn expel(&self) -> RpcError {
         tracing::error!(node = %self.peer.node, "a node lost log entries that it had confirmed: its disk is an old copy");
@@ -147,7 +134,6 @@ impl ReplicationClient {
 }
 
 type RpcError = RPCError<TypeConfig>;
-type AppendOutcome = Result<AppendResult<TypeConfig>, RpcError>;
 
 impl RaftNetworkV2<TypeConfig> for ReplicationClient {
     type SnapshotData = SnapshotBody;
@@ -169,11 +155,8 @@ impl RaftNetworkV2<TypeConfig> for ReplicationClient {
         S: Stream<Item = AppendEntriesRequest<TypeConfig>> + Send + Unpin + 'static,
     {
         let (client, interval) = (&*self, option.hard_ttl());
-        let outcomes = requests
-            .map(move |request| async move { (request.vote, client.append(request, interval).await) })
-            .buffered(MAX_APPENDS_IN_FLIGHT)
-            .map(|(vote, outcome)| client.retry_if_reordered(vote, outcome))
-            .boxed();
+        let send = move |request| client.append(request, interval);
+        let outcomes = pipeline::run(requests, send, &client.witnesses, client.peer.node).boxed();
         Box::pin(std::future::ready(Ok(outcomes)))
     }
 
