@@ -10,6 +10,8 @@ use async_trait::async_trait;
 use passquorum_domain::ports::{Consensus as _, LogPositions};
 use passquorum_raft::Cluster;
 use sd_notify::NotifyState;
+use std::os::linux::net::SocketAddrExt as _;
+use std::os::unix::net::{SocketAddr, UnixDatagram};
 use std::sync::Arc;
 use std::time::Duration;
 use std::{env, io};
@@ -25,15 +27,25 @@ pub(crate) trait LivenessProbe: Send {
 
 /// Tells systemd that the node serves. `false` if systemd did not start this process.
 pub(crate) fn notify_ready() -> io::Result<bool> {
-    sd_notify::notify(&[NotifyState::Ready])?;
+    send(&[NotifyState::Ready])?;
     Ok(env::var_os("NOTIFY_SOCKET").is_some())
 }
 
 pub(crate) fn notify(states: &[NotifyState<'_>]) {
     // The library waits while systemd's socket is full.
-    if let Err(error) = tokio::task::block_in_place(|| sd_notify::notify(states)) {
+    if let Err(error) = tokio::task::block_in_place(|| send(states)) {
         tracing::warn!(%error, "cannot report the node's status to systemd");
     }
+}
+
+fn send(states: &[NotifyState<'_>]) -> io::Result<()> {
+    let address = env::var("NOTIFY_SOCKET").unwrap_or_default();
+    let Some(name) = address.strip_prefix('@') else { return sd_notify::notify(states) };
+    // The library knows no abstract sockets.
+    let lines: Vec<_> = states.iter().map(ToString::to_string).collect();
+    UnixDatagram::unbound()?
+        .send_to_addr(lines.join("\n").as_bytes(), &SocketAddr::from_abstract_name(name)?)
+        .map(drop)
 }
 
 /// Reports the node's status to systemd until the node stops.

@@ -8,7 +8,9 @@ use passquorum_tests::rig::{command_line, https};
 use passquorum_tests::{ports, wait};
 use rustix::process::Signal;
 use serde_json::{Value, json};
+use std::os::linux::net::SocketAddrExt as _;
 use std::os::unix::fs::MetadataExt as _;
+use std::os::unix::net::SocketAddr;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use std::time::SystemTime;
@@ -28,6 +30,10 @@ struct Service {
 
 impl Service {
     async fn start() -> Self {
+        Self::start_with_socket_prefix("").await
+    }
+
+    async fn start_with_socket_prefix(prefix: &str) -> Self {
         let folder = tempfile::Builder::new().prefix("passquorum-ops-").tempdir().unwrap();
         let port = ports::block(2).unwrap();
         let site = format!("127.0.0.1:{port}");
@@ -46,8 +52,13 @@ impl Service {
         assert_ne!(changed, text);
         let legacy = format!("\n[legacy]\nlocal_storage = {:?}\n", status.display().to_string());
         std::fs::write(&settings, changed + &legacy).unwrap();
-        let socket = folder.path().join("notify");
-        let heard = listen(UnixDatagram::bind(&socket).unwrap());
+        let socket = format!("{prefix}{}/notify", folder.path().display());
+        let address = socket
+            .strip_prefix('@')
+            .map_or_else(|| SocketAddr::from_pathname(&socket), SocketAddr::from_abstract_name);
+        let bound = std::os::unix::net::UnixDatagram::bind_addr(&address.unwrap()).unwrap();
+        bound.set_nonblocking(true).unwrap();
+        let heard = listen(UnixDatagram::from_std(bound).unwrap());
         let mut command = Command::new(binary().unwrap());
         command.arg("run").env("PASSQUORUM_DIR", folder.path().join("node"));
         command.env("NOTIFY_SOCKET", &socket).env("WATCHDOG_USEC", "3000000");
@@ -261,4 +272,11 @@ fn the_unit_is_as_closed_as_systemd_can_tell() {
     let stdout = String::from_utf8_lossy(&output.stdout);
     assert!(output.status.success(), "{stdout}{}", String::from_utf8_lossy(&output.stderr));
     assert!(stdout.contains("Overall exposure level for passquorum.service: 1.2 OK"), "{stdout}");
+}
+
+#[tokio::test]
+async fn a_node_notifies_an_abstract_socket() {
+    let mut service = Service::start_with_socket_prefix("@").await;
+    service.hears("READY=1").await;
+    service.hears("WATCHDOG=1").await;
 }
