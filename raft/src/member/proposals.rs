@@ -24,7 +24,7 @@ use tokio::time::{Instant, sleep, timeout};
 const MAX_BATCH_COMMANDS: usize = 256;
 /// An entry is full when its commands have this many encoded bytes. The last command may exceed the limit.
 const MAX_BATCH_BYTES: usize = 512 * 1024;
-/// The most entries at the same time: one is being written to the disks while the next one is being prepared.
+/// The most entries at the same time. The second begins only when the first is slow, because two small entries cost more than a large one.
 const MAX_IN_FLIGHT: usize = 2;
 /// The most commands that wait for an entry: sixteen full entries, which a healthy leader writes within half a
 /// second.
@@ -112,12 +112,13 @@ impl ProposalBatcher {
                 continue;
             }
             let is_slow = Arc::clone(&is_slow);
-            tokio::spawn(async move {
+                        let write = tokio::spawn(async move {
                 let started_at = Instant::now();
                 write_batch(&member, commands, replies).await;
                 is_slow.store(started_at.elapsed() >= SLOW_COMMIT_THRESHOLD, Ordering::Relaxed);
                 drop(permit);
             });
+            timeout(SLOW_COMMIT_THRESHOLD, write).await.ok();
         }
     }
 }
