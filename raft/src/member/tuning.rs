@@ -110,6 +110,8 @@ impl RaftTuning {
             // relies on that. No read is relaxed.
             enable_relaxed_read: Some(true),
             heartbeat_interval: millis(self.heartbeat),
+            // A recent write or read replaces a heartbeat.
+            heartbeat_min_interval: Some(millis(self.heartbeat / 2)),
             election_timeout_min: lease - 1,
             election_timeout_max: lease,
             install_snapshot_timeout: 30_000,
