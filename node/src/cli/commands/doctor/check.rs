@@ -5,13 +5,16 @@ use super::request::{CheckRequestError, check_from_error, with_timeout};
 use super::{backup, directory, email, host};
 use crate::cli::client::LocalClient;
 use crate::cli::commands::first_steps;
-use crate::cli::commands::status::findings::{fetch_status, of_stopped_node, refresh_notices};
+use crate::cli::commands::status::findings::{
+    check_settings, fetch_status, of_stopped_node, refresh_notices,
+};
 use crate::host::data_dir::DataDir;
 use crate::host::env::SystemClock;
 use futures::future::join_all;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::ports::{Clock as _, ClusterStatus};
 use passquorum_domain::projections::controllers::DomainControllers;
+use passquorum_domain::projections::findings::Finding;
 use passquorum_domain::state::instance::NodeRole;
 use passquorum_domain::types::time::Timestamp;
 
@@ -24,7 +27,9 @@ pub(super) async fn run(data: &DataDir) -> DoctorReport {
         Err(error) if error.is_outage() => return report_outage(data, &error),
         Err(error) => {
             let check = check_from_error(CheckCategory::Realm, CheckVerdict::Unknown, &error);
-            return DoctorReport::new(vec![check], Vec::new());
+            // A host without a node has no settings to correct.
+            let finding = check_next_start(data).filter(|_| data.config_file().exists());
+            return DoctorReport::new(vec![check], Vec::from_iter(finding));
         }
     };
     let mut checks = Vec::from_iter(check_leader(&node_status.cluster));
@@ -39,11 +44,19 @@ pub(super) async fn run(data: &DataDir) -> DoctorReport {
         );
         checks.extend(services.into_iter().chain([backup]));
     }
-    DoctorReport::new(checks, node_status.findings)
+    let mut findings = node_status.findings;
+    findings.extend(check_next_start(data).map(|finding| finding.on(node_status.cluster.node)));
+    DoctorReport::new(checks, findings)
+}
+
+/// A running node does not read node.toml again, so it cannot report a mistake in it.
+fn check_next_start(data: &DataDir) -> Option<Finding> {
+    let remedy = "Correct node.toml before the node's next restart.".to_owned();
+    check_settings(data).map(|finding| Finding { remedy, ..finding })
 }
 
 fn report_outage(data: &DataDir, error: &CheckRequestError) -> DoctorReport {
-    let findings = match error {
+    let mut findings = match error {
         CheckRequestError::Failed(error) => of_stopped_node(data, error),
         CheckRequestError::Timeout => Vec::new(),
     };
@@ -53,6 +66,9 @@ fn report_outage(data: &DataDir, error: &CheckRequestError) -> DoctorReport {
         }
         None => check_from_error(CheckCategory::Realm, CheckVerdict::Wrong, error),
     };
+    if findings.is_empty() {
+        findings.extend(check_next_start(data));
+    }
     // A full disk may be why the node does not run.
     DoctorReport::new(vec![outage, host::check_disk(data)], findings)
 }

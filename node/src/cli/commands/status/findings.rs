@@ -54,7 +54,7 @@ pub(crate) fn of_stopped_node(data: &DataDir, error: &ClientError) -> Vec<Findin
     last_stop::read(data).into_iter().chain(of_files).collect()
 }
 
-fn check_settings(data: &DataDir) -> Option<Finding> {
+pub(crate) fn check_settings(data: &DataDir) -> Option<Finding> {
     // The node's user may be able to read what this one cannot.
     let error =
         file::load(data).err().filter(|error| !matches!(error, ConfigFileError::Unreadable { .. }))?;
