@@ -717,6 +717,10 @@ class Recipes:
         self.get("setZone", [204], path={"id": 1}, body={"zone": "berlin"})
         self.get("setZone", [404], path={"id": NO_NODE}, body={"zone": "berlin"})
 
+    def removeZone(self):
+        self.get("removeZone", [204], path={"id": 1})
+        self.get("removeZone", [404], path={"id": NO_NODE})
+
     def setTieBreaker(self):
         self.get("setTieBreaker", [204], path={"id": 1}, body={"tie_breaker": False})
         self.get("setTieBreaker", [404], path={"id": NO_NODE}, body={"tie_breaker": True})

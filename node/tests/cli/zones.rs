@@ -44,6 +44,8 @@ async fn a_tie_breaker_in_a_third_zone_hands_leadership_on() {
     .await;
     run_json(&dir, &["node", "set-tie-breaker", &marked.to_string(), "--off"]).await;
     assert_eq!(column(&run_json(&dir, &["node", "list"]).await, "tie_breaker"), json!([false, false, false]));
+    run_json(&dir, &["node", "set-zone", "3", "--off"]).await;
+    assert_eq!(column(&run_json(&dir, &["node", "list"]).await, "zone"), json!(["east", "west", null]));
 }
 
 #[tokio::test]

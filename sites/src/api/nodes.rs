@@ -219,6 +219,15 @@ pub(super) async fn set_zone(
     place_node(&ports, caller, node, PlacementChange::Zone(zone)).await
 }
 
+/// `DELETE /api/v1/nodes/{id}/zone`.
+pub(super) async fn remove_zone(
+    State(ports): State<ApiState>,
+    Extension(caller): Extension<ApiCaller>,
+    PathParam(NodeIdParam(node)): PathParam<NodeIdParam>,
+) -> Result<StatusCode, ApiError> {
+    place_node(&ports, caller, node, PlacementChange::NoZone).await
+}
+
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 struct TieBreakerRequest {

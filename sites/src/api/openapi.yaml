@@ -1038,6 +1038,22 @@ paths:
         '429': {$ref: '#/components/responses/TooMany'}
         '503': {$ref: '#/components/responses/Unavailable'}
         '504': {$ref: '#/components/responses/UnknownOutcome'}
+    delete:
+      operationId: removeZone
+      tags: [nodes]
+      summary: Removes the zone of a node. Needs feature level 10.
+      security: [{token: [nodes]}]
+      x-body-limit: 65536
+      responses:
+        '204': {description: Done.}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
   /api/v1/nodes/{id}/tie-breaker:
     parameters:
       - {name: id, in: path, required: true, schema: {type: integer, minimum: 0, maximum: 18446744073709551615}}

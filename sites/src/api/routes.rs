@@ -99,6 +99,9 @@ pub const ROUTES: &[ApiRoute] = &[
     route(Method::PUT, "/api/v1/nodes/{id}/zone", NODES_SCOPE, DEFAULT_BODY_LIMIT, || {
         routing::put(nodes::set_zone)
     }),
+    route(Method::DELETE, "/api/v1/nodes/{id}/zone", NODES_SCOPE, DEFAULT_BODY_LIMIT, || {
+        routing::delete(nodes::remove_zone)
+    }),
     route(Method::PUT, "/api/v1/nodes/{id}/tie-breaker", NODES_SCOPE, DEFAULT_BODY_LIMIT, || {
         routing::put(nodes::set_tie_breaker)
     }),

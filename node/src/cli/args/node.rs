@@ -144,7 +144,11 @@ pub struct SetZoneArgs {
     #[command(flatten)]
     pub of: NodeArgs,
     /// Such as berlin-1.
-    pub zone: Zone,
+    #[arg(required_unless_present = "off")]
+    pub zone: Option<Zone>,
+    /// Remove the node's zone.
+    #[arg(long, conflicts_with = "zone")]
+    pub off: bool,
 }
 
 /// `node set-tie-breaker`.

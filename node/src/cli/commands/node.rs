@@ -72,6 +72,10 @@ pub(super) async fn run(command: NodeCommand) -> Result<(), CliError> {
         NodeCommand::SetPeers(args) => set_peers(args).await,
         NodeCommand::SetZone(args) => {
             let path = format!("/api/v1/nodes/{}/zone", args.of.node);
+            if args.off {
+                return change_node(&args.of, Method::DELETE, &path, Vec::new(), "taken out of its zone")
+                    .await;
+            }
             let body = json!({ "zone": args.zone }).to_string();
             change_node(&args.of, Method::PUT, &path, body.into_bytes(), "given its zone").await
         }

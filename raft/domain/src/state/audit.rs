@@ -389,6 +389,7 @@ impl AuditEvent {
             | Self::PasscodeWithdrawn
             | Self::EarlierPasswordTyped
             | Self::RadiusServerChanged { .. } => FeatureLevel::EIGHTH,
+            Self::NodePlaced(_, PlacementChange::NoZone) => FeatureLevel::TENTH,
             Self::IdOwnersRecorded
             | Self::ClaimedStaffForgotten
             | Self::Objected { .. }

@@ -48,6 +48,7 @@ pub struct Placement {
 pub enum PlacementChange {
     Zone(Zone),
     TieBreaker(bool),
+    NoZone,
 }
 
 /// Completes a sentence whose subject is the node.
@@ -55,6 +56,7 @@ impl fmt::Display for PlacementChange {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Zone(zone) => write!(f, "is in the zone {zone}"),
+            Self::NoZone => f.write_str("is in no zone"),
             Self::TieBreaker(true) => f.write_str("is a tie-breaker"),
             Self::TieBreaker(false) => f.write_str("is not a tie-breaker"),
         }

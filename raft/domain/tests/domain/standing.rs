@@ -9,6 +9,7 @@ use passquorum_domain::state::instance::{Instance, InstanceStatus, NodeRole};
 use passquorum_domain::state::outcome::{CommandEffect, CommandOutcome, Rejection};
 use passquorum_domain::state::placement::{Placement, PlacementChange};
 use passquorum_domain::state::token::JoinToken;
+use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::{JoinTokenId, NodeId};
 use passquorum_domain::types::time::Timestamp;
 use serde::{Deserialize, Serialize};
@@ -193,4 +194,10 @@ fn a_host_that_joins_again_keeps_its_placement() {
     world.act(Action::CreateJoinToken(World::token(2, NodeRole::Voter))).unwrap();
     world.admit(2).unwrap();
     assert_eq!(world.state.placement(NodeId(3)), Placement { zone: "cloud".parse().ok(), tie_breaker: true });
+}
+
+#[test]
+fn removing_a_zone_needs_level_ten() {
+    assert_eq!(Action::PlaceNode(TWO, PlacementChange::NoZone).required_level(), FeatureLevel::TENTH);
+    assert_eq!(AuditEvent::NodePlaced(TWO, PlacementChange::NoZone).required_level(), FeatureLevel::TENTH);
 }

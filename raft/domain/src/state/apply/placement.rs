@@ -67,6 +67,7 @@ impl ApplyContext<'_> {
         let mut placement = self.state.placement(node);
         match &change {
             PlacementChange::Zone(zone) => placement.zone = Some(zone.clone()),
+            PlacementChange::NoZone => placement.zone = None,
             PlacementChange::TieBreaker(is_on) => placement.tie_breaker = *is_on,
         }
         self.state.placements.insert(node, placement);

@@ -3,6 +3,7 @@
 use super::Action;
 use crate::authentication::exchange::ExchangeKind;
 use crate::state::daily_task::{DailyTask, TaskStep};
+use crate::state::placement::PlacementChange;
 use crate::state::ticket::TicketKind;
 use crate::types::document::JsonDocument;
 use crate::types::feature_level::FeatureLevel;
@@ -57,6 +58,7 @@ impl Action {
             | Self::SendMailCodeAfterProof(_)
             | Self::SpendMailCodeAfterProof { .. }
             | Self::NoteRadiusServer { .. } => FeatureLevel::EIGHTH,
+            Self::PlaceNode(_, PlacementChange::NoZone) => FeatureLevel::TENTH,
             Self::RecordIdOwners(_)
             | Self::RememberClaimedStaff { .. }
             | Self::Backup(_)
