@@ -3,12 +3,12 @@
 use axum::extract::State;
 use axum::routing::post;
 use axum::{Json, Router};
-use passquorum_domain::state::audit::{Actor, AuditEvent};
+use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::Action;
 use passquorum_domain::state::instance::NodeRole;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_sites::Ports;
-use passquorum_sites_engine::configuration::legacy::{LegacyError, MirrorRebuild};
+use passquorum_sites_engine::configuration::legacy::{LegacyError, rebuild_mirror};
 use passquorum_sites_engine::error::AppError;
 use serde::{Deserialize, Serialize};
 
@@ -49,14 +49,9 @@ async fn accept(ports: &Ports, keep_api_tokens: bool) -> Result<AcceptOutcome, A
         return Err(AppError::new(ErrorCode::NotThisNode));
     }
     // The fences go first: one that the leader reads after the voiding counts as a new rollback.
-    let rebuilt = match MirrorRebuild::find(ports, &state).await {
-        Ok(rebuild) => {
-            let record = Action::Record { event: AuditEvent::MirrorRebuilt, subject: None };
-            ports.commit(Actor::LocalOperator(node), record).await?;
-            rebuild.execute().await
-        }
+    let rebuilt = match rebuild_mirror(ports, Actor::LocalOperator(node), None).await? {
         Err(LegacyError::NotMirrored) => Ok(()),
-        Err(error) => Err(error),
+        result => result,
     };
     ports.commit(Actor::LocalOperator(node), void).await?;
     Ok(AcceptOutcome { mirror_error: rebuilt.err().map(|error| error.to_string()) })

@@ -4,9 +4,6 @@
 //! Invariant: no token created here gives access to the realm's keys. A domain password must never be enough to reach
 //! them.
 
-pub(crate) mod revocation;
-pub(crate) mod token_list;
-
 use super::context::AdminContext;
 use super::form::edit::PageNotice;
 use super::form::fields::FormReader;
@@ -18,25 +15,26 @@ use axum::extract::{Path, Query};
 use axum::response::{IntoResponse, Redirect, Response};
 use http::StatusCode;
 use passquorum_domain::config::factors::StaffSignIn;
-use passquorum_domain::state::token::{ApiScope, ApiToken};
+use passquorum_domain::state::token::ApiScope;
 use passquorum_domain::types::error_code::ErrorCode;
-use passquorum_domain::types::time::{Span, Timestamp};
+use passquorum_domain::types::time::Timestamp;
 use passquorum_sites_engine::error::AppError;
 use passquorum_sites_engine::error::field_errors::FieldErrors;
 use passquorum_sites_engine::locale::text;
+use passquorum_sites_engine::tokens::list::{self, ApiTokenView, JoinTokenView};
+use passquorum_sites_engine::tokens::revocation::{self, DescendantToken};
+use passquorum_sites_engine::tokens::{
+    MAX_TTL_DAYS, NewApiToken, SECS_PER_DAY, TokenProblem, ValidatedToken,
+};
 use passquorum_sites_engine::visitor::FormData;
-use revocation::DescendantToken;
 use serde::Deserialize;
 use std::collections::BTreeSet;
-use token_list::{ApiTokenView, JoinTokenView};
 use uuid::Uuid;
 
 pub(super) const PAGE_PATH: &str = "/admin/tokens";
 
 /// The default lifetime, in days.
 const DEFAULT_TTL_DAYS: u64 = 90;
-/// The maximum lifetime, in days.
-const MAX_TTL_DAYS: u64 = 3650;
 
 /// The scopes that this page offers, with their descriptions.
 const SCOPE_OPTIONS: [(ApiScope, &str); 8] = [
@@ -107,37 +105,40 @@ impl TokenForm {
         Self { name: fields.text("token-name"), scopes, days: fields.text("days") }
     }
 
-    /// Returns the token's lifetime, or all problems of the form. The name must be unique, so that a form that is sent
+    /// Returns the token, or all problems of the form. The name must be unique, so that a form that is sent
     /// twice creates only one token.
     fn validate(
         &self,
         existing: &[ApiTokenView],
         settings: &StaffSignIn,
-    ) -> Result<Option<Span>, FieldErrors> {
+    ) -> Result<ValidatedToken, FieldErrors> {
         let mut problems = FieldErrors::default();
-        if !ApiToken::is_valid_name(&self.name) {
-            problems.add("token-name", "Name: use 1 to 100 characters.");
-        } else if existing.iter().any(|token| token.name == self.name) {
+        if existing.iter().any(|token| token.name == self.name) {
             problems.add(
                 "token-name",
                 "Name: a token with this name exists. Choose another name, or revoke that token first.",
             );
         }
-        if self.scopes.is_empty() {
-            problems.add("scope-read", "Choose what the token may do.");
+        // A text that is no number is refused like 0 days.
+        let days = (!self.days.is_empty()).then(|| self.days.parse::<u64>().unwrap_or(0));
+        let life_seconds = days.map(|days| days.saturating_mul(SECS_PER_DAY));
+        let request = NewApiToken { name: self.name.clone(), scopes: self.scopes.clone(), life_seconds };
+        let token = request.validate(&BTreeSet::from(SCOPE_OPTIONS.map(|(scope, _)| scope)), settings);
+        for problem in token.as_ref().err().into_iter().flatten() {
+            let (field, message) = match problem {
+                TokenProblem::InvalidName => ("token-name", "Name: use 1 to 100 characters.".to_owned()),
+                TokenProblem::NoScope | TokenProblem::ForbiddenScope => {
+                    ("scope-read", "Choose what the token may do.".to_owned())
+                }
+                TokenProblem::LifetimeOutOfRange => (
+                    "days",
+                    format!("Days: use 1 to {MAX_TTL_DAYS}. Leave empty for a token that never expires."),
+                ),
+                TokenProblem::AboveRealmLimit(message) => ("days", format!("Days: {message}.")),
+            };
+            problems.add(field, message);
         }
-        let days = self.days.parse().ok().filter(|days| (1..=MAX_TTL_DAYS).contains(days));
-        if days.is_none() && !self.days.is_empty() {
-            problems.add(
-                "days",
-                format!("Days: use 1 to {MAX_TTL_DAYS}. Leave empty for a token that never expires."),
-            );
-        }
-        let ttl = settings.token_lifetime(days.map(|days| Span::hours(24 * days)));
-        if let Err(error) = ttl {
-            problems.add("days", format!("Days: {error}."));
-        }
-        ttl.ok().filter(|_| problems.is_empty()).ok_or(problems)
+        token.ok().filter(|_| problems.is_empty()).ok_or(problems)
     }
 }
 
@@ -171,8 +172,8 @@ async fn render_page(
 ) -> Result<Response, PageError> {
     let ports = &context.app.ports;
     let state = ports.current_state().await?;
-    let api_tokens = token_list::api_tokens(ports, &state);
-    let join_tokens = token_list::join_tokens(ports, &state);
+    let api_tokens = list::api_tokens(ports, &state);
+    let join_tokens = list::join_tokens(ports, &state);
     let status = if problems.is_empty() { StatusCode::OK } else { StatusCode::UNPROCESSABLE_ENTITY };
     let page = context.page_layout("Tokens")?;
     let now = ports.now();
@@ -199,14 +200,13 @@ pub(super) async fn create_token(
 ) -> Result<Response, PageError> {
     let ports = &context.app.ports;
     let form = TokenForm::from_form(form_data);
-    let existing = token_list::api_tokens(ports, &*ports.current_state().await?);
+    let existing = list::api_tokens(ports, &*ports.current_state().await?);
     let config = context.config().await?;
-    let ttl = match form.validate(&existing, &config.general.factors.staff) {
-        Ok(ttl) => ttl,
+    let token = match form.validate(&existing, &config.general.factors.staff) {
+        Ok(token) => token,
         Err(problems) => return render_page(&context, PageNotice::None, None, form, problems).await,
     };
-    let new_token =
-        ports.admission.create_api_token(context.staff.actor(), &form.name, form.scopes, ttl).await;
+    let new_token = token.create(ports, context.staff.actor()).await;
     let new_token = new_token.map_err(|error| AppError::new(error.code()).with_cause(error))?;
     render_page(&context, PageNotice::None, Some(new_token), TokenForm::default(), FieldErrors::default())
         .await

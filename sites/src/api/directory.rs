@@ -3,17 +3,13 @@
 use super::ApiState;
 use super::auth::ApiCaller;
 use super::problem::ApiError;
-use super::request::{RawBody, commit_with_detail};
+use super::request::RawBody;
 use axum::extract::State;
 use axum::{Extension, Json};
 use http::StatusCode;
 use passquorum_domain::directory::DistinguishedName;
 use passquorum_domain::ports::Consistency;
-use passquorum_domain::state::audit::AuditEvent;
-use passquorum_domain::state::command::Action;
-use passquorum_sites_engine::configuration::legacy::{
-    self, MirrorRebuild, MirrorReport, PointListing, PointRemoval,
-};
+use passquorum_sites_engine::configuration::legacy::{self, MirrorReport, PointListing};
 use serde::Deserialize;
 
 /// `GET /api/v1/directory/points`.
@@ -35,12 +31,7 @@ pub(super) async fn remove_point(
     body: RawBody,
 ) -> Result<StatusCode, ApiError> {
     let DnParam { dn } = body.json()?;
-    let state = ports.consensus.read(Consistency::Linearizable).await?;
-    let removal = PointRemoval::find(&ports, &state, &dn).await?;
-    let detail = ports.seal_detail(&removal.audit_note())?;
-    let action = Action::Record { event: AuditEvent::PointRemoved, subject: None };
-    commit_with_detail(&ports, caller.actor, action, Some(detail)).await?;
-    removal.execute().await?;
+    legacy::remove_point(&ports, caller.actor, None, &dn).await??;
     Ok(StatusCode::NO_CONTENT)
 }
 
@@ -55,10 +46,6 @@ pub(super) async fn rebuild_mirror(
     State(ports): State<ApiState>,
     Extension(caller): Extension<ApiCaller>,
 ) -> Result<StatusCode, ApiError> {
-    let state = ports.consensus.read(Consistency::Linearizable).await?;
-    let rebuild = MirrorRebuild::find(&ports, &state).await?;
-    let action = Action::Record { event: AuditEvent::MirrorRebuilt, subject: None };
-    commit_with_detail(&ports, caller.actor, action, None).await?;
-    rebuild.execute().await?;
+    legacy::rebuild_mirror(&ports, caller.actor, None).await??;
     Ok(StatusCode::NO_CONTENT)
 }

@@ -3,7 +3,7 @@
 use super::ApiState;
 use super::auth::ApiCaller;
 use super::problem::ApiError;
-use super::request::{ForceParam, PathParam, RawBody, ReadConsistency, commit, commit_with_detail};
+use super::request::{ForceParam, PathParam, RawBody, ReadConsistency, commit};
 use axum::extract::State;
 use axum::{Extension, Json};
 use http::StatusCode;
@@ -13,9 +13,9 @@ use passquorum_domain::state::command::Action;
 use passquorum_domain::state::instance::{Instance, InstanceStatus, NodeRole};
 use passquorum_domain::state::placement::{Placement, PlacementChange, Zone};
 use passquorum_domain::types::address::{HostPort, SiteUrl};
-use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::NodeId;
 use passquorum_domain::types::time::Timestamp;
+use passquorum_sites_engine::nodes;
 use serde::{Deserialize, Serialize};
 use std::num::ParseIntError;
 use std::str::FromStr;
@@ -163,18 +163,7 @@ pub(super) async fn set_site_url(
     body: RawBody,
 ) -> Result<StatusCode, ApiError> {
     let NewSiteUrl { url } = body.json()?;
-    let state = ports.consensus.read(Consistency::Linearizable).await?;
-    let instance = state.instance(node).filter(|instance| instance.is_active());
-    let not_found = || ApiError::new(ErrorCode::NotFound, format!("there is no active node {node}"));
-    let current_url = instance.ok_or_else(not_found)?.site_url.clone();
-    let detail = ports.seal_detail(&format!("node {node}: {current_url} -> {url}"))?;
-    commit_with_detail(
-        &ports,
-        caller.actor,
-        Action::SetSiteUrl { node, seen: current_url, url },
-        Some(detail),
-    )
-    .await?;
+    nodes::set_site_url(&ports, caller.actor, None, node, None, url).await?;
     Ok(StatusCode::NO_CONTENT)
 }
 

@@ -3,31 +3,24 @@
 use super::ApiState;
 use super::auth::ApiCaller;
 use super::problem::ApiError;
-use super::request::{PathParam, RawBody, ReadConsistency, commit_with_detail};
-use crate::admin::tokens::revocation::{self, DescendantToken};
-use crate::admin::tokens::token_list;
-use crate::admin::tokens::token_list::{ApiTokenView, JoinTokenView};
+use super::request::{PathParam, RawBody, ReadConsistency};
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
 use axum::{Extension, Json};
 use http::header::CACHE_CONTROL;
 use http::{HeaderValue, StatusCode};
-use passquorum_domain::ports::Consistency;
-use passquorum_domain::state::command::Action;
 use passquorum_domain::state::instance::NodeRole;
-use passquorum_domain::state::token::{ApiScope, ApiToken};
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::{ApiTokenId, JoinTokenId, NodeId};
 use passquorum_domain::types::time::Span;
+use passquorum_sites_engine::tokens::list::{self, ApiTokenView, JoinTokenView};
+use passquorum_sites_engine::tokens::revocation::{self, DescendantToken};
+use passquorum_sites_engine::tokens::{API_TOKEN_TTL_RANGE, NewApiToken, SECS_PER_DAY, TokenProblem};
 use serde::{Deserialize, Serialize};
-use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
 
-const SECS_PER_DAY: u64 = 24 * 60 * 60;
 /// A join token is valid for a minute to a week.
 const JOIN_TOKEN_TTL_RANGE: RangeInclusive<u64> = 60..=7 * SECS_PER_DAY;
-/// An API token is valid for a minute to ten years, or without limit.
-const API_TOKEN_TTL_RANGE: RangeInclusive<u64> = 60..=3650 * SECS_PER_DAY;
 
 /// `GET /api/v1/join-tokens`.
 pub(super) async fn list_join_tokens(
@@ -35,7 +28,7 @@ pub(super) async fn list_join_tokens(
     ReadConsistency(consistency): ReadConsistency,
 ) -> Result<Json<Vec<JoinTokenView>>, ApiError> {
     let state = ports.consensus.read(consistency).await?;
-    Ok(Json(token_list::join_tokens(&ports, &state)))
+    Ok(Json(list::join_tokens(&ports, &state)))
 }
 
 /// `GET /api/v1/api-tokens`.
@@ -44,7 +37,7 @@ pub(super) async fn list_api_tokens(
     ReadConsistency(consistency): ReadConsistency,
 ) -> Result<Json<Vec<ApiTokenView>>, ApiError> {
     let state = ports.consensus.read(consistency).await?;
-    Ok(Json(token_list::api_tokens(&ports, &state)))
+    Ok(Json(list::api_tokens(&ports, &state)))
 }
 
 #[derive(Deserialize)]
@@ -70,22 +63,16 @@ pub(super) async fn create_join_token(
     body: RawBody,
 ) -> Result<Response, ApiError> {
     let request: NewJoinToken = body.json()?;
-    let ttl = validate_ttl(request.life_seconds, &JOIN_TOKEN_TTL_RANGE)?;
+    if !JOIN_TOKEN_TTL_RANGE.contains(&request.life_seconds) {
+        return Err(ttl_error(&JOIN_TOKEN_TTL_RANGE));
+    }
+    let ttl = Span::seconds(request.life_seconds);
     let token = match (request.role, request.replaces) {
         (Some(role), None) => ports.admission.create_join_token(caller.actor, role, ttl).await?,
         (None, Some(node)) => ports.admission.create_replacement_token(caller.actor, node, ttl).await?,
         _ => return Err(ApiError::bad_input("role", "give either role or replaces")),
     };
     Ok(created_response(token))
-}
-
-#[derive(Deserialize)]
-#[serde(deny_unknown_fields)]
-struct NewApiToken {
-    name: String,
-    scopes: BTreeSet<ApiScope>,
-    #[serde(default)]
-    life_seconds: Option<u64>,
 }
 
 /// `POST /api/v1/api-tokens`. Callers can only grant scopes that they have.
@@ -95,24 +82,23 @@ pub(super) async fn create_api_token(
     body: RawBody,
 ) -> Result<Response, ApiError> {
     let request: NewApiToken = body.json()?;
-    if request.scopes.is_empty() {
-        return Err(ApiError::bad_input("scopes", "give at least one scope"));
+    let config = ports.current_config().await?;
+    let token = request.validate(&caller.scopes, &config.general.factors.staff).map_err(first_problem)?;
+    Ok(created_response(token.create(&ports, caller.actor).await?))
+}
+
+fn first_problem(problems: Vec<TokenProblem>) -> ApiError {
+    match problems.into_iter().next() {
+        Some(TokenProblem::NoScope) | None => ApiError::bad_input("scopes", "give at least one scope"),
+        Some(TokenProblem::ForbiddenScope) => {
+            ApiError::new(ErrorCode::Forbidden, "a token cannot grant a scope that it does not have")
+        }
+        Some(TokenProblem::InvalidName) => {
+            ApiError::bad_input("name", "use 1 to 100 characters, none of them control characters")
+        }
+        Some(TokenProblem::LifetimeOutOfRange) => ttl_error(&API_TOKEN_TTL_RANGE),
+        Some(TokenProblem::AboveRealmLimit(message)) => ApiError::bad_input("life_seconds", message),
     }
-    if !request.scopes.is_subset(&caller.scopes) {
-        return Err(ApiError::new(
-            ErrorCode::Forbidden,
-            "a token cannot grant a scope that it does not have",
-        ));
-    }
-    let name = request.name.trim();
-    if !ApiToken::is_valid_name(name) {
-        return Err(ApiError::bad_input("name", "use 1 to 100 characters, none of them control characters"));
-    }
-    let ttl = request.life_seconds.map(|seconds| validate_ttl(seconds, &API_TOKEN_TTL_RANGE)).transpose()?;
-    let ttl = ports.current_config().await?.general.factors.staff.token_lifetime(ttl);
-    let ttl = ttl.map_err(|error| ApiError::bad_input("life_seconds", error.to_string()))?;
-    let token = ports.admission.create_api_token(caller.actor, name, request.scopes, ttl).await?;
-    Ok(created_response(token))
 }
 
 /// `DELETE /api/v1/api-tokens/{id}`.
@@ -121,8 +107,7 @@ pub(super) async fn revoke_api_token(
     Extension(caller): Extension<ApiCaller>,
     PathParam(id): PathParam<ApiTokenId>,
 ) -> Result<StatusCode, ApiError> {
-    let note = token_list::seal_revocation_note(&ports, id)?;
-    commit_with_detail(&ports, caller.actor, Action::RevokeApiToken(id), note).await?;
+    revocation::revoke_api_token(&ports, &caller.actor, id).await?;
     Ok(StatusCode::NO_CONTENT)
 }
 
@@ -156,22 +141,12 @@ pub(super) async fn revoke_join_token(
     Extension(caller): Extension<ApiCaller>,
     PathParam(id): PathParam<JoinTokenId>,
 ) -> Result<StatusCode, ApiError> {
-    let state = ports.consensus.read(Consistency::Linearizable).await?;
-    if let Some(node) = state.join_token(id).and_then(|token| token.used_by) {
-        let detail = format!("node {node} has already joined with this token, so no other node can use it");
-        return Err(ApiError::new(ErrorCode::ConditionFailed, detail));
-    }
-    commit_with_detail(&ports, caller.actor, Action::RevokeJoinToken(id), None).await?;
+    revocation::revoke_join_token(&ports, &caller.actor, id).await?;
     Ok(StatusCode::NO_CONTENT)
 }
 
-fn validate_ttl(seconds: u64, allowed: &RangeInclusive<u64>) -> Result<Span, ApiError> {
-    if allowed.contains(&seconds) {
-        Ok(Span::seconds(seconds))
-    } else {
-        let message = format!("use {} to {} seconds", allowed.start(), allowed.end());
-        Err(ApiError::bad_input("life_seconds", message))
-    }
+fn ttl_error(allowed: &RangeInclusive<u64>) -> ApiError {
+    ApiError::bad_input("life_seconds", format!("use {} to {} seconds", allowed.start(), allowed.end()))
 }
 
 fn created_response(token: String) -> Response {

@@ -4,6 +4,7 @@
 //! Invariants: objects that this realm maintains are removed only for a rebuild; nothing is removed before its audit
 //! record is committed.
 
+use crate::error::AppError;
 use crate::ports::Ports;
 use passquorum_domain::config::DomainConnection;
 use passquorum_domain::directory::DistinguishedName;
@@ -14,6 +15,8 @@ use passquorum_domain::ports::{
 use passquorum_domain::projections::mirror::{MirrorDocument, SectionSize, size_advice};
 use passquorum_domain::projections::points::{ListedPoint, PointStatus};
 use passquorum_domain::state::RealmState;
+use passquorum_domain::state::audit::{Actor, AuditEvent};
+use passquorum_domain::state::command::Action;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::ConnectionId;
 use serde::Serialize;
@@ -123,19 +126,50 @@ fn is_mirrored_in(state: &RealmState, connection: ConnectionId) -> bool {
     mirror.is_some_and(|mirror| mirror.connection == connection)
 }
 
+/// `staff_name` is for the audit note. The inner error concerns the directory, the outer one the realm.
+pub async fn remove_point(
+    ports: &Ports,
+    actor: Actor,
+    staff_name: Option<&str>,
+    dn: &DistinguishedName,
+) -> Result<Result<(), LegacyError>, AppError> {
+    let state = ports.current_state().await?;
+    let removal = match PointRemoval::find(ports, &state, dn).await {
+        Ok(removal) => removal,
+        Err(error) => return Ok(Err(error)),
+    };
+    let by = staff_name.map(|name| format!(", by {name}")).unwrap_or_default();
+    let note = format!("{} ({}){by}", removal.existing.dn, removal.existing.urls().join(", "));
+    ports.record_audit(actor, AuditEvent::PointRemoved, None, &note).await?;
+    Ok(removal.execute().await)
+}
+
+/// Has the leader write the container again. The errors are as for [`remove_point`].
+pub async fn rebuild_mirror(
+    ports: &Ports,
+    actor: Actor,
+    staff_name: Option<&str>,
+) -> Result<Result<(), LegacyError>, AppError> {
+    let state = ports.current_state().await?;
+    let rebuild = match MirrorRebuild::find(ports, &state).await {
+        Ok(rebuild) => rebuild,
+        Err(error) => return Ok(Err(error)),
+    };
+    let detail = staff_name.map(|name| ports.seal_detail(&format!("by {name}"))).transpose()?;
+    let action = Action::Record { event: AuditEvent::MirrorRebuilt, subject: None };
+    ports.commit_with_detail(actor, action, detail).await?;
+    Ok(rebuild.execute().await)
+}
+
 /// A point that may be removed.
-pub struct PointRemoval {
+struct PointRemoval {
     points: Arc<dyn ConnectionPoints>,
     existing: ExistingPoint,
 }
 
 impl PointRemoval {
     /// Finds the point with this DN. Fails if the realm maintains it.
-    pub async fn find(
-        ports: &Ports,
-        state: &RealmState,
-        dn: &DistinguishedName,
-    ) -> Result<Self, LegacyError> {
+    async fn find(ports: &Ports, state: &RealmState, dn: &DistinguishedName) -> Result<Self, LegacyError> {
         let mut last_error = None;
         for connection in connections(state) {
             let domain = match read_domain_points(ports, state, connection).await {
@@ -158,12 +192,7 @@ impl PointRemoval {
         Err(last_error.unwrap_or(LegacyError::NoSuchPoint))
     }
 
-    /// What the audit record says.
-    pub fn audit_note(&self) -> String {
-        format!("{} ({})", self.existing.dn, self.existing.urls().join(", "))
-    }
-
-    pub async fn execute(self) -> Result<(), LegacyError> {
+    async fn execute(self) -> Result<(), LegacyError> {
         Ok(self.points.remove(&self.existing).await?)
     }
 }
@@ -227,13 +256,13 @@ async fn open_container(ports: &Ports) -> Result<Arc<dyn StorageContainer>, Lega
 
 /// The objects to remove so that the leader creates them again within seconds: the container, and this realm's points
 /// with a fence that is ahead of the realm's log.
-pub struct MirrorRebuild {
+struct MirrorRebuild {
     container: Arc<dyn StorageContainer>,
     points: Vec<PointRemoval>,
 }
 
 impl MirrorRebuild {
-    pub async fn find(ports: &Ports, state: &RealmState) -> Result<Self, LegacyError> {
+    async fn find(ports: &Ports, state: &RealmState) -> Result<Self, LegacyError> {
         let container = open_container(ports).await?;
         let status = ports.consensus.status();
         let own = status.members.iter().find(|member| member.id == status.node);
@@ -258,7 +287,7 @@ impl MirrorRebuild {
     }
 
     /// Removes the container and the points.
-    pub async fn execute(self) -> Result<(), LegacyError> {
+    async fn execute(self) -> Result<(), LegacyError> {
         self.container.remove().await?;
         for point in self.points {
             point.execute().await?;

@@ -10,11 +10,11 @@ use askama::Template;
 use axum::extract::Path;
 use axum::response::{IntoResponse, Redirect, Response};
 use http::StatusCode;
-use passquorum_domain::state::command::Action;
 use passquorum_domain::types::address::SiteUrl;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::NodeId;
 use passquorum_sites_engine::error::AppError;
+use passquorum_sites_engine::nodes;
 
 #[derive(Template)]
 #[template(path = "admin/node_url.html")]
@@ -80,12 +80,10 @@ pub(crate) async fn submit_form(
         return render(&page);
     }
     let node = page.id;
-    let seen = page.current_url.clone();
-    let note = format!("{} (node {node}): {seen} -> {url}, by {}", page.name, context.staff.display_name);
-    let detail = Some(context.app.ports.seal_detail(&note)?);
-    let action = Action::SetSiteUrl { node, seen, url };
-    match context.app.ports.commit_with_detail(context.staff.actor(), action, detail).await {
-        Ok(_) => Ok(Redirect::to(&format!("{PAGE_PATH}?changed={node}")).into_response()),
+    let seen = Some(page.current_url.as_str());
+    let name = Some(context.staff.display_name.as_str());
+    match nodes::set_site_url(&context.app.ports, context.staff.actor(), name, node, seen, url).await {
+        Ok(()) => Ok(Redirect::to(&format!("{PAGE_PATH}?changed={node}")).into_response()),
         Err(error) if error.code == ErrorCode::ConditionFailed => {
             NodeUrlPage { input, ..NodeUrlPage::load(&context, &id).await? }.render_conflict()
         }

@@ -12,11 +12,8 @@ use axum::response::{IntoResponse, Redirect, Response};
 use http::StatusCode;
 use passquorum_domain::directory::DistinguishedName;
 use passquorum_domain::projections::points::{ListedPoint, PointStatus};
-use passquorum_domain::state::audit::AuditEvent;
 use passquorum_domain::types::time::Span;
-use passquorum_sites_engine::configuration::legacy::{
-    self, DomainReadFailure, LegacyError, MirrorRebuild, MirrorReport, PointRemoval,
-};
+use passquorum_sites_engine::configuration::legacy::{self, DomainReadFailure, LegacyError, MirrorReport};
 use passquorum_sites_engine::error::AppError;
 use passquorum_sites_engine::locale::text;
 use serde::Deserialize;
@@ -117,14 +114,7 @@ pub(crate) async fn remove_point(
     }
     let dn = DistinguishedName::parse(form.text("dn").unwrap_or_default());
     let dn = dn.map_err(|_| AppError::bad_input("The form does not name a service connection point."))?;
-    let state = ports.current_state().await?;
-    let removal = match PointRemoval::find(ports, &state, &dn).await {
-        Ok(removal) => removal,
-        Err(error) => return render_error(&context, &error).await,
-    };
-    let note = format!("{}, by {}", removal.audit_note(), context.staff.display_name);
-    ports.record_audit(context.staff.actor(), AuditEvent::PointRemoved, None, &note).await?;
-    match removal.execute().await {
+    match legacy::remove_point(ports, context.staff.actor(), Some(&context.staff.display_name), &dn).await? {
         Ok(()) => Ok(redirect_done("removed")),
         Err(error) => render_error(&context, &error).await,
     }
@@ -136,14 +126,7 @@ pub(crate) async fn rebuild_container(
     _: CsrfCheckedForm,
 ) -> Result<Response, PageError> {
     let ports = &context.app.ports;
-    let state = ports.current_state().await?;
-    let rebuild = match MirrorRebuild::find(ports, &state).await {
-        Ok(rebuild) => rebuild,
-        Err(error) => return render_error(&context, &error).await,
-    };
-    let note = format!("by {}", context.staff.display_name);
-    ports.record_audit(context.staff.actor(), AuditEvent::MirrorRebuilt, None, &note).await?;
-    match rebuild.execute().await {
+    match legacy::rebuild_mirror(ports, context.staff.actor(), Some(&context.staff.display_name)).await? {
         Ok(()) => Ok(redirect_done("rebuilt")),
         Err(error) => render_error(&context, &error).await,
     }

@@ -1,56 +1,55 @@
 //! Lists the realm's tokens for the Admin site and the API: who created each, when it expires, and when it was last
 //! used. The list contains no secret.
 
-use passquorum_domain::ports::VaultError;
+use crate::audit::audit_text;
+use crate::ports::Ports;
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::{Actor, AuditEvent};
 use passquorum_domain::state::instance::NodeRole;
 use passquorum_domain::state::token::{ApiScope, ApiToken, JoinToken, TokenRecord};
 use passquorum_domain::types::ids::{ApiTokenId, JoinTokenId, KeyedHash, NodeId};
-use passquorum_domain::types::sealed::{KeyPurpose, Sealed};
+use passquorum_domain::types::sealed::KeyPurpose;
 use passquorum_domain::types::time::Timestamp;
-use passquorum_sites_engine::audit::audit_text;
-use passquorum_sites_engine::ports::Ports;
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 
 /// An API token.
-#[derive(Serialize)]
-pub(crate) struct ApiTokenView {
-    pub(crate) id: ApiTokenId,
-    pub(crate) name: String,
-    pub(crate) scopes: BTreeSet<ApiScope>,
+#[derive(Serialize, Deserialize)]
+pub struct ApiTokenView {
+    pub id: ApiTokenId,
+    pub name: String,
+    pub scopes: BTreeSet<ApiScope>,
     #[serde(flatten)]
-    pub(crate) origin: TokenOrigin,
+    pub origin: TokenOrigin,
     /// `None` if the token never expires.
-    pub(crate) expires_at: Option<Timestamp>,
+    pub expires_at: Option<Timestamp>,
     /// Accurate to ten minutes.
-    pub(crate) last_used_at: Option<Timestamp>,
+    pub last_used_at: Option<Timestamp>,
 }
 
 /// A token that lets a node join.
-#[derive(Serialize)]
-pub(crate) struct JoinTokenView {
-    pub(crate) id: JoinTokenId,
-    pub(crate) role: NodeRole,
+#[derive(Serialize, Deserialize)]
+pub struct JoinTokenView {
+    pub id: JoinTokenId,
+    pub role: NodeRole,
     /// The node that the new node replaces.
-    pub(crate) replaces: Option<NodeId>,
+    pub replaces: Option<NodeId>,
     #[serde(flatten)]
-    pub(crate) origin: TokenOrigin,
-    pub(crate) expires_at: Timestamp,
+    pub origin: TokenOrigin,
+    pub expires_at: Timestamp,
     /// The node that joined with this token.
-    pub(crate) used_by: Option<NodeId>,
+    pub used_by: Option<NodeId>,
 }
 
 /// Who created a token and when, if the register or the audit records it.
-#[derive(Default, Serialize)]
-pub(crate) struct TokenOrigin {
-    pub(crate) made_by: Option<String>,
-    pub(crate) made_at: Option<Timestamp>,
+#[derive(Default, Serialize, Deserialize)]
+pub struct TokenOrigin {
+    pub made_by: Option<String>,
+    pub made_at: Option<Timestamp>,
 }
 
 /// The API tokens, by name.
-pub(crate) fn api_tokens(ports: &Ports, state: &RealmState) -> Vec<ApiTokenView> {
+pub fn api_tokens(ports: &Ports, state: &RealmState) -> Vec<ApiTokenView> {
     let entry = |token: &ApiToken| {
         let record = state.api_token_record(token.id);
         ApiTokenView {
@@ -70,7 +69,7 @@ pub(crate) fn api_tokens(ports: &Ports, state: &RealmState) -> Vec<ApiTokenView>
 }
 
 /// The join tokens, latest expiry first.
-pub(crate) fn join_tokens(ports: &Ports, state: &RealmState) -> Vec<JoinTokenView> {
+pub fn join_tokens(ports: &Ports, state: &RealmState) -> Vec<JoinTokenView> {
     let entry = |token: &JoinToken| {
         let is_creation = |event: &AuditEvent| match event {
             AuditEvent::JoinTokenCreated(id, _) | AuditEvent::ReplacementTokenCreated(id, _) => {
@@ -93,12 +92,6 @@ pub(crate) fn join_tokens(ports: &Ports, state: &RealmState) -> Vec<JoinTokenVie
     let mut entries: Vec<_> = state.join_tokens().map(entry).collect();
     entries.sort_by_key(|entry| std::cmp::Reverse(entry.expires_at));
     entries
-}
-
-/// A sealed description of an API token, for the audit record of its revocation.
-pub(crate) fn seal_revocation_note(ports: &Ports, id: ApiTokenId) -> Result<Option<Sealed>, VaultError> {
-    let state = ports.consensus.local_state();
-    state.api_token(id).map(|token| ports.seal_detail(&token.audit_description())).transpose()
 }
 
 /// For a token that is older than the register, falls back to its audit record while that is kept.

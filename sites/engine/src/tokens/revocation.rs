@@ -1,26 +1,26 @@
-//! Revokes an API token, and finds its descendants: the tokens that it made, directly or through others.
+//! Revokes a token, and finds its descendants: the tokens that it made, directly or through others.
 
-use super::token_list::seal_revocation_note;
+use crate::error::AppError;
+use crate::ports::Ports;
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::{Actor, AuditEvent};
 use passquorum_domain::state::command::Action;
 use passquorum_domain::state::outcome::Rejection;
+use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::{ApiTokenId, JoinTokenId};
-use passquorum_sites_engine::error::AppError;
-use passquorum_sites_engine::ports::Ports;
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 use uuid::Uuid;
 
 /// An API token or an unused join token.
-#[derive(Serialize)]
-pub(crate) struct DescendantToken {
-    pub(crate) id: Uuid,
-    pub(crate) name: String,
+#[derive(Serialize, Deserialize)]
+pub struct DescendantToken {
+    pub id: Uuid,
+    pub name: String,
 }
 
 /// Returns the descendants. They can still be revoked after the token itself is gone.
-pub(crate) async fn revoke(
+pub async fn revoke(
     ports: &Ports,
     actor: &Actor,
     id: Uuid,
@@ -53,22 +53,31 @@ pub(crate) async fn revoke(
 }
 
 /// Revokes a token of either kind.
-pub(super) async fn revoke_one(ports: &Ports, actor: &Actor, id: Uuid) -> Result<(), AppError> {
+pub async fn revoke_one(ports: &Ports, actor: &Actor, id: Uuid) -> Result<(), AppError> {
+    if ports.current_state().await?.api_token(ApiTokenId(id)).is_some() {
+        revoke_api_token(ports, actor, ApiTokenId(id)).await
+    } else {
+        revoke_join_token(ports, actor, JoinTokenId(id)).await
+    }
+}
+
+pub async fn revoke_api_token(ports: &Ports, actor: &Actor, id: ApiTokenId) -> Result<(), AppError> {
     let state = ports.current_state().await?;
-    let (action, note) = match state.api_token(ApiTokenId(id)) {
-        Some(token) => (Action::RevokeApiToken(token.id), seal_revocation_note(ports, token.id)?),
-        None => (Action::RevokeJoinToken(JoinTokenId(id)), None),
-    };
-    ports.commit_with_detail(actor.clone(), action, note).await?;
-    Ok(())
+    let note = state.api_token(id).map(|token| ports.seal_detail(&token.audit_description())).transpose()?;
+    ports.commit_with_detail(actor.clone(), Action::RevokeApiToken(id), note).await.map(drop)
+}
+
+pub async fn revoke_join_token(ports: &Ports, actor: &Actor, id: JoinTokenId) -> Result<(), AppError> {
+    if let Some(node) = ports.current_state().await?.join_token(id).and_then(|token| token.used_by) {
+        let reason = format!("node {node} has already joined with this token, so no other node can use it");
+        let message = format!("Nothing was revoked: {reason}.");
+        return Err(AppError::new(ErrorCode::ConditionFailed).with_message(message).with_cause(reason));
+    }
+    ports.commit(actor.clone(), Action::RevokeJoinToken(id)).await.map(drop)
 }
 
 /// Adds all descendants to `known`, and returns those that can be revoked.
-pub(super) fn find_descendants(
-    state: &RealmState,
-    root: Uuid,
-    known: &mut BTreeSet<Uuid>,
-) -> Vec<DescendantToken> {
+pub fn find_descendants(state: &RealmState, root: Uuid, known: &mut BTreeSet<Uuid>) -> Vec<DescendantToken> {
     let creators = list_creators(state);
     let mut pending: Vec<Uuid> = known.iter().copied().chain([root]).collect();
     while let Some(parent) = pending.pop() {

@@ -1,0 +1,32 @@
+//! Changes what the realm records about a node. Changes of the membership have their own port.
+
+use crate::error::AppError;
+use crate::ports::Ports;
+use passquorum_domain::state::audit::Actor;
+use passquorum_domain::state::command::Action;
+use passquorum_domain::types::address::SiteUrl;
+use passquorum_domain::types::error_code::ErrorCode;
+use passquorum_domain::types::ids::NodeId;
+
+/// Refuses the change if the node's URL is no longer `seen`. `staff_name` is for the audit note.
+pub async fn set_site_url(
+    ports: &Ports,
+    actor: Actor,
+    staff_name: Option<&str>,
+    node: NodeId,
+    seen: Option<&str>,
+    url: SiteUrl,
+) -> Result<(), AppError> {
+    let state = ports.current_state().await?;
+    let Some(instance) = state.instance(node).filter(|instance| instance.is_active()) else {
+        return Err(AppError::new(ErrorCode::NotFound).with_cause(format!("there is no active node {node}")));
+    };
+    let seen = seen.unwrap_or(&instance.site_url).to_owned();
+    // Both forms are released, and a SIEM may parse them.
+    let note = match staff_name {
+        Some(name) => format!("{} (node {node}): {seen} -> {url}, by {name}", instance.name),
+        None => format!("node {node}: {seen} -> {url}"),
+    };
+    let detail = Some(ports.seal_detail(&note)?);
+    ports.commit_with_detail(actor, Action::SetSiteUrl { node, seen, url }, detail).await.map(drop)
+}

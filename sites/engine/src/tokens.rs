@@ -1,0 +1,84 @@
+//! Creates API tokens, and lists and revokes tokens of both kinds.
+
+pub mod list;
+pub mod revocation;
+
+use crate::ports::Ports;
+use passquorum_domain::config::factors::StaffSignIn;
+use passquorum_domain::ports::AdmissionError;
+use passquorum_domain::state::audit::Actor;
+use passquorum_domain::state::token::{ApiScope, ApiToken};
+use passquorum_domain::types::time::Span;
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeSet;
+use std::ops::RangeInclusive;
+
+pub const SECS_PER_DAY: u64 = 24 * 60 * 60;
+pub const MAX_TTL_DAYS: u64 = 3650;
+/// In seconds.
+pub const API_TOKEN_TTL_RANGE: RangeInclusive<u64> = 60..=MAX_TTL_DAYS * SECS_PER_DAY;
+
+#[derive(Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct NewApiToken {
+    pub name: String,
+    pub scopes: BTreeSet<ApiScope>,
+    /// `None` asks for as long as the realm allows.
+    #[serde(default)]
+    pub life_seconds: Option<u64>,
+}
+
+pub enum TokenProblem {
+    NoScope,
+    ForbiddenScope,
+    InvalidName,
+    LifetimeOutOfRange,
+    /// The text names the realm's limit.
+    AboveRealmLimit(String),
+}
+
+pub struct ValidatedToken {
+    name: String,
+    scopes: BTreeSet<ApiScope>,
+    lifetime: Option<Span>,
+}
+
+impl NewApiToken {
+    /// `grantable` are the scopes that the creator may pass on.
+    pub fn validate(
+        self,
+        grantable: &BTreeSet<ApiScope>,
+        settings: &StaffSignIn,
+    ) -> Result<ValidatedToken, Vec<TokenProblem>> {
+        let mut problems = Vec::new();
+        if self.scopes.is_empty() {
+            problems.push(TokenProblem::NoScope);
+        }
+        if !self.scopes.is_subset(grantable) {
+            problems.push(TokenProblem::ForbiddenScope);
+        }
+        let name = self.name.trim().to_owned();
+        if !ApiToken::is_valid_name(&name) {
+            problems.push(TokenProblem::InvalidName);
+        }
+        let seconds = self.life_seconds.filter(|seconds| API_TOKEN_TTL_RANGE.contains(seconds));
+        if seconds != self.life_seconds {
+            problems.push(TokenProblem::LifetimeOutOfRange);
+        }
+        match settings.token_lifetime(seconds.map(Span::seconds)) {
+            Ok(lifetime) if problems.is_empty() => {
+                return Ok(ValidatedToken { name, scopes: self.scopes, lifetime });
+            }
+            Ok(_) => {}
+            Err(error) => problems.push(TokenProblem::AboveRealmLimit(error.to_string())),
+        }
+        Err(problems)
+    }
+}
+
+impl ValidatedToken {
+    /// Returns the token's text, which cannot be read again.
+    pub async fn create(self, ports: &Ports, actor: Actor) -> Result<String, AdmissionError> {
+        ports.admission.create_api_token(actor, &self.name, self.scopes, self.lifetime).await
+    }
+}
