@@ -49,6 +49,7 @@ mod sign_out;
 mod status;
 mod tasks;
 mod tokens;
+pub mod types;
 mod upgrade;
 mod users;
 mod webhooks;

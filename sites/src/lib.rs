@@ -9,7 +9,8 @@
 //! administrators' scripts. No page, log line or cookie holds a password or an answer in clear. This crate must not
 //! know openraft, LDAP or TLS.
 //!
-//! `extract`, `view` and the modules below `admin` and `api` are public only for the tests in `tests/sites/unit`.
+//! `extract`, `view` and the modules below `admin` and `api` are public only for the tests in `tests/sites/unit`,
+//! except `api::types`, which the command line uses.
 
 pub mod admin;
 pub mod api;

@@ -13,7 +13,7 @@ mod report_reminders;
 mod reports;
 mod statistics;
 
-pub use overview::{TaskOverview, request_run};
+pub use overview::{PolicyView, RunView, TaskOverview, request_run};
 pub use report_reminders::{ReminderRefusal, remind_users, reminder_task};
 
 use crate::error::AppError;

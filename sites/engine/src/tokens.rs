@@ -9,7 +9,7 @@ use passquorum_domain::ports::AdmissionError;
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::token::{ApiScope, ApiToken};
 use passquorum_domain::types::time::Span;
-use serde::{Deserialize, Serialize};
+use serde::Deserialize;
 use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
 
@@ -18,7 +18,7 @@ pub const MAX_TTL_DAYS: u64 = 3650;
 /// In seconds.
 pub const API_TOKEN_TTL_RANGE: RangeInclusive<u64> = 60..=MAX_TTL_DAYS * SECS_PER_DAY;
 
-#[derive(Serialize, Deserialize)]
+#[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct NewApiToken {
     pub name: String,

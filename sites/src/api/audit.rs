@@ -2,6 +2,7 @@
 
 use super::ApiState;
 use super::problem::ApiError;
+use super::types::AuditResponse;
 use axum::Json;
 use axum::extract::rejection::QueryRejection;
 use axum::extract::{Query, State};
@@ -33,7 +34,7 @@ enum AuditRecordFormat {
 
 #[derive(Serialize)]
 #[serde(untagged)]
-enum AuditRecordList {
+pub(super) enum AuditRecordList {
     Native(Vec<AuditRecord>),
     Flat(Vec<SiemRecord>),
 }
@@ -42,18 +43,11 @@ fn default_limit() -> usize {
     200
 }
 
-#[derive(Serialize)]
-pub(super) struct AuditResponse {
-    records: AuditRecordList,
-    /// The number of the realm's last record. It shows whether there are more.
-    last: u64,
-}
-
 /// `GET /api/v1/audit?after=N&limit=M&form=F`: oldest first.
 pub(super) async fn list_records(
     State(ports): State<ApiState>,
     query: Result<Query<AuditListQuery>, QueryRejection>,
-) -> Result<Json<AuditResponse>, ApiError> {
+) -> Result<Json<AuditResponse<AuditRecordList>>, ApiError> {
     let Query(AuditListQuery { after, limit, form }) = query.map_err(|_| {
         ApiError::bad_input("query", "use after=NUMBER, limit=NUMBER, and form=native or form=flat")
     })?;

@@ -5,6 +5,7 @@ use super::auth::ApiCaller;
 use super::backup::check_recipient;
 use super::problem::ApiError;
 use super::request::{RawBody, ReadConsistency, commit, commit_with_detail};
+use super::types::ScheduleChangeResponse;
 use axum::extract::State;
 use axum::{Extension, Json};
 use http::StatusCode;
@@ -14,7 +15,7 @@ use passquorum_domain::state::command::Action;
 use passquorum_domain::types::document::JsonDocument;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_sites_engine::configuration::alerts;
-use serde_json::{Value, json};
+use serde_json::json;
 
 /// `GET /api/v1/backups/schedule`.
 pub(super) async fn get_status(
@@ -29,7 +30,7 @@ pub(super) async fn put_schedule(
     State(ports): State<ApiState>,
     Extension(caller): Extension<ApiCaller>,
     body: RawBody,
-) -> Result<Json<Value>, ApiError> {
+) -> Result<Json<ScheduleChangeResponse>, ApiError> {
     let schedule: BackupSchedule = body.json()?;
     if let Some((field, remedy)) = schedule.find_problem() {
         return Err(ApiError::bad_input(field, remedy));
@@ -42,7 +43,7 @@ pub(super) async fn put_schedule(
 pub(super) async fn delete_schedule(
     State(ports): State<ApiState>,
     Extension(caller): Extension<ApiCaller>,
-) -> Result<Json<Value>, ApiError> {
+) -> Result<Json<ScheduleChangeResponse>, ApiError> {
     replace_schedule(&ports, caller, None).await
 }
 
@@ -50,7 +51,7 @@ async fn replace_schedule(
     ports: &ApiState,
     caller: ApiCaller,
     schedule: Option<BackupSchedule>,
-) -> Result<Json<Value>, ApiError> {
+) -> Result<Json<ScheduleChangeResponse>, ApiError> {
     let current = current_status(ports).await?.schedule;
     let is_changed = current != schedule;
     let recipient = schedule.as_ref().map(|new| new.recipient.clone());
@@ -63,7 +64,7 @@ async fn replace_schedule(
     if let Some(recipient) = new_recipient {
         alerts::report_backup_recipient(ports, &caller.actor, &recipient).await;
     }
-    Ok(Json(json!({ "changed": is_changed })))
+    Ok(Json(ScheduleChangeResponse { changed: is_changed }))
 }
 
 /// `POST /api/v1/backups/run`.

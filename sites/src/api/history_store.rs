@@ -5,12 +5,13 @@ use super::auth::ApiCaller;
 use super::clear_password::ClearPassword;
 use super::problem::ApiError;
 use super::request::RawBody;
+use super::types::VerifyHistoryResponse;
 use axum::extract::State;
 use axum::{Extension, Json};
 use passquorum_domain::config::{ConfigChange, HistoryDatabase};
 use passquorum_domain::directory::LoginName;
 use passquorum_domain::ports::VaultError;
-use passquorum_domain::ports::history_admin::{CurrentDatabase, HistoryStatus, MoveStep, StoreVerification};
+use passquorum_domain::ports::history_admin::{CurrentDatabase, HistoryStatus, MoveStep};
 use passquorum_domain::state::audit::AuditEvent;
 use passquorum_domain::state::command::Action;
 use passquorum_domain::types::address::HostPort;
@@ -24,11 +25,6 @@ use passquorum_sites_engine::ports::Ports;
 use passquorum_sites_engine::users;
 use passquorum_sites_engine::users::UserMatch;
 use serde::{Deserialize, Serialize};
-
-#[derive(Serialize)]
-pub(super) struct VerifyHistoryResponse {
-    stores: Vec<StoreVerification>,
-}
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]

@@ -4,25 +4,13 @@ use super::ApiState;
 use super::auth::ApiCaller;
 use super::problem::ApiError;
 use super::request::{PathParam, RawBody, ReadConsistency};
+use super::types::{KeysResponse, RenewCertificateResponse, RotateKeyResponse};
 use axum::extract::State;
 use axum::{Extension, Json};
 use http::StatusCode;
 use passquorum_domain::ports::{CaRequest, CompanyCa};
-use passquorum_domain::state::ca_rotation::CaStatus;
 use passquorum_domain::state::outcome::Rejection;
-use passquorum_domain::state::realm_keys::{KeyUseCounts, RealmKeys};
-use passquorum_domain::types::time::Timestamp;
-use serde::{Deserialize, Serialize};
-use std::collections::BTreeMap;
-
-/// The generations of the data key, and which values in the state each of them still seals.
-#[derive(Serialize)]
-pub(super) struct KeysResponse {
-    #[serde(flatten)]
-    keys: RealmKeys,
-    uses: BTreeMap<u32, KeyUseCounts>,
-    ca: CaStatus,
-}
+use serde::Deserialize;
 
 /// `GET /api/v1/keys`.
 pub(super) async fn list_keys(
@@ -32,11 +20,6 @@ pub(super) async fn list_keys(
     let state = ports.consensus.read(consistency).await?;
     let keys = state.keys().cloned().ok_or(Rejection::NoRealm)?;
     Ok(Json(KeysResponse { keys, uses: state.key_use_counts(), ca: state.ca_status() }))
-}
-
-#[derive(Serialize)]
-pub(super) struct RotateKeyResponse {
-    generation: u32,
 }
 
 /// `POST /api/v1/keys/rotate`.
@@ -97,11 +80,6 @@ pub(super) async fn retire_key(
     tracing::info!(actor = ?caller.actor, generation, "retire a data key");
     ports.key_admin.retire(generation, caller.actor).await?;
     Ok(StatusCode::NO_CONTENT)
-}
-
-#[derive(Serialize)]
-pub(super) struct RenewCertificateResponse {
-    ends_at: Timestamp,
 }
 
 /// `POST /api/v1/certificate/renew`: renews the certificate of the node that gets the request.

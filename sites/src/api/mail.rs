@@ -7,14 +7,14 @@ use super::clear_password::ClearPassword;
 use super::config::{commit_edit, no_realm};
 use super::problem::ApiError;
 use super::request::{PathParam, RawBody, ReadConsistency, base_revision, commit};
+use super::types::{EmailStatusView, OutboxEntryView, OutboxResponse};
 use axum::extract::State;
 use axum::response::Response;
 use axum::{Extension, Json};
 use http::{HeaderMap, StatusCode};
 use passquorum_domain::config::{ConfigChange, ConfigProblem, GeneralSettings};
 use passquorum_domain::email::{
-    EmailAddress, EmailDeliveryError, EmailResult, EmailSettings, EmailState, OauthClient, OutboxCount,
-    SmtpLogin, SmtpSecurity, SmtpServer,
+    EmailAddress, EmailSettings, EmailState, OauthClient, SmtpLogin, SmtpSecurity, SmtpServer,
 };
 use passquorum_domain::ports::Consistency;
 use passquorum_domain::state::command::Action;
@@ -22,7 +22,6 @@ use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::EmailId;
 use passquorum_domain::types::language::Language;
 use passquorum_domain::types::sealed::KeyPurpose;
-use passquorum_domain::types::time::Timestamp;
 use passquorum_sites_engine::configuration::editing::{ConfigEdit, PasswordOrigin};
 use passquorum_sites_engine::notify;
 use serde::{Deserialize, Serialize};
@@ -149,41 +148,6 @@ pub(super) async fn send_test(
     let (email, action) = notify::compose_test_email(&ports, settings, to)?;
     commit(&ports, caller.actor, action).await?;
     Ok((StatusCode::ACCEPTED, Json(EmailQueuedResponse { mail: email })))
-}
-
-#[derive(Serialize)]
-pub(super) struct OutboxResponse {
-    count: OutboxCount,
-    mails: Vec<OutboxEntryView>,
-}
-
-/// The details of an email that every reader of the realm's state may see.
-#[derive(Serialize)]
-struct OutboxEntryView {
-    id: EmailId,
-    queued_at: Timestamp,
-    not_after: Timestamp,
-    attempts: u32,
-    #[serde(flatten)]
-    status: EmailStatusView,
-}
-
-#[derive(Serialize)]
-#[serde(tag = "state", rename_all = "kebab-case")]
-enum EmailStatusView {
-    Waiting {
-        next_attempt: Option<Timestamp>,
-        /// Why the last attempt failed.
-        #[serde(rename = "trouble")]
-        last_error: Option<EmailDeliveryError>,
-        /// Whether the email waits for an administrator to release it.
-        #[serde(rename = "set_aside")]
-        is_quarantined: bool,
-    },
-    Closed {
-        result: EmailResult,
-        at: Timestamp,
-    },
 }
 
 /// `GET /api/v1/mail/queue`: oldest first.

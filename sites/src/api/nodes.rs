@@ -4,6 +4,7 @@ use super::ApiState;
 use super::auth::ApiCaller;
 use super::problem::ApiError;
 use super::request::{ForceParam, PathParam, RawBody, ReadConsistency, commit};
+use super::types::{LeaderTransferResponse, NodeResponse};
 use axum::extract::State;
 use axum::{Extension, Json};
 use http::StatusCode;
@@ -14,26 +15,10 @@ use passquorum_domain::state::instance::{Instance, InstanceStatus, NodeRole};
 use passquorum_domain::state::placement::{Placement, PlacementChange, Zone};
 use passquorum_domain::types::address::{HostPort, SiteUrl};
 use passquorum_domain::types::ids::NodeId;
-use passquorum_domain::types::time::Timestamp;
 use passquorum_sites_engine::nodes;
-use serde::{Deserialize, Serialize};
+use serde::Deserialize;
 use std::num::ParseIntError;
 use std::str::FromStr;
-
-#[derive(Serialize)]
-pub(super) struct NodeResponse {
-    id: NodeId,
-    name: String,
-    role: NodeRole,
-    cluster_address: String,
-    site_url: String,
-    joined_at: Timestamp,
-    /// When its removal started.
-    leaving_since: Option<Timestamp>,
-    removed_at: Option<Timestamp>,
-    #[serde(flatten)]
-    placement: Placement,
-}
 
 impl NodeResponse {
     fn new(instance: &Instance, placement: Placement) -> Self {
@@ -172,11 +157,6 @@ pub(super) async fn set_site_url(
 struct LeaderTransferRequest {
     #[serde(default)]
     to: Option<NodeId>,
-}
-
-#[derive(Serialize)]
-pub(super) struct LeaderTransferResponse {
-    leader: NodeId,
 }
 
 /// `POST /api/v1/leader/transfer`, with `{"to": id}`, `{}` or nothing.

@@ -4,23 +4,14 @@ use super::ApiState;
 use super::auth::ApiCaller;
 use super::problem::ApiError;
 use super::request::{PathParam, RawBody};
+use super::types::{ComputersResponse, OfflineKeyResponse};
 use axum::extract::State;
 use axum::{Extension, Json};
 use http::StatusCode;
 use passquorum_domain::directory::ComputerName;
 use passquorum_sites_engine::offline::management;
-use passquorum_sites_engine::offline::management::{ListedComputer, OfflineStatus};
-use serde::{Deserialize, Serialize};
-
-#[derive(Serialize)]
-pub(super) struct OfflineKeyResponse {
-    fingerprint: String,
-}
-
-#[derive(Serialize)]
-pub(super) struct ComputersResponse {
-    computers: Vec<ListedComputer>,
-}
+use passquorum_sites_engine::offline::management::OfflineStatus;
+use serde::Deserialize;
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]

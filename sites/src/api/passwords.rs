@@ -5,18 +5,17 @@ use super::ApiState;
 use super::config::no_realm;
 use super::problem::ApiError;
 use super::request::{RawBody, ReadConsistency};
+use super::types::{ControllersResponse, WhatIfResponse};
 use super::users::parse_user_name;
 use axum::extract::State;
 use axum::{Extension, Json};
 use passquorum_domain::config::{ConfigChange, RealmConfig};
 use passquorum_domain::directory::DistinguishedName;
 use passquorum_domain::projections::controllers::DomainControllers;
-use passquorum_domain::types::ids::RealmId;
 use passquorum_sites_engine::app::App;
 use passquorum_sites_engine::passwords::explanation::RulesExplanation;
-use passquorum_sites_engine::passwords::what_if::PolicyChangeEffect;
 use passquorum_sites_engine::passwords::{explanation, what_if};
-use serde::{Deserialize, Serialize};
+use serde::Deserialize;
 
 /// `POST /api/v1/passwords/explain`.
 pub(super) async fn explain_rules(
@@ -34,11 +33,6 @@ struct WhatIfRequest {
     config: Box<RealmConfig>,
 }
 
-#[derive(Serialize)]
-pub(super) struct WhatIfResponse {
-    effects: Vec<PolicyChangeEffect>,
-}
-
 /// `POST /api/v1/passwords/what-if`.
 pub(super) async fn preview_change(
     Extension(app): Extension<App>,
@@ -52,14 +46,6 @@ pub(super) async fn preview_change(
         effects: effects
             .ok_or_else(|| ApiError::bad_input("group", "no domain has this group".to_owned()))?,
     }))
-}
-
-#[derive(Serialize)]
-pub(super) struct ControllersResponse {
-    realm: RealmId,
-    /// The certificate of the CA that signs the rules.
-    authority: String,
-    domains: Vec<DomainControllers>,
 }
 
 /// `GET /api/v1/passwords/controllers`.

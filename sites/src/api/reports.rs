@@ -3,6 +3,7 @@
 use super::auth::ApiCaller;
 use super::problem::ApiError;
 use super::request::RawBody;
+use super::types::{ListedReport, ReportResponse, ReportsResponse};
 use axum::response::{IntoResponse, Response};
 use axum::{Extension, Json};
 use http::{HeaderName, HeaderValue, StatusCode, header};
@@ -18,7 +19,7 @@ use passquorum_sites_engine::profiles::census::{self, CensusStatus};
 use passquorum_sites_engine::reports::filters::{self, FilterError, ReportFilters};
 use passquorum_sites_engine::reports::{self, FileFormat};
 use serde::Deserialize;
-use serde_json::{Value, json};
+use serde_json::Value;
 
 /// A file has no place for a warning.
 const NAMES_OUTDATED_HEADER: HeaderName = HeaderName::from_static("passquorum-names-outdated");
@@ -65,15 +66,16 @@ fn bad_filter(error: FilterError) -> ApiError {
     ApiError::bad_input(error.field, error.message)
 }
 
-pub(super) async fn list_reports() -> Json<Value> {
-    let report = |kind: ReportKind| {
-        let has_period = kind.direction().is_some();
-        let has_actions = kind.has_actions();
-        json!({ "name": kind, "title": kind.title(), "about": kind.description(), "has_period": has_period, "has_actions": has_actions })
-    };
-    Json(
-        json!({ "reports": ReportKind::ALL.map(report), "actions": ActionFilter::ALL.map(|action| action.name) }),
-    )
+pub(super) async fn list_reports() -> Json<ReportsResponse> {
+    let reports = ReportKind::ALL.map(|kind| ListedReport {
+        name: kind,
+        title: kind.title().to_owned(),
+        about: kind.description().to_owned(),
+        has_period: kind.direction().is_some(),
+        has_actions: kind.has_actions(),
+    });
+    let actions = ActionFilter::ALL.map(|action| action.name.to_owned());
+    Json(ReportsResponse { reports: reports.into(), actions: actions.into() })
 }
 
 pub(super) async fn run_report(
@@ -110,7 +112,7 @@ pub(super) async fn run_report(
     let warnings: Vec<_> = census_warning.into_iter().chain(table.warning()).collect();
     let Some(file) = file else {
         let json =
-            tokio::task::spawn_blocking(move || Json(to_json(&query, &table, &warnings)).into_response());
+            tokio::task::spawn_blocking(move || Json(to_response(&query, &table, &warnings)).into_response());
         return Ok(json.await.map_err(AppError::internal)?);
     };
     let name = format!("attachment; filename=\"{}\"", file.file_name(&query));
@@ -142,11 +144,16 @@ pub(super) async fn remind_users(
     Ok(StatusCode::ACCEPTED)
 }
 
-fn to_json(query: &ReportQuery, table: &ReportData, warnings: &[String]) -> Value {
+fn to_response(query: &ReportQuery, table: &ReportData, warnings: &[String]) -> ReportResponse {
     let cell = |cell: &ReportCell| match cell {
         ReportCell::Number(number) => Value::from(*number),
         ReportCell::Text(_) | ReportCell::Time(_) => table.format_cell(cell).into(),
     };
-    let rows: Value = table.rows.iter().map(|row| row.iter().map(cell).collect::<Value>()).collect();
-    json!({ "report": query.kind, "title": query.to_string(), "columns": table.columns, "rows": rows, "warnings": warnings })
+    ReportResponse {
+        report: query.kind,
+        title: query.to_string(),
+        columns: table.columns.clone(),
+        rows: table.rows.iter().map(|row| row.iter().map(cell).collect()).collect(),
+        warnings: warnings.to_vec(),
+    }
 }

@@ -6,6 +6,7 @@ use super::config::no_realm;
 use super::ndjson::stream_ndjson;
 use super::problem::ApiError;
 use super::request::{PathParam, RawBody};
+use super::types::SelfTestLine;
 use async_trait::async_trait;
 use axum::Extension;
 use axum::extract::State;
@@ -17,7 +18,7 @@ use passquorum_domain::state::audit::AuditEvent;
 use passquorum_domain::state::controllers::{DomainStatus, EnforcementStatus};
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::ConnectionId;
-use serde::{Deserialize, Serialize};
+use serde::Deserialize;
 use tokio::sync::mpsc;
 
 #[derive(Deserialize)]
@@ -28,13 +29,6 @@ struct RunSelfTestRequest {
     password: String,
     #[serde(default)]
     controllers: Vec<String>,
-}
-
-#[derive(Serialize)]
-struct SelfTestLine {
-    #[serde(skip_serializing_if = "Option::is_none")]
-    result: Option<SelfTestResult>,
-    done: bool,
 }
 
 struct StreamingListener {

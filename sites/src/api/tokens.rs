@@ -4,6 +4,7 @@ use super::ApiState;
 use super::auth::ApiCaller;
 use super::problem::ApiError;
 use super::request::{PathParam, RawBody, ReadConsistency};
+use super::types::{CreateTokenResponse, RevokeTokenResponse};
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
 use axum::{Extension, Json};
@@ -14,9 +15,9 @@ use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::{ApiTokenId, JoinTokenId, NodeId};
 use passquorum_domain::types::time::Span;
 use passquorum_sites_engine::tokens::list::{self, ApiTokenView, JoinTokenView};
-use passquorum_sites_engine::tokens::revocation::{self, DescendantToken};
+use passquorum_sites_engine::tokens::revocation::{self};
 use passquorum_sites_engine::tokens::{API_TOKEN_TTL_RANGE, NewApiToken, SECS_PER_DAY, TokenProblem};
-use serde::{Deserialize, Serialize};
+use serde::Deserialize;
 use std::ops::RangeInclusive;
 
 /// A join token is valid for a minute to a week.
@@ -49,11 +50,6 @@ struct NewJoinToken {
     #[serde(default)]
     replaces: Option<NodeId>,
     life_seconds: u64,
-}
-
-#[derive(Serialize)]
-struct CreateTokenResponse {
-    token: String,
 }
 
 /// `POST /api/v1/join-tokens`: for a role, or to replace a node.
@@ -116,11 +112,6 @@ pub(super) async fn revoke_api_token(
 struct RevokeTokenRequest {
     #[serde(default)]
     with_descendants: bool,
-}
-
-#[derive(Serialize)]
-pub(super) struct RevokeTokenResponse {
-    descendants: Vec<DescendantToken>,
 }
 
 /// `POST /api/v1/api-tokens/{id}/revoke`.

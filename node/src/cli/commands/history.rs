@@ -1,5 +1,4 @@
-//! `history`: the stores that keep audit records beyond the window. A database's password is sent only over the node's
-//! local socket.
+//! `history`: the stores that keep audit records beyond the window.
 
 use super::{CliError, confirm, data_dir, eprint_line, format_date, print_response, secret_input};
 use crate::cli::args::{EraseArgs, HistoryCommand, MoveHistoryArgs, OutputArgs};
@@ -8,18 +7,14 @@ use crate::host::bounded_file;
 use passquorum_domain::ports::history_admin::{
     ChainFinding, ChainFindingKind, HistoryStatus, MoveStep, StoreExtent, StoreStatus, StoreVerification,
 };
+use passquorum_sites::api::types::VerifyHistoryResponse;
 use passquorum_text::CertificateFile;
 use secrecy::ExposeSecret as _;
-use serde::Deserialize;
+use serde::Deserialize as _;
 use serde_json::{Value, json};
 use std::path::Path;
 
 const HISTORY_PATH: &str = "/api/v1/history";
-
-#[derive(Deserialize)]
-struct VerificationList {
-    stores: Vec<StoreVerification>,
-}
 
 fn client(output: &OutputArgs) -> Result<LocalClient, CliError> {
     Ok(LocalClient::new(data_dir(&output.local.dir)?))
@@ -89,8 +84,9 @@ fn format_finding(&ChainFinding { kind, seq }: &ChainFinding) -> String {
 
 async fn verify(output: &OutputArgs) -> Result<(), CliError> {
     let response: Value = client(output)?.post(&format!("{HISTORY_PATH}/verify"), &json!({})).await?;
-    let is_intact = VerificationList::deserialize(&response)?.stores.iter().all(|store| store.faults == 0);
-    print_response(output, response, |VerificationList { stores }| {
+    let is_intact =
+        VerifyHistoryResponse::deserialize(&response)?.stores.iter().all(|store| store.faults == 0);
+    print_response(output, response, |VerifyHistoryResponse { stores }| {
         let lines = stores.iter().flat_map(|StoreVerification { location, entries, faults, findings }| {
             let verdict = match faults {
                 0 => "none was changed, added or removed".to_owned(),

@@ -7,21 +7,10 @@ use crate::cli::args::{KeysCommand, OutputArgs, RetireArgs};
 use crate::cli::client::LocalClient;
 use crate::keys::ca::{CaError, check_host, host_of};
 use http::Method;
-use passquorum_domain::state::ca_rotation::CaStatus;
-use passquorum_domain::state::realm_keys::{KeyUseCounts, RealmKeys};
+use passquorum_domain::state::realm_keys::KeyUseCounts;
 use passquorum_domain::types::ids::NodeId;
-use serde::{Deserialize, Serialize};
+use passquorum_sites::api::types::{KeysResponse, RotateKeyResponse};
 use serde_json::{Value, json};
-use std::collections::BTreeMap;
-
-#[derive(Serialize, Deserialize)]
-struct KeyListing {
-    #[serde(flatten)]
-    keys: RealmKeys,
-    uses: BTreeMap<u32, KeyUseCounts>,
-    /// A node of an earlier release sends none.
-    ca: Option<CaStatus>,
-}
 
 pub(super) async fn run(command: KeysCommand) -> Result<(), CliError> {
     match command {
@@ -48,14 +37,14 @@ pub(super) fn warn_of_forbidden_host(output: &OutputArgs, node: NodeId, address:
 }
 
 async fn show_status(output: &OutputArgs) -> Result<(), CliError> {
-    let keys: KeyListing = client(output)?.get("/api/v1/keys").await?;
+    let keys: KeysResponse = client(output)?.get("/api/v1/keys").await?;
     if output.json {
         return print_line(&serde_json::to_string(&keys)?);
     }
     print_line(&render(&keys))
 }
 
-fn render(KeyListing { keys, uses, ca }: &KeyListing) -> String {
+fn render(KeysResponse { keys, uses, ca }: &KeysResponse) -> String {
     let line = |generation: u32, label: &str| {
         let KeyUseCounts { to_reseal, audit } = uses.get(&generation).copied().unwrap_or_default();
         format!("\n{generation:>4}  {label:<24} {to_reseal:>8} {audit:>8}")
@@ -72,10 +61,8 @@ fn render(KeyListing { keys, uses, ca }: &KeyListing) -> String {
     if keys.due {
         out.push_str("\na node that held the newest key was removed, or the CA was stolen; the leader is creating a new key");
     }
-    if let Some(ca) = ca {
-        out.push_str(&format!("\n\n{}", rotate_ca::render_cas(ca)));
-        out.extend(ca.explain().map(|(what, remedy)| format!("\n{what}\n{remedy}")));
-    }
+    out.push_str(&format!("\n\n{}", rotate_ca::render_cas(ca)));
+    out.extend(ca.explain().map(|(what, remedy)| format!("\n{what}\n{remedy}")));
     out
 }
 
@@ -85,7 +72,7 @@ async fn rotate(output: &OutputArgs) -> Result<(), CliError> {
     if output.json {
         return print_line(&response.to_string());
     }
-    let generation = response.get("generation").unwrap_or(&Value::Null);
+    let RotateKeyResponse { generation } = serde_json::from_value(response)?;
     print_line(&format!("the nodes are receiving data key {generation}; see passquorum keys status"))
 }
 

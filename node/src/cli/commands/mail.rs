@@ -7,12 +7,11 @@ use crate::cli::client::LocalClient;
 use http::{Method, header};
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::email::{
-    EmailDeliveryError, EmailResult, EmailSettings, OauthClient, OutboxCount, SmtpSecurity, SmtpServer,
+    EmailResult, EmailSettings, OauthClient, OutboxCount, SmtpSecurity, SmtpServer,
 };
-use passquorum_domain::types::time::Timestamp;
 use passquorum_domain::types::utc;
+use passquorum_sites::api::types::{EmailStatusView, OutboxResponse};
 use secrecy::ExposeSecret as _;
-use serde::Deserialize;
 use serde_json::{Value, json};
 use zeroize::Zeroizing;
 
@@ -132,36 +131,6 @@ async fn send_test_email(args: &TestMailArgs) -> Result<(), CliError> {
     print_line(&format!("email {id} is queued; passquorum mail queue shows whether it was sent"))
 }
 
-#[derive(Deserialize)]
-struct OutboxListing {
-    count: OutboxCount,
-    mails: Vec<ListedEmail>,
-}
-
-#[derive(Deserialize)]
-struct ListedEmail {
-    id: String,
-    queued_at: Timestamp,
-    attempts: u32,
-    #[serde(flatten)]
-    status: ListedEmailStatus,
-}
-
-#[derive(Deserialize)]
-#[serde(tag = "state", rename_all = "kebab-case")]
-enum ListedEmailStatus {
-    Waiting {
-        next_attempt: Option<Timestamp>,
-        #[serde(rename = "trouble")]
-        last_error: Option<EmailDeliveryError>,
-        #[serde(rename = "set_aside", default)]
-        quarantined: bool,
-    },
-    Closed {
-        result: EmailResult,
-    },
-}
-
 const QUARANTINED_HINT: &str = "set aside: the sending node stopped twice before it could record the outcome; passquorum \
                          mail retry ID sends the email again";
 
@@ -170,23 +139,23 @@ async fn show_queue(output: &OutputArgs) -> Result<(), CliError> {
     if output.json {
         return print_line(&response.to_string());
     }
-    let outbox: OutboxListing = serde_json::from_value(response)?;
+    let outbox: OutboxResponse = serde_json::from_value(response)?;
     let OutboxCount { waiting, bytes, closed } = outbox.count;
     let mut out = format!("{waiting} waiting ({bytes} bytes), {closed} recently finished");
     for email in &outbox.mails {
         let status = match &email.status {
-            ListedEmailStatus::Waiting { quarantined: true, .. } => QUARANTINED_HINT.to_owned(),
-            ListedEmailStatus::Waiting { next_attempt, last_error, .. } => {
+            EmailStatusView::Waiting { is_quarantined: true, .. } => QUARANTINED_HINT.to_owned(),
+            EmailStatusView::Waiting { next_attempt, last_error, .. } => {
                 let reason = last_error.map_or(String::new(), |last_error| format!(": {last_error}"));
                 let next =
                     next_attempt.map_or(String::new(), |at| format!("; next attempt {}", utc::format(at)));
                 format!("waiting{reason}{next}")
             }
-            ListedEmailStatus::Closed { result: EmailResult::Sent } => "sent".to_owned(),
-            ListedEmailStatus::Closed { result: EmailResult::Refused { code } } => {
+            EmailStatusView::Closed { result: EmailResult::Sent, .. } => "sent".to_owned(),
+            EmailStatusView::Closed { result: EmailResult::Refused { code }, .. } => {
                 format!("refused with {code}")
             }
-            ListedEmailStatus::Closed { result: EmailResult::Expired } => "not sent in time".to_owned(),
+            EmailStatusView::Closed { result: EmailResult::Expired, .. } => "not sent in time".to_owned(),
         };
         let queued = utc::format(email.queued_at);
         let attempts = email.attempts;

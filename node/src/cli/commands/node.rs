@@ -4,7 +4,7 @@ mod switch_advice;
 
 use super::ownership::owned_data_dir;
 use super::status::findings::fetch_status;
-use super::{CliError, data_dir, eprint_line, escape_controls, format_date, print_line};
+use super::{CliError, data_dir, eprint_line, escape_controls, format_date, print_line, print_response};
 use crate::cli::args::{
     MoveArgs, NodeArgs, NodeCommand, OutputArgs, RemoveArgs, SetPeersArgs, SetRoleArgs, SetUrlArgs,
     SwitchArgs,
@@ -17,25 +17,11 @@ use crate::host::last_stop;
 use crate::host::pid_file::PidFile;
 use crate::keys::node_keys::{KeyFolder, NodeKeys};
 use http::Method;
-use passquorum_domain::state::instance::NodeRole;
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::NodeId;
-use passquorum_domain::types::time::Timestamp;
-use serde::Deserialize;
+use passquorum_sites::api::types::{LeaderTransferResponse, NodeResponse, RenewCertificateResponse};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
-
-#[derive(Deserialize)]
-struct NodeListEntry {
-    id: NodeId,
-    name: String,
-    role: NodeRole,
-    cluster_address: String,
-    site_url: String,
-    #[serde(default)]
-    leaving_since: Option<u64>,
-    removed_at: Option<u64>,
-}
 
 pub(super) async fn run(command: NodeCommand) -> Result<(), CliError> {
     match command {
@@ -90,10 +76,9 @@ pub(super) async fn run(command: NodeCommand) -> Result<(), CliError> {
         NodeCommand::TransferLeader(args) => {
             let body = args.to.map_or_else(|| json!({}), |to| json!({ "to": to }));
             let response: Value = client(&args.output)?.post("/api/v1/leader/transfer", &body).await?;
-            if args.output.json {
-                return print_line(&response.to_string());
-            }
-            print_line(&format!("node {} is the leader now", response.get("leader").unwrap_or(&Value::Null)))
+            print_response(&args.output, response, |LeaderTransferResponse { leader }| {
+                Ok(vec![format!("node {leader} is the leader now")])
+            })
         }
     }
 }
@@ -122,17 +107,12 @@ async fn switch_voter(args: SwitchArgs) -> Result<(), CliError> {
     Err(error)
 }
 
-#[derive(Deserialize)]
-struct RenewalResult {
-    ends_at: Timestamp,
-}
-
 async fn renew_certificate(output: &OutputArgs) -> Result<(), CliError> {
     let response: Value = client(output)?.post("/api/v1/certificate/renew", &json!({})).await?;
     if output.json {
         return print_line(&response.to_string());
     }
-    let RenewalResult { ends_at } = serde_json::from_value(response)?;
+    let RenewCertificateResponse { ends_at } = serde_json::from_value(response)?;
     print_line(&format!("the node has a new certificate, which expires on {}", format_date(ends_at)))
 }
 
@@ -211,7 +191,7 @@ async fn list_nodes(output: &OutputArgs) -> Result<(), CliError> {
     if output.json {
         return print_line(&nodes.to_string());
     }
-    let nodes: Vec<NodeListEntry> = serde_json::from_value(nodes)?;
+    let nodes: Vec<NodeResponse> = serde_json::from_value(nodes)?;
     print_line(&format!("{:>4}  {:<20} {:<13} {:<22} {}", "node", "name", "role", "peers", "site"))?;
     nodes.iter().try_for_each(|node| {
         let suffix = match (node.removed_at, node.leaving_since) {
@@ -219,7 +199,7 @@ async fn list_nodes(output: &OutputArgs) -> Result<(), CliError> {
             (None, Some(_)) => "  (leaving)",
             (None, None) => "",
         };
-        let NodeListEntry { id, name, role, cluster_address, site_url, .. } = node;
+        let NodeResponse { id, name, role, cluster_address, site_url, .. } = node;
         let id = id.0;
         let role = role.as_str();
         print_line(&format!("{id:>4}  {name:<20} {role:<13} {cluster_address:<22} {site_url}{suffix}"))

@@ -5,22 +5,12 @@ use crate::cli::args::{ComputerArgs, ComputersCommand, OfflineCommand, OutputArg
 use crate::cli::client::LocalClient;
 use http::Method;
 use passquorum_domain::types::utc;
-use passquorum_sites_engine::offline::management::{ComputerReadiness, ListedComputer, OfflineStatus};
-use serde::Deserialize;
+use passquorum_sites::api::types::{ComputersResponse, OfflineKeyResponse};
+use passquorum_sites_engine::offline::management::{ComputerReadiness, OfflineStatus};
 use serde_json::{Value, json};
 
 const COMPUTERS_PATH: &str = "/api/v1/computers";
 const OFFLINE_PATH: &str = "/api/v1/offline";
-
-#[derive(Deserialize)]
-struct ComputerListing {
-    computers: Vec<ListedComputer>,
-}
-
-#[derive(Deserialize)]
-struct RotatedOfflineKey {
-    fingerprint: String,
-}
 
 fn client(output: &OutputArgs) -> Result<LocalClient, CliError> {
     Ok(LocalClient::new(data_dir(&output.local.dir)?))
@@ -37,7 +27,7 @@ pub(super) async fn run_computers(command: ComputersCommand) -> Result<(), CliEr
     }
 }
 
-fn format_computers(ComputerListing { computers }: ComputerListing) -> Result<Vec<String>, CliError> {
+fn format_computers(ComputersResponse { computers }: ComputersResponse) -> Result<Vec<String>, CliError> {
     if computers.is_empty() {
         return Ok(vec!["No computer is enrolled; see docs/offline-reset.md.".to_owned()]);
     }
@@ -82,7 +72,7 @@ pub(super) async fn run(command: OfflineCommand) -> Result<(), CliError> {
         OfflineCommand::Rotate(output) => {
             super::backup_warning::warn_before_offline_rotation(&output).await;
             let response = client(&output)?.post(&format!("{OFFLINE_PATH}/keys"), &json!({})).await?;
-            print_response(&output, response, |RotatedOfflineKey { fingerprint }| {
+            print_response(&output, response, |OfflineKeyResponse { fingerprint }| {
                 Ok(vec![format!(
                     "The new key is {fingerprint}. passquorum computers list shows which computers have taken it."
                 )])
@@ -120,7 +110,7 @@ async fn retire_key(args: &RetireOfflineKeyArgs) -> Result<(), CliError> {
         ));
     }
     if !args.lose_computers {
-        let ComputerListing { computers } = client.get(COMPUTERS_PATH).await?;
+        let ComputersResponse { computers } = client.get(COMPUTERS_PATH).await?;
         let dependents = computers.iter().filter(|computer| {
             computer.realm_key == fingerprint && computer.readiness == ComputerReadiness::OlderKey
         });

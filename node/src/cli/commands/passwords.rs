@@ -9,26 +9,11 @@ use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::directory::DistinguishedName;
-use passquorum_domain::projections::controllers::DomainControllers;
-use passquorum_domain::types::ids::RealmId;
+use passquorum_sites::api::types::{ControllersResponse, WhatIfResponse};
 use passquorum_sites_engine::passwords::explanation::RulesExplanation;
-use passquorum_sites_engine::passwords::what_if::PolicyChangeEffect;
-use serde::Deserialize;
 use serde_json::json;
 
 const CONTROLLERS_PATH: &str = "/api/v1/passwords/controllers";
-
-#[derive(Deserialize)]
-struct ControllerListing {
-    realm: RealmId,
-    authority: String,
-    domains: Vec<DomainControllers>,
-}
-
-#[derive(Deserialize)]
-struct WhatIfResult {
-    effects: Vec<PolicyChangeEffect>,
-}
 
 pub(super) async fn run(command: PasswordsCommand) -> Result<(), CliError> {
     match command {
@@ -74,7 +59,7 @@ async fn what_if(WhatIfArgs { output, tree, group }: &WhatIfArgs) -> Result<(), 
     let config = super::input_file::read_tree(tree)?.parse(&current)?.config;
     let response =
         client.post("/api/v1/passwords/what-if", &json!({ "group": group, "config": config })).await?;
-    print_response(output, response, |WhatIfResult { effects }| {
+    print_response(output, response, |WhatIfResponse { effects }| {
         let none = effects.is_empty().then(|| format!("{group} has no members."));
         Ok(effects.iter().map(ToString::to_string).chain(none).collect())
     })
@@ -82,7 +67,7 @@ async fn what_if(WhatIfArgs { output, tree, group }: &WhatIfArgs) -> Result<(), 
 
 async fn list_controllers(output: &OutputArgs) -> Result<(), CliError> {
     let client = LocalClient::new(data_dir(&output.local.dir)?);
-    print_response(output, client.get(CONTROLLERS_PATH).await?, |ControllerListing { domains, .. }| {
+    print_response(output, client.get(CONTROLLERS_PATH).await?, |ControllersResponse { domains, .. }| {
         let mut lines = Vec::new();
         for domain in &domains {
             let version = domain.status.version.as_ref().map_or("none yet".to_owned(), ToString::to_string);
@@ -118,7 +103,7 @@ async fn print_agent_settings(
             escape_controls(alias)
         ))
     })?;
-    let ControllerListing { realm, authority, .. } = client.get(CONTROLLERS_PATH).await?;
+    let ControllersResponse { realm, authority, .. } = client.get(CONTROLLERS_PATH).await?;
     let [realm, key, container] =
         [realm.to_string(), STANDARD.encode(public_key_of_pem(&authority)?), domain.container.to_string()]
             .map(toml::Value::String);

@@ -5,37 +5,19 @@ use crate::cli::args::{OutputArgs, ReportArgs, ReportsCommand};
 use crate::cli::client::LocalClient;
 use crate::host::secret_file;
 use passquorum_domain::config::ReportKind;
-use serde::Deserialize;
+use passquorum_sites::api::types::{ReportResponse, ReportsResponse};
 use serde_json::{Value, json};
 use std::path::Path;
-
-#[derive(Deserialize)]
-struct ReportList {
-    reports: Vec<ListedReport>,
-    actions: Vec<String>,
-}
-
-#[derive(Deserialize)]
-struct ListedReport {
-    name: String,
-    about: String,
-}
-
-#[derive(Deserialize)]
-struct ReportTable {
-    title: String,
-    columns: Vec<String>,
-    rows: Vec<Vec<Value>>,
-    warnings: Vec<String>,
-}
 
 pub(super) async fn run(command: ReportsCommand) -> Result<(), CliError> {
     match command {
         ReportsCommand::List(output) => {
             let response = LocalClient::new(data_dir(&output.local.dir)?).get("/api/v1/reports").await?;
-            print_response(&output, response, |ReportList { reports, actions }| {
-                let rows: Vec<_> =
-                    reports.into_iter().map(|report| vec![report.name, report.about]).collect();
+            print_response(&output, response, |ReportsResponse { reports, actions }| {
+                let rows: Vec<_> = reports
+                    .into_iter()
+                    .map(|report| vec![report.name.name().to_owned(), report.about])
+                    .collect();
                 Ok([align_columns(&rows), vec![format!("values of --action: {}", actions.join(", "))]]
                     .concat())
             })
@@ -89,7 +71,7 @@ async fn run_report(args: ReportArgs) -> Result<(), CliError> {
     print_response(
         &output,
         serde_json::from_slice(&body)?,
-        |ReportTable { title, columns, rows, warnings }| {
+        |ReportResponse { title, columns, rows, warnings, .. }| {
             warnings
                 .iter()
                 .for_each(|warning| eprint_line(&format!("warning: {}", escape_controls(warning))));

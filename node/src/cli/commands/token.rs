@@ -12,7 +12,9 @@ use passquorum_domain::state::instance::NodeRole;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::time::{Span, Timestamp};
 use passquorum_domain::types::utc;
-use serde::Deserialize;
+use passquorum_sites::api::types::{CreateTokenResponse, RevokeTokenResponse};
+use passquorum_sites_engine::tokens::list::{ApiTokenView, JoinTokenView, TokenOrigin};
+use passquorum_sites_engine::tokens::revocation::DescendantToken;
 use serde_json::{Value, json};
 use std::io::IsTerminal as _;
 
@@ -46,33 +48,6 @@ async fn create(args: &TokenArgs) -> Result<(), CliError> {
     Ok(())
 }
 
-#[derive(Deserialize)]
-struct ApiTokenEntry {
-    id: String,
-    name: String,
-    scopes: Vec<String>,
-    #[serde(flatten)]
-    origin: TokenEntryOrigin,
-    expires_at: Option<Timestamp>,
-    last_used_at: Option<Timestamp>,
-}
-
-#[derive(Deserialize)]
-struct JoinTokenEntry {
-    id: String,
-    role: Value,
-    #[serde(flatten)]
-    origin: TokenEntryOrigin,
-    expires_at: Timestamp,
-    used_by: Option<u64>,
-}
-
-#[derive(Deserialize)]
-struct TokenEntryOrigin {
-    made_by: Option<String>,
-    made_at: Option<Timestamp>,
-}
-
 async fn list(output: &OutputArgs) -> Result<(), CliError> {
     let client = LocalClient::new(data_dir(&output.local.dir)?);
     let api: Value = client.get("/api/v1/api-tokens").await?;
@@ -80,12 +55,12 @@ async fn list(output: &OutputArgs) -> Result<(), CliError> {
     if output.json {
         return print_line(&json!({ "api_tokens": api, "join_tokens": join }).to_string());
     }
-    let api: Vec<ApiTokenEntry> = serde_json::from_value(api)?;
-    let join: Vec<JoinTokenEntry> = serde_json::from_value(join)?;
+    let api: Vec<ApiTokenView> = serde_json::from_value(api)?;
+    let join: Vec<JoinTokenView> = serde_json::from_value(join)?;
     let mut rows =
         vec![["ID", "NAME OR ROLE", "MAY", "MADE BY", "MADE", "ENDS", "LAST USED"].map(str::to_owned)];
-    rows.extend(api.into_iter().map(ApiTokenEntry::into_row));
-    rows.extend(join.into_iter().map(JoinTokenEntry::into_row));
+    rows.extend(api.into_iter().map(api_token_row));
+    rows.extend(join.into_iter().map(join_token_row));
     if rows.len() == 1 {
         return print_line("there is no token");
     }
@@ -98,57 +73,32 @@ fn format_time(at: Option<Timestamp>, fallback: &str) -> String {
     at.map_or_else(|| fallback.to_owned(), utc::format)
 }
 
-impl ApiTokenEntry {
-    fn into_row(self) -> TokenTableRow {
-        let Self { id, name, scopes, origin, expires_at, last_used_at } = self;
-        let [creator, created] = origin.into_columns();
-        [
-            id,
-            escape_controls(&name),
-            scopes.join(","),
-            creator,
-            created,
-            format_time(expires_at, "never"),
-            format_time(last_used_at, "-"),
-        ]
-    }
+fn api_token_row(token: ApiTokenView) -> TokenTableRow {
+    let ApiTokenView { id, name, scopes, origin, expires_at, last_used_at } = token;
+    let [creator, created] = origin_columns(origin);
+    let scopes: Vec<_> = scopes.iter().map(|scope| scope.name()).collect();
+    let expiry = format_time(expires_at, "never");
+    let used = format_time(last_used_at, "-");
+    [id.to_string(), escape_controls(&name), scopes.join(","), creator, created, expiry, used]
 }
 
-impl JoinTokenEntry {
-    fn into_row(self) -> TokenTableRow {
-        let Self { id, role, origin, expires_at, used_by } = self;
-        let [creator, created] = origin.into_columns();
-        let used = used_by.map_or_else(|| "-".to_owned(), |node| format!("by node {node}"));
-        let role = role.as_str().unwrap_or_default().to_owned();
-        [id, role, "join".to_owned(), creator, created, utc::format(expires_at), used]
-    }
+fn join_token_row(token: JoinTokenView) -> TokenTableRow {
+    let JoinTokenView { id, role, origin, expires_at, used_by, .. } = token;
+    let [creator, created] = origin_columns(origin);
+    let used = used_by.map_or_else(|| "-".to_owned(), |node| format!("by node {node}"));
+    let role = role.as_str().to_owned();
+    [id.to_string(), role, "join".to_owned(), creator, created, utc::format(expires_at), used]
 }
 
-impl TokenEntryOrigin {
-    fn into_columns(self) -> [String; 2] {
-        [
-            self.made_by.map_or_else(|| "-".to_owned(), |creator| escape_controls(&creator)),
-            format_time(self.made_at, "-"),
-        ]
-    }
-}
-
-#[derive(Deserialize)]
-struct RevocationResponse {
-    descendants: Vec<DescendantEntry>,
-}
-
-#[derive(Deserialize)]
-struct DescendantEntry {
-    id: String,
-    name: String,
+fn origin_columns(TokenOrigin { made_by, made_at }: TokenOrigin) -> [String; 2] {
+    [escape_controls(made_by.as_deref().unwrap_or("-")), format_time(made_at, "-")]
 }
 
 async fn revoke(args: &RevokeTokenArgs) -> Result<(), CliError> {
     let client = LocalClient::new(data_dir(&args.local.dir)?);
     let path = format!("/api/v1/api-tokens/{}/revoke", args.id);
     let body = json!({ "with_descendants": args.with_descendants });
-    let response: RevocationResponse = match client.post(&path, &body).await {
+    let response: RevokeTokenResponse = match client.post(&path, &body).await {
         Err(ClientError::Refused(problem))
             if problem.code == ErrorCode::NotFound.as_str() && !args.with_descendants =>
         {
@@ -157,7 +107,7 @@ async fn revoke(args: &RevokeTokenArgs) -> Result<(), CliError> {
         result => result?,
     };
     print_line(&format!("token {} is revoked", args.id))?;
-    for DescendantEntry { id, name } in &response.descendants {
+    for DescendantToken { id, name } in &response.descendants {
         let name = escape_controls(name);
         if args.with_descendants {
             print_line(&format!("token {id} is revoked ({name})"))?;
@@ -233,7 +183,8 @@ async fn create_and_print(output: &OutputArgs, path: &str, body: &Value) -> Resu
     if output.json {
         return print_line(&created.to_string());
     }
-    print_line(created.get("token").and_then(Value::as_str).unwrap_or_default())
+    let CreateTokenResponse { token } = serde_json::from_value(created)?;
+    print_line(&token)
 }
 
 fn creation_request(args: &TokenArgs) -> (&'static str, Value) {
@@ -259,6 +210,8 @@ mod tests {
     use crate::cli::args::Cli;
     use crate::host::data_dir::DataDir;
     use clap::Parser as _;
+    use passquorum_domain::state::token::ApiScope;
+    use passquorum_domain::types::ids::NodeId;
     use std::path::Path;
 
     #[test]
@@ -278,25 +231,26 @@ mod tests {
 
     #[test]
     fn a_list_has_its_columns_below_each_other_and_moves_no_cursor() {
-        let origin =
-            || TokenEntryOrigin { made_by: Some("CORP\\rita".to_owned()), made_at: Some(Timestamp(0)) };
-        let api = ApiTokenEntry {
-            id: "a".to_owned(),
+        let id = uuid::Uuid::nil().to_string();
+        let origin = || TokenOrigin { made_by: Some("CORP\\rita".to_owned()), made_at: Some(Timestamp(0)) };
+        let api = ApiTokenView {
+            id: id.parse().unwrap(),
             name: "ci\u{1b}[2J".to_owned(),
-            scopes: vec!["read".to_owned(), "config".to_owned()],
+            scopes: [ApiScope::Read, ApiScope::Config].into(),
             origin: origin(),
             expires_at: None,
             last_used_at: None,
         };
-        let join = JoinTokenEntry {
-            id: "bb".to_owned(),
-            role: "voter".into(),
+        let join = JoinTokenView {
+            id: id.parse().unwrap(),
+            role: NodeRole::Voter,
+            replaces: None,
             origin: origin(),
             expires_at: Timestamp(1_000),
-            used_by: Some(3),
+            used_by: Some(NodeId(3)),
         };
-        let expected = "a   ci\\u{1b}[2J  read,config  CORP\\rita  1970-01-01T00:00:00Z  never                 -\n\
-                        bb  voter        join         CORP\\rita  1970-01-01T00:00:00Z  1970-01-01T00:00:01Z  by node 3";
-        assert_eq!(format_table(&[api.into_row(), join.into_row()]), expected);
+        let expected = "ID  ci\\u{1b}[2J  read,config  CORP\\rita  1970-01-01T00:00:00Z  never                 -\n\
+                        ID  voter        join         CORP\\rita  1970-01-01T00:00:00Z  1970-01-01T00:00:01Z  by node 3";
+        assert_eq!(format_table(&[api_token_row(api), join_token_row(join)]), expected.replace("ID", &id));
     }
 }

@@ -19,7 +19,7 @@ use passquorum_domain::state::audit::{Actor, AuditEvent};
 use passquorum_domain::state::command::Action;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::ConnectionId;
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 
 /// Why a service connection point or the container could not be read or removed.
@@ -62,7 +62,7 @@ impl LegacyError {
 }
 
 /// A domain whose points were not read.
-#[derive(Debug, Serialize)]
+#[derive(Debug, Serialize, Deserialize)]
 pub struct DomainReadFailure {
     /// The alias of its connection.
     pub domain: String,
@@ -70,7 +70,7 @@ pub struct DomainReadFailure {
 }
 
 /// The points of every domain.
-#[derive(Debug, Serialize)]
+#[derive(Debug, Serialize, Deserialize)]
 pub struct PointListing {
     pub points: Vec<ListedPoint>,
     pub unread: Vec<DomainReadFailure>,
@@ -198,7 +198,7 @@ impl PointRemoval {
 }
 
 /// The container that the realm is mirrored in.
-#[derive(Debug, Serialize)]
+#[derive(Debug, Serialize, Deserialize)]
 pub struct MirrorReport {
     /// The alias of its domain; nothing when the realm is not mirrored.
     pub domain: Option<String>,

@@ -12,10 +12,10 @@ use passquorum_domain::state::daily_task::{DailyTask, TaskCount, TaskRun, TaskSt
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::{ConnectionId, PolicyId};
 use passquorum_domain::types::time::Timestamp;
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 
-#[derive(Serialize)]
+#[derive(Serialize, Deserialize)]
 pub struct TaskOverview {
     /// The start time of tasks that have none of their own.
     pub daily_at: DailyTime,
@@ -24,7 +24,7 @@ pub struct TaskOverview {
     pub statistics: Option<StatisticsView>,
 }
 
-#[derive(Serialize)]
+#[derive(Serialize, Deserialize)]
 pub struct TaskView {
     pub task: TaskKind,
     /// Whether it needs a mail server.
@@ -45,7 +45,7 @@ pub struct TaskView {
     pub run: Option<RunView>,
 }
 
-#[derive(Serialize)]
+#[derive(Serialize, Deserialize)]
 pub struct RunView {
     pub number: u64,
     #[serde(rename = "begun_at")]
@@ -62,7 +62,7 @@ pub struct RunView {
     pub note: Option<String>,
 }
 
-#[derive(Serialize)]
+#[derive(Serialize, Deserialize)]
 pub struct StatisticsView {
     pub counted_at: Timestamp,
     pub users: u64,
@@ -72,7 +72,7 @@ pub struct StatisticsView {
     pub left_out: Vec<String>,
 }
 
-#[derive(Serialize)]
+#[derive(Serialize, Deserialize)]
 pub struct PolicyView {
     pub id: PolicyId,
     pub name: String,

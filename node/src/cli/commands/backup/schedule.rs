@@ -10,7 +10,7 @@ use http::Method;
 use passquorum_domain::state::backups::{BackupSchedule, BackupStatus, NodeBackupStatus};
 use passquorum_domain::types::time::Span;
 use passquorum_domain::types::utc;
-use serde::Deserialize;
+use passquorum_sites::api::types::ScheduleChangeResponse;
 use serde_json::json;
 use std::path::Path;
 use std::time::Duration;
@@ -20,11 +20,6 @@ pub(super) const API_PATH: &str = "/api/v1/backups/schedule";
 const POLL_INTERVAL: Duration = Duration::from_millis(250);
 const SET_NOTICE: &str = "the nodes take a backup now; see the result with: passquorum backup schedule show
 no node can tell whether your key opens the files, so check the first one on the host that has the key: passquorum backup verify FILE --key KEY-FILE";
-
-#[derive(Deserialize)]
-struct ChangeResponse {
-    changed: bool,
-}
 
 pub(super) async fn run(command: BackupScheduleCommand) -> Result<(), CliError> {
     match command {
@@ -88,7 +83,7 @@ async fn send_change(
 ) -> Result<(), CliError> {
     let client = LocalClient::new(data_dir(&output.local.dir)?);
     let response = client.send(method, API_PATH, &[], body).await?;
-    print_response(output, serde_json::from_slice(response.body())?, |response: ChangeResponse| {
+    print_response(output, serde_json::from_slice(response.body())?, |response: ScheduleChangeResponse| {
         let text = if response.changed { message } else { "nothing changed" };
         Ok(text.lines().map(str::to_owned).collect())
     })

@@ -6,36 +6,12 @@ use crate::cli::client::LocalClient;
 use http::Method;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::projections::mirror::SectionSize;
-use passquorum_domain::projections::points::ListedPoint;
-use serde::Deserialize;
+use passquorum_sites_engine::configuration::legacy::{DomainReadFailure, MirrorReport, PointListing};
 use serde_json::{Value, json};
 use std::fmt::Write as _;
 
 const POINTS_PATH: &str = "/api/v1/directory/points";
 const MIRROR_PATH: &str = "/api/v1/directory/mirror";
-
-#[derive(Deserialize)]
-struct ConnectionPointList {
-    points: Vec<ListedPoint>,
-    unread: Vec<UnlistedDomain>,
-}
-
-#[derive(Deserialize)]
-struct UnlistedDomain {
-    domain: String,
-    error: String,
-}
-
-#[derive(Deserialize)]
-struct MirrorSummary {
-    domain: Option<String>,
-    container: Option<String>,
-    #[serde(rename = "true")]
-    is_current: bool,
-    error: Option<String>,
-    sections: Vec<SectionSize>,
-    advice: Option<String>,
-}
 
 fn local_client(local: &DataDirArgs) -> Result<LocalClient, CliError> {
     Ok(LocalClient::new(data_dir(&local.dir)?))
@@ -54,7 +30,7 @@ pub(super) async fn run_points(command: PointsCommand) -> Result<(), CliError> {
     }
 }
 
-fn render_points(listing: &ConnectionPointList) -> String {
+fn render_points(listing: &PointListing) -> String {
     let mut out = String::new();
     for point in &listing.points {
         let age = point.age.map_or_else(|| "of unknown age".to_owned(), |age| format!("{age} s old"));
@@ -66,7 +42,7 @@ fn render_points(listing: &ConnectionPointList) -> String {
     if listing.points.is_empty() && listing.unread.is_empty() {
         out.push_str("there are no service connection points\n");
     }
-    for UnlistedDomain { domain, error } in &listing.unread {
+    for DomainReadFailure { domain, error } in &listing.unread {
         let _ = writeln!(out, "{}: NOT READ: {}", escape_controls(domain), escape_controls(error));
     }
     out.trim_end().to_owned()
@@ -102,7 +78,7 @@ pub(super) async fn run_mirror(command: MirrorCommand) -> Result<(), CliError> {
     }
 }
 
-fn render_mirror(report: &MirrorSummary) -> String {
+fn render_mirror(report: &MirrorReport) -> String {
     let Some(container) = &report.container else {
         return "the realm is not mirrored, and publishes no service connection points".to_owned();
     };
@@ -112,7 +88,7 @@ fn render_mirror(report: &MirrorSummary) -> String {
         None => "it is NOT up to date; if it stays so, `passquorum status` says why".to_owned(),
     };
     let domain = report.domain.as_deref().unwrap_or_default();
-    let mut out = format!("{} in {}\n{status}", escape_controls(container), escape_controls(domain));
+    let mut out = format!("{} in {}\n{status}", escape_controls(container.as_str()), escape_controls(domain));
     for SectionSize { section, bytes } in &report.sections {
         let _ = write!(out, "\n{bytes:>10} bytes  {}", escape_controls(section));
     }

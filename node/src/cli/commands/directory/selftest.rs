@@ -8,17 +8,11 @@ use crate::cli::args::SelftestArgs;
 use crate::cli::client::LocalClient;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::ports::{SelfTestOutcome, SelfTestResult};
+use passquorum_sites::api::types::SelfTestLine;
 use secrecy::ExposeSecret as _;
-use serde::Deserialize;
 use serde_json::json;
 use std::fs::File;
 use std::io::Write as _;
-
-#[derive(Deserialize)]
-struct SelfTestEvent {
-    result: Option<SelfTestResult>,
-    done: bool,
-}
 
 pub(super) async fn run(args: SelftestArgs) -> Result<(), CliError> {
     let SelftestArgs { output, alias, ou, account, controller, report, yes } = args;
@@ -92,7 +86,7 @@ async fn stream_results(
     let mut download = client.stream_post(path, request).await?;
     let mut lines = LineBuffer::default();
     while let Ok(Some(chunk)) = download.next_chunk().await {
-        for SelfTestEvent { result, done } in lines.push_chunk(&chunk)? {
+        for SelfTestLine { result, done } in lines.push_chunk(&chunk)? {
             if done {
                 return Ok(());
             }

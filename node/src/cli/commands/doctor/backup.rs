@@ -6,21 +6,15 @@ use crate::cli::client::{ClientError, LocalClient};
 use crate::cli::commands::backup_warning::LOCAL_STATUS_PATH;
 use crate::host::data_dir::DataDir;
 use passquorum_domain::projections::backups::MAX_MANUAL_AGE;
-use passquorum_domain::state::audit::{AuditEvent, AuditRecord};
+use passquorum_domain::state::audit::AuditEvent;
 use passquorum_domain::state::backups::BackupStatus;
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::time::Timestamp;
 use passquorum_domain::types::utc;
-use serde::Deserialize;
+use passquorum_sites::api::types::AuditResponse;
 
 /// The most records that the API returns at a time.
 const PAGE_SIZE: u64 = 1000;
-
-#[derive(Deserialize)]
-struct AuditRecordPage {
-    records: Vec<AuditRecord>,
-    last: u64,
-}
 
 /// What the audit says about backups.
 #[derive(Clone, Copy)]
@@ -59,10 +53,10 @@ fn evaluate_status(status: &BackupStatus, now: Timestamp) -> DoctorCheck {
 
 /// Reads the audit from its end.
 async fn find_last_backup(client: &LocalClient, now: Timestamp) -> Result<LastBackup, ClientError> {
-    let mut end = client.get::<AuditRecordPage>("/api/v1/audit?limit=1").await?.last;
+    let mut end = client.get::<AuditResponse>("/api/v1/audit?limit=1").await?.last;
     while end > 0 {
         let after = end.saturating_sub(PAGE_SIZE);
-        let AuditRecordPage { records, .. } =
+        let AuditResponse { records, .. }: AuditResponse =
             client.get(&format!("/api/v1/audit?after={after}&limit={PAGE_SIZE}")).await?;
         if let Some(backup) = records.iter().rfind(|record| record.event == AuditEvent::BackupBegun) {
             return Ok(LastBackup::At(backup.at));

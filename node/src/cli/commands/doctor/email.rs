@@ -12,7 +12,7 @@ use passquorum_domain::config::RealmConfig;
 use passquorum_domain::email::SmtpServer;
 use passquorum_domain::ports::MemberStatus;
 use passquorum_domain::types::time::{Span, Timestamp};
-use serde::Deserialize;
+use passquorum_sites::api::types::{EmailStatusView, OutboxResponse};
 use std::time::Duration;
 use tokio::time::timeout;
 
@@ -42,10 +42,10 @@ pub(super) async fn check(
                 None => Vec::new(),
             }
         },
-        with_timeout(client.get::<EmailQueue>("/api/v1/mail/queue?consistency=local")),
+        with_timeout(client.get::<OutboxResponse>("/api/v1/mail/queue?consistency=local")),
     );
     checks.push(match outbox {
-        Ok(outbox) => outbox.check(now),
+        Ok(outbox) => check_outbox(&outbox, now),
         Err(error) => check_from_error(CheckCategory::Mail, CheckVerdict::Unknown, &error),
     });
     checks
@@ -76,45 +76,20 @@ async fn probe_server(smtp: &SmtpTransport, server: &SmtpServer) -> Result<(), S
     }
 }
 
-#[derive(Deserialize)]
-struct EmailQueue {
-    mails: Vec<EmailQueueEntry>,
-}
-
-#[derive(Deserialize)]
-struct EmailQueueEntry {
-    queued_at: Timestamp,
-    state: QueueEntryState,
-    #[serde(rename = "set_aside", default)]
-    quarantined: bool,
-    /// Why the last attempt failed.
-    #[serde(rename = "trouble")]
-    last_error: Option<serde::de::IgnoredAny>,
-}
-
-#[derive(Deserialize, PartialEq)]
-#[serde(rename_all = "kebab-case")]
-enum QueueEntryState {
-    Waiting,
-    Closed,
-}
-
-impl EmailQueue {
-    fn check(&self, now: Timestamp) -> DoctorCheck {
-        let waiting = || self.mails.iter().filter(|email| email.state == QueueEntryState::Waiting);
-        let is_stuck = |email: &&EmailQueueEntry| {
-            email.quarantined || email.last_error.is_some() || now.since(email.queued_at) > STUCK_AFTER
-        };
-        match waiting().filter(is_stuck).count() {
-            0 => CheckCategory::Mail
-                .ok(format!("No email is stuck in the queue; {} waiting.", waiting().count())),
-            stuck => CheckCategory::Mail.finding(
-                CheckVerdict::Warning,
-                format!(
-                    "Emails are stuck in the queue: {stuck} failed or waited for more than {STUCK_AFTER}."
-                ),
-                "See why: passquorum mail queue",
-            ),
+fn check_outbox(outbox: &OutboxResponse, now: Timestamp) -> DoctorCheck {
+    let stuck = outbox.mails.iter().filter(|email| match &email.status {
+        EmailStatusView::Waiting { is_quarantined, last_error, .. } => {
+            *is_quarantined || last_error.is_some() || now.since(email.queued_at) > STUCK_AFTER
         }
+        EmailStatusView::Closed { .. } => false,
+    });
+    match stuck.count() {
+        0 => CheckCategory::Mail
+            .ok(format!("No email is stuck in the queue; {} waiting.", outbox.count.waiting)),
+        stuck => CheckCategory::Mail.finding(
+            CheckVerdict::Warning,
+            format!("Emails are stuck in the queue: {stuck} failed or waited for more than {STUCK_AFTER}."),
+            "See why: passquorum mail queue",
+        ),
     }
 }

@@ -9,15 +9,10 @@ use crate::cli::commands::fleet::site::SiteClient;
 use crate::cli::commands::fleet::{DemoNode, poll_until};
 use passquorum_domain::state::ca_rotation::{CaProgress, CaStatus};
 use passquorum_domain::types::ids::NodeId;
-use serde::Deserialize;
+use passquorum_sites::api::types::KeysResponse;
 use tokio::time::Instant;
 
 const CONTINUE_COMMAND: &[&str] = &["keys", "rotate-ca", "--continue"];
-
-#[derive(Deserialize)]
-struct CaResponse {
-    ca: CaStatus,
-}
 
 pub(super) async fn rotate(cluster: &mut DrillCluster) -> Result<(), CliError> {
     cluster.start_all().await?;
@@ -83,7 +78,7 @@ async fn wait_for_phase(
 ) -> Result<CaStatus, CliError> {
     let client = LocalClient::new(node.config.data.clone());
     let status = poll_until(STEP_TIMEOUT, || async {
-        let status = client.get::<CaResponse>("/api/v1/keys").await.ok()?.ca;
+        let status = client.get::<KeysResponse>("/api/v1/keys").await.ok()?.ca;
         (status.phase == phase && status.waiting_for == waiting_for).then_some(status)
     });
     status.await.ok_or_else(|| CliError::unavailable("the replacement of the CA did not advance in time"))

@@ -1,14 +1,13 @@
 //! Decides when a drill may run on a real realm, and when it must be stopped.
 
 use super::load::LoadGenerator;
-use super::rotation::RotationStatus;
 use crate::cli::client::LocalClient;
 use crate::cli::commands::CliError;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::ports::{ClusterStatus, MemberRole, MemberStatus};
 use passquorum_domain::projections::findings::{LAG_THRESHOLD, Severity, findings};
 use passquorum_domain::types::ids::NodeId;
-use serde::Deserialize;
+use passquorum_sites::api::types::{KeysResponse, NodeResponse};
 use std::time::Duration;
 use tokio::time::{Instant, interval, timeout};
 
@@ -19,18 +18,12 @@ const POLL_INTERVAL: Duration = Duration::from_millis(200);
 /// time. One that stays silent for longer counts as gone.
 const VOTER_TIMEOUT: Duration = Duration::from_secs(8);
 
-#[derive(Deserialize)]
-pub(super) struct LiveNode {
-    pub(super) id: NodeId,
-    leaving_since: Option<u64>,
-}
-
 /// A real realm, as one of its voters sees it.
 pub(super) struct LiveRealm {
     pub(super) name: String,
     pub(super) status: ClusterStatus,
-    pub(super) nodes: Vec<LiveNode>,
-    keys: RotationStatus,
+    pub(super) nodes: Vec<NodeResponse>,
+    keys: KeysResponse,
 }
 
 impl LiveRealm {

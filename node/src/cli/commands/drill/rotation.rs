@@ -8,30 +8,10 @@ use crate::cli::client::LocalClient;
 use crate::cli::commands::CliError;
 use crate::cli::commands::fleet::poll_until;
 use crate::telemetry::health::NodeStatus;
-use passquorum_domain::state::realm_keys::{KeyUseCounts, RealmKeys};
 use passquorum_domain::types::time::Timestamp;
-use serde::Deserialize;
+use passquorum_sites::api::types::{KeysResponse, RotateKeyResponse};
 use serde_json::{Value, json};
-use std::collections::BTreeMap;
 use tokio::time::Instant;
-
-/// The answer of `/api/v1/keys`.
-#[derive(Deserialize)]
-pub(super) struct RotationStatus {
-    #[serde(flatten)]
-    pub(super) keys: RealmKeys,
-    uses: BTreeMap<u32, KeyUseCounts>,
-}
-
-impl RotationStatus {
-    /// Whether all values that can be re-encrypted use the newest key, and no newer key is being distributed.
-    pub(super) fn is_complete(&self) -> bool {
-        let needs_reseal = |(generation, uses): (&u32, &KeyUseCounts)| {
-            *generation != self.keys.sealing && uses.to_reseal > 0
-        };
-        self.keys.next.is_none() && !self.keys.due && !self.uses.iter().any(needs_reseal)
-    }
-}
 
 pub(super) async fn rotate(cluster: &mut DrillCluster) -> Result<(), CliError> {
     cluster.start_all().await?;
@@ -46,7 +26,7 @@ pub(super) async fn rotate(cluster: &mut DrillCluster) -> Result<(), CliError> {
     for node_id in 1..=cluster.voter_count() {
         let client = LocalClient::new(cluster.node(node_id)?.config.data);
         let has_key = poll_until(STEP_TIMEOUT, || async {
-            let status: RotationStatus = client.get("/api/v1/keys?consistency=local").await.ok()?;
+            let status: KeysResponse = client.get("/api/v1/keys?consistency=local").await.ok()?;
             (status.keys.sealing == generation && status.is_complete()).then_some(())
         });
         if has_key.await.is_none() {
@@ -88,14 +68,10 @@ pub(super) async fn replace_data_key(
     journal: &mut DrillJournal,
 ) -> Result<u32, CliError> {
     let started_at = Instant::now();
-    let response: Value = client.post("/api/v1/keys/rotate", &json!({})).await?;
-    let generation =
-        response.get("generation").and_then(Value::as_u64).and_then(|number| u32::try_from(number).ok());
-    let generation =
-        generation.ok_or_else(|| CliError::unavailable("the node's answer names no key generation"))?;
+    let RotateKeyResponse { generation } = client.post("/api/v1/keys/rotate", &json!({})).await?;
     journal.log_event(format!("data key {generation} is being distributed"));
     let done = poll_until(STEP_TIMEOUT, || async {
-        let status: RotationStatus = client.get("/api/v1/keys").await.ok()?;
+        let status: KeysResponse = client.get("/api/v1/keys").await.ok()?;
         (status.keys.sealing == generation && status.is_complete()).then_some(())
     });
     done.await.ok_or_else(|| {

@@ -10,7 +10,7 @@ use crate::host::secret_file;
 use crate::keys::ca::{signer_of_pem, validity_of_pem};
 use http::Method;
 use passquorum_domain::state::ca_rotation::{CaProgress, CaStatus};
-use serde::Deserialize;
+use passquorum_sites::api::types::KeysResponse;
 use serde_json::{Value, json};
 use std::io::IsTerminal as _;
 use std::path::Path;
@@ -27,11 +27,6 @@ const CANCELLED_THEFT_WARNING: &str = "warning: the stolen CA stays in use, so t
 const BACKUP_REMINDER: &str = "--stolen turned scheduled backups off. Unless you have done so, set them again with a new key: \
     passquorum backup schedule set";
 
-#[derive(Deserialize)]
-struct CaListing {
-    ca: CaStatus,
-}
-
 pub(super) async fn run(args: &RotateCaArgs) -> Result<(), CliError> {
     let data = data_dir(&args.output.local.dir)?;
     let bundle = data.keys_dir().join("authority.crt");
@@ -44,7 +39,7 @@ pub(super) async fn run(args: &RotateCaArgs) -> Result<(), CliError> {
     }
     let client = LocalClient::new(data);
     let before = if args.proceed || args.cancel {
-        Some(client.get::<CaListing>("/api/v1/keys").await?.ca)
+        Some(client.get::<KeysResponse>("/api/v1/keys").await?.ca)
     } else {
         None
     };
@@ -108,7 +103,7 @@ async fn request_and_wait(
     loop {
         sleep(POLL_INTERVAL).await;
         let is_late = started_at.elapsed() >= wait;
-        let status = match client.get::<CaListing>("/api/v1/keys").await {
+        let status = match client.get::<KeysResponse>("/api/v1/keys").await {
             Err(ClientError::Refused(problem)) if problem.is_temporary() && !is_late => continue,
             result => result?.ca,
         };
