@@ -1,5 +1,5 @@
 //! The command line: its grammar ([`args`]), one file for each verb ([`commands`]), and what only commands need, such
-//! as the client of the node's local socket and the readers of other products' files. No other module depends on this
+//! as the client of the node's API and the readers of other products' files. No other module depends on this
 //! one.
 
 pub mod args;

@@ -10,7 +10,7 @@
 //! know openraft, LDAP or TLS.
 //!
 //! `extract`, `view` and the modules below `admin` and `api` are public only for the tests in `tests/sites/unit`,
-//! except `api::types`, which the command line uses.
+//! except `api::types` and `api::auth`, which the command line uses.
 
 pub mod admin;
 pub mod api;

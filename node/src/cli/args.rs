@@ -6,6 +6,7 @@ mod breaches;
 mod checks;
 mod connected_systems;
 mod connection;
+mod demo;
 mod directory;
 mod drill;
 mod factors;
@@ -22,6 +23,7 @@ mod passwords;
 mod policy;
 mod profiles;
 mod rejoin;
+mod remote;
 mod reports;
 mod restore_ca;
 mod rollback;
@@ -41,6 +43,7 @@ pub use breaches::{BreachesCommand, BuildArgs, CheckBreachesArgs, FindArgs};
 pub use checks::{DoctorArgs, StatusArgs};
 pub use connected_systems::{CheckSystemArgs, ConnectedSystemCommand, SetSystemArgs, SystemArgs};
 pub use connection::{ConnectionArgs, ConnectionCommand};
+pub use demo::DemoArgs;
 pub use directory::{
     AccountArgs, CheckArgs, DelegateArgs, DelegationFormat, DirectoryCommand, MirrorCommand, PointsCommand,
     PushTarget, RemovePointArgs, SelftestArgs,
@@ -62,6 +65,7 @@ pub use passwords::{AgentSettingsArgs, PasswordsCommand, WhatIfArgs};
 pub use policy::{ExplainArgs, PolicyArgs, PolicyAuditArgs, PolicyCommand, UsersArgs};
 pub use profiles::{ImportProfilesArgs, MigrateArgs, ProfilesCommand, UnregisterArgs, UserSelectionArgs};
 pub use rejoin::RejoinArgs;
+pub use remote::RemoteArgs;
 pub use reports::{ReportArgs, ReportsCommand};
 pub use restore_ca::RestoreCaArgs;
 pub use rollback::{AcceptRollbackArgs, RollbackCommand};
@@ -88,6 +92,8 @@ use std::path::PathBuf;
 #[command(name = "passquorum", version, about, max_term_width = 100, arg_required_else_help = true)]
 #[command(after_help = "Exit codes: 0 done, 1 failed, 2 not now (try again), 64 the command line is wrong.")]
 pub struct Cli {
+    #[command(flatten)]
+    pub remote: RemoteArgs,
     /// What to do.
     #[command(subcommand)]
     pub command: CliCommand,
@@ -96,7 +102,12 @@ pub struct Cli {
 impl Cli {
     /// Parses the program's arguments. A request for help is an error too.
     pub fn from_arguments() -> Result<Self, clap::Error> {
-        Self::from_arg_matches(&help::group_commands(Self::command()).try_get_matches()?)
+        let matches = help::group_commands(Self::command()).try_get_matches()?;
+        let mut cli = Self::from_arg_matches(&matches)?;
+        if cli.remote.api_url.is_some() && !remote::uses_api(&matches)? {
+            cli.remote.api_url = None;
+        }
+        Ok(cli)
     }
 }
 
@@ -246,26 +257,6 @@ pub struct ObjectArgs {
     pub output: OutputArgs,
     /// Its name as `list` prints it, or its id.
     pub name: String,
-}
-
-/// `demo`.
-#[derive(Debug, Clone, Args)]
-pub struct DemoArgs {
-    /// The directory for the nodes; if it holds a demo, that one is started again [default: a new temporary directory]
-    #[arg(long)]
-    pub dir: Option<PathBuf>,
-    /// The first port. The sites use this port and the next ones; the connections between nodes use ports a hundred higher.
-    #[arg(long, default_value_t = 8443, value_parser = clap::value_parser!(u16).range(1..=65_400))]
-    pub base_port: u16,
-    /// How many nodes.
-    #[arg(long, default_value_t = 3, value_parser = clap::value_parser!(u16).range(1..=7))]
-    pub nodes: u16,
-    /// Take a guided tour in the browser, with sample users and a month of history. Its port is ten above the first.
-    #[arg(long)]
-    pub tour: bool,
-    /// Print one line of JSON once all is ready, and nothing else.
-    #[arg(long)]
-    pub json: bool,
 }
 
 /// What a new node needs to know of itself.

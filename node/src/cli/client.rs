@@ -1,4 +1,8 @@
-//! The command line's client of the node's API over the local socket, and the errors that it reports.
+//! The command line's client of the node's API over the local socket or HTTPS, and the errors that it reports.
+
+mod remote;
+
+pub(crate) use remote::RemoteNode;
 
 use crate::host::data_dir::DataDir;
 use crate::http::connection::{HttpRequestError, StreamingResponse, send_streaming};
@@ -54,7 +58,10 @@ impl ApiProblem {
             status: status.as_u16(),
             code: String::new(),
             detail: format!("the node answered {status}"),
-            remedy: String::new(),
+            remedy: match RemoteNode::selected() {
+                Some(node) => format!("Check that {} leads to a node that serves the API.", node.url),
+                None => String::new(),
+            },
             problems: Vec::new(),
         })
     }
@@ -121,6 +128,8 @@ pub enum ClientError {
         start: String,
         source: io::Error,
     },
+    #[error("{url}: {reason}")]
+    Remote { url: String, reason: String },
     #[error("{0}")]
     Refused(ApiProblem),
     #[error(transparent)]
@@ -138,12 +147,13 @@ impl ClientError {
     pub fn is_outage(&self) -> bool {
         match self {
             Self::NoNode { .. } | Self::NotAllowed { .. } | Self::Mismatch(_) => false,
-            Self::NotRunning { .. } | Self::Refused(_) | Self::Http(_) | Self::Timeout => true,
+            Self::Refused(problem) => RemoteNode::selected().is_none() || problem.status >= 500,
+            Self::NotRunning { .. } | Self::Remote { .. } | Self::Http(_) | Self::Timeout => true,
         }
     }
 }
 
-/// The client of the node in one data directory.
+/// The client of the node in one data directory, or of the one that `--api-url` names.
 #[derive(Debug, Clone)]
 pub struct LocalClient {
     data: DataDir,
@@ -253,8 +263,6 @@ impl LocalClient {
         headers: &[(http::HeaderName, &str)],
         body: Vec<u8>,
     ) -> Result<StreamingResponse, ClientError> {
-        let stream = UnixStream::connect(self.data.socket_path()).await;
-        let stream = stream.map_err(|source| self.connect_error(source))?;
         let mut request = Request::builder().method(method).uri(path).header(http::header::HOST, "localhost");
         if !body.is_empty() {
             request = request.header(http::header::CONTENT_TYPE, "application/json");
@@ -262,10 +270,13 @@ impl LocalClient {
         for (name, value) in headers {
             request = request.header(name, *value);
         }
-        let request = request
-            .body(Full::new(Bytes::from(body)))
-            .map_err(|error| ClientError::Mismatch(error.to_string()))?;
-        Ok(send_streaming(stream, request).await?)
+        let request = request.body(body).map_err(|error| ClientError::Mismatch(error.to_string()))?;
+        if let Some(node) = RemoteNode::selected() {
+            return node.send(request).await;
+        }
+        let stream = UnixStream::connect(self.data.socket_path()).await;
+        let stream = stream.map_err(|source| self.connect_error(source))?;
+        Ok(send_streaming(stream, request.map(|body| Full::new(Bytes::from(body)))).await?)
     }
 }
 

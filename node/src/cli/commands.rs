@@ -34,6 +34,7 @@ mod policy_audit;
 mod profiles;
 mod recover;
 mod rejoin;
+mod remote;
 mod reports;
 mod restore;
 mod restore_ca;
@@ -58,7 +59,7 @@ pub(crate) use {demo::Mailbox, profiles::fuzzing};
 use crate::cli::args::{
     Cli, CliCommand, ConnectionCommand, OutputArgs, PolicyCommand, ProfilesCommand, WebhooksCommand,
 };
-use crate::cli::client::ClientError;
+use crate::cli::client::{ClientError, RemoteNode};
 use crate::host::data_dir::DataDir;
 use crate::server::compose::StartError;
 use crate::server::supervise::FatalNodeError;
@@ -153,7 +154,7 @@ where
 /// Runs the command line and returns the exit code. Messages for the operator go to standard error.
 #[must_use]
 pub fn run(cli: Cli, manual: &'static [ManualPage]) -> CliExitCode {
-    if let Err(error) = output_path::check(&cli.command) {
+    if let Err(error) = output_path::check(&cli.command).and_then(|()| remote::select_node(&cli.remote)) {
         return report_exit(Err(error));
     }
     match Runtime::new() {
@@ -288,6 +289,11 @@ fn find_connection<'a>(config: &'a RealmConfig, alias: &str) -> Result<&'a Domai
 /// The data directory with an absolute path.
 fn data_dir(dir: &Path) -> Result<DataDir, CliError> {
     Ok(DataDir::new(&std::path::absolute(dir)?))
+}
+
+/// `None` with `--api-url`: this host's files say nothing about that node.
+fn local_data_dir(dir: &Path) -> Option<DataDir> {
+    data_dir(dir).ok().filter(|_| RemoteNode::selected().is_none())
 }
 
 /// Escapes control characters, so that the text stays on its line and cannot move the terminal's cursor.

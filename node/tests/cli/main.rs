@@ -33,6 +33,7 @@ mod realm_key;
 mod recovery;
 mod rejoin;
 mod released;
+mod remote;
 mod reset;
 mod restore_ca;
 mod safeguards;

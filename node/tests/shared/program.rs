@@ -20,6 +20,8 @@ pub(crate) fn command() -> Command {
     let mut command = Command::new(program.unwrap_or_else(|| env!("CARGO_BIN_EXE_passquorum").into()));
     command
         .env_remove("PASSQUORUM_DIR")
+        .env_remove("PASSQUORUM_API_URL")
+        .env_remove("PASSQUORUM_API_CA_FILE")
         .env_remove("PASSQUORUM_JOIN_TOKEN")
         .env_remove("CREDENTIALS_DIRECTORY")
         .stdin(Stdio::null());

@@ -13,7 +13,7 @@ use passquorum_domain::directory::DistinguishedName;
 use passquorum_domain::policy::preset::PolicyPreset;
 use passquorum_domain::policy::qa::{QuestionKind, SecurityQuestion};
 use passquorum_domain::policy::scope::{RoleScope, UserScope};
-use passquorum_domain::ports::random_uuid;
+use passquorum_domain::ports::{ClusterStatus, random_uuid};
 use passquorum_domain::types::ids::QuestionId;
 use passquorum_sites_engine::configuration::default_policy;
 use serde_json::{Value, json};
@@ -94,8 +94,15 @@ pub(super) async fn add_policy(args: PolicyArgs) -> Result<(), CliError> {
     policy.helpdesk.groups = helpdesk_dns.map(|group| RoleScope { connection, group }).collect();
     let mut factors = (*config.general.factors).clone();
     if let Some(preset) = preset {
-        factors =
-            default_policy::factors_for_site(&config, Some(file::load(&data_dir(&local.dir)?)?.site_url));
+        let site_url = match super::local_data_dir(&local.dir) {
+            Some(data) => Some(file::load(&data)?.site_url),
+            None => {
+                let status: ClusterStatus = client.get("/api/v1/status").await?;
+                let node = status.members.iter().find(|member| member.id == status.node);
+                node.and_then(|node| node.site_url.parse().ok())
+            }
+        };
+        factors = default_policy::factors_for_site(&config, site_url);
         let has_passkeys = default_policy::has_passkeys(&factors);
         preset.apply(&mut policy, has_passkeys);
         if !has_passkeys && preset != PolicyPreset::Classic {

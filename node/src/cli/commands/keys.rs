@@ -26,10 +26,11 @@ fn client(output: &OutputArgs) -> Result<LocalClient, CliError> {
 }
 
 /// Warns if the CA cannot sign for a node's new address or URL.
-pub(super) fn warn_of_forbidden_host(output: &OutputArgs, node: NodeId, address: &str) {
-    let Ok(data) = data_dir(&output.local.dir) else { return };
-    let Ok(ca) = std::fs::read_to_string(data.keys_dir().join("authority.crt")) else { return };
-    if let Err(error @ CaError::ForbiddenName { .. }) = check_host(&ca, node, host_of(address)) {
+pub(super) async fn warn_of_forbidden_host(output: &OutputArgs, node: NodeId, address: &str) {
+    let Ok(client) = client(output) else { return };
+    let Ok(keys) = client.get::<KeysResponse>("/api/v1/keys?consistency=local").await else { return };
+    let Some(ca) = keys.ca.certificates.first() else { return };
+    if let Err(error @ CaError::ForbiddenName { .. }) = check_host(ca, node, host_of(address)) {
         super::eprint_line(&format!(
             "warning: with {address} the node cannot renew its certificate: {error}"
         ));

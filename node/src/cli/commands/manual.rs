@@ -15,7 +15,10 @@ pub(super) fn print_completion(args: &CompletionArgs) -> Result<(), CliError> {
     // The library would offer hidden commands too.
     let root = Cli::command();
     let visible = root.get_subcommands().filter(|subcommand| !subcommand.is_hide_set()).cloned();
-    let mut grammar = Command::new(PROGRAM_NAME).version(env!("CARGO_PKG_VERSION")).subcommands(visible);
+    let mut grammar = Command::new(PROGRAM_NAME)
+        .version(env!("CARGO_PKG_VERSION"))
+        .args(root.get_arguments().cloned())
+        .subcommands(visible);
     // The library panics if it cannot write, so it gets a buffer.
     let mut script = Vec::new();
     clap_complete::generate(shell, &mut grammar, PROGRAM_NAME, &mut script);

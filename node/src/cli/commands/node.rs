@@ -38,7 +38,7 @@ pub(super) async fn run(command: NodeCommand) -> Result<(), CliError> {
         }
         NodeCommand::Switch(args) => switch_voter(args).await,
         NodeCommand::SetUrl(SetUrlArgs { of: target, url }) => {
-            super::keys::warn_of_forbidden_host(&target.output, target.node, url.as_str());
+            super::keys::warn_of_forbidden_host(&target.output, target.node, url.as_str()).await;
             let path = format!("/api/v1/nodes/{}/site-url", target.node);
             let body = json!({ "url": url });
             change_node(&target, Method::PUT, &path, body.to_string().into_bytes(), "given its URL").await
@@ -51,7 +51,7 @@ pub(super) async fn run(command: NodeCommand) -> Result<(), CliError> {
         }
         NodeCommand::Move(MoveArgs { of: target, cluster_address }) => {
             let body = json!({ "cluster_address": cluster_address.to_string() }).to_string();
-            super::keys::warn_of_forbidden_host(&target.output, target.node, cluster_address.as_str());
+            super::keys::warn_of_forbidden_host(&target.output, target.node, cluster_address.as_str()).await;
             let path = format!("/api/v1/nodes/{}/address", target.node);
             change_node(&target, Method::PUT, &path, body.into_bytes(), "moved").await
         }

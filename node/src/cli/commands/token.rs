@@ -37,8 +37,9 @@ async fn create(args: &TokenArgs) -> Result<(), CliError> {
     }
     if args.api && args.life.is_none() {
         let client = LocalClient::new(data_dir(&args.output.local.dir)?);
-        let config: Option<RealmConfig> = client.get(LOCAL_CONFIG_PATH).await.ok();
-        match config.and_then(|config| config.general.factors.staff.max_token_days) {
+        // A caller without the scope to read cannot learn the limit.
+        let Ok(config) = client.get::<RealmConfig>(LOCAL_CONFIG_PATH).await else { return Ok(()) };
+        match config.general.factors.staff.max_token_days {
             Some(days) => eprint_line(&format!("This token expires in {days} days, the realm's limit.")),
             None => eprint_line(
                 "This token never expires. Use --life 90d for one that does; revoke a token with passquorum token revoke.",
@@ -155,7 +156,7 @@ pub(super) async fn create_replacement_token(args: &ReplaceArgs) -> Result<(), C
 fn print_join_hint(output: &OutputArgs, role: Option<NodeRole>) {
     if !output.json
         && std::io::stdout().is_terminal()
-        && let Ok(data) = data_dir(&output.local.dir)
+        && let Some(data) = super::local_data_dir(&output.local.dir)
         && let Ok(node) = file::load(&data)
     {
         eprint_line(&join_hint(node));

@@ -3,9 +3,8 @@
 use crate::background::backup::is_inside;
 use crate::cli::args::{BackupScheduleCommand, OutputArgs};
 use crate::cli::client::LocalClient;
-use crate::cli::commands::{CliError, data_dir, eprint_line, print_response};
+use crate::cli::commands::{CliError, data_dir, eprint_line, local_data_dir, print_response};
 use crate::config::file;
-use crate::host::data_dir::DataDir;
 use http::Method;
 use passquorum_domain::state::backups::{BackupSchedule, BackupStatus, NodeBackupStatus};
 use passquorum_domain::types::time::Span;
@@ -25,7 +24,7 @@ pub(super) async fn run(command: BackupScheduleCommand) -> Result<(), CliError> 
     match command {
         BackupScheduleCommand::Set { output, recipient, folder, every, keep, history, command } => {
             let schedule = BackupSchedule { recipient, folder, every, keep, history, command };
-            check_schedule(&schedule, &data_dir(&output.local.dir)?)?;
+            check_schedule(&schedule, &output)?;
             send_change(&output, Method::PUT, serde_json::to_vec(&schedule)?, SET_NOTICE).await
         }
         BackupScheduleCommand::Off(output) => {
@@ -45,18 +44,20 @@ pub(super) async fn run(command: BackupScheduleCommand) -> Result<(), CliError> 
     }
 }
 
-fn check_schedule(schedule: &BackupSchedule, data: &DataDir) -> Result<(), CliError> {
-    refuse_test_copy(data)?;
+fn check_schedule(schedule: &BackupSchedule, output: &OutputArgs) -> Result<(), CliError> {
+    refuse_test_copy(output)?;
     if let Some((field, remedy)) = schedule.find_problem() {
         return Err(CliError::usage(format!("--{field}: {remedy}")));
     }
+    // Each node checks the rest itself when it takes a backup.
+    let Some(data) = local_data_dir(&output.local.dir) else { return Ok(()) };
     if is_inside(Path::new(&schedule.folder), data.path()).unwrap_or(false) {
         let dir = data.path().display();
         return Err(CliError::usage(format!("--folder: use a folder outside the data directory {dir}")));
     }
     // The node still writes its file, and other nodes may have the command.
     if let Some(name) = &schedule.command
-        && file::load(data).is_ok_and(|config| !config.commands.contains_key(name))
+        && file::load(&data).is_ok_and(|config| !config.commands.contains_key(name))
     {
         eprint_line(&format!(
             "warning: {} has no command {name}, so this node cannot pass its files on; add it to [commands], and restart the node",
@@ -66,8 +67,8 @@ fn check_schedule(schedule: &BackupSchedule, data: &DataDir) -> Result<(), CliEr
     Ok(())
 }
 
-fn refuse_test_copy(data: &DataDir) -> Result<(), CliError> {
-    if data.is_test_copy() {
+fn refuse_test_copy(output: &OutputArgs) -> Result<(), CliError> {
+    if local_data_dir(&output.local.dir).is_some_and(|data| data.is_test_copy()) {
         return Err(CliError::failed(
             "a test copy takes no scheduled backup; run this on a voter of the realm",
         ));
@@ -90,9 +91,8 @@ async fn send_change(
 }
 
 async fn run_now(output: &OutputArgs, timeout: Span) -> Result<(), CliError> {
-    let data = data_dir(&output.local.dir)?;
-    refuse_test_copy(&data)?;
-    let client = LocalClient::new(data);
+    refuse_test_copy(output)?;
+    let client = LocalClient::new(data_dir(&output.local.dir)?);
     let mut status: BackupStatus = client.post("/api/v1/backups/run", &json!({})).await?;
     let round = status.round;
     let is_pending = |node: &NodeBackupStatus| node.backups.round < round;
