@@ -1,6 +1,6 @@
 //! Instants and spans as plain numbers. There is no `now` here: each command brings its time.
 
-use serde::{Deserialize, Serialize};
+use serde::{Deserialize, Deserializer, Serialize, de};
 use std::fmt;
 use std::str::FromStr;
 
@@ -30,9 +30,42 @@ impl Timestamp {
 }
 
 /// A length of time in milliseconds.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, Default)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Default)]
 #[serde(transparent)]
 pub struct Span(pub u64);
+
+/// A document may also give a unit, as in `"15m"`. A span is always written as a number, which every release reads.
+impl<'de> Deserialize<'de> for Span {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        if deserializer.is_human_readable() {
+            deserializer.deserialize_any(SpanVisitor)
+        } else {
+            u64::deserialize(deserializer).map(Self)
+        }
+    }
+}
+
+struct SpanVisitor;
+
+impl de::Visitor<'_> for SpanVisitor {
+    type Value = Span;
+
+    fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("milliseconds, or a time with its unit such as \"15m\"")
+    }
+
+    fn visit_u64<E: de::Error>(self, length: u64) -> Result<Span, E> {
+        Ok(Span(length))
+    }
+
+    fn visit_i64<E: de::Error>(self, length: i64) -> Result<Span, E> {
+        u64::try_from(length).map(Span).map_err(|_| E::custom(ParseSpanError))
+    }
+
+    fn visit_str<E: de::Error>(self, text: &str) -> Result<Span, E> {
+        text.parse::<Span>().map_err(E::custom)
+    }
+}
 
 impl Span {
     /// A span of whole seconds.
@@ -100,6 +133,15 @@ impl FromStr for Span {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn json_takes_milliseconds_or_a_unit() {
+        let spans: Vec<Span> = serde_json::from_str(r#"[1800, "30m"]"#).unwrap();
+        assert_eq!(serde_json::to_string(&spans).unwrap(), "[1800,1800000]");
+        for bad in ["-1", "1.5", "\"1800\""] {
+            assert!(serde_json::from_str::<Span>(bad).is_err(), "{bad}");
+        }
+    }
 
     #[test]
     fn a_span_is_written_in_its_largest_unit_and_reads_back() {
