@@ -26,6 +26,7 @@ pub mod folder;
 mod locate;
 mod notation;
 mod parse;
+mod parts;
 mod print;
 mod write;
 

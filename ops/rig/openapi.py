@@ -32,7 +32,7 @@ from jsonschema.exceptions import RefResolutionError, SchemaError
 PATIENCE = 60  # seconds for a leader to be found
 NOBODY = "00000000-0000-4000-8000-00000000abcd"
 NO_NODE = 999999
-METHODS = ("get", "put", "post", "delete")
+METHODS = ("get", "put", "post", "patch", "delete")
 KEYS = {
     "document": {"openapi", "info", "servers", "security", "tags", "paths", "webhooks", "components"},
     "operation": {"operationId", "tags", "summary", "description", "security", "x-body-limit", "parameters",
@@ -386,10 +386,10 @@ class Driver:
         for path, item in self.document.raw["paths"].items():
             if path.startswith("/api/"):
                 concrete = re.sub("{.*}", "2", path)
-                answer = self.problem("PATCH", concrete, 405)
+                answer = self.problem("TRACE", concrete, 405)
                 allowed = {method.lower() for method in (answer.headers.get("Allow") or "").split(",")} - {"head"}
                 if allowed != set(item) & set(METHODS):
-                    raise Untrue(f"PATCH {path} answers Allow: {answer.headers.get('Allow')}")
+                    raise Untrue(f"TRACE {path} answers Allow: {answer.headers.get('Allow')}")
 
     def problem(self, method, target, status):
         answer, _ = self.nodes.send(method, target, {"Authorization": f"Bearer {self.token}"}, None)
@@ -496,6 +496,11 @@ class Recipes:
         broken = self.config()[0]
         broken["general"]["organisation"] = ""
         self.on_top("replaceConfig", [422], lambda _: broken)
+
+    def patchConfig(self):
+        self.on_top("patchConfig", [200], lambda config: {"general": {"session": config["general"]["session"]}})
+        self.get("patchConfig", query={"dry_run": "true"}, body={"general": {"session": "20m"}})
+        self.on_top("patchConfig", [422], lambda _: {"general": {"organisation": ""}})
 
     def changeConfig(self):
         def make():

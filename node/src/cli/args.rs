@@ -4,6 +4,7 @@ mod access;
 mod backup;
 mod breaches;
 mod checks;
+mod config;
 mod connected_systems;
 mod connection;
 mod demo;
@@ -41,6 +42,7 @@ pub use backup::{
 };
 pub use breaches::{BreachesCommand, BuildArgs, CheckBreachesArgs, FindArgs};
 pub use checks::{DoctorArgs, StatusArgs};
+pub use config::{ApplyArgs, PlanArgs, RollbackArgs, TreeArgs};
 pub use connected_systems::{CheckSystemArgs, ConnectedSystemCommand, SetSystemArgs, SystemArgs};
 pub use connection::{ConnectionArgs, ConnectionCommand};
 pub use demo::DemoArgs;
@@ -422,44 +424,6 @@ pub struct ExportArgs {
     /// What encrypts a portable file.
     #[command(flatten)]
     pub seal: SealArgs,
-}
-
-/// A tree, which node to ask, and the form of the answer.
-#[derive(Debug, Clone, Args)]
-pub struct TreeArgs {
-    /// Which node to ask, and the form of the answer.
-    #[command(flatten)]
-    pub output: OutputArgs,
-    /// The folder that `config export --tree` wrote.
-    pub tree: PathBuf,
-}
-
-/// `config apply`.
-#[derive(Debug, Clone, Args)]
-pub struct ApplyArgs {
-    /// Which tree.
-    #[command(flatten)]
-    pub tree: TreeArgs,
-    /// The reason for the change, in one line, for the history and the audit log.
-    #[arg(long)]
-    pub comment: Option<String>,
-    /// Apply the tree although the configuration was changed since the export, and undo those changes where the tree differs.
-    /// Give the current revision.
-    #[arg(long, value_name = "REVISION")]
-    pub force_revision: Option<u64>,
-}
-
-/// `config rollback`.
-#[derive(Debug, Clone, Args)]
-pub struct RollbackArgs {
-    /// Which node to ask, and the form of the answer.
-    #[command(flatten)]
-    pub output: OutputArgs,
-    /// The revision to go back to; `config history` lists them.
-    pub revision: u64,
-    /// The reason for the change, in one line, for the history and the audit log.
-    #[arg(long)]
-    pub comment: Option<String>,
 }
 
 fn parse_role(text: &str) -> Result<NodeRole, String> {

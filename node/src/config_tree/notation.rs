@@ -12,6 +12,8 @@ use toml::{Spanned, Table, Value};
 pub(super) enum ValueNotation {
     /// A length of time with its unit, such as `15m`.
     Time,
+    /// A day, with or without quotation marks.
+    Date,
     /// A domain connection by its alias.
     Alias,
     /// A sealed value as the word `kept`.
@@ -129,6 +131,8 @@ pub(super) const CONNECTION_NOTATION: FileNotation = FileNotation {
 pub(super) const POLICY_NOTATION: FileNotation = FileNotation {
     file: Some("policies/NAME/policy.toml"),
     values: &[
+        ("methods.questions_until", ValueNotation::Date),
+        ("safeguards.registration_until", ValueNotation::Date),
         ("scope.connection", ValueNotation::Alias),
         ("helpdesk.groups", ValueNotation::OmitEmpty),
         ("helpdesk.groups.connection", ValueNotation::Alias),
@@ -203,7 +207,10 @@ impl FileNotation {
         for (path, notation) in &self.notations() {
             visit_values(document.get_ref(), path, "", &mut |field, value| {
                 let edit = match (notation, value.get_ref().as_str()) {
-                    (ValueNotation::OmitEmpty, _) => return,
+                    (ValueNotation::Date, _) if matches!(value.get_ref(), DeValue::Datetime(_)) => {
+                        Ok(format!("\"{}\"", text.get(value.span()).unwrap_or_default()))
+                    }
+                    (ValueNotation::OmitEmpty | ValueNotation::Date, _) => return,
                     (ValueNotation::Alias, Some(alias)) => Ok(format!("\"{}\"", resolve_alias(field, alias))),
                     (ValueNotation::Alias, None) => return,
                     (ValueNotation::Secret, Some("kept")) => Ok("\"\"".to_owned()),

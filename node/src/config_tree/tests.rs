@@ -1,5 +1,6 @@
 //! What a tree promises: it reads back as it was written, tells no secret, and names what is wrong with it.
 
+mod parts;
 mod reviews;
 
 use super::arbitrary;

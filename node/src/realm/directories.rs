@@ -340,6 +340,13 @@ impl DirectoryProvider for RealmDirectories {
         self.connect(connection)?.check_connection().await
     }
 
+    async fn open_draft(&self, connection: &DomainConnection) -> Result<Arc<dyn Directory>, DirectoryError> {
+        if self.pauses.of(connection).cause().is_some() {
+            return Err(open_error(DirectoryErrorKind::BindRefused));
+        }
+        self.connect(connection)
+    }
+
     fn lacks_locks(&self, connection: ConnectionId) -> bool {
         self.lacks_locks.lock().unwrap_or_else(PoisonError::into_inner).get(&connection) == Some(&true)
     }

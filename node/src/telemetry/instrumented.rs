@@ -160,6 +160,10 @@ impl DirectoryProvider for InstrumentedDirectories {
         Ok(Arc::new(InstrumentedDirectory { inner, resets, metrics: Arc::clone(&self.metrics) }))
     }
 
+    async fn open_draft(&self, connection: &DomainConnection) -> Result<Arc<dyn Directory>, DirectoryError> {
+        self.inner.open_draft(connection).await
+    }
+
     fn lacks_locks(&self, connection: ConnectionId) -> bool {
         self.inner.lacks_locks(connection)
     }

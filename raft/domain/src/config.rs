@@ -30,6 +30,7 @@ mod logon;
 mod method_list;
 mod offline;
 pub mod passwords;
+mod patch;
 mod personal_data;
 mod reports;
 mod roles;
@@ -92,6 +93,21 @@ pub struct RealmConfig {
 }
 
 impl ConfigChange {
+    /// The change that leads to `next`. It holds only the general settings or one policy, if nothing else differs.
+    #[must_use]
+    pub fn between(current: &RealmConfig, next: RealmConfig) -> Self {
+        let next = RealmConfig { revision: current.revision.next(), ..next };
+        let part = match next.policies.iter().find(|policy| current.policy(policy.id) != Some(*policy)) {
+            Some(policy) => Self::PutPolicy(Box::new(policy.clone())),
+            None => Self::SetGeneral(next.general.clone()),
+        };
+        if current.with_change(part.clone()).is_ok_and(|result| result == next) {
+            part
+        } else {
+            Self::Replace(Box::new(next))
+        }
+    }
+
     /// The lowest feature level that allows this change.
     #[must_use]
     pub fn required_level(&self) -> FeatureLevel {

@@ -27,7 +27,7 @@ static CORPUS_RULES: LazyLock<Vec<Rule>> = LazyLock::new(|| {
     Corpus::load().into_iter().flat_map(|corpus| corpus.groups).flat_map(|group| group.rules).collect()
 });
 
-/// JSON of a whole configuration, of one change, and of a node that introduces itself.
+/// JSON of a whole configuration, of one change or patch, and of a node that introduces itself.
 pub fn config_json(data: &[u8]) {
     if let Some(config) = roundtrip_json::<RealmConfig>(data) {
         let problem_count = config.problems().len();
@@ -40,6 +40,10 @@ pub fn config_json(data: &[u8]) {
     }
     if let Some(change) = roundtrip_json::<ConfigChange>(data) {
         try_change(change);
+    }
+    if let Ok(patch) = serde_json::from_slice::<serde_json::Value>(data) {
+        // The second time, the patch meets the objects that it has added.
+        drop(RealmConfig::empty().with_patch(&patch).and_then(|config| config.with_patch(&patch)));
     }
     roundtrip_json::<NewNode>(data);
 }

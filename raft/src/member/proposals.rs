@@ -112,7 +112,7 @@ impl ProposalBatcher {
                 continue;
             }
             let is_slow = Arc::clone(&is_slow);
-                        let write = tokio::spawn(async move {
+            let write = tokio::spawn(async move {
                 let started_at = Instant::now();
                 write_batch(&member, commands, replies).await;
                 is_slow.store(started_at.elapsed() >= SLOW_COMMIT_THRESHOLD, Ordering::Relaxed);

@@ -9,7 +9,7 @@ mod staff;
 pub(super) mod test_page;
 
 use super::context::AdminContext;
-use super::form::edit::{EditForm, EditOutcome, PageNotice, SubmittedEdit, redirect_saved};
+use super::form::edit::{EditForm, PageNotice, SubmittedEdit};
 use super::form::fields::FormReader;
 use super::form::inputs::{EditInput, FormSection, InputControl};
 use super::form::{confirm, lookup, setting_inputs};
@@ -245,27 +245,8 @@ pub(super) async fn remove_entry(
         Some(("issuer", name)) => next.issuers.retain(|issuer| issuer.name.as_str() != name),
         _ => return Err(AppError::new(ErrorCode::NotFound).into()),
     }
-    let mut fields = FormReader::new(form_data);
-    let edit = SubmittedEdit::new(&mut fields, build_change(&config, next))?;
     let note = format!("Removed: {}", editor.title);
-    match context.propose_edit(&edit, &note).await? {
-        EditOutcome::Saved(revision) => Ok(redirect_saved(PAGE_PATH, revision)),
-        EditOutcome::Back => editor.show(&context, config.revision, PageNotice::None),
-        EditOutcome::Unconfirmed(preview) => {
-            let action = format!("{}/remove", editor.action);
-            confirm::render_page(&context, PAGE_PATH, &action, &note, edit.base, preview, fields.to_pairs())
-        }
-        EditOutcome::Invalid(problems) => {
-            let paths: Vec<_> = problems.into_iter().map(|problem| problem.field).collect();
-            let message =
-                format!("It was not removed, because these settings need it: {}.", paths.join(", "));
-            editor.render_refusal(&context, config.revision, message)
-        }
-        EditOutcome::Stale(latest) => {
-            let message = "The configuration changed in the meantime, so nothing was removed.".to_owned();
-            editor.render_refusal(&context, latest.revision, message)
-        }
-    }
+    editor.remove(&context, FormReader::new(form_data), build_change(&config, next), &note).await
 }
 
 /// Puts an item in the place of the stored one, or at the end. Returns its index.

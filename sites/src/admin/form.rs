@@ -13,6 +13,7 @@ pub(super) mod lookup;
 pub(super) mod preset;
 pub(super) mod requirement;
 pub mod review;
+mod save;
 pub(super) mod scope_form;
 pub mod setting_inputs;
 pub mod translations;

@@ -2,8 +2,8 @@
 //! revision, or undo one revision and keep the later ones. Both pages first show what would change.
 
 use super::context::AdminContext;
-use super::form::confirm::{self, EditPreview};
-use super::form::edit::{EditOutcome, FAILED_TEST_REMARK, PageNotice, SubmittedEdit, redirect_saved};
+use super::form::confirm::EditPreview;
+use super::form::edit::{EditRoute, FAILED_TEST_REMARK, PageNotice, SubmittedEdit};
 use super::form::fields::{EditStage, FormReader};
 use super::form::review::changes::ReviewedObject;
 use super::form::review::comparison::compare_configs;
@@ -342,48 +342,40 @@ pub(super) async fn submit_undo(
         let message = "Nothing was undone.".to_owned();
         return render_undo_page(&context, &state, target, PageNotice::Error(message)).await;
     };
-    let edit = confirmed_edit(form, change)?;
-    match context.propose_edit(&edit, &format!("Undid revision {target}")).await? {
-        EditOutcome::Unconfirmed(preview) => {
-            let action = format!("{PAGE_PATH}/{target}/undo");
-            confirm_failed_test(&context, &action, &format!("Undo revision {target}"), edit.base, preview)
-        }
-        EditOutcome::Back => Ok(Redirect::to(PAGE_PATH).into_response()),
-        EditOutcome::Saved(revision) => Ok(redirect_saved(PAGE_PATH, revision)),
-        EditOutcome::Stale(_) => {
-            let message =
-                "The configuration changed in the meantime, so nothing was undone. Check the changes again.";
-            let current = context.app.ports.current_state().await?;
-            render_undo_page(&context, &current, target, PageNotice::Error(message.to_owned())).await
-        }
-        EditOutcome::Invalid(problems) => {
-            let problems = describe_problems(&problems, Some(&edit.change));
-            let message = format!(
-                "Without this revision the configuration would not be valid: {}.",
-                problems.join("; ")
-            );
-            render_undo_page(&context, &state, target, PageNotice::Error(message)).await
+    let action = format!("{PAGE_PATH}/{target}/undo");
+    let note = format!("Undid revision {target}");
+    let route = EditRoute { menu_path: PAGE_PATH, action: &action, saved_path: PAGE_PATH, note: &note };
+    match revert(&context, form, change, route, "undone").await? {
+        Ok(response) => Ok(response),
+        Err(notice) => {
+            let state = context.app.ports.current_state().await?;
+            render_undo_page(&context, &state, target, notice).await
         }
     }
 }
 
-/// An edit that counts as confirmed, since its page has already shown what it would change.
-fn confirmed_edit(form: FormData, change: ConfigChange) -> Result<SubmittedEdit, AppError> {
-    let edit = SubmittedEdit::new(&mut FormReader::new(form), change)?;
-    let stage = if edit.stage == EditStage::Back { EditStage::Back } else { EditStage::Confirmed };
-    Ok(SubmittedEdit { stage, is_restore: true, ..edit })
-}
-
-/// Earlier settings may name a server that is gone, or a password that has changed since.
-fn confirm_failed_test(
+/// The edit counts as confirmed, since its page has shown the plan. Only a failed test of a server leads to a review.
+async fn revert(
     context: &AdminContext,
-    action: &str,
-    title: &str,
-    base: Revision,
-    preview: EditPreview,
-) -> Result<Response, PageError> {
-    let hidden_fields = vec![("revision".to_owned(), base.to_string())];
-    confirm::render_page(context, PAGE_PATH, action, title, base, preview, hidden_fields)
+    form: FormData,
+    change: ConfigChange,
+    route: EditRoute<'_>,
+    verb: &str,
+) -> Result<Result<Response, PageNotice>, PageError> {
+    let edit = SubmittedEdit::new(&mut FormReader::new(form), change)?;
+    if edit.stage == EditStage::Back {
+        return Ok(Ok(Redirect::to(PAGE_PATH).into_response()));
+    }
+    let edit = SubmittedEdit { stage: EditStage::Confirmed, is_restore: true, ..edit };
+    let hidden_fields = vec![("revision".to_owned(), edit.base.to_string())];
+    let result = context.save(&edit, route, hidden_fields).await?;
+    Ok(result.map_err(|unsaved| {
+        if unsaved.latest.is_some() {
+            return unsaved.notice(verb);
+        }
+        let problems = describe_problems(&unsaved.problems, Some(&edit.change)).join("; ");
+        PageNotice::Error(format!("Nothing was {verb}: the configuration would not be valid: {problems}."))
+    }))
 }
 
 /// Shows what a rollback to a revision would change.
@@ -404,29 +396,14 @@ pub(super) async fn submit_rollback(
     let target = parse_revision(&id)?;
     let state = context.app.ports.current_state().await?;
     let change: ConfigChange = history::change_to_restore(&context.app.ports, &state, target)?;
-    let edit = confirmed_edit(form, change)?;
-    match context.propose_edit(&edit, &format!("Rolled back to revision {target}")).await? {
-        EditOutcome::Unconfirmed(preview) => {
-            let action = format!("{PAGE_PATH}/{target}/rollback");
-            confirm_failed_test(
-                &context,
-                &action,
-                &format!("Roll back to revision {target}"),
-                edit.base,
-                preview,
-            )
-        }
-        EditOutcome::Back => Ok(Redirect::to(PAGE_PATH).into_response()),
-        EditOutcome::Saved(revision) => Ok(redirect_saved(PAGE_PATH, revision)),
-        EditOutcome::Stale(_) => {
-            let message = "The configuration changed in the meantime, so nothing was rolled back. Check the changes again.";
-            let current = context.app.ports.current_state().await?;
-            render_rollback_page(&context, &current, target, PageNotice::Error(message.to_owned())).await
-        }
-        EditOutcome::Invalid(problems) => {
-            let problems = describe_problems(&problems, Some(&edit.change));
-            let message = format!("That revision is not valid any more: {}.", problems.join("; "));
-            render_rollback_page(&context, &state, target, PageNotice::Error(message)).await
+    let action = format!("{PAGE_PATH}/{target}/rollback");
+    let note = format!("Rolled back to revision {target}");
+    let route = EditRoute { menu_path: PAGE_PATH, action: &action, saved_path: PAGE_PATH, note: &note };
+    match revert(&context, form, change, route, "rolled back").await? {
+        Ok(response) => Ok(response),
+        Err(notice) => {
+            let state = context.app.ports.current_state().await?;
+            render_rollback_page(&context, &state, target, notice).await
         }
     }
 }

@@ -8,8 +8,7 @@ pub(super) mod systems;
 pub(super) mod word_lists;
 
 use super::context::AdminContext;
-use super::form::confirm;
-use super::form::edit::{EditForm, EditOutcome, PageNotice, SubmittedEdit, redirect_saved};
+use super::form::edit::{EditForm, PageNotice};
 use super::form::fields::FormReader;
 use super::form::inputs::FormSection;
 use super::form::translations::TranslationLanguages;
@@ -165,29 +164,8 @@ async fn propose_removal(
     form: FormData,
     change: ConfigChange,
 ) -> Result<Response, PageError> {
-    let mut fields = FormReader::new(form);
-    let edit = SubmittedEdit::new(&mut fields, change)?;
     let note = format!("Removed: {}", editor.title);
-    match context.propose_edit(&edit, &note).await? {
-        EditOutcome::Saved(revision) => Ok(redirect_saved(editor.menu_path, revision)),
-        EditOutcome::Back => editor.show(context, context.config().await?.revision, PageNotice::None),
-        EditOutcome::Unconfirmed(preview) => {
-            let action = format!("{}/remove", editor.action);
-            confirm::render_page(
-                context,
-                editor.menu_path,
-                &action,
-                &note,
-                edit.base,
-                preview,
-                fields.to_pairs(),
-            )
-        }
-        EditOutcome::Invalid(_) | EditOutcome::Stale(_) => {
-            let message = "The configuration changed in the meantime, so nothing was removed.".to_owned();
-            editor.render_refusal(context, context.config().await?.revision, message)
-        }
-    }
+    editor.remove(context, FormReader::new(form), change, &note).await
 }
 
 /// Every form, for the search. The form for a new policy stands in while there is none.

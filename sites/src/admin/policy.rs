@@ -10,11 +10,11 @@ pub(super) mod questions;
 pub(super) mod workflows;
 
 use super::context::AdminContext;
-use super::form::edit::{EditForm, EditOutcome, PageNotice, SubmittedEdit, redirect_saved};
+use super::form::edit::{EditForm, PageNotice, SubmittedEdit};
 use super::form::fields::FormReader;
 use super::form::inputs::{EditInput, FormSection};
 use super::form::translations::TranslationLanguages;
-use super::form::{confirm, lookup, preset};
+use super::form::{lookup, preset};
 use crate::extract::CsrfCheckedForm;
 use crate::page_error::PageError;
 use axum::extract::Path;
@@ -187,28 +187,9 @@ pub(super) async fn delete_policy(
 ) -> Result<Response, PageError> {
     let config = context.config().await?;
     let policy = config.policy(parse_policy_id(&id)?).ok_or_else(|| AppError::new(ErrorCode::NotFound))?;
-    let mut fields = FormReader::new(form);
-    let edit = SubmittedEdit::new(&mut fields, ConfigChange::RemovePolicy(policy.id))?;
     let note = format!("Removed policy {}", policy.name);
-    match context.propose_edit(&edit, &note).await? {
-        EditOutcome::Saved(revision) => Ok(redirect_saved(PAGE_PATH, revision)),
-        EditOutcome::Back => {
-            edit_form(policy, &config, &context.app).show(&context, config.revision, PageNotice::None)
-        }
-        EditOutcome::Unconfirmed(preview) => {
-            let action = format!("{PAGE_PATH}/{}/remove", policy.id);
-            confirm::render_page(&context, PAGE_PATH, &action, &note, edit.base, preview, fields.to_pairs())
-        }
-        EditOutcome::Invalid(problems) => {
-            let problems: Vec<_> = problems.iter().map(ToString::to_string).collect();
-            let message = format!("It is still in use, so it was not removed. {}.", problems.join("; "));
-            edit_form(policy, &config, &context.app).render_refusal(&context, config.revision, message)
-        }
-        EditOutcome::Stale(_) => {
-            let message = "The configuration changed in the meantime, so nothing was removed.".to_owned();
-            edit_form(policy, &config, &context.app).render_refusal(&context, config.revision, message)
-        }
-    }
+    let editor = edit_form(policy, &config, &context.app);
+    editor.remove(&context, FormReader::new(form), ConfigChange::RemovePolicy(policy.id), &note).await
 }
 
 /// The items after the first of each kind. An import may add them. The form has no inputs for them and must keep them.

@@ -1,9 +1,8 @@
 //! The page that lists the recommended safeguards, and turns them on after a review.
 
 use super::context::AdminContext;
-use super::form::confirm;
-use super::form::edit::{EditOutcome, PageNotice, SubmittedEdit, redirect_saved};
-use super::form::fields::FormReader;
+use super::form::edit::{EditRoute, PageNotice, SubmittedEdit};
+use super::form::fields::{EditStage, FormReader};
 use crate::extract::CsrfCheckedForm;
 use crate::page_error::PageError;
 use crate::view::{PageLayout, render_with_status};
@@ -18,8 +17,6 @@ use passquorum_sites_engine::configuration::safeguards::{
 };
 
 pub(super) const PAGE_PATH: &str = "/admin/safeguards";
-const STALE_MESSAGE: &str =
-    "Nothing was saved, because the configuration has changed. Review the list again.";
 const EMPTY_MESSAGE: &str =
     "Nothing was saved. Choose a safeguard that is off, together with any that it needs.";
 
@@ -89,42 +86,24 @@ pub(super) async fn submit_form(
         let notice = PageNotice::Error(EMPTY_MESSAGE.to_owned());
         return render_page(&context, config.revision, plan, StatusCode::UNPROCESSABLE_ENTITY, notice);
     }
-    let edit = SubmittedEdit::new(&mut fields, plan.to_change())?;
-    let (status, notice) = match context.propose_edit(&edit, CHANGE_NOTE).await? {
-        EditOutcome::Saved(revision) => return Ok(redirect_saved(PAGE_PATH, revision)),
-        EditOutcome::Unconfirmed(mut preview) => {
-            preview
-                .warnings
-                .extend(LostResets::find(&context.app.ports, &config, &plan.next).await.describe());
-            let planned = plan.safeguards.iter().filter(|safeguard| safeguard.planned);
-            let titles: Vec<_> = planned.map(|safeguard| safeguard.title.as_str()).collect();
-            preview.notes.push(format!("This turns on: {}.", titles.join("; ")));
-            for safeguard in &plan.safeguards {
-                if !safeguard.on && !safeguard.planned && fields.is_checked(&safeguard.name) {
-                    preview.warnings.push(format!(
-                        "“{}” stays off. {}",
-                        safeguard.title,
-                        safeguard.needs.join(" ")
-                    ));
-                }
-            }
-            return confirm::render_page(
-                &context,
-                PAGE_PATH,
-                PAGE_PATH,
-                CHANGE_NOTE,
-                edit.base,
-                preview,
-                fields.to_pairs(),
-            );
+    let mut edit = SubmittedEdit::new(&mut fields, plan.to_change())?;
+    if edit.stage == EditStage::Submitted {
+        edit.warnings.extend(LostResets::find(&context.app.ports, &config, &plan.next).await.describe());
+    }
+    let mut titles = Vec::new();
+    for safeguard in &plan.safeguards {
+        if safeguard.planned {
+            titles.push(safeguard.title.as_str());
+        } else if !safeguard.on && fields.is_checked(&safeguard.name) {
+            edit.warnings.push(format!("“{}” stays off. {}", safeguard.title, safeguard.needs.join(" ")));
         }
-        EditOutcome::Back => (StatusCode::OK, PageNotice::Unsaved),
-        EditOutcome::Stale(_) => (StatusCode::CONFLICT, PageNotice::Error(STALE_MESSAGE.to_owned())),
-        EditOutcome::Invalid(problems) => {
-            let problems: Vec<_> = problems.iter().map(ToString::to_string).collect();
-            let message = format!("Nothing was saved: {}.", problems.join("; "));
-            (StatusCode::UNPROCESSABLE_ENTITY, PageNotice::Error(message))
-        }
-    };
-    render_page(&context, config.revision, plan, status, notice)
+    }
+    edit.notes.push(format!("This turns on: {}.", titles.join("; ")));
+    let route =
+        EditRoute { menu_path: PAGE_PATH, action: PAGE_PATH, saved_path: PAGE_PATH, note: CHANGE_NOTE };
+    let result = context.save(&edit, route, fields.to_pairs()).await?;
+    result.or_else(|unsaved| {
+        let notice = if unsaved.went_back() { PageNotice::Unsaved } else { unsaved.notice("saved") };
+        render_page(&context, config.revision, plan, unsaved.status, notice)
+    })
 }

@@ -14,7 +14,7 @@ use passquorum_domain::state::backups::{BackupChange, BackupSchedule, BackupStat
 use passquorum_domain::state::command::Action;
 use passquorum_domain::types::document::JsonDocument;
 use passquorum_domain::types::error_code::ErrorCode;
-use passquorum_sites_engine::configuration::alerts;
+use passquorum_sites_engine::configuration::{alerts, unlikely_values};
 use serde_json::json;
 
 /// `GET /api/v1/backups/schedule`.
@@ -53,6 +53,7 @@ async fn replace_schedule(
     schedule: Option<BackupSchedule>,
 ) -> Result<Json<ScheduleChangeResponse>, ApiError> {
     let current = current_status(ports).await?.schedule;
+    let warnings = Vec::from_iter(schedule.as_ref().and_then(unlikely_values::backup_warning));
     let is_changed = current != schedule;
     let recipient = schedule.as_ref().map(|new| new.recipient.clone());
     let new_recipient = recipient.filter(|new| current.is_none_or(|old| old.recipient != *new));
@@ -64,7 +65,7 @@ async fn replace_schedule(
     if let Some(recipient) = new_recipient {
         alerts::report_backup_recipient(ports, &caller.actor, &recipient).await;
     }
-    Ok(Json(ScheduleChangeResponse { changed: is_changed }))
+    Ok(Json(ScheduleChangeResponse { changed: is_changed, warnings }))
 }
 
 /// `POST /api/v1/backups/run`.

@@ -5,8 +5,9 @@
 use super::ApiState;
 use super::auth::ApiCaller;
 use super::problem::ApiError;
-use super::request::{AbandonProfilesHeader, RawBody, ReadConsistency, base_revision};
-use axum::extract::State;
+use super::request::{AbandonProfilesHeader, RawBody, ReadConsistency, base_revision, parse_if_match};
+use axum::extract::rejection::QueryRejection;
+use axum::extract::{Query, State};
 use axum::response::{IntoResponse, Response};
 use axum::{Extension, Json};
 use http::header::{CACHE_CONTROL, ETAG};
@@ -21,8 +22,9 @@ use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::Revision;
 use passquorum_sites_engine::configuration::editing::{ConfigEdit, DraftEdit, EditError, PasswordOrigin};
+use passquorum_sites_engine::configuration::plan::ConfigChangeResponse;
 use passquorum_sites_engine::ports::Ports;
-use serde::{Deserialize, Serialize};
+use serde::Deserialize;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
@@ -88,11 +90,43 @@ pub(super) async fn submit_change(
         abandon_profiles,
         ..ConfigEdit::new(base, change, PasswordOrigin::Submitted(BTreeSet::new()))
     };
-    if dry_run {
-        DraftEdit::prepare(&ports, edit).await?.validate(&ports).await?;
-        return Ok(with_etag(base, Json(ConfigChangeResponse { revision: base, warnings: Vec::new() })));
+    submit_edit(&ports, caller.actor, edit, ChangeComment::text(&comment), dry_run).await
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct PatchQuery {
+    #[serde(default)]
+    comment: Option<ChangeComment>,
+    #[serde(default)]
+    dry_run: bool,
+}
+
+/// `PATCH /api/v1/config`: changes only what a merge patch names.
+pub(super) async fn patch_config(
+    State(ports): State<ApiState>,
+    Extension(caller): Extension<ApiCaller>,
+    AbandonProfilesHeader(abandon_profiles): AbandonProfilesHeader,
+    query: Result<Query<PatchQuery>, QueryRejection>,
+    headers: HeaderMap,
+    body: RawBody,
+) -> Result<Response, ApiError> {
+    let Query(PatchQuery { comment, dry_run }) = query
+        .map_err(|_| ApiError::bad_input("query", "use dry_run=true, a comment of one line, or nothing"))?;
+    let patch: serde_json::Value = body.json()?;
+    let current = ports.current_config().await?;
+    let base = parse_if_match(&headers)?.map_or(current.revision, Revision);
+    if base != current.revision {
+        return Err(EditError::Stale(current).into());
     }
-    commit_edit_with_note(&ports, caller.actor, edit, ChangeComment::text(&comment)).await
+    let next =
+        current.with_patch(&patch).map_err(|problem| ApiError::bad_input(&problem.field, problem.message))?;
+    let change = ConfigChange::between(&current, next);
+    let edit = ConfigEdit {
+        abandon_profiles,
+        ..ConfigEdit::new(base, change, PasswordOrigin::Submitted(BTreeSet::new()))
+    };
+    submit_edit(&ports, caller.actor, edit, ChangeComment::text(&comment), dry_run).await
 }
 
 /// The reason for a change: one line of at most [`ChangeComment::MAX_LEN`] characters.
@@ -119,29 +153,23 @@ impl TryFrom<String> for ChangeComment {
     }
 }
 
-#[derive(Serialize)]
-struct ConfigChangeResponse {
-    revision: Revision,
-    /// Warnings about possible mistakes in the saved configuration, in whole sentences.
-    #[serde(skip_serializing_if = "Vec::is_empty")]
-    warnings: Vec<String>,
-}
-
 pub(super) async fn commit_edit(ports: &Ports, actor: Actor, edit: ConfigEdit) -> Result<Response, ApiError> {
-    commit_edit_with_note(ports, actor, edit, "").await
+    submit_edit(ports, actor, edit, "", false).await
 }
 
-/// Validates and commits an edit, with a note for the history and the audit.
-pub(super) async fn commit_edit_with_note(
+/// Plans an edit and, unless it is a dry run, commits it with a note for the history and the audit.
+pub(super) async fn submit_edit(
     ports: &Ports,
     actor: Actor,
     edit: ConfigEdit,
     note: &str,
+    dry_run: bool,
 ) -> Result<Response, ApiError> {
     let validated = DraftEdit::prepare(ports, edit).await?.validate(ports).await?;
-    let warnings = validated.warnings(ports).await;
-    let revision = validated.commit(ports, actor, note).await?;
-    Ok(with_etag(revision, Json(ConfigChangeResponse { revision, warnings })))
+    let plan = if dry_run { validated.dry_run(ports).await? } else { validated.plan(ports).await };
+    let revision =
+        if dry_run { validated.current.revision } else { validated.commit(ports, actor, note).await? };
+    Ok(with_etag(revision, Json(ConfigChangeResponse { revision, plan })))
 }
 
 impl From<EditError> for ApiError {

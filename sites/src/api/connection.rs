@@ -4,7 +4,7 @@
 use super::ApiState;
 use super::auth::ApiCaller;
 use super::clear_password::ClearPassword;
-use super::config::{commit_edit, no_realm};
+use super::config::{commit_edit, no_realm, submit_edit};
 use super::problem::ApiError;
 use super::request::{AbandonProfilesHeader, PathParam, RawBody, base_revision};
 use axum::Extension;
@@ -16,13 +16,12 @@ use passquorum_domain::config::{
     RealmConfig,
 };
 use passquorum_domain::directory::{AdSite, DirectoryKind, DistinguishedName};
-use passquorum_domain::email::{SmtpLogin, SmtpServer};
 use passquorum_domain::ports::Consistency;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::ConnectionId;
 use passquorum_domain::types::sealed::{KeyPurpose, Sealed};
 use passquorum_sites_engine::configuration::editing::{ConfigEdit, PasswordOrigin};
-use passquorum_sites_engine::configuration::service_secrets;
+use passquorum_sites_engine::configuration::portable;
 use passquorum_sites_engine::ports::Ports;
 use serde::Deserialize;
 use std::collections::{BTreeMap, BTreeSet};
@@ -167,6 +166,8 @@ pub(super) async fn put_account(
 struct PortableConfig {
     config: RealmConfig,
     passwords: BTreeMap<ConnectionId, ClearPassword>,
+    #[serde(default)]
+    dry_run: bool,
 }
 
 /// `PUT /api/v1/config/portable`: replaces the configuration of this realm. The passwords are sealed for this realm first.
@@ -177,7 +178,7 @@ pub(super) async fn import_portable_config(
     body: RawBody,
 ) -> Result<Response, ApiError> {
     let base = base_revision(&headers)?;
-    let PortableConfig { mut config, passwords } = body.secret_json()?;
+    let PortableConfig { mut config, passwords, dry_run } = body.secret_json()?;
     for connection in &mut config.connections {
         if let (DirectoryEndpoint::Ldaps(ldaps), Some(password)) =
             (&mut connection.endpoint, passwords.get(&connection.id))
@@ -185,34 +186,12 @@ pub(super) async fn import_portable_config(
             ldaps.bind_password = seal_password(&ports, connection.id, password)?;
         }
     }
-    // The file lacks the secrets of mail servers, webhooks and factors. Those that this realm does not have must be entered again.
-    let state = ports.consensus.read(Consistency::Linearizable).await?;
-    let current = state.config().map(|current| &current.general);
-    config.general.webhooks.retain_mut(|webhook| {
-        let stored = current.map(|current| current.webhooks.as_slice()).unwrap_or_default();
-        webhook.adopt_secrets(stored)
-    });
-    let stored_factors = current.map(|current| current.factors.clone()).unwrap_or_default();
-    service_secrets::adopt_secrets(&ports, &mut config.general.factors, &stored_factors)?;
-    service_secrets::adopt_tokens(&ports, &mut config.general.passwords.connected_systems, current)?;
-    // A database holds the history of one realm, so this realm keeps its own.
-    config.general.history.database = current.and_then(|current| current.history.database.clone());
-    let stored = current.and_then(|current| current.email.as_ref());
-    for server in config.general.email.iter_mut().flat_map(|email| &mut email.servers) {
-        let host = &server.host;
-        server.login = server.login.take().and_then(|SmtpLogin { user, oauth, .. }| {
-            let stored = SmtpServer::stored_password(&stored?.servers, host, &user, oauth.as_ref())?;
-            Some(SmtpLogin { user, password: stored.clone(), oauth })
-        });
-    }
+    let current = ports.current_config().await?;
+    let warnings = portable::adopt_secrets(&ports, &mut config.general, &current.general)?;
     let change = ConfigChange::Replace(Box::new(config));
-    let new_password_ids = passwords.into_keys().collect();
-    commit_edit(
-        &ports,
-        caller.actor,
-        ConfigEdit::new(base, change, PasswordOrigin::Submitted(new_password_ids)),
-    )
-    .await
+    let origin = PasswordOrigin::Submitted(passwords.into_keys().collect());
+    let edit = ConfigEdit { warnings, ..ConfigEdit::new(base, change, origin) };
+    submit_edit(&ports, caller.actor, edit, "", dry_run).await
 }
 
 fn seal_password(ports: &Ports, id: ConnectionId, plaintext: &ClearPassword) -> Result<Sealed, ApiError> {

@@ -3,7 +3,7 @@
 
 use super::ApiState;
 use super::auth::ApiCaller;
-use super::config::{ChangeComment, commit_edit_with_note, no_realm, redact_for, with_etag};
+use super::config::{ChangeComment, no_realm, redact_for, submit_edit, with_etag};
 use super::problem::ApiError;
 use super::request::{AbandonProfilesHeader, PathParam, RawBody};
 use axum::extract::rejection::QueryRejection;
@@ -15,21 +15,14 @@ use passquorum_domain::state::config_history::MAX_REVISIONS;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::Revision;
 use passquorum_sites_engine::configuration::editing::{ConfigEdit, EditSource, PasswordOrigin};
-use passquorum_sites_engine::configuration::history::{self, RestoreRevisionError, RevisionSummary};
-use serde::{Deserialize, Serialize};
+use passquorum_sites_engine::configuration::history::{self, RestoreRevisionError, RevisionsResponse};
+use serde::Deserialize;
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(super) struct RevisionListQuery {
     #[serde(default)]
     after: Option<Revision>,
-}
-
-#[derive(Serialize)]
-pub(super) struct RevisionsResponse {
-    revisions: Vec<RevisionSummary>,
-    /// The present revision.
-    current: Revision,
 }
 
 /// `GET /api/v1/config/revisions?after=N`: the latest first.
@@ -67,6 +60,8 @@ struct RollbackRequest {
     revision: Revision,
     #[serde(default)]
     comment: Option<ChangeComment>,
+    #[serde(default)]
+    dry_run: bool,
 }
 
 /// `POST /api/v1/config/rollback`: creates a new revision with the contents of an old one.
@@ -76,7 +71,7 @@ pub(super) async fn roll_back(
     AbandonProfilesHeader(abandon_profiles): AbandonProfilesHeader,
     body: RawBody,
 ) -> Result<Response, ApiError> {
-    let RollbackRequest { base, revision, comment } = body.json()?;
+    let RollbackRequest { base, revision, comment, dry_run } = body.json()?;
     let state = ports.consensus.read(Consistency::Linearizable).await?;
     let change = history::change_to_restore(&ports, &state, revision)?;
     let edit = ConfigEdit {
@@ -87,7 +82,7 @@ pub(super) async fn roll_back(
     let comment = ChangeComment::text(&comment);
     let separator = if comment.is_empty() { "" } else { "; " };
     let note = format!("{comment}{separator}rolled back to revision {revision}");
-    commit_edit_with_note(&ports, caller.actor, edit, &note).await
+    submit_edit(&ports, caller.actor, edit, &note, dry_run).await
 }
 
 impl From<RestoreRevisionError> for ApiError {

@@ -281,6 +281,32 @@ paths:
         '429': {$ref: '#/components/responses/TooMany'}
         '503': {$ref: '#/components/responses/Unavailable'}
         '504': {$ref: '#/components/responses/UnknownOutcome'}
+    patch:
+      operationId: patchConfig
+      tags: [config]
+      summary: Changes only what a JSON merge patch names.
+      description: 'A list of objects is patched like an object. Its keys are names or ids, or indexes of objects without a name. The key `-` adds an object. The type `application/merge-patch+json` works too.'
+      security: [{token: [config]}]
+      x-body-limit: 1048576
+      parameters:
+        - {name: If-Match, in: header, description: Only if the configuration has this revision., schema: {type: string, pattern: '^"[0-9]+"$'}}
+        - {name: dry_run, in: query, description: Only returns the plan., schema: {type: boolean}}
+        - {name: comment, in: query, description: The reason for the history., schema: {type: string, maxLength: 500}}
+        - {$ref: '#/components/parameters/Abandon'}
+      requestBody: {required: true, content: {application/json: {schema: {type: object}}}}
+      responses:
+        '200': {$ref: '#/components/responses/ConfigChanged'}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '412': {$ref: '#/components/responses/PreconditionFailed'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '422': {$ref: '#/components/responses/InvalidConfig'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
   /api/v1/config/changes:
     post:
       operationId: changeConfig
@@ -2469,7 +2495,7 @@ components:
     # What recurs.
     Time: {type: integer, minimum: 0, description: Milliseconds since 1970 in UTC.}
     TimeOrNone: {type: [integer, 'null'], minimum: 0}
-    Span: {type: integer, minimum: 0, description: Milliseconds.}
+    Span: {type: integer, minimum: 0, description: 'Milliseconds. A request may give a text with a unit instead, such as `15m`.'}
     Count: {type: integer, minimum: 0}
     CountOrNone: {type: [integer, 'null'], minimum: 0}
     TextOrNone: {type: [string, 'null']}
@@ -2681,6 +2707,7 @@ components:
       required: [changed]
       properties:
         changed: {type: boolean}
+        warnings: {type: array, minItems: 1, items: {type: string}}
     BackupKeys:
       type: object
       additionalProperties: false
@@ -2757,7 +2784,10 @@ components:
       required: [revision]
       properties:
         revision: {type: integer, minimum: 1}
-        warnings: {type: array, minItems: 1, items: {type: string}, description: 'What is in force now and may not be meant, such as a group that the directory does not have.'}
+        warnings: {type: array, minItems: 1, items: {type: string}, description: 'What may not be meant, such as a group that the directory does not have.'}
+        differences: {type: array, items: {$ref: '#/components/schemas/ObjectDifference'}}
+        notes: {type: array, minItems: 1, items: {type: string}, description: How values were understood.}
+        failed_tests: {type: array, minItems: 1, items: {type: string}, description: New or changed servers that do not work. Only a dry run tests them.}
     Comment: {type: [string, 'null'], maxLength: 500, description: 'Why, in one line, for the history and the audit.'}
     SafeguardsRequest:
       type: object
@@ -2806,7 +2836,7 @@ components:
       additionalProperties: false
       required: [base, change]
       properties:
-        dry_run: {type: boolean, description: 'Only checks the change. The response has the present revision, and no warnings.'}
+        dry_run: {type: boolean, description: 'Saves nothing. The response has the present revision and the plan.'}
         base: {type: integer, minimum: 0}
         change: {$ref: '#/components/schemas/ConfigChange'}
         comment: {$ref: '#/components/schemas/Comment'}
@@ -2832,6 +2862,7 @@ components:
         base: {type: integer, minimum: 0}
         revision: {type: integer, minimum: 0}
         comment: {$ref: '#/components/schemas/Comment'}
+        dry_run: {type: boolean, description: 'Saves nothing. The response has the present revision and the plan.'}
     PortableConfig:
       type: object
       additionalProperties: false
@@ -2839,6 +2870,7 @@ components:
       properties:
         config: {$ref: '#/components/schemas/RealmConfig'}
         passwords: {type: object, description: Of the access accounts by the id of their connection., propertyNames: {format: uuid}, additionalProperties: {type: string}}
+        dry_run: {type: boolean, description: 'Saves nothing. The response has the present revision and the plan.'}
     WorkflowExport:
       type: object
       additionalProperties: false

@@ -47,6 +47,9 @@ pub const ROUTES: &[ApiRoute] = &[
     route(Method::PUT, "/api/v1/config", CONFIG_SCOPE, CONFIG_BODY_LIMIT, || {
         routing::put(config::replace_config)
     }),
+    route(Method::PATCH, "/api/v1/config", CONFIG_SCOPE, CONFIG_BODY_LIMIT, || {
+        routing::patch(config::patch_config)
+    }),
     route(Method::POST, "/api/v1/config/portable", BACKUP_SCOPE, DEFAULT_BODY_LIMIT, || {
         routing::post(backup::export_config)
     }),

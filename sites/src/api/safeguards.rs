@@ -5,6 +5,7 @@ use super::auth::ApiCaller;
 use super::config::{no_realm, with_etag};
 use super::problem::ApiError;
 use super::request::RawBody;
+use super::types::SafeguardsResponse;
 use axum::extract::State;
 use axum::response::Response;
 use axum::{Extension, Json};
@@ -18,8 +19,8 @@ use passquorum_sites_engine::configuration::safeguards::lost_resets::LostResets;
 use passquorum_sites_engine::configuration::safeguards::{
     CHANGE_NOTE, PlanContext, Safeguard, SafeguardPlan, SafeguardStatus, administrator,
 };
-use passquorum_sites_engine::profiles::user_methods::{self, UserPasscode};
-use serde::{Deserialize, Serialize};
+use passquorum_sites_engine::profiles::user_methods;
+use serde::Deserialize;
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -31,17 +32,6 @@ struct SafeguardsRequest {
     administrator: Option<String>,
     #[serde(default)]
     dry_run: bool,
-}
-
-#[derive(Serialize)]
-struct SafeguardsResponse {
-    revision: Revision,
-    safeguards: Vec<SafeguardStatus>,
-    warnings: Vec<String>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    lost_resets: Option<LostResets>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    passcode: Option<UserPasscode>,
 }
 
 impl SafeguardsRequest {
@@ -100,7 +90,7 @@ pub(super) async fn turn_on(
     let validated = DraftEdit::prepare(&ports, edit).await?.validate(&ports).await?;
     let mut response = SafeguardsResponse::new(request.base, plan.safeguards.clone());
     if request.dry_run {
-        response.warnings = validated.warnings(&ports).await;
+        response.warnings = validated.plan(&ports).await.warnings;
         response.lost_resets = Some(LostResets::find(&ports, config, &plan.next).await);
     } else if !plan.is_empty() {
         response.revision = validated.commit(&ports, caller.actor.clone(), CHANGE_NOTE).await?;

@@ -12,10 +12,13 @@ use passquorum_domain::state::ca_rotation::CaStatus;
 use passquorum_domain::state::instance::NodeRole;
 use passquorum_domain::state::placement::Placement;
 use passquorum_domain::state::realm_keys::{KeyUseCounts, RealmKeys};
-use passquorum_domain::types::ids::{EmailId, NodeId, RealmId};
+use passquorum_domain::types::ids::{EmailId, NodeId, RealmId, Revision};
 use passquorum_domain::types::time::Timestamp;
+use passquorum_sites_engine::configuration::safeguards::SafeguardStatus;
+use passquorum_sites_engine::configuration::safeguards::lost_resets::LostResets;
 use passquorum_sites_engine::offline::management::ListedComputer;
 use passquorum_sites_engine::passwords::what_if::PolicyChangeEffect;
+use passquorum_sites_engine::profiles::user_methods::UserPasscode;
 use passquorum_sites_engine::tokens::revocation::DescendantToken;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
@@ -161,6 +164,8 @@ pub enum EmailStatusView {
 #[derive(Serialize, Deserialize)]
 pub struct ScheduleChangeResponse {
     pub changed: bool,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub warnings: Vec<String>,
 }
 
 #[derive(Serialize, Deserialize)]
@@ -185,4 +190,15 @@ pub struct ReportResponse {
     pub columns: Vec<String>,
     pub rows: Vec<Vec<Value>>,
     pub warnings: Vec<String>,
+}
+
+#[derive(Serialize, Deserialize)]
+pub struct SafeguardsResponse {
+    pub revision: Revision,
+    pub safeguards: Vec<SafeguardStatus>,
+    pub warnings: Vec<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub lost_resets: Option<LostResets>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub passcode: Option<UserPasscode>,
 }

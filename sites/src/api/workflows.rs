@@ -9,16 +9,14 @@ use axum::extract::State;
 use axum::response::{IntoResponse, Response};
 use axum::{Extension, Json};
 use http::header::{CACHE_CONTROL, CONTENT_TYPE};
-use passquorum_domain::config::{
-    ConfigChange, ConfigProblem, MissingQuestionsError, ObjectDifference, RealmConfig, diff_configs,
-};
+use passquorum_domain::config::{ConfigChange, ConfigProblem, MissingQuestionsError, RealmConfig};
 use passquorum_domain::policy::ManagementPolicy;
-use passquorum_domain::ports::{BundleError, BundleSigner, CaFingerprint, Consistency};
+use passquorum_domain::ports::{BundleError, CaFingerprint, Consistency};
 use passquorum_domain::types::error_code::ErrorCode;
-use passquorum_domain::types::ids::{PolicyId, Revision, WorkflowId};
+use passquorum_domain::types::ids::{PolicyId, WorkflowId};
+use passquorum_sites_engine::configuration::bundles::{self, ImportPlanResponse};
 use passquorum_sites_engine::configuration::editing::{ConfigEdit, DraftEdit, PasswordOrigin};
-use passquorum_sites_engine::configuration::{bundles, save_warnings, scripts};
-use serde::{Deserialize, Serialize};
+use serde::Deserialize;
 use std::collections::BTreeSet;
 
 fn find_policy(config: &RealmConfig, id: PolicyId) -> Result<&ManagementPolicy, ApiError> {
@@ -54,16 +52,6 @@ struct ImportWorkflowsRequest {
     trust: Option<CaFingerprint>,
 }
 
-#[derive(Serialize)]
-pub(super) struct ImportPlanResponse {
-    signer: BundleSigner,
-    /// The revision on which the change is based.
-    base: Revision,
-    change: ConfigChange,
-    differences: Vec<ObjectDifference>,
-    warnings: Vec<String>,
-}
-
 /// `POST /api/v1/workflows/plan`. It changes nothing.
 pub(super) async fn plan_import(
     State(ports): State<ApiState>,
@@ -79,14 +67,12 @@ pub(super) async fn plan_import(
     let change = ConfigChange::PutPolicy(Box::new(policy));
     let edit = ConfigEdit::new(base, change, PasswordOrigin::SealedHere);
     let validated = DraftEdit::prepare(&ports, edit).await?.validate(&ports).await?;
-    let mut warnings =
-        Vec::from_iter(scripts::disallowed_commands_warning(&ports, &validated.current, &validated.next));
-    warnings.extend(save_warnings::attack_path_warnings(&ports, &validated.current, &validated.next));
+    let plan = validated.plan(&ports).await;
     Ok(Json(ImportPlanResponse {
         signer: bundle.signer,
         base,
-        differences: diff_configs(&validated.current, &validated.next),
-        warnings,
+        differences: plan.differences,
+        warnings: plan.warnings,
         change: validated.change,
     }))
 }

@@ -159,7 +159,7 @@ async fn an_identity_provider_is_added_used_for_staff_and_removed_only_when_noth
         send(browser, &format!("{PATH}/remove"), &revision).await
     };
     saved(&mut browser, STAFF, &[("staff.issuers.company", "on")]).await;
-    assert!(remove(&mut browser).await.html.contains("need it: general.factors.staff.issuers"));
+    assert!(remove(&mut browser).await.html.contains("not removed. general.factors.staff.issuers"));
     saved(&mut browser, STAFF, &[("staff.issuers.company", "")]).await;
     assert_eq!(remove(&mut browser).await.status, StatusCode::SEE_OTHER);
     assert_eq!(factors(&world).issuers, []);

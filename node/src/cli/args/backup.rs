@@ -202,4 +202,7 @@ pub struct ImportArgs {
     /// What opens a portable file.
     #[command(flatten)]
     pub open: OpenArgs,
+    /// What to do with the plan.
+    #[command(flatten)]
+    pub plan: super::PlanArgs,
 }

@@ -54,4 +54,7 @@ pub struct ImportWorkflowsArgs {
     /// Only say what would change.
     #[arg(long)]
     pub dry_run: bool,
+    /// Fail and save nothing if the plan has a warning.
+    #[arg(long)]
+    pub fail_on_warning: bool,
 }

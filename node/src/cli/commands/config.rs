@@ -3,16 +3,17 @@
 
 mod history;
 mod legacy;
+mod plan;
 mod portable;
 mod tree;
 
-pub(super) use tree::format_differences;
+pub(super) use plan::{WARNING_FAILURE, format_differences};
 
-use super::{CliError, CliExitCode, data_dir, escape_controls, input_file, print_line, print_warnings};
-use crate::cli::args::{ConfigCommand, DataDirArgs, ExportArgs, ImportArgs, ShowArgs};
+use super::{CliError, CliExitCode, data_dir, escape_controls, input_file, print_line};
+use crate::cli::args::{ConfigCommand, DataDirArgs, ExportArgs, ImportArgs, PlanArgs, ShowArgs};
 use crate::cli::client::LocalClient;
 use http::{Method, header};
-use serde_json::Value;
+use serde_json::{Value, json};
 
 pub(super) async fn run(command: ConfigCommand) -> Result<CliExitCode, CliError> {
     const ONLY_PORTABLE: &str =
@@ -38,16 +39,18 @@ pub(super) async fn run(command: ConfigCommand) -> Result<CliExitCode, CliError>
             portable::export(&local, &file, &seal).await
         }
         ConfigCommand::Export(_) => Err(CliError::usage("name a file, or a folder with --tree")),
-        ConfigCommand::Import(ImportArgs { local, portable: Some(file), open, .. }) => {
-            portable::import(&local, &file, &open).await
+        ConfigCommand::Import(ImportArgs { local, portable: Some(file), open, plan, .. }) => {
+            return portable::import(&local, &file, &open, plan).await;
         }
-        ConfigCommand::Import(ImportArgs { local, file: Some(file), .. }) => import(&local, &file).await,
+        ConfigCommand::Import(ImportArgs { local, file: Some(file), plan, .. }) => {
+            return import(&local, &file, plan).await;
+        }
         ConfigCommand::Import(_) => Err(CliError::usage("name a file")),
         ConfigCommand::Legacy(args) => legacy::run(&args),
         ConfigCommand::Plan(args) => return tree::plan(&args).await,
         ConfigCommand::Apply(args) => tree::apply(&args).await,
         ConfigCommand::History(args) => history::list(&args).await,
-        ConfigCommand::Rollback(args) => history::roll_back(&args).await,
+        ConfigCommand::Rollback(args) => return history::roll_back(&args).await,
     }
     .map(|()| CliExitCode::Success)
 }
@@ -67,7 +70,11 @@ async fn export(local: &DataDirArgs, file: &std::path::Path) -> Result<(), CliEr
     print_line(&format!("written to {}", file.display()))
 }
 
-async fn import(local: &DataDirArgs, file: &std::path::Path) -> Result<(), CliError> {
+async fn import(
+    local: &DataDirArgs,
+    file: &std::path::Path,
+    plan_args: PlanArgs,
+) -> Result<CliExitCode, CliError> {
     let name = file.display();
     let text = input_file::read_text(file)?;
     let config: Value = serde_json::from_str(&text)
@@ -78,18 +85,15 @@ async fn import(local: &DataDirArgs, file: &std::path::Path) -> Result<(), CliEr
     })?;
     let condition = format!("\"{revision}\"");
     let client = LocalClient::new(data_dir(&local.dir)?);
+    if plan_args.needs_dry_run() {
+        let request = json!({ "base": revision, "change": { "Replace": config }, "dry_run": true });
+        let response: Value = client.post(plan::CHANGES_PATH, &request).await?;
+        if let Some(exit) = plan::review(&response, plan_args, false)? {
+            return Ok(exit);
+        }
+    }
     let response = client
         .send(Method::PUT, "/api/v1/config", &[(header::IF_MATCH, &condition)], text.into_bytes())
         .await?;
-    print_new_revision(response.body())
-}
-
-/// Prints the new revision of the configuration.
-fn print_new_revision(response: &[u8]) -> Result<(), CliError> {
-    let response: Value = serde_json::from_slice(response)?;
-    print_warnings(&response);
-    print_line(&format!(
-        "the configuration is at revision {} now",
-        response.get("revision").unwrap_or(&Value::Null)
-    ))
+    plan::print_saved(&serde_json::from_slice(response.body())?, "")
 }

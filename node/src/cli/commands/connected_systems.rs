@@ -1,5 +1,5 @@
-//! `connected-system`: sets up and checks the systems that get users' new passwords. A token is sent only over the
-//! node's local socket. The node seals it before it proposes the change.
+//! `connected-system`: sets up and checks the systems that get users' new passwords. The node seals a token
+//! before it proposes the change.
 
 use super::objects::ObjectKind;
 use super::{

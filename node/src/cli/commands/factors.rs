@@ -1,5 +1,5 @@
-//! `factors`: enters the secrets that a tree of files cannot hold, and prints templates of providers. A secret is sent only
-//! over the node's local socket. The node seals it before it proposes the change.
+//! `factors`: enters the secrets that a tree of files cannot hold, and prints templates of providers. The node seals
+//! a secret before it proposes the change.
 
 use super::objects::ObjectKind;
 use super::{CliError, data_dir, escape_controls, print_line, print_warnings, secret_input};

@@ -1,5 +1,5 @@
-//! `mail`: the mail servers, a test email, and the outbox. A password is read from standard input and sent only over
-//! the node's local socket. The node encrypts it before it proposes the change.
+//! `mail`: the mail servers, a test email, and the outbox. A password is read from standard input.
+//! The node encrypts it before it proposes the change.
 
 use super::{CliError, data_dir, input_file, print_line, secret_input};
 use crate::cli::args::{MailCommand, OutputArgs, RetryMailArgs, SetMailArgs, TestMailArgs};
@@ -118,6 +118,7 @@ async fn set_servers(args: &SetMailArgs) -> Result<(), CliError> {
     if args.output.json {
         return print_line(&response.to_string());
     }
+    super::print_warnings(&response);
     let revision = response.get("revision").unwrap_or(&Value::Null);
     print_line(&format!("the mail servers are set; the configuration is at revision {revision} now"))
 }

@@ -4,37 +4,20 @@ use super::{CliError, confirm, data_dir, eprint_line, escape_controls, print_res
 use crate::cli::args::SafeguardsArgs;
 use crate::cli::client::{ClientError, LocalClient};
 use passquorum_domain::config::RealmConfig;
-use passquorum_domain::types::ids::Revision;
-use passquorum_domain::types::time::Timestamp;
 use passquorum_domain::types::utc;
+use passquorum_sites::api::types::SafeguardsResponse;
 use passquorum_sites_engine::configuration::safeguards::lost_resets::LostResets;
 use passquorum_sites_engine::configuration::safeguards::{SafeguardStatus, count_off};
-use serde::Deserialize;
+use passquorum_sites_engine::profiles::user_methods::UserPasscode;
 use serde_json::{Value, json};
 
 const API_PATH: &str = "/api/v1/safeguards";
-
-#[derive(Deserialize)]
-struct SafeguardsResponse {
-    revision: Revision,
-    safeguards: Vec<SafeguardStatus>,
-    warnings: Vec<String>,
-    lost_resets: Option<LostResets>,
-    passcode: Option<AdministratorPasscode>,
-}
-
-#[derive(Deserialize)]
-struct AdministratorPasscode {
-    user: String,
-    passcode: String,
-    until: Timestamp,
-}
 
 pub(super) async fn run(args: &SafeguardsArgs) -> Result<(), CliError> {
     let client = LocalClient::new(data_dir(&args.output.local.dir)?);
     let print = |response: Value, render: fn(&SafeguardsResponse) -> Vec<String>| {
         print_response(&args.output, response, |response: SafeguardsResponse| {
-            Ok(render(&response.keep_chosen(args)))
+            Ok(render(&keep_chosen(response, args)))
         })
     };
     let list: Value = match client.get(API_PATH).await {
@@ -51,7 +34,7 @@ pub(super) async fn run(args: &SafeguardsArgs) -> Result<(), CliError> {
     }
     let request = |dry_run: bool| json!({ "base": list.get("revision"), "only": args.only, "administrator": args.administrator, "dry_run": dry_run });
     let response: Value = client.post(API_PATH, &request(true)).await?;
-    let review = serde_json::from_value::<SafeguardsResponse>(response.clone())?.keep_chosen(args);
+    let review = keep_chosen(serde_json::from_value(response.clone())?, args);
     let blocked = review.safeguards.iter().find(|status| !status.on && !status.planned);
     if let Some(status) = blocked.filter(|_| args.only.is_some()) {
         print(response, render_review)?;
@@ -61,7 +44,7 @@ pub(super) async fn run(args: &SafeguardsArgs) -> Result<(), CliError> {
             status.needs.join(" ")
         )));
     }
-    if args.dry_run || !review.has_plan() {
+    if args.dry_run || !has_plan(&review) {
         return print(response, render_review);
     }
     for line in render_review(&review) {
@@ -80,22 +63,20 @@ pub(super) fn hint(config: &RealmConfig) -> Option<String> {
     (count > 0).then(|| format!("recommended safeguards that are off: {count}; run: passquorum safeguards"))
 }
 
-impl SafeguardsResponse {
-    fn keep_chosen(mut self, args: &SafeguardsArgs) -> Self {
-        if let Some(names) = &args.only {
-            self.safeguards.retain(|status| names.contains(&status.name));
-        }
-        self
+fn keep_chosen(mut response: SafeguardsResponse, args: &SafeguardsArgs) -> SafeguardsResponse {
+    if let Some(names) = &args.only {
+        response.safeguards.retain(|status| names.contains(&status.name));
     }
+    response
+}
 
-    fn has_plan(&self) -> bool {
-        self.safeguards.iter().any(|status| status.planned)
-    }
+fn has_plan(response: &SafeguardsResponse) -> bool {
+    response.safeguards.iter().any(|status| status.planned)
+}
 
-    fn warning_lines(&self) -> impl Iterator<Item = String> {
-        let lost = self.lost_resets.iter().flat_map(LostResets::describe);
-        self.warnings.iter().cloned().chain(lost).map(|warning| format!("warning: {warning}"))
-    }
+fn warning_lines(response: &SafeguardsResponse) -> impl Iterator<Item = String> {
+    let lost = response.lost_resets.iter().flat_map(LostResets::describe);
+    response.warnings.iter().cloned().chain(lost).map(|warning| format!("warning: {warning}"))
 }
 
 fn render_entry(state: &str, status: &SafeguardStatus) -> Vec<String> {
@@ -112,26 +93,26 @@ fn render_list(list: &SafeguardsResponse) -> Vec<String> {
         (false, false) => render_entry("off", status),
     });
     let advice = "to review them and turn them on, run: passquorum safeguards --apply";
-    entries.chain(list.has_plan().then(|| advice.to_owned())).collect()
+    entries.chain(has_plan(list).then(|| advice.to_owned())).collect()
 }
 
 fn render_review(review: &SafeguardsResponse) -> Vec<String> {
     let off = review.safeguards.iter().filter(|status| !status.on);
     let entries =
         off.flat_map(|status| render_entry(if status.planned { "turn on" } else { "stays off" }, status));
-    let ending = (!review.has_plan()).then(|| "there is nothing to turn on".to_owned());
-    entries.chain(review.warning_lines()).chain(ending).collect()
+    let ending = (!has_plan(review)).then(|| "there is nothing to turn on".to_owned());
+    entries.chain(warning_lines(review)).chain(ending).collect()
 }
 
 fn render_result(result: &SafeguardsResponse) -> Vec<String> {
     let mut lines = vec![format!("saved as revision {}", result.revision)];
-    if let Some(AdministratorPasscode { user, passcode, until }) = &result.passcode {
+    if let Some(UserPasscode { user, passcode, until, .. }) = &result.passcode {
         lines.push(format!("passcode of {user}: {passcode}"));
         lines.push(format!(
             "sign in to the Admin site before {}, enter it, and register a strong method",
             utc::format(*until)
         ));
     }
-    lines.extend(result.warning_lines());
+    lines.extend(warning_lines(result));
     lines
 }

@@ -1,20 +1,18 @@
 //! `workflows`: exports the workflows of a policy to a signed file, and imports such a file. The node signs and
 //! verifies. An import shows its changes like `config plan` and applies them like any other change.
 
-use super::config::format_differences;
+use super::config::{WARNING_FAILURE, format_differences};
 use super::objects::ObjectKind;
-use super::{
-    CliError, CliExitCode, data_dir, eprint_line, escape_controls, input_file, print_line, print_warnings,
-};
+use super::{CliError, CliExitCode, data_dir, eprint_line, escape_controls, input_file, print_line};
 use crate::cli::args::{ExportWorkflowsArgs, ImportWorkflowsArgs, WorkflowsCommand};
 use crate::cli::client::LocalClient;
 use http::Method;
-use passquorum_domain::config::{ConfigChange, ObjectDifference, RealmConfig};
+use passquorum_domain::config::RealmConfig;
 use passquorum_domain::policy::ManagementPolicy;
-use passquorum_domain::ports::BundleSigner;
-use passquorum_domain::types::ids::{Revision, WorkflowId};
-use serde::Deserialize;
-use serde_json::{Value, json};
+use passquorum_domain::types::ids::WorkflowId;
+use passquorum_sites_engine::configuration::bundles::ImportPlanResponse;
+use passquorum_sites_engine::configuration::plan::ConfigChangeResponse;
+use serde_json::json;
 use std::collections::BTreeSet;
 
 pub(super) async fn run(command: WorkflowsCommand) -> Result<CliExitCode, CliError> {
@@ -74,37 +72,24 @@ fn find_workflow(policy: &ManagementPolicy, name: &str) -> Result<WorkflowId, Cl
     }
 }
 
-/// The node's description of what a file would change.
-#[derive(Deserialize)]
-struct WorkflowImportPlan {
-    signer: BundleSigner,
-    base: Revision,
-    change: ConfigChange,
-    differences: Vec<ObjectDifference>,
-    warnings: Vec<String>,
-}
-
 async fn import(args: &ImportWorkflowsArgs) -> Result<CliExitCode, CliError> {
     let text = input_file::read_text(&args.file)?;
     let client = LocalClient::new(data_dir(&args.output.local.dir)?);
     let policy = fetch_policy(&client, &args.policy).await?;
     let request = json!({ "policy": policy.id, "bundle": text, "trust": args.trust });
-    let plan: WorkflowImportPlan = client.post("/api/v1/workflows/plan", &request).await?;
-    let WorkflowImportPlan { signer, base, change, differences, warnings } = plan;
-    warnings.iter().for_each(|warning| eprint_line(&escape_controls(warning)));
+    let plan: ImportPlanResponse = client.post("/api/v1/workflows/plan", &request).await?;
+    let ImportPlanResponse { signer, base, change, differences, warnings } = plan;
+    warnings.iter().for_each(|warning| eprint_line(&format!("warning: {}", escape_controls(warning))));
+    if args.fail_on_warning && !warnings.is_empty() {
+        return Err(CliError::failed(WARNING_FAILURE));
+    }
     let is_done = args.dry_run || differences.is_empty();
     let revision = if is_done {
         base
     } else {
         let comment = format!("workflows that the CA {} signed", signer.fingerprint);
         let request = json!({ "base": base, "change": change, "comment": comment });
-        let mut response: Value = client.post("/api/v1/config/changes", &request).await?;
-        if let Some(Value::Array(after_saving)) = response.get_mut("warnings") {
-            after_saving
-                .retain(|warning| warnings.iter().all(|printed| warning.as_str() != Some(printed.as_str())));
-        }
-        print_warnings(&response);
-        serde_json::from_value(response.get("revision").cloned().unwrap_or_default())?
+        client.post::<ConfigChangeResponse>("/api/v1/config/changes", &request).await?.revision
     };
     if args.output.json {
         let summary = json!({ "signer": signer, "revision": revision, "differences": differences, "warnings": warnings });

@@ -61,6 +61,11 @@ impl DirectoryProvider for ReadOnlyDirectories {
         Ok(directory)
     }
 
+    async fn open_draft(&self, connection: &DomainConnection) -> Result<Arc<dyn Directory>> {
+        let inner = self.inner.open_draft(connection).await?;
+        Ok(Arc::new(ReadOnlyDirectory { inner, refused_bind: Mutex::default() }))
+    }
+
     fn lacks_locks(&self, connection: ConnectionId) -> bool {
         self.inner.lacks_locks(connection)
     }

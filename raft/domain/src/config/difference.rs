@@ -96,6 +96,16 @@ impl FieldDifference {
     /// The text that stands for a secret.
     pub const SEALED: &str = "(sealed)";
 
+    /// The new value, if the field is a length of time.
+    #[must_use]
+    pub fn span_after(&self) -> Option<Span> {
+        self.after
+            .as_ref()
+            .filter(|_| SPAN_FIELDS.iter().any(|span| self.field.ends_with(span)))?
+            .parse()
+            .ok()
+    }
+
     /// The text for a value, without secrets. `field` is its path within its object.
     #[must_use]
     pub fn format_value(field: &str, value: &Value) -> String {

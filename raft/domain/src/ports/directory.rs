@@ -434,6 +434,11 @@ pub trait DirectoryProvider: Send + Sync {
     /// The directory of one connection, as the present configuration describes it.
     async fn open(&self, connection: ConnectionId) -> Result<Arc<dyn Directory>, DirectoryError>;
 
+    /// The directory by settings that are not in force, to read what they would find.
+    async fn open_draft(&self, connection: &DomainConnection) -> Result<Arc<dyn Directory>, DirectoryError> {
+        self.open(connection.id).await
+    }
+
     /// Connects to a domain controller and binds as the access account, by the settings of a connection that
     /// is not in force.
     async fn test_connection(&self, connection: &DomainConnection) -> Result<(), DirectoryError>;

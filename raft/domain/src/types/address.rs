@@ -3,7 +3,7 @@
 use crate::types::feature_level::FeatureLevel;
 use serde::{Deserialize, Serialize};
 use std::fmt;
-use std::net::IpAddr;
+use std::net::{IpAddr, Ipv4Addr, Ipv6Addr};
 use std::str::FromStr;
 
 /// A host and a port.
@@ -67,7 +67,7 @@ impl FromStr for HostPort {
                 && host.chars().all(|c| c.is_ascii_alphanumeric() || c == '-' || c == '.')
         };
         let v6 = host.strip_prefix('[').and_then(|rest| rest.strip_suffix(']'));
-        let is_valid = v6.map_or_else(|| is_host_name(host), |v6| v6.parse::<std::net::Ipv6Addr>().is_ok());
+        let is_valid = v6.map_or_else(|| is_host_name(host), |v6| v6.parse::<Ipv6Addr>().is_ok());
         if is_valid { Ok(Self(text.to_owned())) } else { Err(error) }
     }
 }
@@ -232,6 +232,43 @@ impl IpNetwork {
             .then(|| format!("{self} means its whole network; for one host, write {}", self.address))
     }
 
+    /// Its first and last address.
+    #[must_use]
+    pub fn range(&self) -> (IpAddr, IpAddr) {
+        match self.address {
+            IpAddr::V4(address) => {
+                let hosts = Ipv4Addr::from_bits(u32::MAX.checked_shr(u32::from(self.prefix)).unwrap_or(0));
+                (IpAddr::V4(address & !hosts), IpAddr::V4(address | hosts))
+            }
+            IpAddr::V6(address) => {
+                let hosts = Ipv6Addr::from_bits(u128::MAX.checked_shr(u32::from(self.prefix)).unwrap_or(0));
+                (IpAddr::V6(address & !hosts), IpAddr::V6(address | hosts))
+            }
+        }
+    }
+
+    /// Why it is probably not the network that was meant.
+    #[must_use]
+    pub fn warning(&self) -> Option<String> {
+        const PRIVATE: [&str; 6] =
+            ["10.0.0.0/8", "100.64.0.0/10", "127.0.0.0/8", "172.16.0.0/12", "fc00::/7", "fe80::/10"];
+        let (first, last) = self.range();
+        let is_wide = self.prefix < if first.is_ipv4() { 16 } else { 29 };
+        let is_private = PRIVATE
+            .iter()
+            .filter_map(|text| text.parse::<Self>().ok())
+            .any(|private| private.contains(first) && private.contains(last));
+        if first.to_canonical() != first {
+            Some(format!("{self} never matches; write it in IPv4 form, as {}", first.to_canonical()))
+        } else if is_wide && !is_private {
+            Some(format!("{self} covers {first} to {last}, which includes many public addresses"))
+        } else if first == last && [".0", "::"].into_iter().any(|end| first.to_string().ends_with(end)) {
+            Some(format!("{self} is one address; for a network, add the length of its prefix"))
+        } else {
+            self.host_bits_warning()
+        }
+    }
+
     /// Whether it has every IPv4 or every IPv6 address.
     #[must_use]
     pub fn is_unrestricted(&self) -> bool {
@@ -296,6 +333,24 @@ impl TryFrom<String> for IpNetwork {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn unlikely_networks_get_a_warning() {
+        let warning = |text: &str| text.parse::<IpNetwork>().unwrap().warning();
+        for (text, words) in [
+            ("10.20.0.0/1", "0.0.0.0 to 127.255.255.255"),
+            ("172.0.0.0/8", "public"),
+            ("10.0.0.0", "one address"),
+            ("::ffff:10.0.0.7", "never matches"),
+        ] {
+            assert!(warning(text).unwrap().contains(words), "{text}");
+        }
+        for text in
+            ["10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16", "10.0.0.10", "fd00::/8", "2001:db8::/32"]
+        {
+            assert_eq!(warning(text), None);
+        }
+    }
 
     #[test]
     fn a_network_with_host_bits_gets_a_warning() {

@@ -1,12 +1,26 @@
-//! Exports workflows, for the Admin site and the API. The audit records an export before it is signed.
+//! Workflows that move between realms. The audit records an export before it is signed.
 
 use crate::error::AppError;
 use crate::ports::Ports;
+use passquorum_domain::config::{ConfigChange, ObjectDifference};
 use passquorum_domain::policy::ManagementPolicy;
+use passquorum_domain::ports::BundleSigner;
 use passquorum_domain::state::audit::{Actor, AuditEvent};
 use passquorum_domain::types::error_code::ErrorCode;
-use passquorum_domain::types::ids::WorkflowId;
+use passquorum_domain::types::ids::{Revision, WorkflowId};
+use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
+
+/// What an import would change.
+#[derive(Serialize, Deserialize)]
+pub struct ImportPlanResponse {
+    pub signer: BundleSigner,
+    /// The revision on which the change is based.
+    pub base: Revision,
+    pub change: ConfigChange,
+    pub differences: Vec<ObjectDifference>,
+    pub warnings: Vec<String>,
+}
 
 /// Signs these workflows of a policy for another realm.
 pub async fn export(

@@ -23,7 +23,7 @@ pub fn put(current: &RealmConfig, system: ConnectedSystem, policies: Option<&[Po
         Some(stored) => *stored = system,
         None => systems.push(system),
     }
-    smallest_change(current, next)
+    ConfigChange::between(current, next)
 }
 
 /// Removes a system, also from the policies that use it.
@@ -31,7 +31,7 @@ pub fn remove(current: &RealmConfig, name: &Identifier) -> ConfigChange {
     let mut next = current.clone();
     assign_to_policies(&mut next, name, &[]);
     next.general.passwords.connected_systems.retain(|system| system.name != *name);
-    smallest_change(current, next)
+    ConfigChange::between(current, next)
 }
 
 fn assign_to_policies(config: &mut RealmConfig, name: &Identifier, policies: &[PolicyId]) {
@@ -41,14 +41,6 @@ fn assign_to_policies(config: &mut RealmConfig, name: &Identifier, policies: &[P
         } else if !policy.connected_systems.contains(name) {
             policy.connected_systems.push(name.clone());
         }
-    }
-}
-
-fn smallest_change(current: &RealmConfig, next: RealmConfig) -> ConfigChange {
-    if current.policies == next.policies {
-        ConfigChange::SetGeneral(next.general)
-    } else {
-        ConfigChange::Replace(Box::new(next))
     }
 }
 

@@ -1,7 +1,8 @@
 //! The only way to change the configuration: an edit on top of the revision that its author saw. The whole edit is
 //! validated first, so that the author sees all problems at once. Then it is committed with a note for the audit.
 
-use super::{alerts, history, save_warnings, scripts, sealed_passwords};
+use super::plan::{ChangePlan, ProblemFormatter};
+use super::{alerts, history, scripts, sealed_passwords};
 use crate::error::AppError;
 use crate::locale::realm_texts;
 use crate::passwords::breaches;
@@ -19,6 +20,7 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 const PRIVATE_KEY_WARNING: &str = "The CA certificates contain a private key. Only the certificates are saved; keep the key where it is used.";
+const UNTESTED_NOTE: &str = "No server was tested, because the change trusts other CAs with stored secrets.";
 
 /// A requested change, not yet validated.
 #[derive(Clone)]
@@ -28,6 +30,8 @@ pub struct ConfigEdit {
     pub change: ConfigChange,
     /// The errors from parsing the input.
     pub problems: Vec<ConfigProblem>,
+    /// The warnings from reading the input.
+    pub warnings: Vec<String>,
     pub passwords: PasswordOrigin,
     /// Whether profiles that are still in a former attribute are given up.
     pub abandon_profiles: bool,
@@ -60,6 +64,7 @@ impl ConfigEdit {
             base,
             change,
             problems: Vec::new(),
+            warnings: Vec::new(),
             passwords,
             abandon_profiles: false,
             source: EditSource::New,
@@ -140,7 +145,6 @@ pub struct DraftEdit {
     pub next: Option<RealmConfig>,
     state: Arc<RealmState>,
     edit: ConfigEdit,
-    has_private_key: bool,
 }
 
 impl DraftEdit {
@@ -154,23 +158,25 @@ impl DraftEdit {
         if let PasswordOrigin::Submitted(_) = edit.passwords {
             edit.problems.extend(sealed_passwords::find_undecryptable(ports, &edit.change));
         }
-        let mut has_private_key = false;
         if edit.source != EditSource::Revision {
             let change = current.restore_webhook_paths(edit.change.clone());
             match change.and_then(|change| current.normalize_change_cas(change)) {
-                Ok((change, had_key)) => (edit.change, has_private_key) = (change, had_key),
+                Ok((change, had_key)) => {
+                    edit.change = change;
+                    edit.warnings.extend(had_key.then(|| PRIVATE_KEY_WARNING.to_owned()));
+                }
                 Err(problems) => edit.problems.extend(problems),
             }
         }
         let next = current.with_change(edit.change.clone());
         let next = next.map_err(|problems| edit.problems.extend(problems)).ok();
-        Ok(Self { current, next, state, edit, has_private_key })
+        Ok(Self { current, next, state, edit })
     }
 
     /// Finds all problems of the change. Checks that need an outside lookup run only if the others pass.
     pub async fn validate(self, ports: &Ports) -> Result<ValidatedEdit, EditError> {
-        let Self { current, next, state, edit, has_private_key } = self;
-        let ConfigEdit { base, change, mut problems, passwords, abandon_profiles, source } = edit;
+        let Self { current, next, state, edit } = self;
+        let ConfigEdit { base, change, mut problems, warnings, passwords, abandon_profiles, source } = edit;
         problems.extend(input_problems(&current, &change, source));
         if let PasswordOrigin::Submitted(entered) = passwords {
             problems.extend(sealed_passwords::find_misdirected(&state, &change, &entered));
@@ -187,18 +193,14 @@ impl DraftEdit {
             problems.extend(scripts::check_syntax(ports, &current, &change).await);
         }
         match next.filter(|_| problems.is_empty()) {
-            Some(next) => Ok(ValidatedEdit { current, next, change, has_private_key }),
+            Some(next) => Ok(ValidatedEdit { current, next, change, warnings }),
             None => Err(EditError::Invalid(problems)),
         }
     }
 }
 
-/// What is refused when it is entered, although the realm could store it. It needs no node, so a plan finds the same.
-pub fn input_problems(
-    current: &RealmConfig,
-    change: &ConfigChange,
-    source: EditSource,
-) -> Vec<ConfigProblem> {
+/// What is refused when it is entered, although the realm could store it.
+fn input_problems(current: &RealmConfig, change: &ConfigChange, source: EditSource) -> Vec<ConfigProblem> {
     let mut problems = Vec::new();
     if source != EditSource::Revision {
         problems.extend(current.duplicate_connection_problems(change));
@@ -220,21 +222,35 @@ pub struct ValidatedEdit {
     pub current: Arc<RealmConfig>,
     pub next: RealmConfig,
     pub change: ConfigChange,
-    has_private_key: bool,
+    warnings: Vec<String>,
 }
 
 impl ValidatedEdit {
-    /// Warnings about effects that the author may not intend, in whole sentences.
-    pub async fn warnings(&self, ports: &Ports) -> Vec<String> {
-        let mut warnings = save_warnings::warnings(ports, &self.current, &self.next).await;
-        warnings.extend(save_warnings::unusable_warnings(&self.next, ToString::to_string));
-        warnings.extend(self.private_key_warning());
-        warnings
+    pub async fn plan(&self, ports: &Ports) -> ChangePlan {
+        self.plan_with(ports, |problem, _| problem.to_string()).await
     }
 
-    /// The warning that a private key was found among the certificates and left out.
-    pub fn private_key_warning(&self) -> Option<String> {
-        self.has_private_key.then(|| PRIVATE_KEY_WARNING.to_owned())
+    pub async fn plan_with(&self, ports: &Ports, describe: ProblemFormatter) -> ChangePlan {
+        let mut plan = ChangePlan::between(ports, &self.current, &self.next, describe).await;
+        plan.warnings.extend_from_slice(&self.warnings);
+        plan
+    }
+
+    /// The plan with the tests of servers, for a program that does not save yet.
+    pub async fn dry_run(&self, ports: &Ports) -> Result<ChangePlan, EditError> {
+        let [before, after] = [&*self.current, &self.next]
+            .map(|config| serde_json::to_vec(config).map_or(0, |json| json.len()));
+        if after > before.max(RealmConfig::MAX_BYTES) {
+            return Err(too_large());
+        }
+        let mut plan = self.plan(ports).await;
+        // A dry run leaves no audit record, so it must not offer a way to read a stored secret.
+        if plan.changes_service_cas() {
+            plan.notes.push(UNTESTED_NOTE.to_owned());
+        } else {
+            plan.test_servers(ports, &self.current, &self.next).await;
+        }
+        Ok(plan)
     }
 
     /// Commits the change. The audit records the note and a summary of the change.
@@ -252,14 +268,16 @@ impl ValidatedEdit {
             Err(error) if error.code == ErrorCode::StaleRevision => {
                 Err(EditError::Stale(ports.current_config().await?))
             }
-            Err(error) if error.code == ErrorCode::TooLarge => {
-                let message = format!(
-                    "the configuration would exceed its maximum of {} KiB; remove policies, long texts, word lists or logos",
-                    RealmConfig::MAX_BYTES / 1024
-                );
-                Err(AppError::new(ErrorCode::TooLarge).with_message(message).into())
-            }
+            Err(error) if error.code == ErrorCode::TooLarge => Err(too_large()),
             Err(error) => Err(error.into()),
         }
     }
+}
+
+fn too_large() -> EditError {
+    let message = format!(
+        "the configuration would exceed its maximum of {} KiB; remove policies, long texts, word lists or logos",
+        RealmConfig::MAX_BYTES / 1024
+    );
+    AppError::new(ErrorCode::TooLarge).with_message(message).into()
 }

@@ -17,11 +17,19 @@ use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::Revision;
 use passquorum_domain::types::sealed::KeyPurpose;
 use passquorum_domain::types::time::Timestamp;
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 
+/// The stored revisions, the latest first.
+#[derive(Serialize, Deserialize)]
+pub struct RevisionsResponse {
+    pub revisions: Vec<RevisionSummary>,
+    /// The present revision.
+    pub current: Revision,
+}
+
 /// One revision in words.
-#[derive(Serialize)]
+#[derive(Serialize, Deserialize)]
 pub struct RevisionSummary {
     pub revision: Revision,
     /// When it was made, where that is known.

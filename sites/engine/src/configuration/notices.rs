@@ -1,5 +1,6 @@
 //! Lasting warnings about the configuration and open objections. They are notes, unless a policy has lost all its users.
 
+use super::directory_trial;
 use crate::ports::Ports;
 use crate::users::{identity, missing_groups, standing, unique_names};
 use futures::future::{join, join_all};
@@ -27,6 +28,8 @@ struct MissingObjects {
     group_notices: Vec<Finding>,
     /// The groups and OUs that policies include.
     included: Vec<DistinguishedName>,
+    /// Whether its filters leave no enabled user.
+    lacks_users: bool,
 }
 
 /// All notices, from this node's own state. It needs no quorum, and writes them to the board.
@@ -47,10 +50,13 @@ pub async fn list(ports: &Ports) -> Vec<Finding> {
         )]
     });
     let mut missing = BTreeMap::new();
+    let mut emptied = Vec::new();
     for (connection, objects) in config.connections.iter().zip(groups) {
         notices.extend(objects.group_notices);
         missing.insert(connection.id, objects.included);
+        emptied.extend(objects.lacks_users.then_some(connection));
     }
+    notices.extend(config.policies.iter().filter_map(|policy| check_filters(policy, &emptied)));
     notices.extend(config.policies.iter().filter_map(|policy| check_scope(policy, &missing)));
     notices.extend(check_config(ports, config));
     notices.extend(config.policies.iter().filter_map(|policy| check_approvers(ports, config, policy)));
@@ -97,13 +103,48 @@ async fn check_directory(
     };
     let result = timeout(DIRECTORY_TIMEOUT, lookups).await;
     let Ok(Ok((groups, included))) = result else { return MissingObjects::default() };
-    let group_notices = groups
+    let group_notices: Vec<_> = groups
         .iter()
         .map(|group| {
             Finding::new(FindingCode::MissingGroup, group.describe(), group.remedy()).about(group.subject())
         })
         .collect();
-    MissingObjects { group_notices, included }
+    MissingObjects { group_notices, included, lacks_users: lacks_users(ports, connection).await }
+}
+
+fn is_bind_refused(ports: &Ports, connection: &DomainConnection) -> bool {
+    let findings = ports.consensus.board().list();
+    findings
+        .iter()
+        .any(|finding| finding.code == FindingCode::BindRefused && finding.subject == connection.alias)
+}
+
+async fn lacks_users(ports: &Ports, connection: &DomainConnection) -> bool {
+    if !directory_trial::has_filter(connection) || is_bind_refused(ports, connection) {
+        return false;
+    }
+    let Ok(directory) = ports.directories.open(connection.id).await else { return false };
+    matches!(timeout(DIRECTORY_TIMEOUT, directory_trial::has_enabled_user(&*directory)).await, Ok(Ok(false)))
+}
+
+fn check_filters(policy: &ManagementPolicy, emptied: &[&DomainConnection]) -> Option<Finding> {
+    let aliases: Vec<_> = policy
+        .scope
+        .iter()
+        .filter_map(|scope| emptied.iter().find(|connection| connection.id == scope.connection))
+        .map(|connection| connection.alias.as_str())
+        .collect();
+    if aliases.is_empty() {
+        return None;
+    }
+    let severity = if aliases.len() == policy.scope.len() { Severity::Bad } else { Severity::Note };
+    let message = format!(
+        "The policy {} serves nobody of {}, whose filters leave no enabled user.",
+        policy.name,
+        aliases.join(", ")
+    );
+    let finding = Finding::new(FindingCode::MissingScope, message, directory_trial::FILTER_REMEDY);
+    Some(finding.about(policy.name.as_str()).with_severity(severity))
 }
 
 fn included_names(scope: &UserScope) -> impl Iterator<Item = &DistinguishedName> {
@@ -116,13 +157,7 @@ async fn find_missing_included(
     connection: &DomainConnection,
 ) -> Result<Vec<DistinguishedName>, DirectoryError> {
     let names = included_in(config, connection.id);
-    let is_refused = ports
-        .consensus
-        .board()
-        .list()
-        .iter()
-        .any(|finding| finding.code == FindingCode::BindRefused && finding.subject == connection.alias);
-    if names.is_empty() || is_refused {
+    if names.is_empty() || is_bind_refused(ports, connection) {
         return Ok(Vec::new());
     }
     ports.directories.open(connection.id).await?.find_missing(&names).await

@@ -7,7 +7,7 @@ use crate::ports::Ports;
 use futures::future::join_all;
 use passquorum_domain::authentication::credential::CredentialKind;
 use passquorum_domain::config::factors::{AssuranceClaim, OidcIssuer};
-use passquorum_domain::config::{ConfigProblem, DirectoryEndpoint, RealmConfig};
+use passquorum_domain::config::{DirectoryEndpoint, RealmConfig};
 use passquorum_domain::directory::{DirectoryKind, DistinguishedName};
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::safeguards::Location;
@@ -54,10 +54,6 @@ pub async fn warnings(ports: &Ports, current: &RealmConfig, next: &RealmConfig) 
     messages.extend(super::notices::list_added(ports, current, next));
     messages.extend(crate::locale::text_review::warnings(&current.general, &next.general));
     messages.extend(super::logo_warnings::list_added(&current.general, &next.general));
-    let monitors = next.general.monitors.iter().filter(|network| !current.general.monitors.contains(network));
-    messages.extend(
-        monitors.filter_map(|network| Some(format!("The monitor {}.", network.host_bits_warning()?))),
-    );
     let known = location_warnings(current);
     messages.extend(location_warnings(next).into_iter().filter(|warning| !known.contains(warning)));
     if current.general.inside_networks != next.general.inside_networks
@@ -75,14 +71,6 @@ pub async fn warnings(ports: &Ports, current: &RealmConfig, next: &RealmConfig) 
         .map(|connection| super::directory_names::describe_missing(ports, next, connection, Some(current)));
     messages.extend(join_all(lookups).await.into_iter().flatten());
     messages
-}
-
-/// Warns of values that were unusable before. The API describes them by path, and the Admin site by label.
-pub fn unusable_warnings(next: &RealmConfig, describe: impl Fn(&ConfigProblem) -> String) -> Vec<String> {
-    next.unusable_problems()
-        .iter()
-        .map(|problem| format!("{}. This was already so and does not change.", describe(problem)))
-        .collect()
 }
 
 /// Warns when some user's weakest way in gets weaker.
@@ -126,10 +114,7 @@ fn tightens_location_rules(current: &RealmConfig, policy: &ManagementPolicy) -> 
 }
 
 fn location_warnings(config: &RealmConfig) -> Vec<String> {
-    let networks = config.general.inside_networks.iter();
-    let mut messages: Vec<_> = networks
-        .filter_map(|network| Some(format!("The inside network {}.", network.host_bits_warning()?)))
-        .collect();
+    let mut messages = Vec::new();
     for policy in &config.policies {
         let closed = policy.workflows.iter().filter(|workflow| {
             workflow.enabled

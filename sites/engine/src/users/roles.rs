@@ -103,7 +103,7 @@ pub(super) fn site_groups(config: &RealmConfig, site: Site) -> Vec<RoleScope> {
 }
 
 /// Whether an issuer's claim stands for this group, which then need not exist in the directory.
-pub(super) fn is_claimable(config: &RealmConfig, role: &RoleScope) -> bool {
+pub(crate) fn is_claimable(config: &RealmConfig, role: &RoleScope) -> bool {
     let issuers = config.general.factors.issuers.iter().filter(|issuer| issuer.groups_claim.is_some());
     issuers
         .flat_map(|issuer| &issuer.groups)

@@ -4,8 +4,7 @@ use super::draft::WorkflowDraft;
 use super::shared_activities::SharedActivityIndex;
 use super::{DesignerAction, DesignerContext, DesignerPageState, draft, dry_run, render_page};
 use crate::admin::context::AdminContext;
-use crate::admin::form::confirm;
-use crate::admin::form::edit::{EditOutcome, SubmittedEdit, redirect_saved, review_change};
+use crate::admin::form::edit::{EditRoute, SubmittedEdit, review_change};
 use crate::admin::form::fields::FormReader;
 use crate::admin::policy::PAGE_PATH;
 use crate::page_error::PageError;
@@ -61,55 +60,31 @@ pub(super) async fn save_workflow(
 ) -> Result<Response, PageError> {
     let note = format!("Workflow {} of {}", draft.workflow.display_name(), designer.policy.name);
     let propagation = SharedActivityIndex::new(designer, &context.rights).propagate(draft, &mut edit);
-    match context.propose_edit(&edit, &note).await? {
-        EditOutcome::Saved(revision) => Ok(redirect_saved(&designer.path(), revision)),
-        EditOutcome::Back => render_page(
-            context,
-            designer,
-            draft,
-            DesignerPageState { revision: edit.base, ..DesignerPageState::default() },
-        ),
-        EditOutcome::Unconfirmed(mut preview) => {
-            preview.warnings.extend(propagation.warnings);
-            confirm::render_page(
-                context,
-                PAGE_PATH,
-                &designer.path(),
-                &note,
-                edit.base,
-                preview,
-                fields.to_pairs(),
-            )
-        }
-        EditOutcome::Invalid(mut problems) => {
-            problems.retain(|problem| !propagation.is_duplicate(problem));
-            let problems = draft::locate_problems(problems, index);
-            let state = DesignerPageState {
-                status: StatusCode::UNPROCESSABLE_ENTITY,
-                revision: edit.base,
-                problems: &problems,
-                submitted: Some(&fields),
-                ..DesignerPageState::default()
-            };
-            render_page(context, designer, draft, state)
-        }
-        EditOutcome::Stale(current) => {
+    edit.warnings.extend_from_slice(&propagation.warnings);
+    let path = designer.path();
+    let route = EditRoute { menu_path: PAGE_PATH, action: &path, saved_path: &path, note: &note };
+    let result = context.save(&edit, route, fields.to_pairs()).await?;
+    result.or_else(|mut unsaved| {
+        let submitted = (!unsaved.went_back()).then_some(&fields);
+        unsaved.problems.retain(|problem| !propagation.is_duplicate(problem));
+        if let Some(latest) = &unsaved.latest {
+            // The conflict shows only this policy, even if the edit also reaches others.
             let (policy, _) = designer.policy_with_draft(&draft.workflow);
-            let (differences, mut problems) =
-                review_change(&current, ConfigChange::PutPolicy(Box::new(policy)));
-            problems.extend(edit.problems);
-            let problems = draft::locate_problems(problems, index);
-            let state = DesignerPageState {
-                status: StatusCode::CONFLICT,
-                revision: current.revision,
-                problems: &problems,
-                conflict: Some(differences),
-                submitted: Some(&fields),
-                ..DesignerPageState::default()
-            };
-            render_page(context, designer, draft, state)
+            let (conflict, problems) = review_change(latest, ConfigChange::PutPolicy(Box::new(policy)));
+            unsaved.conflict = Some(conflict);
+            unsaved.problems = [problems, edit.problems].concat();
         }
-    }
+        let problems = draft::locate_problems(unsaved.problems, index);
+        let state = DesignerPageState {
+            status: unsaved.status,
+            revision: unsaved.revision,
+            problems: &problems,
+            conflict: unsaved.conflict,
+            submitted,
+            ..DesignerPageState::default()
+        };
+        render_page(context, designer, draft, state)
+    })
 }
 
 /// Whether the form only edits or previews the draft. A dry run does more: it runs scripts.

@@ -3,7 +3,7 @@
 use super::connection_form::{locate_problems, read, sections, with_new_id};
 use crate::admin::context::AdminContext;
 use crate::admin::form::confirm;
-use crate::admin::form::edit::{EditForm, EditOutcome, PageNotice, SubmittedEdit, redirect_saved};
+use crate::admin::form::edit::{EditForm, PageNotice, SubmittedEdit};
 use crate::admin::form::fields::FormReader;
 use crate::admin::form::inputs::{EditInput, FormSection};
 use crate::admin::form::upload::MultipartForm;
@@ -314,24 +314,8 @@ pub(crate) async fn remove_connection(
     let id = parse_id(&id)?;
     let config = context.config().await?;
     let current = config.connection(id).ok_or_else(|| AppError::new(ErrorCode::NotFound))?;
-    let mut fields = FormReader::new(form);
-    let edit = SubmittedEdit::new(&mut fields, ConfigChange::RemoveConnection(id))?;
     let note = format!("Removed domain {}", current.alias);
-    match context.propose_edit(&edit, &note).await? {
-        EditOutcome::Saved(revision) => Ok(redirect_saved(PAGE_PATH, revision)),
-        EditOutcome::Back => edit_form(&config, id).show(&context, config.revision, PageNotice::None),
-        EditOutcome::Unconfirmed(preview) => {
-            let action = format!("{PAGE_PATH}/{id}/remove");
-            confirm::render_page(&context, PAGE_PATH, &action, &note, edit.base, preview, fields.to_pairs())
-        }
-        EditOutcome::Invalid(problems) => {
-            let problems: Vec<_> = problems.iter().map(ToString::to_string).collect();
-            let message = format!("It is still in use, so it was not removed. {}.", problems.join("; "));
-            edit_form(&config, id).render_refusal(&context, config.revision, message)
-        }
-        EditOutcome::Stale(latest) => {
-            let message = "The configuration changed in the meantime, so nothing was removed.".to_owned();
-            edit_form(&latest, id).render_refusal(&context, latest.revision, message)
-        }
-    }
+    edit_form(&config, id)
+        .remove(&context, FormReader::new(form), ConfigChange::RemoveConnection(id), &note)
+        .await
 }

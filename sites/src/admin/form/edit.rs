@@ -1,55 +1,23 @@
-//! The only way in which the site edits the configuration. A form names the revision that it is based on. The site
-//! shows what would change, and saves it once the administrator confirms. If the edit is refused, the site shows the
-//! form again with its problems or with what changed meanwhile.
+//! Forms that edit the configuration. A form names the revision that it is based on. If its edit is refused, the site shows
+//! it again with its problems or with what changed meanwhile.
 
-use super::confirm::EditPreview;
+use super::confirm;
 use super::fields::{EditStage, FormReader, SAVE_ANYWAY_FIELD, find_ineffective_inputs, refill};
 use super::inputs::{FormSection, InputControl, attach_problems, element_id};
-use super::review::{ChangeReview, labels};
-use super::{confirm, lockout_warnings};
+use super::review::ChangeReview;
 use crate::admin::context::AdminContext;
 use crate::page_error::PageError;
-use crate::staff::deny_access;
 use crate::view::{PageLayout, render_with_status};
 use askama::Template;
-use axum::response::{IntoResponse, Redirect, Response};
+use axum::response::Response;
 use http::StatusCode;
-use passquorum_domain::config::{ConfigChange, ConfigProblem, RealmConfig, diff_configs, summarize};
-use passquorum_domain::projections::findings::Severity;
-use passquorum_domain::state::outcome::Rejection;
-use passquorum_domain::types::error_code::ErrorCode;
+use passquorum_domain::config::{ConfigChange, ConfigProblem, RealmConfig};
 use passquorum_domain::types::ids::Revision;
-use passquorum_sites_engine::configuration::editing::{
-    self, DraftEdit, EditError, EditSource, PasswordOrigin,
-};
-use passquorum_sites_engine::configuration::{consequences, save_warnings, scripts, service_checks};
 use passquorum_sites_engine::error::AppError;
-use passquorum_sites_engine::profiles::former_profiles;
-use passquorum_sites_engine::staff::sign_in;
 use std::sync::Arc;
 
 pub(crate) const FAILED_TEST_REMARK: &str = ", despite a failed test";
 pub(crate) const MERGED_MESSAGE: &str = "The configuration has changed since you opened the form. Those changes stay, because they do not conflict with yours.";
-
-pub(crate) fn outcome_from_error(error: EditError) -> Result<EditOutcome, AppError> {
-    match error {
-        EditError::Stale(current) => Ok(EditOutcome::Stale(current)),
-        EditError::Invalid(problems) => Ok(EditOutcome::Invalid(problems)),
-        EditError::LevelTooLow { required, level } => {
-            let message = format!(
-                "this needs feature level {required}, and the realm is at level {level}; finish the upgrade first ({})",
-                ErrorCode::UpgradeUnfinished
-            );
-            Ok(EditOutcome::Invalid(vec![ConfigProblem { field: String::new(), message }]))
-        }
-        EditError::NoRealm => Err(Rejection::NoRealm.into()),
-        EditError::Failed(error) if error.code == ErrorCode::TooLarge => {
-            let message = error.user_message().to_string();
-            Ok(EditOutcome::Invalid(vec![ConfigProblem { field: String::new(), message }]))
-        }
-        EditError::Failed(error) => Err(error),
-    }
-}
 
 /// An edit as it was sent.
 pub(crate) struct SubmittedEdit {
@@ -58,6 +26,8 @@ pub(crate) struct SubmittedEdit {
     pub(crate) change: ConfigChange,
     /// The problems found while parsing the form.
     pub(crate) problems: Vec<ConfigProblem>,
+    /// The warnings that only this form can know.
+    pub(crate) warnings: Vec<String>,
     pub(crate) stage: EditStage,
     /// Whether the edit restores earlier settings unchanged.
     pub(crate) is_restore: bool,
@@ -86,6 +56,7 @@ impl SubmittedEdit {
             base,
             change,
             problems,
+            warnings: Vec::new(),
             stage,
             is_restore: false,
             notes: Vec::new(),
@@ -95,23 +66,48 @@ impl SubmittedEdit {
     }
 }
 
-/// How an edit ended.
-pub(crate) enum EditOutcome {
-    /// The edit was saved as this revision.
-    Saved(Revision),
-    /// Nothing was changed: it would not be valid.
-    Invalid(Vec<ConfigProblem>),
-    /// Nothing was changed: the configuration has changed meanwhile. This is the present one.
-    Stale(Arc<RealmConfig>),
-    /// Nothing was changed: the administrator must confirm these effects first.
-    Unconfirmed(EditPreview),
-    /// Nothing was changed: the administrator went back to the form.
-    Back,
+/// The pages around an edit.
+pub(crate) struct EditRoute<'a> {
+    pub(crate) menu_path: &'static str,
+    /// Where the confirmation is sent.
+    pub(crate) action: &'a str,
+    /// Where a save leads.
+    pub(crate) saved_path: &'a str,
+    /// Describes the edit in the review and the audit.
+    pub(crate) note: &'a str,
 }
 
-/// Redirects after a save.
-pub(crate) fn redirect_saved(path: &str, revision: Revision) -> Response {
-    Redirect::to(&format!("{path}?saved={revision}")).into_response()
+/// An edit that returns to its page: it is invalid or stale, or the administrator went back.
+pub(crate) struct UnsavedEdit {
+    pub(crate) status: StatusCode,
+    /// The revision that the form is based on from now on.
+    pub(crate) revision: Revision,
+    pub(crate) problems: Vec<ConfigProblem>,
+    /// The present configuration, if it has changed meanwhile.
+    pub(crate) latest: Option<Arc<RealmConfig>>,
+    /// What the edit would change in that configuration.
+    pub(crate) conflict: Option<ChangeReview>,
+}
+
+impl UnsavedEdit {
+    pub(crate) fn went_back(&self) -> bool {
+        self.status == StatusCode::OK
+    }
+
+    /// The message for a page that has no inputs to show problems at. `verb` is a participle, such as `removed`.
+    pub(crate) fn notice(&self, verb: &str) -> PageNotice {
+        if self.went_back() {
+            PageNotice::None
+        } else if self.latest.is_some() {
+            PageNotice::Error(format!("The configuration changed in the meantime, so nothing was {verb}."))
+        } else {
+            PageNotice::Error(format!("Nothing was {verb}: {}.", self.list_problems()))
+        }
+    }
+
+    fn list_problems(&self) -> String {
+        self.problems.iter().map(ToString::to_string).collect::<Vec<_>>().join("; ")
+    }
 }
 
 /// The message at the top of a page about the last action.
@@ -195,14 +191,28 @@ impl EditForm {
         self.render(context, StatusCode::OK, revision, notice, &[], None)
     }
 
-    /// Shows the form after the action of a button beside it was refused.
-    pub(crate) fn render_refusal(
+    /// Removes the object of this form, after a review.
+    pub(crate) async fn remove(
         self,
         context: &AdminContext,
-        revision: Revision,
-        message: String,
+        mut fields: FormReader,
+        change: ConfigChange,
+        note: &str,
     ) -> Result<Response, PageError> {
-        self.render(context, StatusCode::CONFLICT, revision, PageNotice::Error(message), &[], None)
+        let edit = SubmittedEdit::new(&mut fields, change)?;
+        let action = format!("{}/remove", self.action);
+        let route =
+            EditRoute { menu_path: self.menu_path, action: &action, saved_path: self.menu_path, note };
+        context.save(&edit, route, fields.to_pairs()).await?.or_else(|unsaved| {
+            let notice = if unsaved.status == StatusCode::UNPROCESSABLE_ENTITY {
+                let problems = unsaved.list_problems();
+                PageNotice::Error(format!("It is still in use, so it was not removed. {problems}."))
+            } else {
+                unsaved.notice("removed")
+            };
+            let status = if unsaved.went_back() { StatusCode::OK } else { StatusCode::CONFLICT };
+            self.render(context, status, unsaved.revision, notice, &[], None)
+        })
     }
 
     /// Proposes the edit and responds with the result. `locate` maps the configuration's problems to the form's inputs.
@@ -227,9 +237,9 @@ impl EditForm {
         locate: impl Fn(Vec<ConfigProblem>) -> Vec<ConfigProblem>,
     ) -> Result<Response, PageError> {
         let ineffective = find_ineffective_inputs(&self.sections, fields);
+        refill(&mut self.sections, fields);
+        confirm::seal_secrets(&context.app.ports, context.request.browser, &mut self.sections, fields)?;
         if edit.stage == EditStage::Submitted && edit.problems.is_empty() && !ineffective.is_empty() {
-            refill(&mut self.sections, fields);
-            confirm::seal_secrets(&context.app.ports, context.request.browser, &mut self.sections, fields)?;
             attach_problems(&mut self.sections, &ineffective);
             return self.render(
                 context,
@@ -240,48 +250,29 @@ impl EditForm {
                 None,
             );
         }
-        let outcome = context.propose_edit(&edit, &self.title).await?;
-        if !matches!(outcome, EditOutcome::Saved(_)) {
-            refill(&mut self.sections, fields);
-            confirm::seal_secrets(&context.app.ports, context.request.browser, &mut self.sections, fields)?;
-        }
-        match outcome {
-            EditOutcome::Saved(revision) => Ok(redirect_saved(path, revision)),
-            EditOutcome::Unconfirmed(preview) => {
-                let hidden_fields = confirm::hidden_fields(&self.sections, fields);
-                confirm::render_page(
-                    context,
-                    self.menu_path,
-                    self.action.as_str(),
-                    &self.title,
-                    edit.base,
-                    preview,
-                    hidden_fields,
-                )
+        let route = EditRoute {
+            menu_path: self.menu_path,
+            action: &self.action,
+            saved_path: path,
+            note: &self.title,
+        };
+        let hidden_fields = confirm::hidden_fields(&self.sections, fields);
+        let result = context.save(&edit, route, hidden_fields).await?;
+        result.or_else(|unsaved| {
+            if unsaved.went_back() {
+                return self.show(context, edit.base, PageNotice::Unsaved);
             }
-            EditOutcome::Back => self.show(context, edit.base, PageNotice::Unsaved),
-            EditOutcome::Invalid(problems) => {
-                let problems = locate(problems);
-                attach_problems(&mut self.sections, &problems);
-                let status = StatusCode::UNPROCESSABLE_ENTITY;
-                self.render(context, status, edit.base, PageNotice::None, &problems, None)
-            }
-            EditOutcome::Stale(current) => {
-                let (differences, mut problems) = review_change(&current, edit.change);
-                problems.extend(edit.problems);
-                let problems = locate(problems);
-                attach_problems(&mut self.sections, &problems);
-                let conflict = Some(differences);
-                self.render(
-                    context,
-                    StatusCode::CONFLICT,
-                    current.revision,
-                    PageNotice::None,
-                    &problems,
-                    conflict,
-                )
-            }
-        }
+            let problems = locate(unsaved.problems);
+            attach_problems(&mut self.sections, &problems);
+            self.render(
+                context,
+                unsaved.status,
+                unsaved.revision,
+                PageNotice::None,
+                &problems,
+                unsaved.conflict,
+            )
+        })
     }
 
     /// Makes the sections that the administrator may not change read-only, and removes the buttons and links that they
@@ -347,134 +338,5 @@ pub(crate) fn review_change(
     match current.with_change(change) {
         Ok(next) => (ChangeReview::between(current, &next), Vec::new()),
         Err(problems) => (ChangeReview::default(), problems),
-    }
-}
-
-impl AdminContext {
-    /// Refuses an edit that exceeds the administrator's rights, and names the parts that they may not change.
-    pub(crate) async fn authorize_edit(
-        &self,
-        current: &RealmConfig,
-        next: &RealmConfig,
-    ) -> Result<(), AppError> {
-        let forbidden = self.rights.forbidden_changes(current, next);
-        if forbidden.is_empty() {
-            return Ok(());
-        }
-        let paths = summarize(&forbidden);
-        let names = labels::list_settings(&forbidden);
-        let error = deny_access(&self.app, &self.staff, &format!("Change of {paths}")).await;
-        Err(match error.code {
-            ErrorCode::Forbidden => error.with_message(format!(
-                "Nothing was changed: your role on this site does not let you change {names}."
-            )),
-            _ => error,
-        })
-    }
-
-    /// The differences and warnings that replacing `current` with `next` would cause.
-    pub(crate) async fn preview_edit(
-        &self,
-        current: &RealmConfig,
-        next: &RealmConfig,
-    ) -> Result<EditPreview, AppError> {
-        let mut warnings: Vec<_> =
-            self.access_loss_warning(current, next).await?.map(str::to_owned).into_iter().collect();
-        warnings
-            .extend(lockout_warnings::collect(self, &current.general.factors, &next.general.factors).await?);
-        warnings.extend(consequences::describe(&self.app.ports, current, next).await);
-        warnings.extend(former_profiles::attribute_conflicts(&self.app.ports, current, next).await);
-        warnings.extend(scripts::disallowed_commands_warning(&self.app.ports, current, next));
-        warnings.extend(save_warnings::warnings(&self.app.ports, current, next).await);
-        warnings.extend(save_warnings::unusable_warnings(next, |problem| {
-            labels::describe_problem(problem, Some(next))
-        }));
-        Ok(EditPreview { review: ChangeReview::between(current, next), warnings, ..EditPreview::default() })
-    }
-
-    /// Warns if the administrator would lose their own full role or access by this edit.
-    async fn access_loss_warning(
-        &self,
-        current: &RealmConfig,
-        next: &RealmConfig,
-    ) -> Result<Option<&'static str>, AppError> {
-        if current.administrators == next.administrators || !self.rights.is_full() {
-            return Ok(None);
-        }
-        let new_rights = sign_in::resolve_rights(&self.app.ports, next, &self.staff).await?;
-        Ok(match (new_rights.is_empty(), new_rights.is_full()) {
-            (true, _) => Some("After this change you will lose access to this site."),
-            (false, false) => {
-                Some("After this change you will lose the full role, and will not be able to undo it.")
-            }
-            (false, true) => None,
-        })
-    }
-
-    /// Proposes an edit if it is confirmed. `note` describes it in the audit.
-    pub(crate) async fn propose_edit(
-        &self,
-        edit: &SubmittedEdit,
-        note: &str,
-    ) -> Result<EditOutcome, AppError> {
-        if edit.stage == EditStage::Back {
-            // If a sealed secret has expired, ask for it as soon as the administrator returns to the form.
-            let is_valid = edit.problems.is_empty();
-            return Ok(if is_valid {
-                EditOutcome::Back
-            } else {
-                EditOutcome::Invalid(edit.problems.clone())
-            });
-        }
-        let ports = &self.app.ports;
-        let config_edit = editing::ConfigEdit {
-            problems: edit.problems.clone(),
-            source: if edit.is_restore { EditSource::Earlier } else { EditSource::New },
-            ..editing::ConfigEdit::new(edit.base, edit.change.clone(), PasswordOrigin::SealedHere)
-        };
-        let build_draft = async {
-            let config_edit =
-                if edit.may_merge { editing::rebase(ports, config_edit).await? } else { config_edit };
-            DraftEdit::prepare(ports, config_edit).await
-        };
-        let draft = match build_draft.await {
-            Ok(draft) => draft,
-            Err(error) => return outcome_from_error(error),
-        };
-        if let Some(next) = &draft.next {
-            self.authorize_edit(&draft.current, next).await?;
-        }
-        let validated = match draft.validate(ports).await {
-            Ok(validated) => validated,
-            Err(error) => return outcome_from_error(error),
-        };
-        let is_merged = validated.current.revision != edit.base;
-        // Only a valid and authorised edit may send its secrets to a server.
-        let findings = if edit.saves_anyway {
-            Vec::new()
-        } else {
-            service_checks::check_changed(ports, &validated.current, &validated.next).await
-        };
-        let (advice, failures): (Vec<_>, Vec<_>) =
-            findings.iter().partition(|finding| finding.severity == Severity::Note);
-        // A confirmation that is sent twice must not make an empty revision.
-        if edit.stage != EditStage::Confirmed
-            || !failures.is_empty()
-            || (is_merged && diff_configs(&validated.current, &validated.next).is_empty())
-        {
-            let mut preview = self.preview_edit(&validated.current, &validated.next).await?;
-            preview.warnings.extend(validated.private_key_warning());
-            preview.warnings.extend(advice.into_iter().map(service_checks::describe));
-            preview.failed_tests = failures.into_iter().map(service_checks::describe).collect();
-            let notes =
-                edit.notes.iter().cloned().chain(is_merged.then(|| MERGED_MESSAGE.to_owned())).collect();
-            return Ok(EditOutcome::Unconfirmed(EditPreview { notes, ..preview }));
-        }
-        let remark = if edit.saves_anyway { FAILED_TEST_REMARK } else { "" };
-        let note = format!("{note}, by {}{remark}", self.staff.display_name);
-        validated
-            .commit(ports, self.staff.actor(), &note)
-            .await
-            .map_or_else(outcome_from_error, |revision| Ok(EditOutcome::Saved(revision)))
     }
 }

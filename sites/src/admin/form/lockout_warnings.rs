@@ -6,8 +6,6 @@ use passquorum_domain::policy::workflow::Factor;
 use passquorum_sites_engine::error::AppError;
 use passquorum_sites_engine::methods::{credential_kind, credentials};
 
-const NO_PASSWORD_WARNING: &str = "After this change only members of the emergency groups can sign in with a password. Check in another browser that you can still sign in, before you sign out here.";
-
 const NO_FACTOR_WARNING: &str = "This change will lock you out: you need a second factor to sign in, and you have registered none that would count. Register one on the Self-Service site first.";
 
 const EXTERNAL_FACTOR_WARNING: &str = "After this change your own sign-in depends on an outside service: you need a second factor, and you have registered none here. Check in another browser that you can still sign in, before you sign out here.";
@@ -22,9 +20,6 @@ pub(in crate::admin) async fn collect(
     let same_domain = current.relying_party_id() == next.relying_party_id();
     if same_domain && current.staff == next.staff {
         return Ok(warnings);
-    }
-    if next.staff.single_sign_on_only {
-        warnings.push(NO_PASSWORD_WARNING.to_owned());
     }
     if next.staff.second_factor_roles.contains(&StaffRole::Full) {
         let state = context.app.ports.current_state().await?;

@@ -4,10 +4,7 @@
 use super::PAGE_PATH;
 use super::policy_email::{self, find_policy};
 use crate::admin::context::AdminContext;
-use crate::admin::form::confirm;
-use crate::admin::form::edit::{
-    EditForm, EditOutcome, PageNotice, SubmittedEdit, redirect_saved, review_change,
-};
+use crate::admin::form::edit::{EditForm, EditRoute, PageNotice, SubmittedEdit};
 use crate::admin::form::fields::{FormReader, refill};
 use crate::admin::form::inputs::{EditInput, FormSection, attach_problems, element_id};
 use crate::admin::form::review::ChangeReview;
@@ -434,35 +431,18 @@ async fn propose_edit(
         format!("Text of the email {} ({}){suffix}", text_context.template.name(), text_context.language);
     let draft = draft.map(|settings| (fields, settings));
     let page_state = EmailTextPageState { draft, ..EmailTextPageState::default() };
-    match context.propose_edit(&edit, &note).await? {
-        EditOutcome::Saved(revision) => Ok(redirect_saved(&text_context.path(), revision)),
-        EditOutcome::Unconfirmed(differences) => {
-            confirm::render_page(context, PAGE_PATH, action, &note, edit.base, differences, fields.to_pairs())
-        }
-        EditOutcome::Back => render_page(context, text_context, edit.base, page_state),
-        EditOutcome::Invalid(problems) => {
-            let status = StatusCode::UNPROCESSABLE_ENTITY;
-            let problems = locate_problems(problems);
-            render_page(
-                context,
-                text_context,
-                edit.base,
-                EmailTextPageState { status, problems, ..page_state },
-            )
-        }
-        EditOutcome::Stale(current) => {
-            let (differences, problems) = review_change(&current, edit.change);
-            let status = StatusCode::CONFLICT;
-            let conflict = Some(differences);
-            let problems = locate_problems(problems);
-            render_page(
-                context,
-                text_context,
-                current.revision,
-                EmailTextPageState { status, conflict, problems, ..page_state },
-            )
-        }
-    }
+    let path = text_context.path();
+    let route = EditRoute { menu_path: PAGE_PATH, action, saved_path: &path, note: &note };
+    let result = context.save(&edit, route, fields.to_pairs()).await?;
+    result.or_else(|unsaved| {
+        let page_state = EmailTextPageState {
+            status: unsaved.status,
+            problems: locate_problems(unsaved.problems),
+            conflict: unsaved.conflict,
+            ..page_state
+        };
+        render_page(context, text_context, unsaved.revision, page_state)
+    })
 }
 
 /// Maps the configuration's problems with the text to its inputs.

@@ -2,8 +2,7 @@
 
 use super::{PAGE_PATH, parse_policy_id};
 use crate::admin::context::AdminContext;
-use crate::admin::form::confirm;
-use crate::admin::form::edit::{EditOutcome, PageNotice, SubmittedEdit, redirect_saved};
+use crate::admin::form::edit::{EditRoute, PageNotice, SubmittedEdit};
 use crate::admin::form::fields::FormReader;
 use crate::extract::CsrfCheckedForm;
 use crate::page_error::PageError;
@@ -225,21 +224,11 @@ async fn edit_policy_list(
     let mut fields = FormReader::new(form);
     let edit = SubmittedEdit::new(&mut fields, ConfigChange::Replace(Box::new(changed)))?;
     let note = format!("{description}: policy {}", policy.name);
-    match context.propose_edit(&edit, &note).await? {
-        EditOutcome::Saved(revision) => Ok(redirect_saved(PAGE_PATH, revision)),
-        EditOutcome::Back => render_page(context, &config, StatusCode::OK, PageNotice::None, None),
-        EditOutcome::Unconfirmed(preview) => {
-            let action = format!("{PAGE_PATH}/{id}/{verb}");
-            confirm::render_page(context, PAGE_PATH, &action, &note, edit.base, preview, fields.to_pairs())
-        }
-        EditOutcome::Invalid(problems) => {
-            let message = problems.first().map(ToString::to_string).unwrap_or_default();
-            render_page(context, &config, StatusCode::UNPROCESSABLE_ENTITY, PageNotice::Error(message), None)
-        }
-        EditOutcome::Stale(current) => {
-            let message =
-                "The configuration changed in the meantime, so nothing was done. This page shows the current state.".to_owned();
-            render_page(context, &current, StatusCode::CONFLICT, PageNotice::Error(message), None)
-        }
-    }
+    let action = format!("{PAGE_PATH}/{id}/{verb}");
+    let route = EditRoute { menu_path: PAGE_PATH, action: &action, saved_path: PAGE_PATH, note: &note };
+    let result = context.save(&edit, route, fields.to_pairs()).await?;
+    result.or_else(|unsaved| {
+        let config = unsaved.latest.as_ref().unwrap_or(&config);
+        render_page(context, config, unsaved.status, unsaved.notice("done"), None)
+    })
 }

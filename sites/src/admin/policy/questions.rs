@@ -2,14 +2,12 @@
 
 use super::{PAGE_PATH, parse_policy_id};
 use crate::admin::context::AdminContext;
-use crate::admin::form::edit::{
-    EditForm, EditOutcome, PageNotice, SubmittedEdit, redirect_saved, review_change,
-};
+use crate::admin::form::edit::{EditForm, EditRoute, PageNotice, SubmittedEdit};
 use crate::admin::form::fields::FormReader;
 use crate::admin::form::inputs::{EditInput, FormSection};
 use crate::admin::form::review::ChangeReview;
+use crate::admin::form::translations;
 use crate::admin::form::translations::{Translation, TranslationLanguages};
-use crate::admin::form::{confirm, translations};
 use crate::extract::CsrfCheckedForm;
 use crate::page_error::PageError;
 use crate::view::{PageLayout, render_with_status};
@@ -231,36 +229,17 @@ async fn edit_questions(
     let note = format!("Questions of {}", policy.name);
     let edit = SubmittedEdit::new(&mut fields, ConfigChange::PutPolicy(Box::new(policy)))?;
     let draft = QuestionDraft { question: question.map(str::to_owned), content };
-    match context.propose_edit(&edit, &note).await? {
-        EditOutcome::Saved(revision) => Ok(redirect_saved(&path, revision)),
-        EditOutcome::Back => {
-            let page_state = QuestionsPageState { draft: Some(draft), ..QuestionsPageState::default() };
-            render_page(context, StatusCode::OK, &config, id, page_state)
-        }
-        EditOutcome::Unconfirmed(preview) => {
-            confirm::render_page(context, PAGE_PATH, &action, &note, edit.base, preview, fields.to_pairs())
-        }
-        EditOutcome::Invalid(problems) => {
-            let page_state = QuestionsPageState {
-                problems: summarize_problems(&problems),
-                draft: Some(draft),
-                ..QuestionsPageState::default()
-            };
-            render_page(context, StatusCode::UNPROCESSABLE_ENTITY, &config, id, page_state)
-        }
-        EditOutcome::Stale(current) => {
-            let (differences, problems) = review_change(&current, edit.change);
-            let problems = summarize_problems(&problems);
-            let conflict = Some(differences);
-            let page_state = QuestionsPageState {
-                problems,
-                conflict,
-                draft: Some(draft),
-                ..QuestionsPageState::default()
-            };
-            render_page(context, StatusCode::CONFLICT, &current, id, page_state)
-        }
-    }
+    let route = EditRoute { menu_path: PAGE_PATH, action: &action, saved_path: &path, note: &note };
+    let result = context.save(&edit, route, fields.to_pairs()).await?;
+    result.or_else(|unsaved| {
+        let page_state = QuestionsPageState {
+            problems: summarize_problems(&unsaved.problems),
+            conflict: unsaved.conflict,
+            draft: Some(draft),
+            ..QuestionsPageState::default()
+        };
+        render_page(context, unsaved.status, unsaved.latest.as_ref().unwrap_or(&config), id, page_state)
+    })
 }
 
 fn summarize_problems(problems: &[ConfigProblem]) -> Vec<(String, String)> {

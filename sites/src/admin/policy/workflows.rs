@@ -2,8 +2,7 @@
 
 use super::{PAGE_PATH, parse_policy_id};
 use crate::admin::context::AdminContext;
-use crate::admin::form::confirm;
-use crate::admin::form::edit::{EditOutcome, PageNotice, SubmittedEdit, redirect_saved};
+use crate::admin::form::edit::{EditRoute, PageNotice, SubmittedEdit};
 use crate::admin::form::fields::FormReader;
 use crate::extract::CsrfCheckedForm;
 use crate::page_error::PageError;
@@ -136,38 +135,16 @@ pub(crate) async fn delete_workflow(
     let action = format!("{list_path}/{workflow}/remove");
     let mut fields = FormReader::new(form);
     let edit = SubmittedEdit::new(&mut fields, ConfigChange::PutPolicy(Box::new(policy)))?;
-    match context.propose_edit(&edit, &note).await? {
-        EditOutcome::Saved(revision) => Ok(redirect_saved(&list_path, revision)),
-        EditOutcome::Back => render_page(
+    let route = EditRoute { menu_path: PAGE_PATH, action: &action, saved_path: &list_path, note: &note };
+    let result = context.save(&edit, route, fields.to_pairs()).await?;
+    result.or_else(|unsaved| {
+        let config = unsaved.latest.as_ref().unwrap_or(&config);
+        render_page(
             &context,
-            find_policy(&config, &id)?,
-            StatusCode::OK,
+            find_policy(config, &id)?,
+            unsaved.status,
             config.revision,
-            PageNotice::None,
-        ),
-        EditOutcome::Unconfirmed(preview) => {
-            confirm::render_page(&context, PAGE_PATH, &action, &note, edit.base, preview, fields.to_pairs())
-        }
-        EditOutcome::Invalid(problems) => {
-            let message = problems.first().map(ToString::to_string).unwrap_or_default();
-            let status = StatusCode::UNPROCESSABLE_ENTITY;
-            render_page(
-                &context,
-                find_policy(&config, &id)?,
-                status,
-                config.revision,
-                PageNotice::Error(message),
-            )
-        }
-        EditOutcome::Stale(current) => {
-            let message = "The configuration changed in the meantime, so nothing was removed.".to_owned();
-            render_page(
-                &context,
-                find_policy(&current, &id)?,
-                StatusCode::CONFLICT,
-                current.revision,
-                PageNotice::Error(message),
-            )
-        }
-    }
+            unsaved.notice("removed"),
+        )
+    })
 }

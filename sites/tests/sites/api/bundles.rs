@@ -45,7 +45,11 @@ async fn exported_bundle_is_planned_and_applied_elsewhere() {
     let before = config(&production).await;
     let planned = plan(&signed, Some("0E".repeat(32))).await.json();
     assert_eq!(planned["signer"], json!({ "name": "the test realm", "fingerprint": "0e".repeat(32) }));
-    assert_eq!((&planned["base"], &planned["warnings"]), (&before["revision"], &json!([])));
+    assert_eq!(planned["base"], before["revision"]);
+    let dry_run =
+        json!({ "base": planned["base"], "change": planned["change"], "dry_run": true }).to_string();
+    let dry_run = production.call("POST", "/api/v1/config/changes", &[], dry_run).await.json();
+    assert_eq!(planned["warnings"], dry_run.get("warnings").cloned().unwrap_or(json!([])));
     let field = &planned["differences"][0]["fields"][0];
     assert_eq!((&field["field"], &field["after"]), (&json!("name"), &json!("Lost it")), "{planned}");
     assert_eq!(config(&production).await, before);

@@ -88,7 +88,9 @@ async fn a_portable_import_keeps_the_token_of_a_known_url_only() {
     for (url, is_kept) in [(URL, true), ("https://other.example", false)] {
         config["general"]["passwords"]["connected_systems"][0]["target"]["scim"]["url"] = url.into();
         let portable = json!({ "config": config, "passwords": {} });
-        assert_eq!(api.on_top("PUT", "/api/v1/config/portable", &portable).await.status, 200);
+        let saved = api.on_top("PUT", "/api/v1/config/portable", &portable).await;
+        assert_eq!(saved.status, 200);
+        assert_ne!(saved.json()["warnings"].to_string().contains("needs its token"), is_kept);
         assert_eq!(token(&api) == b"T0KEN", is_kept);
     }
 }

@@ -110,7 +110,7 @@ async fn going_back_makes_a_new_revision_on_top_of_the_one_that_was_seen() {
     api.rename(0, "One", None).await;
     api.roll_back(0, 0).await.problem(412, "PQ-STALE-REVISION");
     let back = api.roll_back(1, 0).await;
-    assert_eq!((back.status, back.json()), (StatusCode::OK, json!({ "revision": 2 })));
+    assert_eq!((back.status, &back.json()["revision"]), (StatusCode::OK, &json!(2)));
     assert_eq!(api.organisation().await, first);
     let list = api.call("GET", REVISIONS, &[], "").await.json();
     assert_eq!(

@@ -7,6 +7,10 @@ use passquorum_domain::directory::DistinguishedName;
 use serde_json::{Value, json};
 
 impl Api {
+    async fn patch_config(&self, query: &str, patch: &Value) -> Answer {
+        self.call("PATCH", &format!("/api/v1/config{query}"), &[], patch.to_string()).await
+    }
+
     async fn change(&self, change: &ConfigChange) -> Answer {
         let base = self.consensus.state().config().unwrap().revision;
         let body = json!({ "base": base, "change": change }).to_string();
@@ -55,12 +59,10 @@ async fn missing_ou_is_saved_with_a_warning() {
     let gone = "OU=Later,DC=example,DC=com";
     api.world.directory.lose(gone);
     let changed = api.change(&denying(&[gone])).await.json();
-    assert_eq!(
-        changed["warnings"],
-        json!([format!("EXAMPLE has no OU {gone}, which the policy Everyone uses.")])
-    );
+    assert_eq!(changed["warnings"][0], format!("EXAMPLE has no OU {gone}, which the policy Everyone uses."));
+    assert!(changed["warnings"].to_string().contains("Everyone would serve nobody"), "{changed}");
     let again = api.change(&denying(&[gone, "OU=Guests,DC=example,DC=com"])).await.json();
-    assert_eq!(again.get("warnings"), None, "what was there before is not looked for again");
+    assert!(!again["warnings"].to_string().contains(gone), "what was there before is not looked for again");
 
     let answer = api.call("GET", "/api/v1/users/count", &[], "").await;
     let text = String::from_utf8(answer.body).unwrap();
@@ -98,4 +100,59 @@ async fn a_connection_that_could_never_serve_is_refused_by_the_name_of_its_field
         assert_eq!(problem["problems"][0]["field"], "connections[1].servers[0]", "{server}");
     }
     assert_eq!(put("DC=corp", "ldaps://dc1").await.status, 200);
+}
+
+#[tokio::test]
+async fn a_patch_changes_only_what_it_names() {
+    let api = Api::new();
+    let mut expected = api.call("GET", "/api/v1/config", &[], "").await.json();
+    for policies in
+        [json!([]), json!(null), json!({ "Evryone": { "name": "x" } }), json!({ "Everyone": { "nme": "x" } })]
+    {
+        let problem =
+            api.patch_config("", &json!({ "policies": policies })).await.problem(400, "PQ-BAD-INPUT");
+        assert!(problem["problems"][0]["field"].as_str().unwrap().starts_with("policies"), "{problem}");
+    }
+    let patch = json!({ "policies": { "everyone": { "lockout": { "duration": "2h" } } } });
+    let saved = api.patch_config("", &patch).await.json();
+    assert_eq!(saved["differences"][0]["fields"][0]["after"], "2h", "{saved}");
+    expected["policies"][0]["lockout"]["duration"] = json!(7_200_000);
+    expected["revision"] = saved["revision"].clone();
+    assert_eq!(api.call("GET", "/api/v1/config", &[], "").await.json(), expected);
+}
+
+#[tokio::test]
+async fn a_dry_run_has_the_plan_of_the_save() {
+    let groups = json!([{ "connection": policy().scope[0].connection, "group": "CN=Old,DC=example,DC=com" }]);
+    let nobody = json!({ "CN=Old,DC=example,DC=com": { "group": "CN=Nobody,DC=example,DC=com" } });
+    let everyone = |patch: Value| json!({ "policies": { "Everyone": patch } });
+    for (patch, words) in [
+        (json!({ "administrators": nobody }), "No administrator"),
+        (json!({ "general": { "monitors": ["172.0.0.0/8"] } }), "to 172.255.255.255"),
+        (everyone(json!({ "lockout": { "duration": 1800 } })), "1.8 seconds"),
+        (everyone(json!({ "safeguards": { "registration_until": "1999-01-01" } })), "in the past"),
+    ] {
+        let api = Api::new();
+        api.world.raise();
+        api.consensus
+            .configure(ConfigChange::SetAdministrators(serde_json::from_value(groups.clone()).unwrap()));
+        let planned = api.patch_config("?dry_run=true", &patch).await.json();
+        assert!(planned["warnings"].to_string().contains(words), "{planned}");
+        let saved = api.patch_config("", &patch).await.json();
+        assert_eq!(
+            (&saved["warnings"], &saved["differences"]),
+            (&planned["warnings"], &planned["differences"])
+        );
+    }
+}
+
+#[tokio::test]
+async fn an_import_names_the_mail_server_that_it_would_remove() {
+    let api = Api::new();
+    let config = api.call("GET", "/api/v1/config", &[], "").await.json();
+    crate::notify::enable_email(&api.world, Default::default());
+    let request = json!({ "config": config, "passwords": {}, "dry_run": true });
+    let plan = api.on_top("PUT", "/api/v1/config/portable", &request).await.json();
+    assert!(plan["warnings"].to_string().contains("mail server"), "{plan}");
+    assert!(api.consensus.state().config().unwrap().general.email.is_some());
 }

@@ -85,6 +85,9 @@ async fn send_change(
     let client = LocalClient::new(data_dir(&output.local.dir)?);
     let response = client.send(method, API_PATH, &[], body).await?;
     print_response(output, serde_json::from_slice(response.body())?, |response: ScheduleChangeResponse| {
+        for warning in &response.warnings {
+            eprint_line(&format!("warning: {warning}"));
+        }
         let text = if response.changed { message } else { "nothing changed" };
         Ok(text.lines().map(str::to_owned).collect())
     })

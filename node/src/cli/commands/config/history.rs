@@ -1,39 +1,24 @@
 //! `config history` and `config rollback`.
 
-use super::{CliError, data_dir, escape_controls, print_line};
+use super::{CliError, CliExitCode, data_dir, escape_controls, plan, print_line};
 use crate::cli::args::{OutputArgs, RollbackArgs};
 use crate::cli::client::{ClientError, LocalClient};
-use passquorum_domain::config::{ObjectDifference, summarize};
+use passquorum_domain::config::summarize;
 use passquorum_domain::types::ids::Revision;
 use passquorum_domain::types::time::Timestamp;
 use passquorum_domain::types::utc;
-use serde::{Deserialize, Serialize};
+use passquorum_sites_engine::configuration::history::{RevisionSummary, RevisionsResponse};
+use passquorum_sites_engine::configuration::plan::ConfigChangeResponse;
 use serde_json::{Value, json};
 
-/// The stored revisions, the latest first.
-#[derive(Serialize, Deserialize)]
-pub(super) struct RevisionList {
-    pub(super) revisions: Vec<RevisionListEntry>,
-    pub(super) current: Revision,
-}
+const ROLLBACK_PATH: &str = "/api/v1/config/rollback";
 
-#[derive(Serialize, Deserialize)]
-pub(super) struct RevisionListEntry {
-    revision: Revision,
-    at: Option<Timestamp>,
-    who: Option<String>,
-    note: Option<String>,
-    changes: Option<Vec<ObjectDifference>>,
-}
-
-impl RevisionListEntry {
-    pub(super) fn format_line(&self) -> String {
-        let at = self.at.and_then(format_utc).unwrap_or_else(|| "at an unknown time".to_owned());
-        let author = self.who.as_deref().unwrap_or("somebody");
-        let changes = self.changes.as_deref().map(|changes| format!("changes {}", summarize(changes)));
-        let description = self.note.clone().or(changes).unwrap_or_default();
-        escape_controls(&format!("revision {}, {at}, {author}: {description}", self.revision))
-    }
+pub(super) fn format_line(entry: &RevisionSummary) -> String {
+    let at = entry.at.and_then(format_utc).unwrap_or_else(|| "at an unknown time".to_owned());
+    let author = entry.who.as_deref().unwrap_or("somebody");
+    let changes = entry.changes.as_deref().map(|changes| format!("changes {}", summarize(changes)));
+    let description = entry.note.clone().or(changes).unwrap_or_default();
+    escape_controls(&format!("revision {}, {at}, {author}: {description}", entry.revision))
 }
 
 fn format_utc(at: Timestamp) -> Option<String> {
@@ -44,7 +29,7 @@ fn format_utc(at: Timestamp) -> Option<String> {
 pub(super) async fn fetch_revisions(
     client: &LocalClient,
     after: Option<Revision>,
-) -> Result<RevisionList, ClientError> {
+) -> Result<RevisionsResponse, ClientError> {
     let query = after.map_or_else(String::new, |after| format!("?after={after}"));
     client.get(&format!("/api/v1/config/revisions{query}")).await
 }
@@ -54,21 +39,24 @@ pub(super) async fn list(output: &OutputArgs) -> Result<(), CliError> {
     if output.json {
         return print_line(&serde_json::to_string(&history)?);
     }
-    history.revisions.iter().try_for_each(|entry| print_line(&entry.format_line()))
+    history.revisions.iter().try_for_each(|entry| print_line(&format_line(entry)))
 }
 
-pub(super) async fn roll_back(args: &RollbackArgs) -> Result<(), CliError> {
+pub(super) async fn roll_back(args: &RollbackArgs) -> Result<CliExitCode, CliError> {
     let client = LocalClient::new(data_dir(&args.output.local.dir)?);
     let current: Value = client.get("/api/v1/config").await?;
     let base = current.get("revision").unwrap_or(&Value::Null);
     let request = json!({ "base": base, "revision": args.revision, "comment": args.comment });
-    let response: Value = client.post("/api/v1/config/rollback", &request).await?;
-    if args.output.json {
-        return print_line(&response.to_string());
+    if args.plan.needs_dry_run() {
+        let request = json!({ "base": base, "revision": args.revision, "dry_run": true });
+        let response: Value = client.post(ROLLBACK_PATH, &request).await?;
+        if let Some(exit) = plan::review(&response, args.plan, args.output.json)? {
+            return Ok(exit);
+        }
     }
-    let revision = response.get("revision").unwrap_or(&Value::Null);
-    print_line(&format!(
-        "the configuration is at revision {revision} now, with the contents of revision {}",
-        args.revision
-    ))
+    let response: ConfigChangeResponse = client.post(ROLLBACK_PATH, &request).await?;
+    if args.output.json {
+        return print_line(&serde_json::to_string(&response)?).map(|()| CliExitCode::Success);
+    }
+    plan::print_saved(&response, &format!(", with the contents of revision {}", args.revision))
 }

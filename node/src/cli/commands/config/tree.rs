@@ -2,30 +2,22 @@
 //!
 //! A tree records the revision at which it was exported. It is applied only if the realm is still at that revision,
 //! or at the one that the operator names explicitly. After that, its `tree.toml` has the new revision, so that the
-//! next edit can start there.
+//! next edit can start there. A part of a tree applies to any revision of any realm.
 
-use super::{CliError, CliExitCode, data_dir, escape_controls, history, print_line, print_warnings};
-use crate::cli::args::{ApplyArgs, DataDirArgs, TreeArgs};
+use super::plan::{self, format_differences};
+use super::{CliError, CliExitCode, data_dir, history, print_line};
+use crate::cli::args::{ApplyArgs, DataDirArgs, PlanArgs, TreeArgs};
 use crate::cli::client::{ClientError, LocalClient};
 use crate::cli::commands::{eprint_line, input_file};
 use crate::config_tree::{ConfigTree, ParsedTree, folder};
-use crate::host::env::SystemClock;
-use passquorum_domain::config::{
-    ConfigChange, FieldDifference, ObjectChange, ObjectDifference, RealmConfig, diff_configs,
-};
-use passquorum_domain::ports::{Clock as _, ClusterStatus};
-use passquorum_domain::state::command::Action;
+use passquorum_domain::config::{ConfigChange, ObjectDifference, RealmConfig, diff_configs};
+use passquorum_domain::ports::ClusterStatus;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::Revision;
-use passquorum_sites_engine::configuration::attack_paths::review;
-use passquorum_sites_engine::configuration::editing::{EditSource, input_problems};
-use serde::Deserialize;
+use passquorum_sites_engine::configuration::plan::ConfigChangeResponse;
 use serde_json::{Value, json};
 use std::path::Path;
-
-/// Longer values are cut when they are printed.
-const MAX_VALUE_LEN: usize = 100;
 
 pub(super) async fn export(local: &DataDirArgs, dir: &Path) -> Result<(), CliError> {
     let client = LocalClient::new(data_dir(&local.dir)?);
@@ -51,14 +43,19 @@ struct TreeDiff {
     changes: Vec<ObjectDifference>,
 }
 
-async fn diff_tree(client: &LocalClient, dir: &Path) -> Result<TreeDiff, CliError> {
-    let tree = input_file::read_tree(dir)?;
+async fn diff_tree(client: &LocalClient, args: &TreeArgs) -> Result<TreeDiff, CliError> {
+    let tree = input_file::read_tree(&args.tree)?;
     for (file, _) in tree.0.iter().filter(|(_, text)| passquorum_text::contains_private_key(text)) {
         eprint_line(&format!(
             "{file} contains a private key, which was ignored; remove it from the file too"
         ));
     }
     let current: RealmConfig = client.get("/api/v1/config").await?;
+    let tree = if args.only.is_empty() {
+        tree
+    } else {
+        ConfigTree::from_config(&current)?.with_parts(&tree, &args.only, &args.keep)?
+    };
     let parsed = tree.parse(&current)?;
     passquorum_raft::check_config_size(&current, parsed.config.clone())?;
     let changes = diff_configs(&current, &parsed.config);
@@ -73,8 +70,9 @@ pub(super) async fn plan(args: &TreeArgs) -> Result<CliExitCode, CliError> {
 
 async fn print_plan(args: &TreeArgs) -> Result<CliExitCode, CliError> {
     let client = LocalClient::new(data_dir(&args.output.local.dir)?);
-    let TreeDiff { parsed, current, changes } = diff_tree(&client, &args.tree).await?;
-    validate_change(&client, &current, &parsed.config).await?;
+    let TreeDiff { parsed, current, changes } = diff_tree(&client, args).await?;
+    let change = ConfigChange::Replace(Box::new(parsed.config));
+    let mut response = plan::fetch(&client, current.revision, &change).await?;
     let stale = parsed.revision != current.revision && !changes.is_empty();
     if stale {
         eprint_line(&format!(
@@ -82,105 +80,23 @@ async fn print_plan(args: &TreeArgs) -> Result<CliExitCode, CliError> {
             parsed.revision, current.revision
         ));
     }
-    if args.output.json {
-        let plan =
-            json!({ "exported_at": parsed.revision, "current": current.revision, "differences": changes });
-        print_line(&plan.to_string())?;
-    } else {
-        let count = match changes.len() {
-            0 => "nothing would change".to_owned(),
-            1 => "1 object would change".to_owned(),
-            count => format!("{count} objects would change"),
-        };
-        print_line(&format!("{}{count}", format_differences(&changes)))?;
+    if !plan::is_complete(&response) && !args.fail_on_warning {
+        eprint_line("warning: the node runs an earlier release, so only `config apply` shows warnings");
+        response = json!({ "differences": changes });
     }
-    Ok(if changes.is_empty() { CliExitCode::Success } else { CliExitCode::Differs })
-}
-
-async fn validate_change(
-    client: &LocalClient,
-    current: &RealmConfig,
-    next: &RealmConfig,
-) -> Result<(), CliError> {
-    let change = ConfigChange::Replace(Box::new(next.clone()));
-    let mut problems: Vec<_> = input_problems(current, &change, EditSource::New)
-        .iter()
-        .map(|problem| escape_controls(&problem.to_string()))
-        .collect();
-    let ClusterStatus { level, .. } = client.get("/api/v1/status").await?;
-    let request = json!({ "base": current.revision, "change": change, "dry_run": true });
-    let required_level = Action::change_config(current.revision, change).required_level();
-    if required_level > level {
-        problems.push(format!(
-            "this needs feature level {required_level}, and the realm is at level {level}; finish the upgrade first"
-        ));
+    if let Value::Object(fields) = &mut response {
+        fields.insert("exported_at".to_owned(), json!(parsed.revision));
+        fields.insert("current".to_owned(), json!(current.revision));
     }
-    if !problems.is_empty() {
-        return Err(CliError::failed(problems.join("\n")));
-    }
-    let response: Result<Value, _> = client.post("/api/v1/config/changes", &request).await;
-    match response {
-        Ok(_) => {}
-        // A node of release 0.2 does not know the field.
-        Err(ClientError::Refused(problem))
-            if problem.code == ErrorCode::BadInput.as_str() && level < FeatureLevel::NINTH =>
-        {
-            eprint_line("warning: the node runs an earlier release, so only `config apply` makes all checks");
-        }
-        Err(error) => return Err(error.into()),
-    }
-    for warning in review::warnings(current, next, level, SystemClock.now()) {
-        eprint_line(&format!("warning: {}", escape_controls(&warning)));
-    }
-    Ok(())
-}
-
-/// The differences as text, in whole lines.
-pub(in crate::cli::commands) fn format_differences(changes: &[ObjectDifference]) -> String {
-    let mut lines = String::new();
-    for object in changes {
-        let sign = match object.change {
-            ObjectChange::Added => '+',
-            ObjectChange::Removed => '-',
-            ObjectChange::Changed => '~',
-        };
-        lines.push_str(&format!("{sign} {}\n", escape_controls(&object.object)));
-        for field in &object.fields {
-            lines.push_str(&format!("    {}\n", format_field(field)));
-        }
-    }
-    lines
-}
-
-fn format_field(FieldDifference { field, before, after, .. }: &FieldDifference) -> String {
-    let field = escape_controls(field);
-    match (before.as_deref().map(quote_truncated), after.as_deref().map(quote_truncated)) {
-        (Some(before), Some(after)) => format!("{field}: {before} -> {after}"),
-        (None, Some(after)) => format!("{field}: + {after}"),
-        (Some(before), None) => format!("{field}: - {before}"),
-        (None, None) => field,
-    }
-}
-
-/// A value in quotes, cut if it is long.
-fn quote_truncated(value: &str) -> String {
-    let line: String = escape_controls(value).chars().take(MAX_VALUE_LEN).collect();
-    match value.chars().count() {
-        count if count > MAX_VALUE_LEN => format!("\"{line}…\" ({count} characters)"),
-        _ => format!("\"{line}\""),
-    }
-}
-
-#[derive(Deserialize)]
-struct ApplyResponse {
-    revision: Revision,
+    let plan_args = PlanArgs { dry_run: true, fail_on_warning: args.fail_on_warning };
+    Ok(plan::review(&response, plan_args, args.output.json)?.unwrap_or(CliExitCode::Success))
 }
 
 pub(super) async fn apply(args: &ApplyArgs) -> Result<(), CliError> {
     let folder = &args.tree.tree;
     let output = &args.tree.output;
     let client = LocalClient::new(data_dir(&output.local.dir)?);
-    let TreeDiff { parsed, current, changes } = diff_tree(&client, folder).await?;
+    let TreeDiff { parsed, current, changes } = diff_tree(&client, &args.tree).await?;
     if changes.is_empty() {
         update_tree_revision(folder, parsed.revision, current.revision);
         return print_applied(output.json, current.revision, &changes);
@@ -190,16 +106,21 @@ pub(super) async fn apply(args: &ApplyArgs) -> Result<(), CliError> {
         return Err(conflict_error(&client, parsed.revision, args).await?);
     }
     let change = ConfigChange::Replace(Box::new(parsed.config));
+    if args.tree.fail_on_warning {
+        let plan_args = PlanArgs { dry_run: false, fail_on_warning: true };
+        plan::review(&plan::fetch(&client, base, &change).await?, plan_args, output.json)?;
+    }
     let request = json!({ "base": base, "change": change, "comment": args.comment });
-    let response: Value = match client.post("/api/v1/config/changes", &request).await {
+    let response: ConfigChangeResponse = match client.post(plan::CHANGES_PATH, &request).await {
         Err(ClientError::Refused(problem)) if problem.code == ErrorCode::StaleRevision.as_str() => {
             return Err(conflict_error(&client, parsed.revision, args).await?);
         }
         result => result?,
     };
-    print_warnings(&response);
-    let response: ApplyResponse = serde_json::from_value(response)?;
-    update_tree_revision(folder, parsed.revision, response.revision);
+    plan::print_remarks(&response.plan);
+    if args.tree.only.is_empty() {
+        update_tree_revision(folder, parsed.revision, response.revision);
+    }
     print_applied(output.json, response.revision, &changes)
 }
 
@@ -244,22 +165,10 @@ async fn conflict_error(
     } else if history.revisions.is_empty() {
         lines.push("The changes since then are no longer stored.".to_owned());
     }
-    lines.extend(history.revisions.iter().rev().map(|entry| format!("  {}", entry.format_line())));
+    lines.extend(history.revisions.iter().rev().map(|entry| format!("  {}", history::format_line(entry))));
     lines.push(format!(
         "Export again and repeat your change. Or check with `passquorum config plan` what the tree would undo, and \
          apply it with --force-revision {current}."
     ));
     Ok(CliError { exit: CliExitCode::Failed, message: lines.join("\n") })
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_value_is_printed_on_one_line_and_cannot_move_the_cursor() {
-        assert_eq!(quote_truncated("CORP\\svc \"x\""), "\"CORP\\svc \"x\"\"");
-        assert_eq!(quote_truncated("a\u{1b}[2Jb\nc"), "\"a\\u{1b}[2Jb\\nc\"");
-        assert!(quote_truncated(&"é".repeat(500)).ends_with("…\" (500 characters)"));
-    }
 }

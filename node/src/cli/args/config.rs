@@ -1,0 +1,67 @@
+//! The options of the commands that plan a change of the configuration.
+
+use super::OutputArgs;
+use clap::Args;
+use std::path::PathBuf;
+
+/// What to do with the plan of a change.
+#[derive(Debug, Clone, Copy, Args)]
+pub struct PlanArgs {
+    /// Only show the plan. The exit code is 2 if something would change.
+    #[arg(long)]
+    pub dry_run: bool,
+    /// Fail and save nothing if the plan has a warning or a failed test.
+    #[arg(long)]
+    pub fail_on_warning: bool,
+}
+
+/// A tree, which node to ask, and the form of the answer.
+#[derive(Debug, Clone, Args)]
+pub struct TreeArgs {
+    /// Which node to ask, and the form of the answer.
+    #[command(flatten)]
+    pub output: OutputArgs,
+    /// The folder that `config export --tree` wrote.
+    pub tree: PathBuf,
+    /// Take only this part, such as policies/finance or mail.toml, and match its objects by name. The tree may be another
+    /// realm's. May be repeated.
+    #[arg(long, value_name = "PART")]
+    pub only: Vec<String>,
+    /// Keep this realm's value of a key in those parts, such as scope or helpdesk.groups. May be repeated.
+    #[arg(long, value_name = "KEY", requires = "only")]
+    pub keep: Vec<String>,
+    /// Fail and save nothing if the plan has a warning or a failed test.
+    #[arg(long)]
+    pub fail_on_warning: bool,
+}
+
+/// `config apply`.
+#[derive(Debug, Clone, Args)]
+pub struct ApplyArgs {
+    /// Which tree.
+    #[command(flatten)]
+    pub tree: TreeArgs,
+    /// The reason for the change, in one line, for the history and the audit log.
+    #[arg(long)]
+    pub comment: Option<String>,
+    /// Apply the tree although the configuration was changed since the export, and undo those changes where the tree differs.
+    /// Give the current revision.
+    #[arg(long, value_name = "REVISION")]
+    pub force_revision: Option<u64>,
+}
+
+/// `config rollback`.
+#[derive(Debug, Clone, Args)]
+pub struct RollbackArgs {
+    /// Which node to ask, and the form of the answer.
+    #[command(flatten)]
+    pub output: OutputArgs,
+    /// The revision to go back to; `config history` lists them.
+    pub revision: u64,
+    /// What to do with the plan.
+    #[command(flatten)]
+    pub plan: PlanArgs,
+    /// The reason for the change, in one line, for the history and the audit log.
+    #[arg(long)]
+    pub comment: Option<String>,
+}

@@ -1,0 +1,182 @@
+//! Tries changed filters, groups and OUs in the directory, to see whether they leave any user and any administrator.
+
+use crate::ports::Ports;
+use crate::users::roles::is_claimable;
+use crate::users::unique_names;
+use passquorum_domain::config::{DomainConnection, RealmConfig};
+use passquorum_domain::policy::scope::{ScopeDecision, UserScope};
+use passquorum_domain::ports::{Directory, DirectoryError, DirectoryErrorKind, UserFilter};
+use passquorum_domain::types::ids::ConnectionId;
+use std::collections::BTreeMap;
+use std::sync::Arc;
+use std::time::Duration;
+use tokio::time::timeout;
+
+const TRIAL_TIMEOUT: Duration = Duration::from_secs(5);
+pub(super) const FILTER_REMEDY: &str = "Correct the user filter or the filter for disabled accounts, and let the access account read the attributes that they name.";
+const NO_ADMINISTRATOR_WARNING: &str = "No administrator with the full role could sign in: the directory shows no enabled member of their groups.";
+
+/// The first failure ends the trial, so that a refused bind is not repeated.
+pub(super) async fn warnings(ports: &Ports, current: &RealmConfig, next: &RealmConfig) -> Vec<String> {
+    let mut trial = DirectoryTrial { ports, current, next, opened: BTreeMap::new() };
+    let mut warnings = Vec::new();
+    let result = timeout(TRIAL_TIMEOUT, trial.run(&mut warnings)).await;
+    let cause = match result {
+        Ok(Ok(())) => return warnings,
+        Ok(Err(error)) => error.to_string(),
+        Err(_) => "the directory showed none in time".to_owned(),
+    };
+    warnings.push(format!(
+        "The realm could not check whether the filters, groups and OUs leave any user: {cause}."
+    ));
+    warnings
+}
+
+pub(super) fn has_filter(connection: &DomainConnection) -> bool {
+    connection.ldaps().is_some_and(|ldaps| ldaps.user_filter.is_some() || ldaps.disabled_filter.is_some())
+}
+
+pub(super) async fn has_enabled_user(directory: &dyn Directory) -> Result<bool, DirectoryError> {
+    finds_user(directory, UserFilter::default(), None).await
+}
+
+/// Whether a list has an enabled user whom the scope does not deny.
+async fn finds_user(
+    directory: &dyn Directory,
+    filter: UserFilter,
+    scope: Option<&UserScope>,
+) -> Result<bool, DirectoryError> {
+    let scope = scope.filter(|scope| !scope.denied_groups.is_empty() || !scope.denied_ous.is_empty());
+    let mut pages = directory.list_users(&UserFilter { with_disabled_flag: true, ..filter }).await?;
+    while let Some(mut users) = pages.next_page().await? {
+        users.retain(|user| !user.is_disabled);
+        for user in users {
+            let Some(scope) = scope else { return Ok(true) };
+            if scope.denied_ous.iter().any(|ou| user.dn.is_within(ou)) {
+                continue;
+            }
+            let groups = unique_names(scope.groups());
+            let ous = unique_names(scope.ous());
+            let record = directory.read_user(&user.user).await?;
+            let memberships = directory.read_memberships(&record, &groups, &ous).await?;
+            match scope.decide(&memberships) {
+                ScopeDecision::Allowed(_) => return Ok(true),
+                // A denied group or OU is missing, which keeps everybody out.
+                ScopeDecision::Undecided(_) => return Ok(false),
+                _ => {}
+            }
+        }
+    }
+    Ok(false)
+}
+
+/// One list for each allowed OU and group.
+fn allowed_lists(connection: &DomainConnection, scope: &UserScope) -> Vec<UserFilter> {
+    let ous = scope.allowed_ous.iter().map(|ou| {
+        let holds_base = connection.ldaps().is_some_and(|ldaps| ldaps.base.is_within(ou));
+        UserFilter { base: (!holds_base).then(|| ou.clone()), ..UserFilter::default() }
+    });
+    let groups = scope
+        .allowed_groups
+        .iter()
+        .map(|group| UserFilter { member_of: Some(group.clone()), ..UserFilter::default() });
+    ous.chain(groups).collect()
+}
+
+/// Empty if an identity provider can give the full role, since the directory does not know to whom.
+fn administrator_scopes(config: &RealmConfig) -> Vec<UserScope> {
+    let groups = config.administrators.iter().filter(|group| group.role.is_full());
+    if groups.clone().any(|group| is_claimable(config, &group.members())) {
+        return Vec::new();
+    }
+    groups
+        .map(|group| UserScope {
+            allowed_groups: vec![group.group.clone()],
+            ..UserScope::empty(group.connection)
+        })
+        .collect()
+}
+
+struct DirectoryTrial<'a> {
+    ports: &'a Ports,
+    current: &'a RealmConfig,
+    next: &'a RealmConfig,
+    opened: BTreeMap<ConnectionId, Arc<dyn Directory>>,
+}
+
+impl DirectoryTrial<'_> {
+    async fn run(&mut self, warnings: &mut Vec<String>) -> Result<(), DirectoryError> {
+        let (current, next) = (self.current, self.next);
+        for connection in &next.connections {
+            if has_filter(connection) && self.changes_users(connection.id) {
+                let directory = self.open(connection).await?;
+                if !has_enabled_user(&*directory).await? {
+                    warnings.push(format!(
+                        "The filters of {} leave no enabled user. {FILTER_REMEDY}",
+                        connection.alias
+                    ));
+                }
+            }
+        }
+        if self.leaves_nobody(&administrator_scopes(current), &administrator_scopes(next)).await? {
+            warnings.push(NO_ADMINISTRATOR_WARNING.to_owned());
+        }
+        for policy in &next.policies {
+            let before = current.policy(policy.id).map(|before| before.scope.as_slice()).unwrap_or_default();
+            if self.leaves_nobody(before, &policy.scope).await? {
+                warnings.push(format!(
+                    "The policy {} would serve nobody: its groups and OUs admit no enabled user.",
+                    policy.name
+                ));
+            }
+        }
+        Ok(())
+    }
+
+    /// Whether the connection is new, or selects its users in another way.
+    fn changes_users(&self, id: ConnectionId) -> bool {
+        let [before, after] = [self.current, self.next].map(|config| {
+            let ldaps = config.connection(id)?.ldaps()?;
+            Some((&ldaps.base, &ldaps.user_filter, &ldaps.disabled_filter))
+        });
+        before != after
+    }
+
+    async fn open(&mut self, connection: &DomainConnection) -> Result<Arc<dyn Directory>, DirectoryError> {
+        if let Some(directory) = self.opened.get(&connection.id) {
+            return Ok(Arc::clone(directory));
+        }
+        let directory = if self.current.connection(connection.id) == Some(connection) {
+            self.ports.directories.open(connection.id).await?
+        } else {
+            self.ports.directories.open_draft(connection).await?
+        };
+        self.opened.insert(connection.id, Arc::clone(&directory));
+        Ok(directory)
+    }
+
+    /// Scopes that the change does not touch are not tried.
+    async fn leaves_nobody(
+        &mut self,
+        before: &[UserScope],
+        after: &[UserScope],
+    ) -> Result<bool, DirectoryError> {
+        let is_changed = before != after || after.iter().any(|scope| self.changes_users(scope.connection));
+        if !is_changed || !after.iter().any(UserScope::allows_any) {
+            return Ok(false);
+        }
+        let next = self.next;
+        for scope in after {
+            let Some(connection) = next.connection(scope.connection) else { continue };
+            let directory = self.open(connection).await?;
+            for filter in allowed_lists(connection, scope) {
+                match finds_user(&*directory, filter, Some(scope)).await {
+                    Ok(true) => return Ok(false),
+                    Err(error) if error.reason != DirectoryErrorKind::NotFound => return Err(error),
+                    _ => {}
+                }
+            }
+        }
+        Ok(true)
+    }
+}

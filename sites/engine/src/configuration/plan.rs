@@ -1,0 +1,124 @@
+//! The plan of a change: its differences and warnings. Every interface shows this one.
+
+use super::{consequences, directory_trial, save_warnings, scripts, service_checks, unlikely_values};
+use crate::ports::Ports;
+use crate::profiles::former_profiles;
+use futures::FutureExt as _;
+use passquorum_domain::config::{
+    ConfigProblem, DomainConnection, ObjectDifference, RealmConfig, diff_configs,
+};
+use passquorum_domain::types::finding::Severity;
+use passquorum_domain::types::ids::Revision;
+use serde::{Deserialize, Serialize};
+
+const NO_PASSWORD_WARNING: &str = "After this change only members of the emergency groups can sign in with a password. Check in another browser that you can still sign in, before you sign out here.";
+
+/// Its texts are whole sentences.
+#[derive(Default, Serialize, Deserialize)]
+pub struct ChangePlan {
+    #[serde(default)]
+    pub differences: Vec<ObjectDifference>,
+    /// Effects that the author may not intend.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub warnings: Vec<String>,
+    /// How values were understood, and other facts that need no action.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub notes: Vec<String>,
+    /// Why new or changed servers do not work, if they were tested.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub failed_tests: Vec<String>,
+}
+
+/// The answer of the API to a change.
+#[derive(Serialize, Deserialize)]
+pub struct ConfigChangeResponse {
+    /// The new revision, or the present one after a dry run.
+    pub revision: Revision,
+    #[serde(flatten)]
+    pub plan: ChangePlan,
+}
+
+/// The API names a setting by its path, and the Admin site by its label.
+pub type ProblemFormatter = fn(&ConfigProblem, &RealmConfig) -> String;
+
+impl ChangePlan {
+    /// May bind with the connections of `next`, so the caller must be allowed to save them.
+    pub async fn between(
+        ports: &Ports,
+        current: &RealmConfig,
+        next: &RealmConfig,
+        describe: ProblemFormatter,
+    ) -> Self {
+        let differences = diff_configs(current, next);
+        let mut warnings = removal_warnings(current, next);
+        warnings.extend(sign_in_warning(current, next));
+        warnings.extend(save_warnings::warnings(ports, current, next).boxed().await);
+        for problem in next.unusable_problems() {
+            warnings.push(format!("{}. This was already so and does not change.", describe(&problem, next)));
+        }
+        warnings.extend(directory_trial::warnings(ports, current, next).boxed().await);
+        warnings.extend(consequences::describe(ports, current, next).boxed().await);
+        warnings.extend(former_profiles::attribute_conflicts(ports, current, next).await);
+        warnings.extend(scripts::disallowed_commands_warning(ports, current, next));
+        warnings.extend(unlikely_values::network_warnings(current, next));
+        warnings.extend(unlikely_values::span_warnings(&differences));
+        warnings.extend(unlikely_values::date_warnings(current, next, ports.now()));
+        let notes = unlikely_values::network_ranges(current, next);
+        Self { differences, warnings, notes, failed_tests: Vec::new() }
+    }
+
+    /// Adds the tests of new and changed servers. They get the secrets of `next`.
+    pub async fn test_servers(&mut self, ports: &Ports, current: &RealmConfig, next: &RealmConfig) {
+        for finding in service_checks::check_changed(ports, current, next).boxed().await {
+            let list =
+                if finding.severity == Severity::Note { &mut self.notes } else { &mut self.failed_tests };
+            list.push(service_checks::describe(&finding));
+        }
+    }
+
+    /// Whether a service gets other CAs. A connection cannot, unless its password is entered again.
+    pub(super) fn changes_service_cas(&self) -> bool {
+        let general = self.differences.iter().filter(|object| object.object == "general");
+        general.flat_map(|object| &object.fields).any(|field| {
+            field.field.ends_with("authorities") && field.after.as_ref().is_some_and(|pem| !pem.is_empty())
+        })
+    }
+}
+
+fn sign_in_warning(current: &RealmConfig, next: &RealmConfig) -> Option<String> {
+    let (before, after) = (&current.general.factors, &next.general.factors);
+    let is_changed = before.staff != after.staff || before.relying_party_id() != after.relying_party_id();
+    (is_changed && after.staff.single_sign_on_only).then(|| NO_PASSWORD_WARNING.to_owned())
+}
+
+/// A change that replaces a whole section removes whatever it leaves out.
+fn removal_warnings(current: &RealmConfig, next: &RealmConfig) -> Vec<String> {
+    let mut warnings = Vec::new();
+    for connection in &current.connections {
+        let alias = &connection.alias;
+        match next.connection(connection.id) {
+            None => warnings.push(format!("This removes the connection {alias}.")),
+            Some(after) if replaces_all_servers(connection, after) => {
+                warnings.push(format!("This replaces all servers of the connection {alias}."));
+            }
+            Some(_) => {}
+        }
+    }
+    if current.general.email.is_some() && next.general.email.is_none() {
+        warnings.push("This removes every mail server, so the realm sends no more email.".to_owned());
+    }
+    for webhook in &current.general.webhooks {
+        if next.general.webhooks.iter().all(|other| other.id != webhook.id) {
+            warnings.push(format!(
+                "This removes the webhook {}. It gets no record of later events.",
+                webhook.name
+            ));
+        }
+    }
+    warnings
+}
+
+fn replaces_all_servers(before: &DomainConnection, after: &DomainConnection) -> bool {
+    let remaining = after.ldaps().map(|ldaps| ldaps.servers.as_slice()).unwrap_or_default();
+    before.ldaps().is_some_and(|ldaps| !ldaps.servers.iter().any(|server| remaining.contains(server)))
+}
