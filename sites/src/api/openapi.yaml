@@ -2399,7 +2399,7 @@ paths:
     post:
       operationId: unregisterProfiles
       tags: [profiles]
-      summary: Removes profiles.
+      summary: Removes profiles and methods, and ends passcodes and links for a first password.
       security: [{token: [profiles]}]
       x-body-limit: 1048576
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/Unregistration'}}}}

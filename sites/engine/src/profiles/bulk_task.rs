@@ -7,6 +7,7 @@ mod emails;
 mod remaining_resets;
 mod worker;
 
+pub(crate) use dry_run::find_by_name;
 pub use dry_run::{BulkDryRun, BulkSelection, SelectedUser, dry_run};
 pub(crate) use emails::{EmailBacklog, notify_later};
 pub use remaining_resets::RemainingResets;

@@ -201,3 +201,19 @@ async fn a_passcode_response_reports_a_disabled_account() {
         assert_eq!(given["is_account_disabled"].as_bool(), is_disabled.then_some(true), "{given}");
     }
 }
+
+#[tokio::test]
+async fn unregistering_ends_the_passcode_of_a_user_without_a_profile() {
+    let api = Api::new();
+    api.world.raise();
+    crate::helpdesk_tasks::configure(&api.world, crate::helpdesk_tasks::all());
+    for who in [json!({ "users": ["bob"] }), json!({ "group": "CN=Staff,DC=example,DC=com" })] {
+        assert_eq!(post(&api, "methods/passcode", json!({ "name": "bob" })).await.status, 200);
+        for dry_run in [true, false] {
+            let body = json!({ "domain": "EXAMPLE", "who": who, "dry_run": dry_run });
+            let last = lines(&post(&api, "profiles/unregister", body).await).pop().unwrap();
+            assert_eq!(last["changed"], 1, "{who}: {last}");
+        }
+        post(&api, "methods/withdraw-passcode", json!({ "name": "bob" })).await.problem(404, "PQ-NOT-FOUND");
+    }
+}

@@ -122,7 +122,7 @@ pub async fn dry_run(
 }
 
 /// The user with this name, or why there is none.
-async fn find_by_name(
+pub(crate) async fn find_by_name(
     ports: &Ports,
     directory: &dyn Directory,
     config: &RealmConfig,

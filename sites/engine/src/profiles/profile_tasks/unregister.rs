@@ -1,12 +1,12 @@
-//! Removes the profiles and credentials of named users, of the members of a group, of all users below an object, or of users who have
+//! Removes the profiles, credentials and passcodes of named users, of the members of a group, of all users below an object, or of users who have
 //! left. All but these get an email if they lose a credential.
 
 use super::{
     ProfileAction, ProfileOutcome, ProfileTaskError, ProfileWrite, ProgressListener, TaskContext,
     UserProblem, batches, count_users, logon_name, to_user_failure,
 };
-use crate::methods::revocation;
-use crate::methods::{credential_changes, credential_emails};
+use crate::error::AppError;
+use crate::methods::{credential_changes, credential_emails, passcodes, revocation};
 use crate::ports::Ports;
 use crate::profiles::bulk_task;
 use crate::profiles::profile_store::{self, StoredProfile};
@@ -15,7 +15,7 @@ use passquorum_domain::config::{DomainConnection, RealmConfig};
 use passquorum_domain::directory::{DistinguishedName, ListedUser, LoginName, ObjectGuid, UserRecord};
 use passquorum_domain::policy::scope::UserScope;
 use passquorum_domain::ports::{
-    Directory, DirectoryError, DirectoryErrorKind, ProfileFilter, RetrySafety, UserFilter, UserLookup,
+    Directory, DirectoryError, DirectoryErrorKind, ProfileFilter, RetrySafety, UserFilter,
 };
 use passquorum_domain::state::audit::ProfileTask;
 use passquorum_domain::types::error_code::ErrorCode;
@@ -80,6 +80,7 @@ impl RemovalSelection {
 }
 
 struct ProfileRemoval<'a> {
+    config: Arc<RealmConfig>,
     selection: &'a RemovalSelection,
     remove_unreadable: bool,
     /// The users whose email could not be queued with the removal.
@@ -99,30 +100,29 @@ pub async fn unregister(
     mut listener: ProgressListener,
 ) -> Result<(), ProfileTaskError> {
     let directory = context.ports.directories.open(connection.id).await?;
-    // After this read, the node's own state has every credential that was registered before the task.
-    let has_credentials = context.ports.current_state().await?.all_credentials().next().is_some();
+    // After this read, the node's own state has every credential and passcode from before the task.
+    let config = context.ports.current_config().await?;
     let mut filters = Vec::new();
-    let mut credential_only = Vec::new();
+    let mut without_profile = Vec::new();
     let mut total = 0;
     for filter in selection.filters() {
-        // Continue with the groups and OUs that exist: their users have left in any case.
-        if matches!(selection, RemovalSelection::Leavers { .. })
-            && !filter_target_exists(&*directory, &filter).await?
-        {
-            let name = filter.member_of.or(filter.base).map(|name| name.to_string());
+        if !filter_target_exists(&*directory, &filter).await? {
+            let name = filter.member_of.or(filter.base).map(|name| name.to_string()).unwrap_or_default();
             let domain = &connection.alias;
+            if !matches!(selection, RemovalSelection::Leavers { .. }) {
+                let message = format!("{name} does not exist in {domain}.");
+                return Err(AppError::new(ErrorCode::NotFound).with_message(message).into());
+            }
+            // Continue with the groups and OUs that exist: their users have left in any case.
             tracing::warn!(domain, name, "a group or OU that marks users who have left does not exist");
             listener.progress.failed += 1;
             continue;
         }
         total += count_users(&*directory, &filter, &mut listener).await?;
-        if has_credentials {
-            credential_only
-                .extend(list_credential_only_users(context, &*directory, &filter, &mut listener).await?);
-        }
+        without_profile.extend(list_without_profile(context, &*directory, &filter, &mut listener).await?);
         filters.push(filter);
     }
-    total += credential_only.len() as u64;
+    total += without_profile.len() as u64;
     if let RemovalSelection::Users(users) = selection {
         total = users.len() as u64;
     }
@@ -132,7 +132,7 @@ pub async fn unregister(
     }
     let note = format!("domain {}: {}", connection.alias, selection.describe());
     context.begin(ProfileTask::Unregister, &note).await?;
-    let removal = ProfileRemoval { selection, remove_unreadable, unnotified: Mutex::default() };
+    let removal = ProfileRemoval { config, selection, remove_unreadable, unnotified: Mutex::default() };
     let result = async {
         if let RemovalSelection::Users(users) = selection {
             for users in batches(users.clone()) {
@@ -149,7 +149,7 @@ pub async fn unregister(
                 }
             }
         }
-        for batch in batches(credential_only) {
+        for batch in batches(without_profile) {
             let plan = |user| plan_for_listed(context, connection, &directory, user, &removal);
             context.run_batch(ProfileTask::Unregister, batch, &mut listener, plan).await?;
         }
@@ -168,8 +168,8 @@ pub async fn unregister(
     context.finish(ProfileTask::Unregister, listener).await
 }
 
-/// The users who have credentials, and whom the list would show if they had a profile.
-async fn list_credential_only_users(
+/// The users who have credentials, a passcode or a link, and whom the list would show if they had a profile.
+async fn list_without_profile(
     context: &TaskContext,
     directory: &dyn Directory,
     filter: &UserFilter,
@@ -181,13 +181,19 @@ async fn list_credential_only_users(
         directory.list_users(&UserFilter { profile: ProfileFilter::Any, ..filter.clone() }).await?;
     while let Some(page) = pages.next_page().await? {
         for listed in page {
-            if state.credentials(users::subject(&context.ports, &listed.user)?).next().is_some() {
+            let subject = users::subject(&context.ports, &listed.user)?;
+            if state.credentials(subject).next().is_some()
+                || state.passcode(subject, context.ports.now()).is_some()
+            {
                 found.insert(listed.user.guid, listed);
             }
         }
         listener.report().await?;
     }
     drop(pages);
+    if found.is_empty() {
+        return Ok(Vec::new());
+    }
     let mut pages = directory.list_users(filter).await?;
     while let Some(page) = pages.next_page().await? {
         for listed in page {
@@ -198,7 +204,7 @@ async fn list_credential_only_users(
     Ok(found.into_values().collect())
 }
 
-/// Removes a user's credentials, each with its own audit record. Returns whether they had any.
+/// Removes a user's credentials and their passcode or link, each with its own audit record. Returns whether they had any.
 async fn remove_credentials(
     context: &TaskContext,
     listed: &ListedUser,
@@ -208,12 +214,17 @@ async fn remove_credentials(
     let subject = users::subject(&context.ports, &listed.user)?;
     let ids: Vec<_> =
         context.ports.consensus.local_state().credentials(subject).map(|credential| credential.id).collect();
+    let has_passcode = context.ports.consensus.local_state().passcode(subject, context.ports.now()).is_some();
+    // The revocation would end it too, but its failure is only logged.
+    if has_passcode && !context.dry_run {
+        passcodes::withdraw(&context.ports, &context.actor, subject, name).await?;
+    }
     // The removal of a credential does this by itself.
     if !context.dry_run && ids.is_empty() {
         revocation::revoke_proofs(&context.ports, &context.actor, subject, None).await;
     }
     if context.dry_run || ids.is_empty() {
-        return Ok(!ids.is_empty());
+        return Ok(has_passcode || !ids.is_empty());
     }
     let ports = &*context.ports;
     let mut emails = Vec::new();
@@ -323,27 +334,12 @@ async fn plan_for_name(
     login: String,
     removal: &ProfileRemoval<'_>,
 ) -> Result<ProfileAction, ProfileTaskError> {
-    let failed = |code, reason: &str| {
-        Ok(ProfileAction::Done(ProfileOutcome::Failed(UserProblem::new(&login, code, reason))))
-    };
-    let Ok(name) = LoginName::parse(&login) else {
-        return failed(ErrorCode::BadInput, "this is not a logon name, UPN or email address");
-    };
-    if let Some(domain) = name.domain()
-        && !passquorum_text::eq_folded(domain, &connection.alias)
-        && !context
-            .ports
-            .directories
-            .netbios_name(connection)
-            .is_some_and(|own| passquorum_text::eq_folded(domain, &own))
-    {
-        return failed(ErrorCode::NotFound, "this name belongs to another domain");
-    }
-    match directory.find_user(&name).await? {
-        UserLookup::NotFound => failed(ErrorCode::NotFound, "no user has this name"),
-        UserLookup::Ambiguous => failed(ErrorCode::NotFound, "several users have this name"),
-        UserLookup::One(record) => {
-            plan_removal(context, connection, directory, ListedUser::from(*record), removal).await
+    match bulk_task::find_by_name(&context.ports, &**directory, &removal.config, connection, &login).await? {
+        Ok(listed) => plan_removal(context, connection, directory, listed, removal).await,
+        Err(reason) => {
+            let code =
+                if LoginName::parse(&login).is_ok() { ErrorCode::NotFound } else { ErrorCode::BadInput };
+            Ok(ProfileAction::Done(ProfileOutcome::Failed(UserProblem::new(&login, code, reason))))
         }
     }
 }
