@@ -1,5 +1,6 @@
 //! The profiles with users' security questions and answers: how the directory stores them, and the tasks that change many at once.
 
+pub mod answer_damage;
 mod blocked_methods;
 pub mod bulk_task;
 pub mod census;

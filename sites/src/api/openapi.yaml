@@ -4734,6 +4734,7 @@ components:
             seen: {type: integer}
             changed: {type: integer}
             unchanged: {type: integer}
+            warnings: {type: array, description: Imported answers that may be damaged or easy to guess., items: {type: string}}
             failed: {type: integer}
             problems: {type: array, items: {type: object, additionalProperties: false, required: [user, code, why], properties: {user: {type: string}, code: {type: string}, why: {type: string}}}}
             done: {type: boolean}

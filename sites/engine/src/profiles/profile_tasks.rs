@@ -67,6 +67,9 @@ pub struct TaskProgress {
     /// The problems since the last report.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub problems: Vec<UserProblem>,
+    /// The warnings since the last report.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub warnings: Vec<String>,
     /// Whether the task is finished.
     pub done: bool,
 }
@@ -161,6 +164,7 @@ impl ProgressListener {
     async fn report(&mut self) -> Result<(), ProfileTaskError> {
         let progress = self.progress.clone();
         self.progress.problems.clear();
+        self.progress.warnings.clear();
         match timeout(LISTENER_TIMEOUT, self.sender.send(progress)).await {
             Ok(Ok(())) => Ok(()),
             _ => Err(ProfileTaskError::Disconnected),

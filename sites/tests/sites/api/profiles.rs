@@ -418,3 +418,15 @@ async fn each_task_takes_the_scope_for_it() {
         answer.problem(403, "PQ-FORBIDDEN");
     }
 }
+
+#[tokio::test]
+async fn damaged_answers_are_refused_and_doubtful_ones_get_a_warning() {
+    let api = Api::new();
+    for answer in ["??????", " NULL", "#N/A", "System.Object[]", "1,23457E+11", "********"] {
+        let last = api.bring(&[person("alice", answer)], json!({})).await;
+        assert_eq!((counts(&last), api.profile("alice")), ([1, 0, 0, 1], None), "{answer}");
+        assert!(last["problems"][0]["why"].as_str().unwrap().starts_with("answers[3]: "), "{last}");
+    }
+    let lines = api.task("/api/v1/profiles/import", json!({ "people": [person("alice", "1987.0")] })).await;
+    assert!(lines[0]["warnings"][0].as_str().unwrap().starts_with("people[0].answers[3]: "));
+}

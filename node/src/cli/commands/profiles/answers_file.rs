@@ -2,14 +2,14 @@
 //! that spreadsheets and shells write) or a workbook. The memory with the answers is wiped afterwards. An error in
 //! one line leaves out only the user of that line.
 
-mod damage;
-
 use super::code_page;
 use super::delimited::{self, InputRow, UNCLOSED_QUOTE_ERROR};
-use super::workbook::{self, FORMULA_ERROR};
+use super::workbook;
 use crate::cli::commands::{CliError, escape_controls};
 use crate::host::bounded_file;
-use damage::{AnswerStatistics, find_damage};
+use passquorum_sites_engine::profiles::answer_damage::{
+    AnswerStatistics, FORMULA_ERROR, find_damage, is_error_value,
+};
 use passquorum_text::{eq_folded, strip_invisible};
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
@@ -36,7 +36,6 @@ const MARKUP_ERROR: &str =
     "this is HTML or XML, whatever its name says; open it in a spreadsheet and save it as xlsx";
 const EXTRA_CELLS_ERROR: &str =
     "there are more cells than columns; put cells that contain a separator in quotation marks";
-const SHORTENED_ANSWER_ERROR: &str = "the spreadsheet saved this answer in a shortened form; widen its column or format it as text, and save again";
 
 #[derive(Debug, PartialEq)]
 pub(super) struct AnswersFile {
@@ -157,7 +156,7 @@ fn group_by_user(positions: ColumnPositions, rows: impl Iterator<Item = InputRow
     for row in rows.filter(|row| !row.is_empty()) {
         match parse_row(positions, &row) {
             Ok([user, question, answer]) => {
-                statistics.add(row.line, &answer);
+                statistics.add(format!("line {}", row.line), &answer);
                 let index = *order.entry(user.to_lowercase()).or_insert_with(|| {
                     users.push((user, Vec::new(), 0));
                     users.len().saturating_sub(1)
@@ -197,7 +196,7 @@ fn group_by_user(positions: ColumnPositions, rows: impl Iterator<Item = InputRow
         batches,
         errors,
         skipped_users: invalid_users.len().saturating_add(nameless),
-        warnings: repeated.into_iter().chain(statistics.into_warnings(order.len())).collect(),
+        warnings: repeated.into_iter().chain(statistics.into_warnings(order.len(), "lines")).collect(),
     }
 }
 
@@ -250,35 +249,11 @@ fn parse_row(positions: ColumnPositions, row: &InputRow) -> Result<[String; 3], 
     let empty = COLUMN_NAMES.into_iter().zip([&user, &question, &answer]).find(|(_, text)| text.is_empty());
     match empty {
         Some((column, _)) => Err(row_error(&format!("the {column} is empty"))),
-        None if is_shortened(&answer) => Err(row_error(SHORTENED_ANSWER_ERROR)),
         None => match find_damage(&question, &answer) {
             Some(reason) => Err(row_error(reason)),
             None => Ok([user, question, answer]),
         },
     }
-}
-
-/// Whether a spreadsheet has saved the displayed text of a cell instead of its contents: `1,23457E+11`, or `####` in
-/// a narrow column.
-fn is_shortened(answer: &str) -> bool {
-    let is_number = |text: &str| {
-        !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit() || matches!(byte, b'.' | b','))
-    };
-    let is_scientific =
-        answer.split_once("E+").is_some_and(|(number, power)| is_number(number) && is_number(power));
-    is_scientific || (answer.len() > 1 && answer.bytes().all(|byte| byte == b'#'))
-}
-
-/// Whether a text is what a failed formula leaves, in any language of Excel or LibreOffice: `#N/A`, `#BEZUG!`, `Err:502`.
-fn is_error_value(text: &str) -> bool {
-    let is_excel_error = text.strip_prefix('#').is_some_and(|name| {
-        let is_uppercase = name.chars().any(char::is_alphabetic) && !name.chars().any(char::is_lowercase);
-        is_uppercase
-            && (name.ends_with(['!', '?'])
-                || name.contains('/')
-                || ["NV", "YOK", "HIÁNYZIK", "NENÍ_K_DISPOZICI", "NEDOSTUPNÝ"].contains(&name))
-    });
-    is_excel_error || text.strip_prefix("Err:").is_some_and(|code| code.parse::<u16>().is_ok())
 }
 
 #[cfg(test)]

@@ -5,13 +5,12 @@ use super::delimited::InputRow;
 use calamine::{
     Data, Ods, OdsError, Reader as _, Sheets, Xls, XlsError, Xlsx, XlsxError, open_workbook_auto_from_rs,
 };
+use passquorum_sites_engine::profiles::answer_damage::FORMULA_ERROR;
 use std::collections::BTreeMap;
 use std::io::{self, Cursor, Read as _};
 
 const FORMATTED_CELL_ERROR: &str = "the spreadsheet stores this as a date or a number and displays it differently; \
  format the column as text and type it again, or save as CSV";
-pub(super) const FORMULA_ERROR: &str =
-    "this is a spreadsheet's error value, such as #N/A; correct the formula and save again";
 /// Spreadsheets round numbers above this.
 const MAX_EXACT_NUMBER: f64 = 1e15;
 /// The width of an Excel sheet.

@@ -6,6 +6,7 @@ use super::{
 };
 use crate::error::AppError;
 use crate::hashing::HashingPool;
+use crate::profiles::answer_damage::{AnswerStatistics, find_damage};
 use crate::profiles::profile_store::{self, RegisteredProfile};
 use crate::profiles::stored_answers;
 use crate::users;
@@ -40,6 +41,12 @@ struct ImportedAnswer {
     answer: ParsedAnswer,
 }
 
+impl ImportedAnswer {
+    fn damage(&self) -> Option<&'static str> {
+        find_damage(self.question.trim(), self.answer.0.as_ref().ok()?.expose())
+    }
+}
+
 /// Parsed while the request is read, so that no plain copy remains in memory. An invalid answer is a problem of its user, not of the whole
 /// request.
 #[derive(Deserialize)]
@@ -68,11 +75,26 @@ pub async fn import(
     mut listener: ProgressListener,
 ) -> Result<(), ProfileTaskError> {
     listener.progress.total = Some(profiles.len() as u64);
+    listener.progress.warnings = find_warnings(&profiles);
     for profiles in batches(profiles) {
         let plan = |imported| plan_import(context, hashing, config, imported, replace);
         context.run_batch(ProfileTask::Import, profiles, &mut listener, plan).await?;
     }
     listener.finish().await
+}
+
+fn find_warnings(profiles: &[ImportedProfile]) -> Vec<String> {
+    let mut statistics = AnswerStatistics::default();
+    for (person, profile) in profiles.iter().enumerate() {
+        for (index, input) in profile.answers.iter().enumerate() {
+            if let Ok(answer) = &input.answer.0
+                && input.damage().is_none()
+            {
+                statistics.add(format!("people[{person}].answers[{index}]"), answer.expose());
+            }
+        }
+    }
+    statistics.into_warnings(profiles.len(), "entries")
 }
 
 async fn plan_import(
@@ -99,6 +121,11 @@ async fn plan_import(
     let Some((policy, matched)) = users::find_serving_policy(config, &matches).await? else {
         return failed(ErrorCode::NotFound, "no policy serves this user".to_owned());
     };
+    for (index, input) in answers.iter().enumerate() {
+        if let Some(reason) = input.damage() {
+            return failed(ErrorCode::BadInput, format!("answers[{index}]: {reason}"));
+        }
+    }
     let user = matched.record.user.clone();
     let directory = Arc::clone(&matched.directory);
     let answers = match answers

@@ -1,4 +1,4 @@
-//! Finds answers that were damaged before their file was saved. Once they are hashed, nobody can see that.
+//! Finds answers that were damaged before their import. Once they are hashed, nobody can see that.
 
 use passquorum_text::{fold_case, is_misread_utf8};
 use std::cmp::Reverse;
@@ -27,15 +27,22 @@ const NO_VALUE_WORDS: [&str; 20] = [
     "(blank)",
     "[object Object]",
 ];
+const SHORTENED_ANSWER_ERROR: &str = "the spreadsheet saved this answer in a shortened form; widen its column or format it as text, and save again";
+pub const FORMULA_ERROR: &str =
+    "this is a spreadsheet's error value, such as #N/A; correct the formula and save again";
 const TYPE_NAME_PREFIXES: [&str; 2] = ["System.", "Microsoft.ActiveDirectory."];
-const MIN_SHARED_LINES: usize = 5;
+const MIN_SHARED_PLACES: usize = 5;
 /// An answer is reported if one in this many users has it.
-const USERS_PER_SHARED_LINE: usize = 20;
+const USERS_PER_SHARED_PLACE: usize = 20;
 const MAX_REPORTED_ANSWERS: usize = 5;
 
 /// Why a question and its answer must not be imported.
-pub(super) fn find_damage(question: &str, answer: &str) -> Option<&'static str> {
-    if has_lost_letters(question) || has_lost_letters(answer) {
+pub fn find_damage(question: &str, answer: &str) -> Option<&'static str> {
+    if is_error_value(question) || is_error_value(answer) {
+        Some(FORMULA_ERROR)
+    } else if is_shortened(answer) {
+        Some(SHORTENED_ANSWER_ERROR)
+    } else if has_lost_letters(question) || has_lost_letters(answer) {
         Some(
             "letters were replaced by ? or other characters; export the file from its source again, as UTF-8",
         )
@@ -50,6 +57,29 @@ pub(super) fn find_damage(question: &str, answer: &str) -> Option<&'static str> 
     } else {
         None
     }
+}
+
+/// Whether a spreadsheet has saved the displayed text of a cell instead of its contents: `1,23457E+11`, or `####` in
+/// a narrow column.
+fn is_shortened(answer: &str) -> bool {
+    let is_number = |text: &str| {
+        !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit() || matches!(byte, b'.' | b','))
+    };
+    let is_scientific =
+        answer.split_once("E+").is_some_and(|(number, power)| is_number(number) && is_number(power));
+    is_scientific || (answer.len() > 1 && answer.bytes().all(|byte| byte == b'#'))
+}
+
+/// Whether a text is what a failed formula leaves, in any language of Excel or LibreOffice: `#N/A`, `#BEZUG!`, `Err:502`.
+pub fn is_error_value(text: &str) -> bool {
+    let is_excel_error = text.strip_prefix('#').is_some_and(|name| {
+        let is_uppercase = name.chars().any(char::is_alphabetic) && !name.chars().any(char::is_lowercase);
+        is_uppercase
+            && (name.ends_with(['!', '?'])
+                || name.contains('/')
+                || ["NV", "YOK", "HIÁNYZIK", "NENÍ_K_DISPOZICI", "NEDOSTUPNÝ"].contains(&name))
+    });
+    is_excel_error || text.strip_prefix("Err:").is_some_and(|code| code.parse::<u16>().is_ok())
 }
 
 fn has_lost_letters(text: &str) -> bool {
@@ -85,37 +115,37 @@ fn is_formatted_number(answer: &str) -> bool {
 
 /// Collects the signs of damage that do not prove it.
 #[derive(Default)]
-pub(super) struct AnswerStatistics {
-    lines_by_answer: BTreeMap<String, Vec<usize>>,
-    line_warnings: Vec<String>,
+pub struct AnswerStatistics {
+    places_by_answer: BTreeMap<String, Vec<String>>,
+    warnings: Vec<String>,
 }
 
 impl AnswerStatistics {
-    pub(super) fn add(&mut self, line: usize, answer: &str) {
-        self.lines_by_answer.entry(fold_case(answer)).or_default().push(line);
+    pub fn add(&mut self, place: String, answer: &str) {
         if answer.contains('?') {
-            self.line_warnings.push(format!(
-                "line {line}: the answer has a question mark; check that it does not stand for a lost letter"
+            self.warnings.push(format!(
+                "{place}: the answer has a question mark; check that it does not stand for a lost letter"
             ));
         } else if is_formatted_number(answer) {
-            self.line_warnings.push(format!(
-                "line {line}: the answer is a number with separators or decimals, which the user must type too; remove them if the export added them"
+            self.warnings.push(format!(
+                "{place}: the answer is a number with separators or decimals, which the user must type too; remove them if the export added them"
             ));
         }
+        self.places_by_answer.entry(fold_case(answer)).or_default().push(place);
     }
 
-    /// The warnings name lines, never answers.
-    pub(super) fn into_warnings(self, user_count: usize) -> Vec<String> {
-        let min_lines = MIN_SHARED_LINES.max(user_count / USERS_PER_SHARED_LINE);
+    /// The warnings name places, never answers. `unit` is the plural for such places.
+    pub fn into_warnings(self, user_count: usize, unit: &str) -> Vec<String> {
+        let min_places = MIN_SHARED_PLACES.max(user_count / USERS_PER_SHARED_PLACE);
         let mut shared: Vec<_> =
-            self.lines_by_answer.into_values().filter(|lines| lines.len() >= min_lines).collect();
-        shared.sort_by_key(|lines| Reverse(lines.len()));
-        let shared = shared.iter().take(MAX_REPORTED_ANSWERS).filter_map(|lines| {
+            self.places_by_answer.into_values().filter(|places| places.len() >= min_places).collect();
+        shared.sort_by_key(|places| Reverse(places.len()));
+        let shared = shared.iter().take(MAX_REPORTED_ANSWERS).filter_map(|places| {
             Some(format!(
-                "{} lines have the answer of line {}, so it is easy to guess; if it stands for a missing value, delete them",
-                lines.len(), lines.first()?
+                "{} {unit} have the answer of {}, so it is easy to guess; if it stands for a missing value, delete them",
+                places.len(), places.first()?
             ))
         });
-        shared.chain(self.line_warnings).collect()
+        shared.chain(self.warnings).collect()
     }
 }
