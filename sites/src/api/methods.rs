@@ -9,10 +9,8 @@ use super::request::RawBody;
 use axum::extract::{RawQuery, State};
 use axum::response::Response;
 use axum::{Extension, Json};
-use passquorum_domain::authentication::passcode::Passcode;
 use passquorum_domain::directory::LoginName;
 use passquorum_domain::types::ids::CredentialId;
-use passquorum_domain::types::time::Span;
 use passquorum_sites_engine::app::App;
 use passquorum_sites_engine::profiles::profile_tasks::{self, MethodsReportKind};
 use passquorum_sites_engine::profiles::user_methods::{self, CredentialSelection, UserMethods, UserPasscode};
@@ -70,10 +68,8 @@ pub(super) async fn assign_passcode(
     body: RawBody,
 ) -> Result<Json<UserPasscode>, ApiError> {
     let PasscodeRequest { name, hours } = body.json()?;
-    let ttl = Span::hours(hours.unwrap_or(1));
-    if !(Span::hours(1)..=Passcode::MAX_LIFETIME).contains(&ttl) {
-        return Err(ApiError::bad_input("hours", "give 1 to 168 hours"));
-    }
+    let ttl =
+        user_methods::passcode_lifetime(hours).map_err(|reason| ApiError::bad_input("hours", reason))?;
     Ok(Json(user_methods::assign_passcode(&ports, &caller.actor, &parse_login_name(&name)?, ttl).await?))
 }
 

@@ -14,8 +14,11 @@ use crate::cli::args::{
     ImportProfilesArgs, MigrateArgs, OutputArgs, UnregisterArgs, UserSelectionArgs, UsersArgs,
 };
 use crate::cli::client::LocalClient;
-use progress::{ProgressBar, TaskProgress};
-use serde::{Deserialize, Serialize};
+use passquorum_sites_engine::profiles::profile_tasks::TaskProgress;
+use passquorum_sites_engine::profiles::user_count::{
+    PendingUser, PolicyCount, RequiredAction, SkippedDomain, UserCount,
+};
+use progress::ProgressBar;
 use serde_json::{Value, json};
 
 pub(super) async fn migrate(args: &MigrateArgs) -> Result<(), CliError> {
@@ -64,6 +67,7 @@ pub(super) async fn unregister(args: &UnregisterArgs) -> Result<(), CliError> {
 
 pub(super) async fn import(args: &ImportProfilesArgs) -> Result<(), CliError> {
     let answers = answers_file::read(&args.file, args.encoding.as_deref())?;
+    // The node gives these warnings too, but knows neither the lines nor the whole file.
     answers.warnings.iter().for_each(|warning| eprint_line(&format!("warning: {warning}")));
     answers.errors.iter().for_each(|error| eprint_line(error));
     let mut bar = ProgressBar::new(Some(answers.user_count() as u64));
@@ -102,52 +106,6 @@ async fn run_task(
     bar.finish_part()
 }
 
-/// The count so far.
-#[derive(Deserialize)]
-struct UserCountProgress {
-    users: u64,
-    unserved: u64,
-    policies: Vec<PolicyUserCounts>,
-    #[serde(default)]
-    left_out: Vec<UncountedDomain>,
-    #[serde(default)]
-    people: Vec<UserToRegister>,
-    done: bool,
-}
-
-/// A user who still has to register or update their profile.
-#[derive(Deserialize, Serialize)]
-struct UserToRegister {
-    user: String,
-    policy: String,
-    must: String,
-}
-
-/// A domain that could not be read.
-#[derive(Deserialize, Serialize)]
-struct UncountedDomain {
-    domain: String,
-    code: String,
-    why: String,
-}
-
-#[derive(Deserialize)]
-struct PolicyUserCounts {
-    id: String,
-    name: String,
-    users: u64,
-    registered: u64,
-    /// A node of feature level 7 does not say.
-    can_reset: Option<u64>,
-    #[serde(default)]
-    must_update: u64,
-    #[serde(default)]
-    locked: u64,
-    /// Groups and OUs of the policy that do not exist in its domains.
-    #[serde(default)]
-    gone: Vec<String>,
-}
-
 pub(super) async fn count_users(UsersArgs { output, names }: &UsersArgs) -> Result<(), CliError> {
     let path = if *names { "/api/v1/users/count?names=true" } else { "/api/v1/users/count" };
     let mut download = LocalClient::new(data_dir(&output.local.dir)?).stream_get(path).await?;
@@ -155,12 +113,12 @@ pub(super) async fn count_users(UsersArgs { output, names }: &UsersArgs) -> Resu
     let mut last = None;
     let mut people = Vec::new();
     while let Some(chunk) = download.next_chunk().await? {
-        for mut counts in lines.push_chunk::<UserCountProgress>(&chunk)? {
+        for mut counts in lines.push_chunk::<UserCount>(&chunk)? {
             people.append(&mut counts.people);
             last = Some(counts);
         }
     }
-    let Some(counts) = last.filter(|counts: &UserCountProgress| counts.done) else {
+    let Some(counts) = last.filter(|counts: &UserCount| counts.done) else {
         return Err(CliError::unavailable("the connection to the node ended early; run the command again"));
     };
     if output.json {
@@ -178,21 +136,25 @@ pub(super) async fn count_users(UsersArgs { output, names }: &UsersArgs) -> Resu
         });
         print_line(&line.to_string())?;
     } else {
-        for UserToRegister { user, must, .. } in &people {
+        for PendingUser { user, must, .. } in &people {
+            let must = match must {
+                RequiredAction::Register => "register",
+                RequiredAction::Update => "update",
+            };
             print_line(&format!("{} must {must}", super::escape_controls(user)))?;
         }
         for policy in &counts.policies {
             let name = super::escape_controls(&policy.name);
-            let PolicyUserCounts { users, must_update, locked, .. } = policy;
-            let registered = policy.can_reset.unwrap_or(policy.registered);
+            let PolicyCount { users, must_update, locked, .. } = policy;
+            let registered = policy.can_reset;
             print_line(&format!(
                 "{name}: {users} users, {registered} registered, {must_update} must update, {locked} locked"
             ))?;
         }
-        let UserCountProgress { users, unserved, .. } = &counts;
+        let UserCount { users, unserved, .. } = &counts;
         print_line(&format!("{users} users in all, {unserved} of them served by no policy"))?;
     }
-    for PolicyUserCounts { name, users, gone, .. } in &counts.policies {
+    for PolicyCount { name, users, gone, .. } in &counts.policies {
         let name = super::escape_controls(name);
         if *users == 0 {
             eprint_line(&format!("warning: the policy {name} serves no users"));
@@ -200,11 +162,11 @@ pub(super) async fn count_users(UsersArgs { output, names }: &UsersArgs) -> Resu
         for gone in gone {
             eprint_line(&format!(
                 "warning: the policy {name} names {}, which does not exist in its domain; correct or remove it",
-                super::escape_controls(gone)
+                super::escape_controls(gone.as_str())
             ));
         }
     }
-    for UncountedDomain { domain, code, why } in &counts.left_out {
+    for SkippedDomain { domain, code, why } in &counts.left_out {
         eprint_line(&format!(
             "{}: {}: {}",
             super::escape_controls(domain),

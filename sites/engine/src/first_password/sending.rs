@@ -29,7 +29,7 @@ use passquorum_domain::types::sealed::KeyPurpose;
 use passquorum_domain::types::time::{Span, Timestamp};
 use passquorum_domain::types::utc::Date;
 use passquorum_factors::phone::PhoneNumber;
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 use zeroize::Zeroizing;
 
 /// The fields with the address and the first day.
@@ -97,7 +97,7 @@ pub struct LinkSender {
     pub basis: Option<Basis>,
 }
 
-#[derive(Serialize)]
+#[derive(Serialize, Deserialize)]
 pub struct SentLink {
     pub account: String,
     pub to: String,

@@ -10,7 +10,7 @@ mod migrate;
 mod unregister;
 
 pub use import::{AnswerHashing, ImportedProfile, import};
-pub use methods_report::{MethodsReportKind, MethodsReportProgress, report_methods};
+pub use methods_report::{MethodsReportKind, MethodsReportProgress, ReportedUser, report_methods};
 pub use migrate::{RewriteHandling, migrate};
 pub use unregister::{RemovalSelection, unregister};
 
@@ -28,7 +28,7 @@ use passquorum_domain::state::audit::{Actor, AuditEvent, ProfileTask};
 use passquorum_domain::state::command::Action;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::KeyedHash;
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::sync::mpsc;
@@ -51,7 +51,7 @@ pub struct TaskContext {
 }
 
 /// The progress of a task.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct TaskProgress {
     /// The number of users, if it is known.
     #[serde(rename = "of", skip_serializing_if = "Option::is_none")]
@@ -65,26 +65,26 @@ pub struct TaskProgress {
     /// Profiles that could not be changed.
     pub failed: u64,
     /// The problems since the last report.
-    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub problems: Vec<UserProblem>,
     /// The warnings since the last report.
-    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub warnings: Vec<String>,
     /// Whether the task is finished.
     pub done: bool,
 }
 
 /// Why the profile of one user could not be changed.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct UserProblem {
     pub user: String,
-    pub code: &'static str,
+    pub code: String,
     pub why: String,
 }
 
 impl UserProblem {
     fn new(user: &str, code: ErrorCode, reason: impl ToString) -> Self {
-        Self { user: user.to_owned(), code: code.as_str(), why: reason.to_string() }
+        Self { user: user.to_owned(), code: code.as_str().to_owned(), why: reason.to_string() }
     }
 }
 

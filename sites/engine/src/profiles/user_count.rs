@@ -19,13 +19,13 @@ use passquorum_domain::policy::workflow::WorkflowKind;
 use passquorum_domain::ports::history::{CensusRegistration, CensusUser};
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::{ConnectionId, PolicyId};
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::time::Duration;
 use tokio::sync::mpsc;
 use tokio::time::timeout;
 
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct UserCount {
     /// Users that were checked.
     pub users: u64,
@@ -34,11 +34,11 @@ pub struct UserCount {
     /// The policies, in their order.
     pub policies: Vec<PolicyCount>,
     /// The domains whose users were not counted, or only in part.
-    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub left_out: Vec<SkippedDomain>,
     /// Users who have to register or update, if the caller asked for names. Each report has only those since the last one.
-    #[serde(skip_serializing_if = "Vec::is_empty")]
-    people: Vec<PendingUser>,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub people: Vec<PendingUser>,
     /// The users since the last report, for a census.
     #[serde(skip)]
     census_users: Vec<CensusUser>,
@@ -50,7 +50,7 @@ pub struct UserCount {
 }
 
 /// The users of one policy. A user in the scope of several policies counts for the first, which serves them.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PolicyCount {
     pub id: PolicyId,
     pub name: String,
@@ -70,22 +70,22 @@ pub struct PolicyCount {
     /// Those of them who are locked after wrong answers.
     pub locked: u64,
     /// The groups and OUs in its scope that do not exist.
-    #[serde(skip_serializing_if = "BTreeSet::is_empty")]
+    #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
     pub gone: BTreeSet<DistinguishedName>,
 }
 
 /// A user who has to register or update their profile. If several connections show the user, each may name them.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
-struct PendingUser {
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct PendingUser {
     /// The logon name, with the alias of the connection.
-    user: String,
-    policy: PolicyId,
-    must: RequiredAction,
+    pub user: String,
+    pub policy: PolicyId,
+    pub must: RequiredAction,
 }
 
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-enum RequiredAction {
+pub enum RequiredAction {
     Register,
     Update,
 }
@@ -128,11 +128,11 @@ impl UserStatus {
 }
 
 /// A domain that did not answer.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SkippedDomain {
     /// The alias of its connection.
     pub domain: String,
-    pub code: &'static str,
+    pub code: String,
     pub why: String,
 }
 
@@ -278,7 +278,7 @@ pub async fn count_users(
             Err(ProfileTaskError::Disconnected) => return Err(ProfileTaskError::Disconnected),
             Err(ProfileTaskError::Failed(error)) => {
                 let domain = connection.alias.clone();
-                let code = error.code.as_str();
+                let code = error.code.as_str().to_owned();
                 counts.left_out.push(SkippedDomain { domain, code, why: error_text(&error) });
                 failure = failure.or(Some(error));
             }

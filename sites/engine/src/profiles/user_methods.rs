@@ -17,7 +17,7 @@ use crate::visitor::session::StaffSession;
 use crate::{notify, users};
 use passquorum_domain::authentication::credential::CredentialKind;
 use passquorum_domain::authentication::grant::{Basis, MethodId, Sponsor};
-use passquorum_domain::authentication::passcode::{HelpdeskPasscode, PasscodeText};
+use passquorum_domain::authentication::passcode::{HelpdeskPasscode, Passcode, PasscodeText};
 use passquorum_domain::authentication::revocation::PasswordDate;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::config::factors::StaffSignIn;
@@ -34,7 +34,7 @@ use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::{CredentialId, KeyedHash};
 use passquorum_domain::types::time::{Span, Timestamp};
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 
 /// Whether a user has a credential that can still prove who they are.
 pub fn has_usable_credential(state: &RealmState, subject: KeyedHash) -> bool {
@@ -99,17 +99,17 @@ pub fn has_enough_methods(
 }
 
 /// A credential as programs see it, without its secret.
-#[derive(Serialize)]
+#[derive(Serialize, Deserialize)]
 pub struct CredentialJson {
-    id: CredentialId,
-    kind: CredentialKind,
-    name: String,
-    added: Timestamp,
-    last_used: Option<Timestamp>,
+    pub id: CredentialId,
+    pub kind: CredentialKind,
+    pub name: String,
+    pub added: Timestamp,
+    pub last_used: Option<Timestamp>,
     #[serde(skip_serializing_if = "Option::is_none")]
-    codes_left: Option<usize>,
-    #[serde(skip_serializing_if = "std::ops::Not::not")]
-    is_suspended: bool,
+    pub codes_left: Option<usize>,
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_suspended: bool,
 }
 
 impl From<&CredentialSummary> for CredentialJson {
@@ -122,16 +122,16 @@ impl From<&CredentialSummary> for CredentialJson {
 }
 
 /// The credentials that a user has, or that were just removed.
-#[derive(Serialize)]
+#[derive(Serialize, Deserialize)]
 pub struct UserMethods {
     /// The logon name, with the alias of the connection.
-    user: String,
-    credentials: Vec<CredentialJson>,
+    pub user: String,
+    pub credentials: Vec<CredentialJson>,
     /// The suspended methods that are not credentials, or those that were just removed or cleared.
-    #[serde(skip_serializing_if = "Vec::is_empty")]
-    disputed_methods: Vec<String>,
-    #[serde(skip_serializing_if = "std::ops::Not::not")]
-    has_open_objection: bool,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub disputed_methods: Vec<String>,
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub has_open_objection: bool,
 }
 
 impl UserMethods {
@@ -296,18 +296,28 @@ pub async fn clear_objection(
 }
 
 /// A passcode that was just assigned.
-#[derive(Serialize)]
+#[derive(Serialize, Deserialize)]
 pub struct UserPasscode {
     pub user: String,
     pub passcode: String,
     pub until: Timestamp,
-    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub is_account_disabled: bool,
-    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub works_at_sign_in: bool,
     /// Whether it works only at the staff sign-in, after the password.
-    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub needs_password: bool,
+}
+
+/// The lifetime of an administrator's passcode, or what is wrong with the hours.
+pub fn passcode_lifetime(hours: Option<u64>) -> Result<Span, &'static str> {
+    let lifetime = Span::hours(hours.unwrap_or(1));
+    if (Span::hours(1)..=Passcode::MAX_LIFETIME).contains(&lifetime) {
+        Ok(lifetime)
+    } else {
+        Err("give 1 to 168 hours")
+    }
 }
 
 /// Assigns a passcode that works for staff too. Fails if the user could use it neither in a workflow nor at their sign-in.

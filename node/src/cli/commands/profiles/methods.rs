@@ -6,10 +6,10 @@ use crate::cli::args::{
 };
 use crate::cli::client::LocalClient;
 use crate::cli::commands::{CliError, data_dir, eprint_line, escape_controls, format_date, print_line};
-use passquorum_domain::authentication::credential::CredentialKind;
-use passquorum_domain::types::time::Timestamp;
 use passquorum_domain::types::utc;
-use serde::{Deserialize, Serialize};
+use passquorum_sites_engine::first_password::sending::SentLink;
+use passquorum_sites_engine::profiles::profile_tasks::{MethodsReportProgress, ReportedUser, UserProblem};
+use passquorum_sites_engine::profiles::user_methods::{CredentialJson, UserMethods, UserPasscode};
 use serde_json::{Value, json};
 
 pub(in crate::cli::commands) async fn run(command: MethodsCommand) -> Result<(), CliError> {
@@ -52,25 +52,13 @@ pub(in crate::cli::commands) async fn run(command: MethodsCommand) -> Result<(),
 }
 
 async fn assign_passcode(PasscodeArgs { output, user, hours }: &PasscodeArgs) -> Result<(), CliError> {
-    #[derive(Deserialize)]
-    struct PasscodeResponse {
-        user: String,
-        passcode: String,
-        #[serde(default)]
-        is_account_disabled: bool,
-        until: Timestamp,
-        #[serde(default)]
-        works_at_sign_in: bool,
-        #[serde(default)]
-        needs_password: bool,
-    }
     let body = json!({ "name": user, "hours": hours });
     let response: Value =
         LocalClient::new(data_dir(&output.local.dir)?).post("/api/v1/methods/passcode", &body).await?;
     if output.json {
         return print_line(&response.to_string());
     }
-    let PasscodeResponse { user, passcode, is_account_disabled, until, works_at_sign_in, needs_password } =
+    let UserPasscode { user, passcode, is_account_disabled, until, works_at_sign_in, needs_password } =
         serde_json::from_value(response)?;
     if is_account_disabled {
         eprint_line("warning: the account is disabled; the user cannot log on until it is enabled");
@@ -94,12 +82,6 @@ async fn assign_passcode(PasscodeArgs { output, user, hours }: &PasscodeArgs) ->
 }
 
 async fn send_first_password_link(args: &FirstPasswordArgs) -> Result<(), CliError> {
-    #[derive(Deserialize)]
-    struct SentLink {
-        to: String,
-        valid_from: Timestamp,
-        valid_until: Timestamp,
-    }
     let FirstPasswordArgs { output, user, to, valid_from, language } = args;
     let body = json!({ "name": user, "to": to, "valid_from": valid_from, "language": language });
     let response: Value =
@@ -107,34 +89,12 @@ async fn send_first_password_link(args: &FirstPasswordArgs) -> Result<(), CliErr
     if output.json {
         return print_line(&response.to_string());
     }
-    let SentLink { to, valid_from, valid_until } = serde_json::from_value(response)?;
+    let SentLink { to, valid_from, valid_until, .. } = serde_json::from_value(response)?;
     let [from, until] = [valid_from, valid_until].map(utc::format);
     print_line(&format!(
         "the link is on its way to {}; it works once, from {from} until {until}",
         escape_controls(&to)
     ))
-}
-
-#[derive(Deserialize)]
-struct UserMethods {
-    user: String,
-    credentials: Vec<CredentialListEntry>,
-    #[serde(default)]
-    disputed_methods: Vec<String>,
-    #[serde(default)]
-    has_open_objection: bool,
-}
-
-#[derive(Deserialize)]
-struct CredentialListEntry {
-    id: String,
-    kind: CredentialKind,
-    name: String,
-    added: Timestamp,
-    last_used: Option<Timestamp>,
-    codes_left: Option<u64>,
-    #[serde(default)]
-    is_suspended: bool,
 }
 
 /// Prints the credentials that the node answers with. `outcome` says what is true of them.
@@ -155,7 +115,7 @@ pub(in crate::cli::commands) fn print_credentials(response: Value, outcome: &str
     let UserMethods { user, credentials, disputed_methods, has_open_objection } =
         serde_json::from_value(response)?;
     print_line(&format!("{}: {} {outcome}", escape_controls(&user), credentials.len()))?;
-    for CredentialListEntry { id, kind, name, added, last_used, codes_left, is_suspended } in credentials {
+    for CredentialJson { id, kind, name, added, last_used, codes_left, is_suspended } in credentials {
         let suspension = if is_suspended { ", suspended" } else { "" };
         let detail = match codes_left {
             Some(left) => format!(", {left} left"),
@@ -164,11 +124,7 @@ pub(in crate::cli::commands) fn print_credentials(response: Value, outcome: &str
         };
         let used = last_used
             .map_or_else(|| "not used since".to_owned(), |at| format!("last used {}", format_date(at)));
-        print_line(&format!(
-            "{}  {kind}{detail}, added {}, {used}{suspension}",
-            escape_controls(&id),
-            format_date(added)
-        ))?;
+        print_line(&format!("{id}  {kind}{detail}, added {}, {used}{suspension}", format_date(added)))?;
     }
     for method in disputed_methods {
         let status = if has_open_objection { "suspended" } else { outcome };
@@ -182,34 +138,6 @@ pub(in crate::cli::commands) fn print_credentials(response: Value, outcome: &str
     Ok(())
 }
 
-#[derive(Default, Deserialize)]
-#[serde(default)]
-struct MethodsReportLine {
-    seen: u64,
-    found: u64,
-    failed: u64,
-    users: Vec<FoundUser>,
-    problems: Vec<MethodsReportProblem>,
-    done: bool,
-}
-
-#[derive(Deserialize, Serialize)]
-struct FoundUser {
-    user: String,
-    dn: String,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    email: Option<String>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    other_methods: Option<bool>,
-}
-
-#[derive(Deserialize)]
-struct MethodsReportProblem {
-    user: String,
-    code: String,
-    why: String,
-}
-
 async fn print_report(output: &OutputArgs, no_recovery_codes: bool) -> Result<(), CliError> {
     let path = if no_recovery_codes {
         "/api/v1/methods/report?users=no-recovery-codes"
@@ -218,14 +146,14 @@ async fn print_report(output: &OutputArgs, no_recovery_codes: bool) -> Result<()
     };
     let mut download = LocalClient::new(data_dir(&output.local.dir)?).stream_get(path).await?;
     let mut lines = LineBuffer::default();
-    let mut last = MethodsReportLine::default();
+    let mut last = MethodsReportProgress::default();
     let mut users = Vec::new();
     if !output.json {
         print_line(if no_recovery_codes { "user,dn,email,other_methods" } else { "user,dn" })?;
     }
     while let Some(chunk) = download.next_chunk().await? {
-        for mut line in lines.push_chunk::<MethodsReportLine>(&chunk)? {
-            for MethodsReportProblem { user, code, why } in &line.problems {
+        for mut line in lines.push_chunk::<MethodsReportProgress>(&chunk)? {
+            for UserProblem { user, code, why } in &line.problems {
                 eprint_line(&format!(
                     "{}: {}: {}",
                     escape_controls(user),
@@ -236,7 +164,7 @@ async fn print_report(output: &OutputArgs, no_recovery_codes: bool) -> Result<()
             if output.json {
                 users.append(&mut line.users);
             }
-            for FoundUser { user, dn, email, other_methods } in &line.users {
+            for ReportedUser { user, dn, email, other_methods } in &line.users {
                 let email = csv_cell(email.as_deref().unwrap_or_default());
                 let more = other_methods.map(|has_other| format!(",{email},{has_other}")).unwrap_or_default();
                 print_line(&format!("{},{}{more}", csv_cell(user), csv_cell(dn)))?;
@@ -244,7 +172,7 @@ async fn print_report(output: &OutputArgs, no_recovery_codes: bool) -> Result<()
             last = line;
         }
     }
-    let MethodsReportLine { seen, found, failed, done: true, .. } = last else {
+    let MethodsReportProgress { seen, found, failed, done: true, .. } = last else {
         return Err(CliError::unavailable("the connection to the node ended early; run the command again"));
     };
     if output.json {

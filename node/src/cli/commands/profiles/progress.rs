@@ -1,6 +1,7 @@
 //! Reads the node's progress reports line by line, and shows them as a bar on a terminal.
 
 use crate::cli::commands::CliError;
+use passquorum_sites_engine::profiles::profile_tasks::TaskProgress;
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
 use std::io::{IsTerminal as _, Write as _, stderr};
@@ -9,27 +10,6 @@ use std::io::{IsTerminal as _, Write as _, stderr};
 const BAR_WIDTH: u64 = 30;
 /// The longest line that a node sends.
 const MAX_LINE_BYTES: usize = 4 * 1024 * 1024;
-
-#[derive(Debug, Clone, Default, Deserialize)]
-pub(super) struct TaskProgress {
-    #[serde(rename = "of")]
-    expected: Option<u64>,
-    pub(super) seen: u64,
-    pub(super) changed: u64,
-    pub(super) unchanged: u64,
-    pub(super) failed: u64,
-    #[serde(default)]
-    pub(super) problems: Vec<UserProblem>,
-    done: bool,
-}
-
-/// The problem with one user's profile.
-#[derive(Debug, Clone, Deserialize)]
-pub(super) struct UserProblem {
-    pub(super) user: String,
-    pub(super) code: String,
-    pub(super) why: String,
-}
 
 #[derive(Deserialize)]
 #[serde(untagged)]
@@ -107,13 +87,13 @@ impl ProgressBar {
     pub(super) fn update(&mut self, current: TaskProgress) {
         let before = &self.finished_parts;
         self.total = TaskProgress {
-            expected: self.expected.or(current.expected),
+            total: self.expected.or(current.total),
             seen: before.seen + current.seen,
             changed: before.changed + current.changed,
             unchanged: before.unchanged + current.unchanged,
             failed: before.failed + current.failed,
-            problems: Vec::new(),
             done: current.done,
+            ..TaskProgress::default()
         };
         if stderr().is_terminal() {
             // Standard error is closed, so this cannot be reported.
@@ -144,7 +124,7 @@ impl ProgressBar {
 }
 
 fn format_bar(progress: &TaskProgress) -> String {
-    match progress.expected.filter(|expected| *expected > 0) {
+    match progress.total.filter(|expected| *expected > 0) {
         Some(expected) => {
             let full = usize::try_from(progress.seen.min(expected) * BAR_WIDTH / expected).unwrap_or(0);
             let empty = BAR_WIDTH as usize - full;

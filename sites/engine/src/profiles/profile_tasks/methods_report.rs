@@ -17,7 +17,7 @@ use passquorum_domain::directory::{ListedUser, UserId, UserRef};
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::workflow::Factor;
 use passquorum_domain::ports::{ProfileFilter, UserFilter};
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 use std::collections::HashSet;
 use tokio::sync::mpsc;
 use tokio::time::timeout;
@@ -33,33 +33,33 @@ pub enum MethodsReportKind {
 }
 
 /// One line of the report.
-#[derive(Debug, Default, Serialize)]
+#[derive(Debug, Default, Serialize, Deserialize)]
 pub struct MethodsReportProgress {
     /// Users that were checked.
-    seen: u64,
+    pub seen: u64,
     /// Those of them whom the report names.
-    found: u64,
+    pub found: u64,
     /// Users and domains that could not be read.
-    failed: u64,
+    pub failed: u64,
     /// The users who were found since the last line.
-    #[serde(skip_serializing_if = "Vec::is_empty")]
-    users: Vec<ReportedUser>,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub users: Vec<ReportedUser>,
     /// The problems since the last line.
-    #[serde(skip_serializing_if = "Vec::is_empty")]
-    problems: Vec<UserProblem>,
-    done: bool,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub problems: Vec<UserProblem>,
+    pub done: bool,
 }
 
-#[derive(Debug, Serialize)]
-struct ReportedUser {
+#[derive(Debug, Serialize, Deserialize)]
+pub struct ReportedUser {
     /// The logon name, with the alias of the connection.
-    user: String,
-    dn: String,
+    pub user: String,
+    pub dn: String,
     #[serde(skip_serializing_if = "Option::is_none")]
-    email: Option<String>,
+    pub email: Option<String>,
     /// Whether they have an app, a passkey or a phone number.
     #[serde(skip_serializing_if = "Option::is_none")]
-    other_methods: Option<bool>,
+    pub other_methods: Option<bool>,
 }
 
 struct MethodsReport<'a> {
