@@ -1,4 +1,5 @@
 //! Audit records in words for people, and in the formats of other systems.
 
 pub mod audit_text;
+pub mod note;
 pub mod siem;

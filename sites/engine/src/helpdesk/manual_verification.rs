@@ -9,6 +9,7 @@ use super::operator::OperatorContext;
 use super::outcome::{HelpdeskOutcome, TaskReport};
 use super::person_status::PersonStatus;
 use super::verification::{mark_verified, nothing_to_verify};
+use crate::audit::note;
 use crate::error::AppError;
 use crate::error::field_errors::FieldErrors;
 use crate::locale::MessageKey;
@@ -51,7 +52,5 @@ pub(super) async fn verify(
 
 /// The reason on one line, if its length is within the bounds.
 pub fn parse_reason(input: &str) -> Option<String> {
-    let words = input.split(|character: char| character.is_whitespace() || character.is_control());
-    let reason = words.filter(|word| !word.is_empty()).collect::<Vec<_>>().join(" ");
-    (MIN_REASON_LEN..=MAX_REASON_LEN).contains(&reason.chars().count()).then_some(reason)
+    note::parse_line(input, MIN_REASON_LEN..=MAX_REASON_LEN)
 }

@@ -13,6 +13,7 @@ pub(crate) use emails::{EmailBacklog, notify_later};
 pub use remaining_resets::RemainingResets;
 pub(crate) use worker::advance;
 
+use crate::audit::note::parse_line;
 use crate::error::AppError;
 use crate::ports::Ports;
 use crate::staff::permission::AdminRights;
@@ -35,6 +36,13 @@ use uuid::{Builder, Uuid};
 const CONCURRENT_USERS: usize = 8;
 /// Responders leave the other places to administrators with the full role.
 const MAX_PENDING_TASKS: usize = BulkTask::MAX_STORED / 2;
+const MAX_REASON_LEN: usize = 200;
+
+/// The reason for a task, or what is wrong with it.
+pub fn parse_reason(input: &str) -> Result<String, String> {
+    parse_line(input, 1..=MAX_REASON_LEN)
+        .ok_or_else(|| format!("say why, in at most {MAX_REASON_LEN} characters"))
+}
 
 /// The measures in words, in the order in which a user gets them.
 pub fn describe_measures(measures: BulkMeasures) -> Vec<String> {

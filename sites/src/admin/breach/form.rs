@@ -7,9 +7,7 @@ use passquorum_domain::config::{DomainConnection, RealmConfig};
 use passquorum_domain::ports::ObjectKind;
 use passquorum_domain::state::bulk_task::{BulkMeasures, BulkTask, LockChange};
 use passquorum_domain::types::time::Span;
-use passquorum_sites_engine::profiles::bulk_task::BulkSelection;
-
-const MAX_REASON_LEN: usize = 200;
+use passquorum_sites_engine::profiles::bulk_task::{BulkSelection, parse_reason};
 
 /// What the form asks for.
 pub(super) struct BulkTaskForm<'c> {
@@ -88,10 +86,8 @@ pub(super) fn read<'c>(fields: &mut FormReader, config: &'c RealmConfig) -> Opti
     }
     let selection = read_selection(fields);
     let measures = read_measures(fields);
-    let reason = fields.raw("reason").split_whitespace().collect::<Vec<_>>().join(" ");
-    if !(1..=MAX_REASON_LEN).contains(&reason.chars().count()) {
-        fields.add_problem("reason", &format!("say why, in at most {MAX_REASON_LEN} characters"));
-    }
+    let reason =
+        parse_reason(fields.raw("reason")).map_err(|problem| fields.add_problem("reason", &problem)).ok()?;
     fields.is_valid().then_some(BulkTaskForm { connection: connection?, selection, measures, reason })
 }
 

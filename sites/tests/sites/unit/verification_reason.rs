@@ -13,3 +13,11 @@ proptest! {
         }
     }
 }
+
+#[test]
+fn invisible_characters_are_no_reason() {
+    for blank in ["\u{200b}", "\u{200d}", "\u{3164}", "\u{2800} ", "\u{fe0f}"] {
+        assert_eq!(parse_reason(&format!("x{}", blank.repeat(5))), None, "{blank:?}");
+    }
+    assert_eq!(parse_reason("\u{202e}called\n back").as_deref(), Some("called back"));
+}

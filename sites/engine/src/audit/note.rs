@@ -1,0 +1,21 @@
+//! Reads what staff type for the audit log, such as a reason or a ticket number.
+
+use std::ops::RangeInclusive;
+
+/// The text on one line, if its length is within the bounds. Characters that show nothing do not count towards the minimum.
+pub fn parse_line(input: &str, bounds: RangeInclusive<usize>) -> Option<String> {
+    let text = passquorum_text::strip_invisible(input);
+    let words = text.split(|character: char| character.is_whitespace() || character.is_control());
+    let line = words.filter(|word| !word.chars().all(is_blank)).collect::<Vec<_>>().join(" ");
+    let visible = line.chars().filter(|character| !is_blank(*character)).count();
+    (bounds.contains(&visible) && bounds.contains(&line.chars().count())).then_some(line)
+}
+
+/// Joiners, fillers, selectors and tags. They stay within words, since some scripts need them.
+fn is_blank(character: char) -> bool {
+    matches!(
+        u32::from(character),
+        0x34f | 0x115f..=0x1160 | 0x17b4..=0x17b5 | 0x180b..=0x180f | 0x200c..=0x200d | 0x2061..=0x206f | 0x2800 | 0x3164
+            | 0xfe00..=0xfe0f | 0xffa0 | 0xfff0..=0xfffb | 0x1bca0..=0x1bca3 | 0x1d173..=0x1d17a | 0xe0000..=0xe0fff
+    )
+}
