@@ -318,7 +318,7 @@ impl QaPolicy {
             problems.push(QaProfileError::RepeatedQuestion { index });
         }
         let answer = new_answer.answer.normalized();
-        if answer.chars().count() < self.min_answer_length as usize {
+        if answer.chars().map(letter_count).sum::<usize>() < self.min_answer_length as usize {
             problems.push(QaProfileError::AnswerTooShort { index, min: self.min_answer_length });
         }
         if self.reject_same_answer
@@ -412,6 +412,14 @@ impl QaProfile {
 
     fn user_defined_count(&self) -> usize {
         self.entries.iter().filter(|entry| entry.question.origin == QuestionOrigin::UserDefined).count()
+    }
+}
+
+/// A kana, a Chinese character or a Hangul syllable says at least as much as two letters.
+fn letter_count(character: char) -> usize {
+    match u32::from(character) {
+        0x3041..=0x30ff | 0x3400..=0x9fff | 0xac00..=0xd7a3 | 0xf900..=0xfaff | 0x20000..=0x3ffff => 2,
+        _ => 1,
     }
 }
 

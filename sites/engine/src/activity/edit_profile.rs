@@ -250,8 +250,9 @@ fn slot_fields(
         }
     };
     let question = question.map(|question| StepField { value: slot.chosen, ..question });
+    // A browser does not know that Chinese, Japanese and Korean characters count twice.
     let answer = StepField::text_input(format!("answer-{index}"), label, TextInputKind::Answer)
-        .with_length(min_answer, 256);
+        .with_length(min_answer.div_ceil(2), 256);
     let hints = Vec::from_iter(slot.is_kept.then(|| texts.text("answer-is-kept")));
     question.into_iter().chain([StepField { hints, ..answer }]).collect()
 }

@@ -135,3 +135,12 @@ fn a_question_is_the_same_however_it_is_written_and_each_is_answered_once() {
     let answers = [own("Who is Sam\u{2019}s aunt?", "Northside"), own("Who is  sam's aunt?", "Southside")];
     assert!(policy.validate_answers(&answers).contains(&QaProfileError::RepeatedQuestion { index: 1 }));
 }
+
+#[test]
+fn a_cjk_character_counts_as_two_letters() {
+    for (answer, is_valid) in [("東京", true), ("서울", true), ("タマ", true), ("京", false), ("Яя", false)]
+    {
+        let answers = [given(1, "First school?", answer), given(2, "First pet?", "Rex")];
+        assert_eq!(policy().validate_answers(&answers).is_empty(), is_valid, "{answer}");
+    }
+}
