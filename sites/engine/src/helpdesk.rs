@@ -40,6 +40,7 @@ pub mod reset;
 pub mod search;
 mod task_advice;
 mod tasks;
+mod ticket_number;
 pub mod user_path;
 mod verification;
 pub mod workflow;

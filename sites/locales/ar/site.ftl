@@ -1118,6 +1118,7 @@ did-deny = تم رفض الطلب بواسطة { $who }
 did-use-approval = تم استخدام الموافقة بواسطة { $who }
 another-way-reason = كيف تحققت من هوية المتصل، ولماذا بهذه الوسيلة؟
 another-way = تحققتُ من هوية المتصل
+ticket-number = رقم التذكرة للإجراءات التالية
 reason-length = اكتب نصًا عدد أحرفه بين { $least } و{ $most }.
 user-methods = الطرق
 registered-other-methods = لا توجد؛ مسجّل بطرق أخرى

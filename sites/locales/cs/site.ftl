@@ -1065,6 +1065,7 @@ did-deny = { $who }: zamítnutí žádosti
 did-use-approval = { $who }: použití schválení
 another-way-reason = Jak jste volajícího ověřili a proč právě takto?
 another-way = Potvrzuji ověření volajícího
+ticket-number = Číslo tiketu pro další akce
 reason-length = { $most ->
     [one] Napište { $least } až { $most } znak.
     [few] Napište { $least } až { $most } znaky.

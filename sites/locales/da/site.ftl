@@ -964,6 +964,7 @@ did-deny = { $who } afviste anmodningen
 did-use-approval = { $who } brugte godkendelsen
 another-way-reason = Hvordan bekræftede du opkalderens identitet, og hvorfor på den måde?
 another-way = Jeg har bekræftet identiteten
+ticket-number = Sagsnummer for de næste handlinger
 reason-length = Skriv mellem { $least } og { $most } tegn.
 user-methods = Metoder
 registered-other-methods = Ingen; registreret med andre metoder

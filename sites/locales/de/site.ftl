@@ -1033,6 +1033,7 @@ did-deny = { $who } hat die Anfrage abgelehnt
 did-use-approval = { $who } hat die Genehmigung verwendet
 another-way-reason = Wie haben Sie die anrufende Person verifiziert, und warum auf diese Weise?
 another-way = Ich habe die anrufende Person verifiziert
+ticket-number = Ticketnummer für die nächsten Aktionen
 reason-length = Schreiben Sie zwischen { $least } und { $most } Zeichen.
 user-methods = Methoden
 registered-other-methods = Keine; mit anderen Methoden registriert

@@ -1009,6 +1009,7 @@ did-deny = { $who } denied the request
 did-use-approval = { $who } used the approval
 another-way-reason = How did you verify the caller, and why this way?
 another-way = I have verified the caller
+ticket-number = Ticket number for the next actions
 reason-length = Write between { $least } and { $most } characters.
 user-methods = Methods
 registered-other-methods = None; registered with other methods

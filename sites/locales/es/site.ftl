@@ -1015,6 +1015,7 @@ did-deny = { $who } denegó la solicitud
 did-use-approval = { $who } usó la aprobación
 another-way-reason = ¿Cómo ha verificado al interlocutor y por qué de esta forma?
 another-way = He verificado al interlocutor
+ticket-number = Número de ticket para las próximas acciones
 reason-length = Escriba entre { $least } y { $most } caracteres.
 user-methods = Métodos
 registered-other-methods = Ninguna; registrado con otros métodos

@@ -1018,6 +1018,7 @@ did-deny = { $who } a refusé la demande
 did-use-approval = { $who } a utilisé l’approbation
 another-way-reason = Comment avez-vous vérifié l’identité de l’appelant, et pourquoi de cette manière ?
 another-way = J’ai vérifié son identité
+ticket-number = Numéro de ticket pour les prochaines actions
 reason-length = Écrivez entre { $least } et { $most } caractères.
 user-methods = Méthodes
 registered-other-methods = Aucune ; inscrit avec d’autres méthodes

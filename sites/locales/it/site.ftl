@@ -1020,6 +1020,7 @@ did-deny = { $who } ha rifiutato la richiesta
 did-use-approval = { $who } ha usato l’approvazione
 another-way-reason = Come ha verificato il chiamante, e perché in questo modo?
 another-way = Ho verificato il chiamante
+ticket-number = Numero del ticket per le prossime azioni
 reason-length = Scriva da { $least } a { $most } caratteri.
 user-methods = Metodi
 registered-other-methods = Nessuna; registrato con altri metodi

@@ -916,6 +916,7 @@ did-deny = { $who }が申請を却下しました
 did-use-approval = { $who }が承認を使用しました
 another-way-reason = どのように本人確認を行いましたか？また、その手段を選んだ理由は何ですか？
 another-way = 本人確認を行いました
+ticket-number = 以降の操作のチケット番号
 reason-length = { $least }～{ $most } 文字で入力してください。
 user-methods = 認証方法
 registered-other-methods = なし (他の認証方法で登録済み)

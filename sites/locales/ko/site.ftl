@@ -922,6 +922,7 @@ did-deny = { $who }: 요청 거부
 did-use-approval = { $who }: 승인 사용
 another-way-reason = 문의자의 신원을 어떻게 확인했으며, 왜 그 방식을 사용했습니까?
 another-way = 문의자의 신원을 확인했습니다
+ticket-number = 다음 작업의 티켓 번호
 reason-length = { $least }~{ $most }자로 작성하세요.
 user-methods = 인증 방법
 registered-other-methods = 없음, 다른 인증 방법으로 등록됨

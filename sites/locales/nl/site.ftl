@@ -1020,6 +1020,7 @@ did-deny = { $who } heeft de aanvraag afgewezen
 did-use-approval = { $who } heeft de goedkeuring gebruikt
 another-way-reason = Hoe hebt u de beller geverifieerd, en waarom op deze manier?
 another-way = Ik heb de beller geverifieerd
+ticket-number = Ticketnummer voor de volgende acties
 reason-length = Schrijf tussen { $least } en { $most } tekens.
 user-methods = Methoden
 registered-other-methods = Geen; geregistreerd met andere methoden

@@ -1063,6 +1063,7 @@ did-deny = { $who }: odrzucenie wniosku
 did-use-approval = { $who }: użycie zatwierdzenia
 another-way-reason = Jak zweryfikowano osobę dzwoniącą i dlaczego w ten sposób?
 another-way = Potwierdzam weryfikację
+ticket-number = Numer zgłoszenia dla kolejnych działań
 reason-length = { $most ->
     [one] Wpisz od { $least } do { $most } znaku.
     [few] Wpisz od { $least } do { $most } znaków.

@@ -1010,6 +1010,7 @@ did-deny = { $who } negou a solicitação
 did-use-approval = { $who } usou a aprovação
 another-way-reason = Como você verificou o solicitante, e por que dessa forma?
 another-way = Verifiquei o solicitante
+ticket-number = Número do chamado para as próximas ações
 reason-length = Escreva entre { $least } e { $most } caracteres.
 user-methods = Métodos
 registered-other-methods = Nenhuma; cadastrado com outros métodos

@@ -1011,6 +1011,7 @@ did-deny = { $who } recusou o pedido
 did-use-approval = { $who } utilizou a aprovação
 another-way-reason = Como verificou o autor da chamada e porquê dessa forma?
 another-way = Verifiquei o autor da chamada
+ticket-number = Número do ticket para as próximas ações
 reason-length = Escreva entre { $least } e { $most } carateres.
 user-methods = Métodos
 registered-other-methods = Nenhuma; registado com outros métodos

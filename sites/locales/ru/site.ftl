@@ -1063,6 +1063,7 @@ did-deny = { $who }: отклонение запроса
 did-use-approval = { $who }: использование одобрения
 another-way-reason = Как вы проверили личность звонящего и почему именно так?
 another-way = Личность мной проверена
+ticket-number = Номер заявки для следующих действий
 reason-length = { $most ->
     [one] Введите от { $least } до { $most } символа.
     [few] Введите от { $least } до { $most } символов.

@@ -962,6 +962,7 @@ did-deny = { $who } avslog begäran
 did-use-approval = { $who } använde godkännandet
 another-way-reason = Hur verifierade du uppringaren, och varför på det sättet?
 another-way = Jag har verifierat uppringaren
+ticket-number = Ärendenummer för kommande åtgärder
 reason-length = Skriv mellan { $least } och { $most } tecken.
 user-methods = Metoder
 registered-other-methods = Inga; registrerad med andra metoder

@@ -916,6 +916,7 @@ did-deny = { $who }拒绝了请求
 did-use-approval = { $who }使用了批准
 another-way-reason = 您是如何验证来电者的？为什么采用这种途径？
 another-way = 我已验证来电者
+ticket-number = 后续操作的工单号
 reason-length = 请输入 { $least } 到 { $most } 个字符。
 user-methods = 验证方式
 registered-other-methods = 无；已使用其他验证方式注册

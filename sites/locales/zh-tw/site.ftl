@@ -916,6 +916,7 @@ did-deny = { $who }拒絕了申請
 did-use-approval = { $who }使用了核准
 another-way-reason = 您如何驗證來電者？為何採用這種途徑？
 another-way = 我已驗證來電者
+ticket-number = 後續操作的工單編號
 reason-length = 請輸入 { $least } 到 { $most } 個字元。
 user-methods = 驗證方法
 registered-other-methods = 無；已使用其他驗證方法註冊

@@ -4972,11 +4972,12 @@ components:
         guid: {$ref: '#/components/schemas/Id'}
         proof: {$ref: '#/components/schemas/CarriedOrNone'}
       examples: [{name: 'EXAMPLE\alice', guid: 01010101-0101-0101-0101-010101010101, proof: pR3n7A}]
+    TicketNumber: {type: [string, 'null'], maxLength: 64, description: The ticket in your service desk. It is added to the notes of the audit records.}
     AnswersAsked:
       type: object
       additionalProperties: false
       required: [session, person]
-      properties: {session: {$ref: '#/components/schemas/Carried'}, person: {$ref: '#/components/schemas/SeenPerson'}}
+      properties: {session: {$ref: '#/components/schemas/Carried'}, person: {$ref: '#/components/schemas/SeenPerson'}, ticket: {$ref: '#/components/schemas/TicketNumber'}}
       examples: [{session: x8K2vQ, person: {name: 'EXAMPLE\alice', guid: 01010101-0101-0101-0101-010101010101}}]
     CallerSaid:
       type: object
@@ -4985,6 +4986,7 @@ components:
       properties:
         session: {$ref: '#/components/schemas/Carried'}
         person: {$ref: '#/components/schemas/SeenPerson'}
+        ticket: {$ref: '#/components/schemas/TicketNumber'}
         day: {type: [integer, 'null'], description: 'As it came with the questions, which others are drawn for at midnight.'}
         answers: {type: object, additionalProperties: {type: string}, description: 'What the caller said, by the name of the question.'}
         by_number: {type: boolean, description: 'Where `caller.by_number` is true: creates `caller.number`. Ask for the person again until the caller is verified; there is no `proof`.'}
@@ -5017,6 +5019,7 @@ components:
       properties:
         session: {$ref: '#/components/schemas/Carried'}
         person: {$ref: '#/components/schemas/SeenPerson'}
+        ticket: {$ref: '#/components/schemas/TicketNumber'}
         task: {$ref: '#/components/schemas/HelpdeskTask'}
         fields: {$ref: '#/components/schemas/TaskFields'}
       examples: [{session: x8K2vQ, person: {name: 'EXAMPLE\alice', guid: 01010101-0101-0101-0101-010101010101, proof: pR3n7A}, task: assign-passcode, fields: {hours: 4}}]
@@ -5027,6 +5030,7 @@ components:
       properties:
         session: {$ref: '#/components/schemas/Carried'}
         person: {$ref: '#/components/schemas/SeenPerson'}
+        ticket: {$ref: '#/components/schemas/TicketNumber'}
         workflow: {$ref: '#/components/schemas/Id'}
         first: {type: object, additionalProperties: {type: string}, description: 'What is asked first, by the name of its field. `on` ticks a checkbox; what is not ticked is left out.'}
         fields: {$ref: '#/components/schemas/TaskFields'}

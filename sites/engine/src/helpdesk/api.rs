@@ -18,7 +18,8 @@ use super::lookup::NOT_SERVED;
 use super::operator::OperatorContext;
 use super::outcome::HelpdeskOutcome;
 use super::{
-    factor_verification, manual_verification, passcode, prepared_task, question_verification, workflow,
+    factor_verification, manual_verification, passcode, prepared_task, question_verification, ticket_number,
+    workflow,
 };
 use crate::app::App;
 use crate::error::AppError;
@@ -74,6 +75,8 @@ struct PersonRef {
 pub struct PersonRequest {
     session: String,
     person: PersonRef,
+    #[serde(default)]
+    ticket: Option<String>,
 }
 
 /// One step in the verification of a caller: their answers, whether they knew the answers that the operator saw, the choice of a
@@ -83,6 +86,8 @@ pub struct PersonRequest {
 pub struct VerifyCallerRequest {
     session: String,
     person: PersonRef,
+    #[serde(default)]
+    ticket: Option<String>,
     #[serde(default)]
     day: Option<u64>,
     #[serde(default)]
@@ -111,6 +116,8 @@ pub struct VerifyCallerRequest {
 pub struct TaskRequest {
     session: String,
     person: PersonRef,
+    #[serde(default)]
+    ticket: Option<String>,
     pub task: HelpdeskTask,
     #[serde(default)]
     fields: TaskFields,
@@ -121,6 +128,8 @@ pub struct TaskRequest {
 pub struct WorkflowRequest {
     session: String,
     person: PersonRef,
+    #[serde(default)]
+    ticket: Option<String>,
     pub workflow: WorkflowId,
     /// The values of the form that the workflow begins with, by field name.
     #[serde(default)]
@@ -219,8 +228,9 @@ pub async fn show_answers(
     visitor: &Visitor,
     request: PersonRequest,
 ) -> Result<OutcomeJson, ApiRefusal> {
-    let PersonRequest { session, person } = request;
-    let (context, form) = open_session_with_user(app, visitor, &session, person, FormData::default()).await?;
+    let PersonRequest { session, person, ticket } = request;
+    let (context, form) =
+        open_session_with_user(app, visitor, &session, person, ticket, FormData::default()).await?;
     outcome_json(&context, question_verification::show_answers(&context, &form).await)
 }
 
@@ -229,8 +239,15 @@ pub async fn withdraw_passcode(
     visitor: &Visitor,
     request: PersonRequest,
 ) -> Result<OutcomeJson, ApiRefusal> {
-    let (context, form) =
-        open_session_with_user(app, visitor, &request.session, request.person, FormData::default()).await?;
+    let (context, form) = open_session_with_user(
+        app,
+        visitor,
+        &request.session,
+        request.person,
+        request.ticket,
+        FormData::default(),
+    )
+    .await?;
     outcome_json(&context, passcode::withdraw(&context, &form).await)
 }
 
@@ -243,6 +260,7 @@ pub async fn verify_caller(
     let VerifyCallerRequest {
         session,
         person,
+        ticket,
         day,
         answers,
         knows,
@@ -263,7 +281,7 @@ pub async fn verify_caller(
         .with_field(approval_request::WITHDRAW_FIELD, withdraw)
         .with_field("day", day.map(|day| day.to_string()))
         .with_field("knows", knows.map(|knows| if knows { "yes" } else { "no" }.to_owned()));
-    let (context, form) = open_session_with_user(app, visitor, &session, person, form).await?;
+    let (context, form) = open_session_with_user(app, visitor, &session, person, ticket, form).await?;
     outcome_json(&context, question_verification::verify(&context, &form).await)
 }
 
@@ -274,12 +292,13 @@ pub async fn run_task(
     task: TaskRequest,
     idempotency_key: String,
 ) -> Result<OutcomeJson, ApiRefusal> {
-    let TaskRequest { session, person, task, fields } = task;
+    let TaskRequest { session, person, ticket, task, fields } = task;
     let (context, form) = open_session_with_user(
         app,
         visitor,
         &session,
         person,
+        ticket,
         fields.add_to_form(FormData::default()).with_field("once", Some(idempotency_key)),
     )
     .await?;
@@ -293,11 +312,11 @@ pub async fn run_workflow(
     request: WorkflowRequest,
     idempotency_key: String,
 ) -> Result<OutcomeJson, ApiRefusal> {
-    let WorkflowRequest { session, person, workflow, first, fields } = request;
+    let WorkflowRequest { session, person, ticket, workflow, first, fields } = request;
     let form = fields.add_to_form(FormData::from(first.into_iter().collect::<Vec<_>>()));
     let form =
         form.with_field("once", Some(idempotency_key)).with_field("workflow", Some(workflow.to_string()));
-    let (context, form) = open_session_with_user(app, visitor, &session, person, form).await?;
+    let (context, form) = open_session_with_user(app, visitor, &session, person, ticket, form).await?;
     outcome_json(&context, workflow::run(&context, &Arc::new(form)).await)
 }
 
@@ -330,18 +349,26 @@ async fn open_session(
     Ok(OperatorContext { app: app.clone(), visitor: visitor.clone(), texts, staff, proofs })
 }
 
-/// Opens the session, and adds the user to the form.
+/// Opens the session, and adds the user and the ticket number to the form.
 async fn open_session_with_user(
     app: &App,
     visitor: &Visitor,
     session: &str,
     PersonRef { name, guid, proof }: PersonRef,
+    ticket: Option<String>,
     form: FormData,
 ) -> Result<(OperatorContext, FormData), ApiRefusal> {
-    Ok((
-        open_session(app, visitor, session, proof).await?,
-        form.with_field("name", Some(name)).with_field("guid", Some(guid)),
-    ))
+    let context = open_session(app, visitor, session, proof).await?;
+    let form = form
+        .with_field("name", Some(name))
+        .with_field("guid", Some(guid))
+        .with_field(ticket_number::FIELD, ticket);
+    if let Err(reason) = ticket_number::parse(&form) {
+        let mut problems = FieldErrors::default();
+        problems.add(ticket_number::FIELD, reason);
+        return Err(ApiRefusal::from_field_errors(ErrorCode::BadInput, &problems, &context.texts));
+    }
+    Ok((context, form))
 }
 
 fn outcome_json(context: &OperatorContext, outcome: HelpdeskOutcome) -> Result<OutcomeJson, ApiRefusal> {

@@ -6,7 +6,7 @@ use super::caller::CallerProfile;
 use super::objection::ObjectionStatus;
 use super::operator::OperatorContext;
 use super::person_status::{DEFAULT_HISTORY_ROWS, PersonRegistration, PersonStatus, logon_name};
-use super::{caller, caller_dialogue};
+use super::{caller, caller_dialogue, ticket_number};
 use crate::audit::audit_text;
 use crate::connected_systems;
 use crate::error::AppError;
@@ -204,6 +204,7 @@ async fn load_status(
         objection,
         call: CallStatus::read(context, state, policy, subject)?,
         call_declined_at: calls::find_recent_decline(state, subject, now),
+        ticket_number: None,
         passcode_refusal: None,
         approval: None,
         caller_methods: Vec::new(),
@@ -292,7 +293,10 @@ impl OperatorContext {
             return Ok(Err(text::NAME_INVALID));
         };
         Ok(match find_user(self, UserQuery::ByName(&name)).await? {
-            LookupOutcome::Served(user) => Ok(*user),
+            LookupOutcome::Served(mut user) => {
+                user.ticket_number = ticket_number::parse(form).map_err(AppError::bad_input)?;
+                Ok(*user)
+            }
             LookupOutcome::NotServed => Err(NOT_SERVED),
             LookupOutcome::Ambiguous => Err(AMBIGUOUS_NAME),
         })

@@ -83,6 +83,8 @@ pub struct PersonStatus {
     pub is_own_account: bool,
     /// The logon name of the operator, in the form of `name`.
     pub operator: String,
+    /// The service desk's ticket that the request names.
+    pub ticket_number: Option<String>,
     /// Whether the operator may help the users of all policies.
     pub(super) is_realm_operator: bool,
     pub caller: CallerStatus,
@@ -397,13 +399,12 @@ impl OperatorContext {
         step.into_action(user.basis.clone(), self.app.ports.consensus.local_state().level())
     }
 
-    /// The note for the audit: the user, the operator and, if there was one, the program. The history reads the operator's name from it.
+    /// The note for the audit: the user, the operator, and any program and ticket. The history reads the operator's name from it.
     pub fn audit_note(&self, user: &PersonStatus) -> String {
-        let note = format!("{}, by {}", user.name, self.staff.display_name);
-        match self.visitor.origin().via {
-            Some(client) => format!("{note} by way of {client}"),
-            None => note,
-        }
+        let mut note = format!("{}, by {}", user.name, self.staff.display_name);
+        note.extend(self.visitor.origin().via.map(|client| format!(" by way of {client}")));
+        note.extend(user.ticket_number.as_ref().map(|number| format!(": ticket {number}")));
+        note
     }
 }
 

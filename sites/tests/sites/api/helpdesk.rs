@@ -4,6 +4,7 @@ mod approval;
 mod by_method;
 mod objection;
 mod second_factor;
+mod tickets;
 
 use super::{Answer, Api};
 use crate::browser::{ANSWERS, Browser, register, start};

@@ -1,0 +1,34 @@
+//! What a ticket system needs from the helpdesk.
+
+use super::HelpdeskClient;
+use crate::fakes::World;
+use crate::helpdesk_tasks::{act, all, configure, hilda, named};
+use passquorum_domain::ports::Vault as _;
+use passquorum_domain::types::sealed::KeyPurpose;
+use serde_json::json;
+
+fn is_audited(world: &World, ending: &str) -> bool {
+    let state = world.consensus.state();
+    state.audit().filter_map(|record| record.detail.as_ref()).any(|detail| {
+        world.vault.open(KeyPurpose::AuditDetail, &[], detail).unwrap().ends_with(ending.as_bytes())
+    })
+}
+
+#[tokio::test]
+async fn a_ticket_number_is_audited_from_the_site_and_the_api() {
+    let world = World::raised();
+    configure(&world, all());
+    let mut browser = hilda(&world).await;
+    let page = browser.submit("/helpdesk/find", &[("name", "alice"), ("ticket", " INC-1 ")]).await;
+    assert!(page.html.contains(r#"<input type="hidden" name="ticket" value="INC-1">"#));
+    act(&mut browser, "/helpdesk/force-change", &named(&world, "alice", "1"), &[("ticket", "INC-1")]).await;
+    assert!(is_audited(&world, ": ticket INC-1"));
+
+    let helpdesk = HelpdeskClient::of(world).await;
+    let body = json!({ "task": "assign-passcode", "ticket": "INC-2" });
+    helpdesk.about("alice", "task", "", body).await.turn();
+    assert!(is_audited(helpdesk.world(), ": ticket INC-2"));
+    let body = json!({ "task": "assign-passcode", "ticket": "9".repeat(65) });
+    let refused = helpdesk.about("alice", "task", "", body).await.problem(400, "PQ-BAD-INPUT");
+    assert_eq!(refused["problems"][0]["field"], "ticket");
+}
