@@ -39,6 +39,37 @@ pub struct AppError {
     /// Whether the account or its password policy is the cause, so that neither rights nor another try help.
     #[serde(skip)]
     pub is_permanent: bool,
+    #[serde(skip)]
+    pub conflict: Option<ConflictKind>,
+}
+
+/// Why a request with an idempotency key got [`ErrorCode::TicketUsed`].
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum ConflictKind {
+    Repeated,
+    Unfinished,
+    Busy,
+    KeyUsed,
+}
+
+impl ConflictKind {
+    pub fn remedy(self) -> &'static str {
+        match self {
+            Self::Repeated => {
+                "A request with this Idempotency-Key has succeeded. Use a new key only to do it again."
+            }
+            Self::Unfinished => {
+                "A request with this Idempotency-Key is running, has stopped or has an unknown outcome. Check the user before you use a new key."
+            }
+            Self::Busy => {
+                "Another change for this user is in progress. Repeat the request later, with the same key."
+            }
+            Self::KeyUsed => {
+                "This Idempotency-Key belongs to a link with another address or day, or to one that has ended. Use a new key."
+            }
+        }
+    }
 }
 
 impl AppError {
@@ -52,6 +83,7 @@ impl AppError {
             retry_path: None,
             cause: None,
             is_permanent: false,
+            conflict: None,
         }
     }
 

@@ -709,7 +709,7 @@ paths:
         and nowhere else. `unknown` as `outcome` means that the directory gave no answer: the password may be set, or not.
 
         Where no answer came, or 504, send the same again with the same `Idempotency-Key`. What surely was not done is then tried anew. 409 says that
-        it is done, or may be, or that something else is under way for this person: `person` tells how they stand. A made password or a passcode
+        it is done, or may be, or that something else is under way for this person: `conflict` says which. A made password or a passcode
         whose answer was lost is known to nobody: ask for another one under a new key, which takes its place.
       security: [{token: [helpdesk]}]
       x-body-limit: 65536
@@ -2526,6 +2526,7 @@ components:
         remedy: {type: string, minLength: 1}
         problems: {type: array, minItems: 1, items: {$ref: '#/components/schemas/FieldProblem'}}
         current: {type: integer, description: The revision that is in force.}
+        conflict: {enum: [repeated, unfinished, busy, key-used], description: 'Why a helpdesk action or a link got PQ-TICKET-USED. `remedy` says what to do.'}
         run: {$ref: '#/components/schemas/Run'}
     FieldProblem:
       type: object

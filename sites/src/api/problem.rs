@@ -12,7 +12,7 @@ use passquorum_domain::state::audit::Site;
 use passquorum_domain::state::outcome::Rejection;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_sites_engine::configuration::legacy::LegacyError;
-use passquorum_sites_engine::error::AppError;
+use passquorum_sites_engine::error::{AppError, ConflictKind};
 use passquorum_sites_engine::locale::{Message, text};
 use passquorum_sites_engine::self_service::refusal::ApiRefusal;
 use passquorum_sites_engine::visitor::session::SealedRun;
@@ -35,6 +35,7 @@ pub struct ApiError {
     pub run: Option<SealedRun>,
     /// The seconds to wait before the next try, if they are known.
     pub retry_after: Option<u64>,
+    pub conflict: Option<ConflictKind>,
 }
 
 #[derive(Serialize)]
@@ -51,6 +52,8 @@ struct ProblemBody<'a> {
     current: Option<u64>,
     #[serde(skip_serializing_if = "Option::is_none")]
     run: Option<&'a SealedRun>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    conflict: Option<ConflictKind>,
 }
 
 impl ApiError {
@@ -59,7 +62,17 @@ impl ApiError {
         let status = default_status(code);
         let detail = detail.into();
         let fields = Vec::new();
-        Self { status, code, detail, remedy: None, fields, current: None, run: None, retry_after: None }
+        Self {
+            status,
+            code,
+            detail,
+            remedy: None,
+            fields,
+            current: None,
+            run: None,
+            retry_after: None,
+            conflict: None,
+        }
     }
 
     /// A refusal of one invalid part of the request. The detail names the part.
@@ -89,7 +102,8 @@ impl ApiError {
     }
 
     pub(super) fn remedy(&self) -> String {
-        self.remedy.as_deref().map_or_else(|| self.code.remedy().to_owned(), ToString::to_string)
+        let usual = self.conflict.map_or(self.code.remedy(), ConflictKind::remedy);
+        self.remedy.as_deref().map_or_else(|| usual.to_owned(), ToString::to_string)
     }
 
     pub(super) fn with_status(self, status: StatusCode) -> Self {
@@ -166,6 +180,7 @@ impl IntoResponse for ApiError {
             problems: &self.fields,
             current: self.current,
             run: self.run.as_ref(),
+            conflict: self.conflict,
         };
         let mut response = (self.status, axum::Json(body)).into_response();
         let headers = response.headers_mut();
@@ -187,15 +202,16 @@ impl IntoResponse for ApiError {
 impl From<AppError> for ApiError {
     fn from(error: AppError) -> Self {
         let detail = error.cause.clone().unwrap_or_else(|| error.user_message().to_string());
-        Self::new(error.code, detail)
+        Self { conflict: error.conflict, ..Self::new(error.code, detail) }
     }
 }
 
 impl From<ApiRefusal> for ApiError {
     fn from(refusal: ApiRefusal) -> Self {
-        let ApiRefusal { code, message, fields, retry_after_secs: retry_after, run, is_permanent } = refusal;
+        let ApiRefusal { code, message, fields, retry_after_secs: retry_after, run, is_permanent, conflict } =
+            refusal;
         let remedy = is_permanent.then(|| Box::new(text::PERMANENT_REMEDY.into()));
-        Self { remedy, fields, run, retry_after, ..Self::new(code, message) }
+        Self { remedy, fields, run, retry_after, conflict, ..Self::new(code, message) }
     }
 }
 

@@ -2,8 +2,8 @@
 
 use super::{CODE_FIELD, LINK_PATH, LinkCode, NewAccount};
 use crate::app::App;
-use crate::error::AppError;
 use crate::error::field_errors::FieldErrors;
+use crate::error::{AppError, ConflictKind};
 use crate::locale::MessageKey;
 use crate::methods::exchanges::ExchangeRunner;
 use crate::methods::{TextMessage, passcodes, send_text};
@@ -252,9 +252,10 @@ async fn store_link(
         .await
         .map_err(|error| AppError::new(ErrorCode::UnknownOutcome).with_cause(error))?;
     let passcode = state.passcode(subject, ports.now()).filter(|passcode| passcode.secret == secret);
-    passcode
-        .and_then(|passcode| Some((passcode.link?.from, passcode.until)))
-        .ok_or_else(|| AppError::new(ErrorCode::TicketUsed))
+    passcode.and_then(|passcode| Some((passcode.link?.from, passcode.until))).ok_or_else(|| AppError {
+        conflict: Some(ConflictKind::KeyUsed),
+        ..AppError::new(ErrorCode::TicketUsed)
+    })
 }
 
 /// The sender reads that the message failed, so a message that arrives all the same must not work.

@@ -133,7 +133,7 @@ pub async fn run_task(context: &OperatorContext, form: &FormData, task: Helpdesk
             problems.add(if reset::requests_generated(form) { "" } else { "new" }, error.user_message());
             return Ok((context.refresh_user(form, user).await, TaskReport::rejected(error.code, problems)));
         }
-        Err(error) => return Err(error),
+        Err(error) => return Err(submission.explain_conflict(error).await),
     };
     let had_passcode = user.passcode_until.is_some();
     let Ok(user) = context.resolve_user(form).await else {

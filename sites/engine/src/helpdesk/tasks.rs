@@ -8,7 +8,7 @@ use super::intake_form;
 use super::operator::OperatorContext;
 use super::outcome::{OneTimeSecrets, join_sentences};
 use super::person_status::PersonStatus;
-use crate::error::AppError;
+use crate::error::{AppError, ConflictKind};
 use crate::locale::{Message, MessageKey};
 use crate::methods::suspension;
 use crate::notify;
@@ -299,6 +299,24 @@ impl TaskSubmission<'_> {
             notification: None,
             run: None,
         })
+    }
+
+    /// Adds whether the form was refused as a repetition, or because of another change.
+    pub(super) async fn explain_conflict(&self, error: AppError) -> AppError {
+        if error.code != ErrorCode::TicketUsed || error.conflict.is_some() {
+            return error;
+        }
+        let Ok(state) = self.context.app.ports.current_state().await else { return error };
+        let Ok(id) = self.ticket_id() else { return error };
+        let conflict = match state.ticket(id).map(|ticket| &ticket.state) {
+            Some(TicketState::Closed { result: TicketResult::Done, .. }) => ConflictKind::Repeated,
+            Some(_) => ConflictKind::Unfinished,
+            None if matches!(state.stored_outcome(RequestId::Client(id.0)), Some(Ok(_))) => {
+                ConflictKind::Repeated
+            }
+            None => ConflictKind::Busy,
+        };
+        AppError { conflict: Some(conflict), ..error }
     }
 
     /// The ticket of one form. It depends on the operator, the user and the id of the form. If a ticket ended and surely changed

@@ -108,8 +108,10 @@ pub async fn run(context: &OperatorContext, form: &Arc<FormData>) -> HelpdeskOut
         drop(sender.send(Ok((run, secrets))));
         result
     };
-    if let TicketedOutcome::NotOpened(error) = execute_with_ticket(&context.app.ports, change, work).await? {
-        return Err(error);
+    if let Ok(TicketedOutcome::NotOpened(error)) | Err(error) =
+        execute_with_ticket(&context.app.ports, change, work).await
+    {
+        return Err(submission.explain_conflict(error).await);
     }
     let unknown_outcome = |error| AppError::new(ErrorCode::UnknownOutcome).with_cause(error);
     let (run, secrets) = match receiver.await.map_err(unknown_outcome)? {

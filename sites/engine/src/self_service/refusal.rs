@@ -1,7 +1,7 @@
 //! Why a program's request failed, in the same words that a page would show the user.
 
-use crate::error::AppError;
 use crate::error::field_errors::FieldErrors;
+use crate::error::{AppError, ConflictKind};
 use crate::locale::{Texts, text};
 use crate::visitor::session::SealedRun;
 use passquorum_domain::config::ConfigProblem;
@@ -21,6 +21,7 @@ pub struct ApiRefusal {
     pub run: Option<SealedRun>,
     /// See [`AppError::is_permanent`].
     pub is_permanent: bool,
+    pub conflict: Option<ConflictKind>,
 }
 
 impl ApiRefusal {
@@ -39,6 +40,7 @@ impl ApiRefusal {
             retry_after_secs,
             run: None,
             is_permanent: error.is_permanent,
+            conflict: error.conflict,
         }
     }
 
@@ -51,6 +53,6 @@ impl ApiRefusal {
         let mut fields: Vec<_> = problems.all().iter().map(localize).collect();
         let message = fields.iter().map(|problem| problem.message.as_str()).collect::<Vec<_>>().join(" ");
         fields.retain(|problem| !problem.field.is_empty());
-        Self { code, message, fields, retry_after_secs: None, run: None, is_permanent: false }
+        Self { code, message, fields, retry_after_secs: None, run: None, is_permanent: false, conflict: None }
     }
 }

@@ -23,7 +23,8 @@ async fn a_repeated_request_sends_one_link_and_refusals_name_their_cause() {
     let first = send("alice", "alice@home.example").await.json();
     api.world.clock.forward(passquorum_domain::types::time::Span::minutes(1));
     assert_eq!(send("EXAMPLE\\alice", "alice@home.example").await.json(), first);
-    send("alice", "other@home.example").await.problem(409, "PQ-TICKET-USED");
+    let corrected = send("alice", "other@home.example").await.problem(409, "PQ-TICKET-USED");
+    assert_eq!(corrected["conflict"], "key-used");
     let [email] = letters(&api.world).try_into().unwrap();
     assert!(email.text.contains("Ihr Benutzername ist alice"), "{}", email.text);
 }

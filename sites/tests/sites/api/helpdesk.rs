@@ -316,7 +316,10 @@ async fn a_repeated_request_does_the_task_once() {
         // All tasks can use the same key, since a key applies per task.
         helpdesk.act(task, "INC-4711").await.turn();
         helpdesk.api.router = helpdesk.world().node("n2");
-        helpdesk.act(task, "INC-4711").await.problem(409, "PQ-TICKET-USED");
+        assert_eq!(
+            helpdesk.act(task, "INC-4711").await.problem(409, "PQ-TICKET-USED")["conflict"],
+            "repeated"
+        );
         assert!(helpdesk.changes().len() <= 1, "{task:?}: {:?}", helpdesk.changes());
         helpdesk.act(task, "INC-4712").await.turn();
     }
@@ -350,7 +353,7 @@ async fn definite_failure_is_retried_under_the_same_key() {
     unsure.problem(504, "PQ-UNKNOWN-OUTCOME");
     helpdesk.world().directory.set_controller(Controller::Up);
     let again = helpdesk.about("alice", "task", "INC-4711", new("Correct-Horse-9")).await;
-    again.problem(409, "PQ-TICKET-USED");
+    assert_eq!(again.problem(409, "PQ-TICKET-USED")["conflict"], "unfinished");
     assert_eq!(helpdesk.world().directory.user("alice").password, "Correct-Horse-8", "it may be done");
     assert_eq!(helpdesk.changes().len(), 2);
 }

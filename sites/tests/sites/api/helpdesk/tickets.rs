@@ -2,10 +2,16 @@
 
 use super::HelpdeskClient;
 use crate::fakes::World;
+use crate::helpdesk_tasks::by_method::subject;
 use crate::helpdesk_tasks::{act, all, configure, hilda, named};
 use passquorum_domain::ports::Vault as _;
+use passquorum_domain::state::command::Action;
+use passquorum_domain::state::ticket::TicketKind;
+use passquorum_domain::types::ids::{NodeId, TicketId};
 use passquorum_domain::types::sealed::KeyPurpose;
+use passquorum_domain::types::time::Span;
 use serde_json::json;
+use uuid::Uuid;
 
 fn is_audited(world: &World, ending: &str) -> bool {
     let state = world.consensus.state();
@@ -31,4 +37,21 @@ async fn a_ticket_number_is_audited_from_the_site_and_the_api() {
     let body = json!({ "task": "assign-passcode", "ticket": "9".repeat(65) });
     let refused = helpdesk.about("alice", "task", "", body).await.problem(400, "PQ-BAD-INPUT");
     assert_eq!(refused["problems"][0]["field"], "ticket");
+}
+
+#[tokio::test]
+async fn another_change_in_progress_is_not_taken_for_a_repetition() {
+    let world = World::raised();
+    configure(&world, all());
+    let open = Action::OpenTicket {
+        ticket: TicketId(Uuid::from_u128(9)),
+        subject: subject(&world, "alice"),
+        kind: TicketKind::Reset,
+        node: NodeId(1),
+        life: Span::minutes(2),
+    };
+    world.consensus.apply(open).unwrap();
+    let helpdesk = HelpdeskClient::of(world).await;
+    let answer = helpdesk.about("alice", "task", "INC-1", json!({ "task": "reset-password" })).await;
+    assert_eq!(answer.problem(409, "PQ-TICKET-USED")["conflict"], "busy");
 }
