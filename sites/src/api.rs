@@ -23,6 +23,7 @@ mod helpdesk;
 mod history;
 mod history_store;
 mod join;
+mod json_error;
 mod keys;
 mod labels;
 mod lease;

@@ -1,7 +1,9 @@
 //! Parses the common parts of requests, such as entity tags, idempotency keys and JSON bodies, and proposes their commands.
 
 use super::auth::ApiCaller;
+use super::json_error;
 use super::problem::ApiError;
+use axum::Json;
 use axum::extract::rejection::{BytesRejection, PathRejection};
 use axum::extract::{FromRequest, FromRequestParts, Path, Request};
 use bytes::Bytes;
@@ -40,9 +42,9 @@ impl<S: Send + Sync> FromRequest<S> for RawBody {
 }
 
 impl RawBody {
-    /// Parses the body as JSON. An error names its place and unknown fields.
+    /// Parses the body as JSON. An error names its field.
     pub fn json<T: DeserializeOwned>(&self) -> Result<T, ApiError> {
-        self.parse_with(|json| serde_json::from_slice(json))
+        self.parse(false)
     }
 
     /// The same with the type's own parser.
@@ -50,17 +52,16 @@ impl RawBody {
         parse(self.require_object()?).map_err(|error| ApiError::bad_input("body", error.to_string()))
     }
 
-    /// The same for a body with a secret. An error names only its place.
+    /// The same for a body with a secret. An error quotes no value.
     pub fn secret_json<T: DeserializeOwned>(&self) -> Result<T, ApiError> {
-        serde_json::from_slice(self.require_object()?).map_err(|error| {
-            let message = format!(
-                "not the expected JSON: a field is missing, unknown or of another type, or the syntax is \
-                 wrong, at line {} column {}",
-                error.line(),
-                error.column()
-            );
-            ApiError::bad_input("body", message)
-        })
+        self.parse(true)
+    }
+
+    fn parse<T: DeserializeOwned>(&self, has_secret: bool) -> Result<T, ApiError> {
+        match Json::<T>::from_bytes(self.require_object()?) {
+            Ok(Json(value)) => Ok(value),
+            Err(rejection) => Err(json_error::describe(&rejection, has_secret)),
+        }
     }
 
     /// Refuses lists. Serde would also read a struct from a list, by the order of its fields, and so misread a list as a request.

@@ -4,6 +4,7 @@ use bytes::Bytes;
 use http::header::{IF_MATCH, IF_NONE_MATCH};
 use http::{HeaderMap, HeaderName, HeaderValue, StatusCode};
 use passquorum_sites::api::request::{RawBody, base_revision, parse_if_match, parse_if_none_match};
+use passquorum_sites_engine::helpdesk::api::TaskRequest;
 
 fn with(name: HeaderName, value: &'static str) -> HeaderMap {
     HeaderMap::from_iter([(name, HeaderValue::from_static(value))])
@@ -63,4 +64,22 @@ fn a_body_is_utf8_with_or_without_a_byte_order_mark() {
     for body in [&b"{\"a\":\"\xfc\"}"[..], b"\xff\xfe{\0}\0"] {
         assert!(format!("{:?}", parse(body)).contains("not UTF-8"));
     }
+}
+
+#[test]
+fn an_error_names_its_field_but_no_secret() {
+    for (body, field, hint) in [
+        (r#"{"person": {"Name": "planted"}}"#, "person.Name", "`name`"),
+        (r#"{"person": {"planted": 1}}"#, "person", "`guid`"),
+        (r#"{"planted: x": 1}"#, "body", "`session`"),
+        (r#"{"person": {"name": "planted"}}"#, "person.guid", "missing"),
+        (r#"{"task": "planted"}"#, "task", "`assign-passcode`"),
+        (r#"{"fields": {"hours": "planted"}}"#, "fields.hours", "invalid type"),
+        (r#"{"session": planted}"#, "session", "line 1"),
+    ] {
+        let problem = RawBody(Bytes::from(body)).secret_json::<TaskRequest>().map(drop).unwrap_err();
+        assert_eq!(problem.fields[0].field, field, "{body}");
+        assert!(problem.detail.contains(hint) && !problem.detail.contains("planted"), "{problem:?}");
+    }
+    assert!(RawBody(Bytes::from("{} {}")).json::<serde_json::Value>().is_err());
 }
