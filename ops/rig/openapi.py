@@ -360,6 +360,8 @@ class Driver:
             self.refuse(operation, [400], query={parameter["name"]: "no good"}, **parts)
         empty = {"body": {}} if operation.body == "application/json" else {}
         for parameter in operation.of("header"):
+            if parameter["name"] == "Prefer":
+                continue  # RFC 7240: unknown preferences are ignored
             bad = {**headers, parameter["name"]: "no good"}
             self.refuse(operation, [400], path=path, headers=bad, **empty)
         for name in needed:

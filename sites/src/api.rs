@@ -47,6 +47,7 @@ mod scripts;
 pub mod selftest;
 mod setup;
 mod sign_out;
+mod single_object;
 mod status;
 mod tasks;
 mod tokens;
@@ -128,7 +129,9 @@ async fn run_middleware(
     middleware.body_limit.apply(&mut request);
     request.extensions_mut().insert(middleware.limits.clone());
     request.extensions_mut().insert(middleware.app.clone());
-    middleware.guard.handle(request, next).await
+    let wants_object = single_object::is_preferred(request.headers());
+    let response = middleware.guard.handle(request, next).await;
+    if wants_object { single_object::collect(response).await } else { response }
 }
 
 pub(crate) fn router(app: &App) -> Router {

@@ -2,6 +2,7 @@
 
 use super::auth::parse_bearer;
 use super::request::{RawBody, base_revision, parse_if_match, parse_if_none_match};
+use super::single_object::{PREFER, is_preferred};
 use http::header::{AUTHORIZATION, IF_MATCH, IF_NONE_MATCH};
 use http::{HeaderMap, HeaderName};
 use passquorum_sites_engine::helpdesk::api::TaskRequest;
@@ -15,6 +16,7 @@ pub(crate) fn headers(make_headers: &dyn Fn(HeaderName) -> HeaderMap) {
     if let Some(value) = conditions.get(IF_MATCH) {
         drop(RawBody(value.as_bytes().to_vec().into()).secret_json::<TaskRequest>());
     }
+    is_preferred(&make_headers(PREFER));
     let authorization = make_headers(AUTHORIZATION);
     authorization.get(AUTHORIZATION).and_then(|value| value.to_str().ok()).and_then(parse_bearer);
 }

@@ -13,6 +13,7 @@ use serde_json::{Value, json};
 use std::convert::Infallible;
 use tokio::sync::{mpsc, oneshot};
 
+pub(super) const MEDIA_TYPE: &str = "application/x-ndjson";
 /// How many lines may wait for a slow client.
 const BUFFERED_LINES: usize = 4;
 
@@ -42,7 +43,7 @@ where
         });
     let mut response = Response::new(axum::body::Body::from_stream(body));
     let headers = response.headers_mut();
-    headers.insert(CONTENT_TYPE, HeaderValue::from_static("application/x-ndjson"));
+    headers.insert(CONTENT_TYPE, HeaderValue::from_static(MEDIA_TYPE));
     headers.insert(CACHE_CONTROL, HeaderValue::from_static("no-store"));
     response
 }

@@ -908,16 +908,21 @@ paths:
       description: From feature level 8. A client that closes the connection stops the test, which still deletes its objects.
       security: [{token: [config]}]
       x-body-limit: 65536
+      parameters:
+        - {$ref: '#/components/parameters/Prefer'}
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/SelfTest'}}}}
       responses:
-        '200': {description: 'One line for each check, as `x-line` says; see the schema.', content: {application/x-ndjson: {schema: {type: string}, x-line: {$ref: '#/components/schemas/SelfTestLine'}}}}
+        '200': {description: 'One line for each check, as `x-line` says; see the schema.', content: {application/x-ndjson: {schema: {type: string}, x-line: {$ref: '#/components/schemas/SelfTestLine'}}, application/json: {schema: {$ref: '#/components/schemas/SelfTestResults'}}}}
         '400': {$ref: '#/components/responses/BadInput'}
         '401': {$ref: '#/components/responses/Unauthenticated'}
         '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
         '413': {$ref: '#/components/responses/TooLarge'}
+        '422': {$ref: '#/components/responses/PartlyFailed'}
         '429': {$ref: '#/components/responses/TooMany'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '502': {$ref: '#/components/responses/Directory'}
         '503': {$ref: '#/components/responses/Unavailable'}
         '504': {$ref: '#/components/responses/UnknownOutcome'}
 
@@ -2235,15 +2240,20 @@ paths:
       security: [{token: [profiles]}]
       x-body-limit: 65536
       parameters:
+        - {$ref: '#/components/parameters/Prefer'}
         - {name: names, in: query, description: Also name who still has to register or to update., schema: {type: boolean, default: false}}
       responses:
-        '200': {description: 'One line for each step, as `x-line` says; see the schema.', content: {application/x-ndjson: {schema: {type: string}, x-line: {$ref: '#/components/schemas/CountLine'}}}}
+        '200': {description: 'One line for each step, as `x-line` says; see the schema.', content: {application/x-ndjson: {schema: {type: string}, x-line: {$ref: '#/components/schemas/CountLine'}}, application/json: {schema: {$ref: '#/components/schemas/UserCount'}}}}
         '400': {$ref: '#/components/responses/BadInput'}
         '401': {$ref: '#/components/responses/Unauthenticated'}
         '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
+        '422': {$ref: '#/components/responses/PartlyFailed'}
         '429': {$ref: '#/components/responses/TooMany'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '502': {$ref: '#/components/responses/Directory'}
         '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
   /api/v1/methods/list:
     post:
       operationId: listMethods
@@ -2366,17 +2376,22 @@ paths:
       tags: [profiles]
       summary: Names the users who have security questions and nothing else.
       parameters:
+        - {$ref: '#/components/parameters/Prefer'}
         - {name: users, in: query, description: '`no-recovery-codes` names instead those whose codes were voided or are used up, with `email` and `other_methods`.', schema: {enum: [questions-only, no-recovery-codes], default: questions-only}}
       security: [{token: [profiles]}]
       x-body-limit: 65536
       responses:
-        '200': {description: 'One line for each step, as `x-line` says; see the schema.', content: {application/x-ndjson: {schema: {type: string}, x-line: {$ref: '#/components/schemas/QuestionsOnlyLine'}}}}
+        '200': {description: 'One line for each step, as `x-line` says; see the schema.', content: {application/x-ndjson: {schema: {type: string}, x-line: {$ref: '#/components/schemas/QuestionsOnlyLine'}}, application/json: {schema: {$ref: '#/components/schemas/MethodsReport'}}}}
         '400': {$ref: '#/components/responses/BadInput'}
         '401': {$ref: '#/components/responses/Unauthenticated'}
         '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
+        '422': {$ref: '#/components/responses/PartlyFailed'}
         '429': {$ref: '#/components/responses/TooMany'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '502': {$ref: '#/components/responses/Directory'}
         '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
   /api/v1/profiles/migrate:
     post:
       operationId: migrateProfiles
@@ -2385,16 +2400,22 @@ paths:
       description: A backup without that key cannot decrypt them. If the status has the finding `backup-lacks-key`, take a new backup first.
       security: [{token: [profiles]}]
       x-body-limit: 65536
+      parameters:
+        - {$ref: '#/components/parameters/Prefer'}
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/Migration'}}}}
       responses:
-        '200': {description: 'One line for each step, as `x-line` says; see the schema.', content: {application/x-ndjson: {schema: {type: string}, x-line: {$ref: '#/components/schemas/ProgressLine'}}}}
+        '200': {description: 'One line for each step, as `x-line` says; see the schema.', content: {application/x-ndjson: {schema: {type: string}, x-line: {$ref: '#/components/schemas/ProgressLine'}}, application/json: {schema: {$ref: '#/components/schemas/TaskProgress'}}}}
         '400': {$ref: '#/components/responses/BadInput'}
         '401': {$ref: '#/components/responses/Unauthenticated'}
         '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
         '413': {$ref: '#/components/responses/TooLarge'}
+        '422': {$ref: '#/components/responses/PartlyFailed'}
         '429': {$ref: '#/components/responses/TooMany'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '502': {$ref: '#/components/responses/Directory'}
         '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
   /api/v1/profiles/unregister:
     post:
       operationId: unregisterProfiles
@@ -2402,16 +2423,22 @@ paths:
       summary: Removes profiles and methods, and ends passcodes and links for a first password.
       security: [{token: [profiles]}]
       x-body-limit: 1048576
+      parameters:
+        - {$ref: '#/components/parameters/Prefer'}
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/Unregistration'}}}}
       responses:
-        '200': {description: 'One line for each step, as `x-line` says; see the schema.', content: {application/x-ndjson: {schema: {type: string}, x-line: {$ref: '#/components/schemas/ProgressLine'}}}}
+        '200': {description: 'One line for each step, as `x-line` says; see the schema.', content: {application/x-ndjson: {schema: {type: string}, x-line: {$ref: '#/components/schemas/ProgressLine'}}, application/json: {schema: {$ref: '#/components/schemas/TaskProgress'}}}}
         '400': {$ref: '#/components/responses/BadInput'}
         '401': {$ref: '#/components/responses/Unauthenticated'}
         '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
         '413': {$ref: '#/components/responses/TooLarge'}
+        '422': {$ref: '#/components/responses/PartlyFailed'}
         '429': {$ref: '#/components/responses/TooMany'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '502': {$ref: '#/components/responses/Directory'}
         '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
   /api/v1/profiles/import:
     post:
       operationId: importProfiles
@@ -2419,16 +2446,22 @@ paths:
       summary: Makes profiles from answers that an administrator brings.
       security: [{token: [profiles]}]
       x-body-limit: 1048576
+      parameters:
+        - {$ref: '#/components/parameters/Prefer'}
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/Import'}}}}
       responses:
-        '200': {description: 'One line for each step, as `x-line` says; see the schema.', content: {application/x-ndjson: {schema: {type: string}, x-line: {$ref: '#/components/schemas/ProgressLine'}}}}
+        '200': {description: 'One line for each step, as `x-line` says; see the schema.', content: {application/x-ndjson: {schema: {type: string}, x-line: {$ref: '#/components/schemas/ProgressLine'}}, application/json: {schema: {$ref: '#/components/schemas/TaskProgress'}}}}
         '400': {$ref: '#/components/responses/BadInput'}
         '401': {$ref: '#/components/responses/Unauthenticated'}
         '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
         '413': {$ref: '#/components/responses/TooLarge'}
+        '422': {$ref: '#/components/responses/PartlyFailed'}
         '429': {$ref: '#/components/responses/TooMany'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '502': {$ref: '#/components/responses/Directory'}
         '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
 
 webhooks:
   audit:
@@ -2460,6 +2493,7 @@ components:
     IfMatchLabel: {name: If-Match, in: header, description: Only if the label has this revision., schema: {type: string, pattern: '^"[0-9]+"$'}}
     IfNoneMatch: {name: If-None-Match, in: header, description: 'With the value *, only if there is no such label.', schema: {type: string}}
     IdempotencyKey: {name: Idempotency-Key, in: header, description: 'The same key from the same token, for the same method and label, is carried out once and answered alike.', schema: {type: string, minLength: 1, maxLength: 200, pattern: '^[!-~]+$'}}
+    Prefer: {name: Prefer, in: header, description: '`single-object` gives one JSON object at the end instead of lines, with the lists of all lines joined. Any failure is then a problem, whose `result` says what was done. After 50 seconds the task stops with 504.', schema: {type: string}}
     TaskOnce: {name: Idempotency-Key, in: header, description: 'The same key from the same token, for the same operator, person and task, is carried out once within a day. What is done already, or may be, is refused with 409, but for unlock-profile, which lifts the lock that there is.', schema: {type: string, minLength: 1, maxLength: 200, pattern: '^[!-~]+$'}}
     Abandon: {name: passquorum-abandon-former-profiles, in: header, description: Profiles that are still in a former attribute are given up., schema: {type: string, enum: ['yes']}}
 
@@ -2489,6 +2523,7 @@ components:
     StepRefused: {description: 'No domain controller could be reached or it refused, or a command of the workflow or an outside service failed.', content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {status: {enum: [502]}, code: {enum: [PQ-DIRECTORY-UNREACHABLE, PQ-DIRECTORY-REFUSED, PQ-COMMAND-FAILED, PQ-SERVICE-FAILED]}}}]}}}}
     StepUnavailable: {description: 'Nothing was done: no quorum, too much to do, a clock that is wrong, a full outbox, no list of breached passwords, or a load balancer without a node.', headers: {Retry-After: {$ref: '#/components/headers/RetryAfter'}}, content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {status: {enum: [503]}, code: {enum: [PQ-NO-QUORUM, PQ-BUSY, PQ-CLOCK-SKEW, PQ-OUTBOX-FULL, PQ-NO-BREACH-LIST, PQ-NO-NODE]}}}]}}}}
     HelpRefused: {description: 'The request cannot be understood; or the name, the password or what the caller said is not right; or the person is not registered.', content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {status: {enum: [400]}, code: {enum: [PQ-BAD-INPUT, PQ-WRONG-CREDENTIALS, PQ-NO-PROFILE]}}}]}}}}
+    PartlyFailed: {description: 'Only with `Prefer`. A user, domain or check failed. `code` is that of the first, and `result` has all.', content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {status: {enum: [422]}}}]}}}}
     PasswordRefused: {description: The new password does not meet the rules of the policy or the domain., content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {status: {enum: [422]}, code: {enum: [PQ-PASSWORD-POLICY]}}}]}}}}
 
   schemas:
@@ -2526,6 +2561,7 @@ components:
         remedy: {type: string, minLength: 1}
         problems: {type: array, minItems: 1, items: {$ref: '#/components/schemas/FieldProblem'}}
         current: {type: integer, description: The revision that is in force.}
+        result: {type: object, description: 'With `Prefer`, what a long task has done. It has the fields of a successful answer.'}
         conflict: {enum: [repeated, unfinished, busy, key-used], description: 'Why a helpdesk action or a link got PQ-TICKET-USED. `remedy` says what to do.'}
         run: {$ref: '#/components/schemas/Run'}
     FieldProblem:
@@ -4199,16 +4235,22 @@ components:
           required: [done]
           properties:
             done: {type: boolean}
-            result:
-              type: object
-              additionalProperties: false
-              required: [controller, check, outcome, expected, observed]
-              properties:
-                controller: {type: string, description: Empty if the check is about no single controller.}
-                check: {type: string}
-                outcome: {type: string, enum: [passed, failed, skipped]}
-                expected: {type: string}
-                observed: {type: string}
+            result: {$ref: '#/components/schemas/SelfTestCheck'}
+    SelfTestCheck:
+      type: object
+      additionalProperties: false
+      required: [controller, check, outcome, expected, observed]
+      properties:
+        controller: {type: string, description: Empty if the check is about no single controller.}
+        check: {type: string}
+        outcome: {type: string, enum: [passed, failed, skipped]}
+        expected: {type: string}
+        observed: {type: string}
+    SelfTestResults:
+      type: object
+      additionalProperties: false
+      required: [done]
+      properties: {done: {type: boolean}, results: {type: array, items: {$ref: '#/components/schemas/SelfTestCheck'}}}
     RightsReport:
       type: object
       additionalProperties: false
@@ -4727,18 +4769,20 @@ components:
       description: 'Progress of the task. The last line says `"done": true`. An answer without that line and without a problem is incomplete.'
       oneOf:
         - $ref: '#/components/schemas/LastProblem'
-        - type: object
-          additionalProperties: false
-          required: [seen, changed, unchanged, failed, done]
-          properties:
-            of: {type: integer}
-            seen: {type: integer}
-            changed: {type: integer}
-            unchanged: {type: integer}
-            warnings: {type: array, description: Imported answers that may be damaged or easy to guess., items: {type: string}}
-            failed: {type: integer}
-            problems: {type: array, items: {type: object, additionalProperties: false, required: [user, code, why], properties: {user: {type: string}, code: {type: string}, why: {type: string}}}}
-            done: {type: boolean}
+        - $ref: '#/components/schemas/TaskProgress'
+    TaskProgress:
+      type: object
+      additionalProperties: false
+      required: [seen, changed, unchanged, failed, done]
+      properties:
+        of: {type: integer}
+        seen: {type: integer}
+        changed: {type: integer}
+        unchanged: {type: integer}
+        warnings: {type: array, description: Imported answers that may be damaged or easy to guess., items: {type: string}}
+        failed: {type: integer}
+        problems: {type: array, items: {type: object, additionalProperties: false, required: [user, code, why], properties: {user: {type: string}, code: {type: string}, why: {type: string}}}}
+        done: {type: boolean}
     UserCredential:
       type: object
       additionalProperties: false
@@ -4788,30 +4832,34 @@ components:
       description: 'Progress of the report. `users` and `problems` are those since the line before. The last line says `"done": true`.'
       oneOf:
         - $ref: '#/components/schemas/LastProblem'
-        - type: object
-          additionalProperties: false
-          required: [seen, found, failed, done]
-          properties:
-            seen: {type: integer}
-            found: {type: integer}
-            failed: {type: integer}
-            users: {type: array, items: {type: object, additionalProperties: false, required: [user, dn], properties: {user: {type: string}, dn: {type: string}, email: {type: string}, other_methods: {type: boolean}}}}
-            problems: {type: array, items: {type: object, additionalProperties: false, required: [user, code, why], properties: {user: {type: string}, code: {type: string}, why: {type: string}}}}
-            done: {type: boolean}
+        - $ref: '#/components/schemas/MethodsReport'
+    MethodsReport:
+      type: object
+      additionalProperties: false
+      required: [seen, found, failed, done]
+      properties:
+        seen: {type: integer}
+        found: {type: integer}
+        failed: {type: integer}
+        users: {type: array, items: {type: object, additionalProperties: false, required: [user, dn], properties: {user: {type: string}, dn: {type: string}, email: {type: string}, other_methods: {type: boolean}}}}
+        problems: {type: array, items: {type: object, additionalProperties: false, required: [user, code, why], properties: {user: {type: string}, code: {type: string}, why: {type: string}}}}
+        done: {type: boolean}
     CountLine:
       description: 'Progress of the count. The last line says `"done": true`. An answer without that line and without a problem is incomplete.'
       oneOf:
         - $ref: '#/components/schemas/LastProblem'
-        - type: object
-          additionalProperties: false
-          required: [users, unserved, policies, done]
-          properties:
-            users: {type: integer}
-            unserved: {type: integer}
-            policies: {type: array, items: {$ref: '#/components/schemas/CountedPolicy'}}
-            left_out: {type: array, items: {type: object, additionalProperties: false, required: [domain, code, why], properties: {domain: {type: string}, code: {type: string}, why: {type: string}}}}
-            people: {type: array, description: 'Users who have to do something, if you asked for them: one user per line. A user whom several connections find may appear once for each.', items: {type: object, additionalProperties: false, required: [user, policy, must], properties: {user: {type: string}, policy: {type: string, format: uuid}, must: {enum: [register, update]}}}}
-            done: {type: boolean}
+        - $ref: '#/components/schemas/UserCount'
+    UserCount:
+      type: object
+      additionalProperties: false
+      required: [users, unserved, policies, done]
+      properties:
+        users: {type: integer}
+        unserved: {type: integer}
+        policies: {type: array, items: {$ref: '#/components/schemas/CountedPolicy'}}
+        left_out: {type: array, items: {type: object, additionalProperties: false, required: [domain, code, why], properties: {domain: {type: string}, code: {type: string}, why: {type: string}}}}
+        people: {type: array, description: 'Users who have to do something, if you asked for them: one user per line. A user whom several connections find may appear once for each.', items: {type: object, additionalProperties: false, required: [user, policy, must], properties: {user: {type: string}, policy: {type: string, format: uuid}, must: {enum: [register, update]}}}}
+        done: {type: boolean}
 
     # Scripts and commands of workflows.
     ScriptRun:

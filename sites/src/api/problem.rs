@@ -17,6 +17,7 @@ use passquorum_sites_engine::locale::{Message, text};
 use passquorum_sites_engine::self_service::refusal::ApiRefusal;
 use passquorum_sites_engine::visitor::session::SealedRun;
 use serde::Serialize;
+use serde_json::Value;
 
 /// Why a request was refused.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -54,6 +55,8 @@ struct ProblemBody<'a> {
     run: Option<&'a SealedRun>,
     #[serde(skip_serializing_if = "Option::is_none")]
     conflict: Option<ConflictKind>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    result: Option<Value>,
 }
 
 impl ApiError {
@@ -170,6 +173,13 @@ fn default_status(code: ErrorCode) -> StatusCode {
 
 impl IntoResponse for ApiError {
     fn into_response(self) -> Response {
+        self.into_response_with(None)
+    }
+}
+
+impl ApiError {
+    /// `result` is what a long task has done in spite of the problem.
+    pub(super) fn into_response_with(self, result: Option<Value>) -> Response {
         let body = ProblemBody {
             r#type: format!("urn:passquorum:problem:{}", self.code),
             title: self.code.meaning(),
@@ -181,6 +191,7 @@ impl IntoResponse for ApiError {
             current: self.current,
             run: self.run.as_ref(),
             conflict: self.conflict,
+            result,
         };
         let mut response = (self.status, axum::Json(body)).into_response();
         let headers = response.headers_mut();

@@ -430,3 +430,19 @@ async fn damaged_answers_are_refused_and_doubtful_ones_get_a_warning() {
     let lines = api.task("/api/v1/profiles/import", json!({ "people": [person("alice", "1987.0")] })).await;
     assert!(lines[0]["warnings"][0].as_str().unwrap().starts_with("people[0].answers[3]: "));
 }
+
+#[tokio::test]
+async fn a_script_can_ask_for_one_object_and_a_true_status() {
+    let api = Api::new();
+    let unregister = async |users: Vec<&str>| {
+        let body = json!({ "domain": "EXAMPLE", "who": { "users": users } }).to_string();
+        api.call("POST", "/api/v1/profiles/unregister", &[("prefer", "wait=9, single-object")], body).await
+    };
+    let answer = unregister(vec!["alice"]).await;
+    assert_eq!((answer.status.as_u16(), counts(&answer.json())), (200, [1, 0, 1, 0]));
+    // More than one line's worth.
+    let problem = unregister(vec!["nobody"; 70]).await.problem(422, "PQ-NOT-FOUND");
+    assert_eq!(problem["result"]["problems"].as_array().unwrap().len(), 70);
+    api.world.directory.set_controller(Controller::Down);
+    unregister(vec!["alice"]).await.problem(502, "PQ-DIRECTORY-UNREACHABLE");
+}
