@@ -15,6 +15,7 @@
 mod access;
 mod account;
 mod activities;
+mod api_examples;
 mod attempts;
 mod backup;
 mod client_hint;
