@@ -74,7 +74,7 @@ async fn agents_and_workflow_files_outlast_new_cas_until_one_is_stolen() {
     };
     let scheduled = path("scheduled");
     let set = ["backup", "schedule", "set", "--recipient", recipient.trim(), "--folder", &scheduled];
-    assert!(output(&first, &set).contains("backup verify"));
+    assert!(output(&first, &set).contains("take a backup now"));
     let mut backup = take_backup(&first, "first").await;
     assert_eq!(realm.stop().await, 0);
 

@@ -13,6 +13,7 @@ use http::HeaderValue;
 use http::header::{CACHE_CONTROL, CONTENT_TYPE};
 use passquorum_domain::ports::Consistency;
 use passquorum_domain::state::RealmState;
+use passquorum_domain::state::backups::normalize_recipient;
 use serde::Deserialize;
 
 #[derive(Deserialize)]
@@ -37,7 +38,7 @@ pub(super) async fn create_backup(
     body: RawBody,
 ) -> Result<Response, ApiError> {
     let BackupRequest { recipient, history } = body.json()?;
-    check_recipient(&*ports.consensus.read(Consistency::Local).await?, &recipient)?;
+    let recipient = check_recipient(&*ports.consensus.read(Consistency::Local).await?, &recipient)?;
     let file = ports.backups.start_backup(caller.actor, &recipient, history).await?;
     let chunks =
         stream::unfold(file, |mut file| async move { file.next_chunk().await.map(|chunk| (chunk, file)) });
@@ -51,17 +52,20 @@ pub(super) async fn export_config(
     body: RawBody,
 ) -> Result<Response, ApiError> {
     let ConfigExportRequest { recipient } = body.json()?;
-    check_recipient(&*ports.consensus.read(Consistency::Local).await?, &recipient)?;
+    let recipient = check_recipient(&*ports.consensus.read(Consistency::Local).await?, &recipient)?;
     let file = ports.backups.export_config(caller.actor, &recipient).await?;
     Ok(binary_response(axum::body::Body::from(file)))
 }
 
-pub(super) fn check_recipient(state: &RealmState, recipient: &str) -> Result<(), ApiError> {
-    if state.is_backup_recipient_exposed(recipient.trim()) {
+/// Returns the stored form of the recipient.
+pub(super) fn check_recipient(state: &RealmState, recipient: &str) -> Result<String, ApiError> {
+    let recipient = normalize_recipient(recipient)
+        .map_err(|error| ApiError::bad_input("recipient", error.to_string()))?;
+    if state.is_backup_recipient_exposed(&recipient) {
         let remedy = "the schedule had this recipient when the CA was reported as stolen, so the thief may have its key; create a new one: passquorum backup keygen FILE";
         return Err(ApiError::bad_input("recipient", remedy));
     }
-    Ok(())
+    Ok(recipient)
 }
 
 fn binary_response(body: axum::body::Body) -> Response {

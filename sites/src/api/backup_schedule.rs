@@ -31,11 +31,12 @@ pub(super) async fn put_schedule(
     Extension(caller): Extension<ApiCaller>,
     body: RawBody,
 ) -> Result<Json<ScheduleChangeResponse>, ApiError> {
-    let schedule: BackupSchedule = body.json()?;
+    let mut schedule: BackupSchedule = body.json()?;
+    schedule.recipient =
+        check_recipient(&*ports.consensus.read(Consistency::Linearizable).await?, &schedule.recipient)?;
     if let Some((field, remedy)) = schedule.find_problem() {
         return Err(ApiError::bad_input(field, remedy));
     }
-    check_recipient(&*ports.consensus.read(Consistency::Linearizable).await?, &schedule.recipient)?;
     replace_schedule(&ports, caller, Some(schedule)).await
 }
 

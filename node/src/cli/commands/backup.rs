@@ -16,7 +16,7 @@ use crate::keys::sealed_file::{Recipient, SealedFile, SealedFileHeader, key_text
 use data_encoding::HEXLOWER;
 use http::Method;
 use passquorum_domain::state::audit::verify_chain;
-use passquorum_domain::state::backups::{BackupStatus, BackupSummary};
+use passquorum_domain::state::backups::{BackupStatus, BackupSummary, add_recipient_checksum};
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::utc;
 use serde_json::{Value, json};
@@ -177,5 +177,5 @@ fn keygen(args: &KeygenArgs) -> Result<(), CliError> {
     }
     let key = WrapKey::generate(&SystemEntropy);
     secret_file::write(&args.file, key_text(&key).as_bytes())?;
-    print_line(&Recipient::from_key(&key).to_string())
+    print_line(&add_recipient_checksum(&Recipient::from_key(&key).to_string()))
 }

@@ -5,7 +5,7 @@
 //! damaged file. Each guess costs one run of Argon2id, as with every file that a passphrase opens.
 //!
 //! The text forms are `pqr1.PUBLIC` for a key, `pqp1.PUBLIC.SALT.KIB.PASSES.LANES` for a passphrase, and
-//! `pqk1.PRIVATE` for a key file. Keys and salt are in unpadded base64url.
+//! `pqk1.PRIVATE` for a key file. Keys and salt are in unpadded base64url. An operator's `pqr1.` may end in a checksum.
 
 use super::SealedFileError;
 use crate::keys::keyring::{WrapKey, WrapPublicKey};
@@ -13,6 +13,7 @@ use argon2::{Algorithm, Argon2, Params, Version};
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use passquorum_domain::ports::Entropy;
+use passquorum_domain::state::backups::{RecipientChecksumError, normalize_recipient};
 use secrecy::{ExposeSecret, SecretString};
 use serde::{Deserialize, Serialize};
 use std::fmt;
@@ -65,6 +66,8 @@ pub enum ParseRecipientError {
         "this is not a recipient, which looks like pqr1.PUBLIC and comes from `passquorum backup keygen`"
     )]
     Malformed,
+    #[error(transparent)]
+    Checksum(#[from] RecipientChecksumError),
     /// The costs are outside the allowed range.
     #[error(
         "the costs of the passphrase are out of bounds: 65536 to 1048576 KiB, 3 to 16 passes, 1 to 16 lanes"
@@ -171,6 +174,7 @@ impl FromStr for Recipient {
     type Err = ParseRecipientError;
 
     fn from_str(text: &str) -> Result<Self, ParseRecipientError> {
+        let text = normalize_recipient(text)?;
         let parts: Vec<&str> = text.split('.').collect();
         let (public, kdf) = match parts.as_slice() {
             ["pqr1", public] => (public, None),

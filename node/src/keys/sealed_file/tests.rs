@@ -168,7 +168,9 @@ fn recipients_and_keys_read_back_and_costs_are_bounded() {
         let parsed = format!("pqp1.{public}.{salt}.{costs}").parse::<Recipient>();
         assert_eq!(parsed, Err(ParseRecipientError::Costs), "{costs}");
     }
-    for bad in ["", "pqr1.", "pqr1.AAAA", &format!("pqr2.{public}"), &format!("pqr1.{public}.x")] {
+    let mistyped = format!("pqr1.{public}.x").parse::<Recipient>();
+    assert!(matches!(mistyped, Err(ParseRecipientError::Checksum(_))));
+    for bad in ["", "pqr1.", "pqr1.AAAA", &format!("pqr2.{public}")] {
         assert_eq!(bad.parse::<Recipient>(), Err(ParseRecipientError::Malformed), "{bad}");
     }
 }

@@ -61,6 +61,32 @@ impl BackupSchedule {
     }
 }
 
+#[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
+#[error(
+    "its checksum does not match, so a character is wrong or missing; copy it again as passquorum backup keygen printed it"
+)]
+pub struct RecipientChecksumError;
+
+/// The form of a recipient that operators copy: `pqr1.PUBLIC.CHECKSUM`.
+#[must_use]
+pub fn add_recipient_checksum(stored: &str) -> String {
+    let mut checksum = HEXLOWER.encode(&Sha256::digest(stored.as_bytes()));
+    checksum.truncate(8);
+    format!("{stored}.{checksum}")
+}
+
+/// The stored form of a pasted recipient, which has no checksum, so that older nodes read it. The key is not validated.
+///
+/// # Errors
+/// It has a checksum that does not match.
+pub fn normalize_recipient(text: &str) -> Result<String, RecipientChecksumError> {
+    let compact: String = passquorum_text::strip_invisible(text).split_whitespace().collect();
+    let Some(rest) = compact.strip_prefix("pqr1.") else { return Ok(text.to_owned()) };
+    let Some((key, _)) = rest.split_once('.') else { return Ok(compact) };
+    let stored = format!("pqr1.{key}");
+    if add_recipient_checksum(&stored) == compact { Ok(stored) } else { Err(RecipientChecksumError) }
+}
+
 /// Which keys a realm or a backup has. A backup with other keys than its realm is outdated.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct BackupKeys {
@@ -328,6 +354,25 @@ mod tests {
             ("keep", BackupSchedule { keep: 0, ..schedule() }),
         ] {
             assert_eq!(invalid.find_problem().unwrap().0, field);
+        }
+    }
+
+    #[test]
+    fn each_wrong_or_missing_character_of_a_recipient_is_refused() {
+        let stored = schedule().recipient;
+        let printed = add_recipient_checksum(&stored);
+        assert_eq!(printed, format!("{stored}.2b7957f9"));
+        for text in [&stored, &printed] {
+            assert_eq!(normalize_recipient(&format!("\u{feff}{text} \r")).unwrap(), stored);
+        }
+        for index in 0..printed.len() {
+            for replacement in ["", "z"] {
+                let mut typo = printed.clone();
+                typo.replace_range(index..=index, replacement);
+                let Ok(recipient) = normalize_recipient(&typo) else { continue };
+                let mistyped = BackupSchedule { recipient, ..schedule() };
+                assert!(mistyped.find_problem().is_some(), "{typo}");
+            }
         }
     }
 }

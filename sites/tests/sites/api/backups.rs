@@ -8,6 +8,7 @@ use http_body_util::BodyExt;
 use passquorum_domain::config::DirectoryEndpoint;
 use passquorum_domain::email::NoticeRecipients;
 use passquorum_domain::ports::Vault;
+use passquorum_domain::state::backups::add_recipient_checksum;
 use passquorum_domain::types::blob::Blob;
 use passquorum_domain::types::sealed::{KeyPurpose, Sealed};
 use serde_json::{Value, json};
@@ -143,4 +144,17 @@ async fn administrators_are_told_of_each_new_recipient() {
         assert_eq!(emails.len(), count);
         assert!(emails.iter().any(|email| email.text.contains(&recipient)));
     }
+}
+
+#[tokio::test]
+async fn a_checksum_is_checked_and_not_stored() {
+    let api = Api::new();
+    enable_email(&api.world, NoticeRecipients::default());
+    let stored = format!("pqr1.{}", "E".repeat(43));
+    let printed = add_recipient_checksum(&stored);
+    for (recipient, status) in [(printed.clone(), 200), (printed.replacen('E', "I", 1), 400)] {
+        let body = json!({ "recipient": recipient, "folder": "/backups", "every": 86_400_000, "keep": 7 });
+        assert_eq!(api.call("PUT", "/api/v1/backups/schedule", &[], body.to_string()).await.status, status);
+    }
+    assert_eq!(api.world.ports().consensus.local_state().backup_status().schedule.unwrap().recipient, stored);
 }

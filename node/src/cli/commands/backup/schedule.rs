@@ -6,7 +6,9 @@ use crate::cli::client::LocalClient;
 use crate::cli::commands::{CliError, data_dir, eprint_line, local_data_dir, print_response};
 use crate::config::file;
 use http::Method;
-use passquorum_domain::state::backups::{BackupSchedule, BackupStatus, NodeBackupStatus};
+use passquorum_domain::state::backups::{
+    BackupSchedule, BackupStatus, NodeBackupStatus, normalize_recipient,
+};
 use passquorum_domain::types::time::Span;
 use passquorum_domain::types::utc;
 use passquorum_sites::api::types::ScheduleChangeResponse;
@@ -17,15 +19,23 @@ use tokio::time::{Instant, sleep};
 
 pub(super) const API_PATH: &str = "/api/v1/backups/schedule";
 const POLL_INTERVAL: Duration = Duration::from_millis(250);
-const SET_NOTICE: &str = "the nodes take a backup now; see the result with: passquorum backup schedule show
-no node can tell whether your key opens the files, so check the first one on the host that has the key: passquorum backup verify FILE --key KEY-FILE";
+const SET_NOTICE: &str = "the nodes take a backup now; see the result with: passquorum backup schedule show";
+const NO_CHECKSUM_NOTICE: &str = "this recipient has no checksum, so check the first file on the host that has the key: passquorum backup verify FILE --key KEY-FILE";
 
 pub(super) async fn run(command: BackupScheduleCommand) -> Result<(), CliError> {
     match command {
         BackupScheduleCommand::Set { output, recipient, folder, every, keep, history, command } => {
+            let has_checksum = recipient.matches('.').count() > 1;
+            let notice = if has_checksum {
+                SET_NOTICE.to_owned()
+            } else {
+                format!("{SET_NOTICE}\n{NO_CHECKSUM_NOTICE}")
+            };
+            let recipient = normalize_recipient(&recipient)
+                .map_err(|error| CliError::usage(format!("--recipient: {error}")))?;
             let schedule = BackupSchedule { recipient, folder, every, keep, history, command };
             check_schedule(&schedule, &output)?;
-            send_change(&output, Method::PUT, serde_json::to_vec(&schedule)?, SET_NOTICE).await
+            send_change(&output, Method::PUT, serde_json::to_vec(&schedule)?, &notice).await
         }
         BackupScheduleCommand::Off(output) => {
             let message = "the nodes take no more backups; their files stay";
