@@ -214,13 +214,25 @@ impl CertificateFileContents {
     }
 }
 
+/// 1.3.132.0.35 in DER. The certificate templates of Windows offer this curve.
+const P521_OID: &[u8] = b"\x06\x05\x2b\x81\x04\x00\x23";
+
 /// Reads a certificate with its chain, in any order and format, and its key. The key must belong to the certificate.
 pub fn parse_certified_key(label: &str, chain: &[u8], key: &[u8]) -> Result<Arc<CertifiedKey>, SiteTlsError> {
     let to_error = |message: String| SiteTlsError::Certificate { label: label.to_owned(), message };
     let certificates = CertificateFile::parse(chain).map_err(|error| to_error(error.to_string()))?;
     let key = parse_private_key(key).map_err(to_error)?;
-    let key = ring::default_provider().key_provider.load_private_key(key);
-    let key = key.map_err(|error| to_error(format!("its private key: {error}")))?;
+    let is_p521 = key.secret_der().windows(P521_OID.len()).any(|bytes| bytes == P521_OID);
+    let key = ring::default_provider().key_provider.load_private_key(key).map_err(|_| {
+        let cause = if is_p521 {
+            "is on the unsupported curve P-521"
+        } else {
+            "is damaged or of an unsupported type"
+        };
+        to_error(format!(
+            "its private key {cause}; use ECDSA on P-256 or P-384, or RSA with 2048, 3072 or 4096 bits"
+        ))
+    })?;
     let public = key.public_key().map(|public| public.to_vec()).unwrap_or_default();
     let chain = certificates.into_chain(&public).into_iter().map(CertificateDer::from).collect();
     let certified = CertifiedKey::new(chain, key);
@@ -395,5 +407,13 @@ pub(crate) mod tests {
         assert_eq!(tls.expires_at(), Some(Timestamp(2 * MINUTE)));
         assert!(tls.reload(Timestamp(2 * MINUTE)).unwrap(), "it is used once its time has come");
         assert_eq!(tls.expires_at(), Some(Timestamp(9 * MINUTE)));
+    }
+
+    #[test]
+    fn a_key_on_p521_is_refused_with_its_curve() {
+        let (certificate, _) = pair(Timestamp(0));
+        let key = [b"\x30\x50\x02\x01\x01\x04\x42".as_slice(), &[1; 66], b"\xa0\x07", P521_OID].concat();
+        let error = parse_certified_key("it", certificate.as_bytes(), &key).unwrap_err().to_string();
+        assert!(error.contains("curve P-521"), "{error}");
     }
 }
