@@ -6,8 +6,11 @@
 use crate::certificates::{CertificateFile, contains_private_key, normalize_ca_pem, normalize_pem};
 use crate::decode::{BYTE_ORDER_MARK, DecodeTextError, DecodedText, TextEncoding, decode};
 use crate::der;
+use crate::fold::strip_invisible;
 use crate::lines::{LineError, LineReader, MAX_LINE_BYTES};
-use crate::pasted::{split_pasted_list, strip_list_marker};
+use crate::pasted::{
+    read_pasted_link, read_pasted_name, split_pasted_list, split_pasted_values, strip_list_marker,
+};
 use std::io::BufReader;
 
 /// A file as text. Decoded again it stays as it is, and read line by line it has the same lines.
@@ -15,6 +18,12 @@ pub fn texts(data: &[u8]) {
     let lines = read_lines(data);
     let Ok(DecodedText { text, encoding }) = decode(data) else { return };
     assert!(split_pasted_list(&text).iter().all(|entry| !entry.is_empty() && !entry.contains('\n')));
+    assert!(split_pasted_values(&text, []).iter().all(|value| !value.is_empty() && !value.contains(',')));
+    assert!(strip_invisible(&text).contains(&read_pasted_name(&text)));
+    let link = read_pasted_link(&text);
+    if text.starts_with("https://") && text.bytes().all(|byte| byte.is_ascii_graphic()) {
+        assert_eq!(link, text);
+    }
     assert!(text.ends_with(strip_list_marker(&text)));
     match decode(text.as_bytes()) {
         Ok(again) => assert!(again.text == text && again.encoding == TextEncoding::Utf8, "{text:?}"),

@@ -27,4 +27,6 @@ pub use fold::{
 };
 pub use lines::{LineError, LineReader, RawLine, read_raw_line};
 pub use lookalike::add_lookalike_hint;
-pub use pasted::{split_pasted_list, strip_list_marker};
+pub use pasted::{
+    read_pasted_link, read_pasted_name, split_pasted_list, split_pasted_values, strip_list_marker,
+};

@@ -95,6 +95,12 @@ impl DistinguishedName {
         normalize_dn(&self.0).ends_with(&normalize_dn(&ancestor.0))
     }
 
+    /// The value of its first part, unescaped and in lower case.
+    #[must_use]
+    pub fn first_value(&self) -> Option<String> {
+        normalize_dn(&self.0).into_iter().flatten().next().map(|(_, value)| value)
+    }
+
     /// The object that holds this one.
     #[must_use]
     pub fn parent(&self) -> Option<Self> {

@@ -104,13 +104,34 @@ pub(crate) fn resolve_domain<'c>(
     config.user_connections().filter(has_name).collect()
 }
 
-/// Looks a name up in the connections that it may belong to.
+/// Looks a name up in the connections that it may belong to. The exact name wins over its reading as pasted text.
 pub async fn find(
     ports: &Ports,
     config: &RealmConfig,
     name: &LoginName,
 ) -> Result<UserMatch, DirectoryError> {
-    find_in_connections(ports, config, name, None, &used_connections(config)).await
+    let used = used_connections(config);
+    let exact = find_in_connections(ports, config, name, None, &used).await?;
+    let bare = name.without_decoration();
+    // A value is an issuer's claim, which must match exactly.
+    if !matches!(exact, UserMatch::NotFound) || bare == *name || matches!(name, LoginName::Value { .. }) {
+        return Ok(exact);
+    }
+    find_in_connections(ports, config, &bare, None, &used).await
+}
+
+/// The same in one directory. The caller checks the name's domain.
+pub async fn find_in_directory(
+    directory: &dyn Directory,
+    name: &LoginName,
+) -> Result<UserLookup, DirectoryError> {
+    let bare = name.without_decoration();
+    match directory.find_user(name).await? {
+        UserLookup::NotFound if bare != *name && bare.domain() == name.domain() => {
+            directory.find_user(&bare).await
+        }
+        exact => Ok(exact),
+    }
 }
 
 /// The same for a name that a visitor typed, preferably at the domain controller that their computer uses.
@@ -120,7 +141,7 @@ pub async fn find_near(
     name: &LoginName,
     client_dc: Option<&ClientController>,
 ) -> Result<UserMatch, DirectoryError> {
-    find_ignoring_blanks(ports, config, name, client_dc, &used_connections(config)).await
+    find_normalized(ports, config, name, client_dc, &used_connections(config)).await
 }
 
 /// The same for the sign-in of staff, which needs no domain without a role.
@@ -129,12 +150,12 @@ pub async fn find_staff(
     config: &RealmConfig,
     name: &LoginName,
 ) -> Result<UserMatch, AppError> {
-    let found = find_ignoring_blanks(ports, config, name, None, &staff_connections(config).collect()).await;
+    let found = find_normalized(ports, config, name, None, &staff_connections(config).collect()).await;
     found.map_err(|error| lookup_error(error, config, name))
 }
 
-/// Ignores extra blanks whether the directory does or not, as [`DecoyUser`] does. An account that really has them is still found.
-async fn find_ignoring_blanks(
+/// Ignores pasted decoration and extra blanks whether the directory does or not, as [`DecoyUser`] does. An account that really has them is still found.
+async fn find_normalized(
     ports: &Ports,
     config: &RealmConfig,
     name: &LoginName,
@@ -142,7 +163,7 @@ async fn find_ignoring_blanks(
     used: &BTreeSet<ConnectionId>,
 ) -> Result<UserMatch, DirectoryError> {
     let exact = find_in_connections(ports, config, name, client_dc, used).await?;
-    let normalized = name.normalize_blanks();
+    let normalized = name.normalize();
     if normalized == *name {
         return Ok(exact);
     }

@@ -18,4 +18,3 @@ pub(super) mod scope_form;
 pub mod setting_inputs;
 pub mod translations;
 pub(super) mod upload;
-pub mod word_list;

@@ -146,8 +146,9 @@ pub(super) fn edit_form(config: &RealmConfig) -> EditForm {
 fn parse_field<T: std::str::FromStr<Err: std::fmt::Display>>(
     fields: &mut FormReader,
     name: &str,
+    read: fn(&str) -> String,
 ) -> Option<T> {
-    let result = fields.text(name).parse().map_err(|error: T::Err| error.to_string());
+    let result = read(fields.raw(name)).parse().map_err(|error: T::Err| error.to_string());
     result.map_err(|message| fields.add_problem(name, &message)).ok()
 }
 
@@ -159,7 +160,7 @@ fn read_oauth(fields: &mut FormReader, prefix: &str) -> Option<OauthClient> {
     }
     let scope = fields.text(&field(&settings::OAUTH_SCOPE));
     Some(OauthClient {
-        token_url: parse_field(fields, &url)?,
+        token_url: parse_field(fields, &url, passquorum_text::read_pasted_link)?,
         client: fields.text(&field(&settings::OAUTH_CLIENT_ID)),
         scope: if scope.is_empty() { OauthClient::exchange_online_scope() } else { scope },
     })
@@ -226,7 +227,9 @@ fn read_settings(
     if servers.is_empty() {
         return Ok(None);
     }
-    let Some(sender) = parse_field(fields, &format!("{FIELD_PREFIX}.sender")) else {
+    let Some(sender) =
+        parse_field(fields, &format!("{FIELD_PREFIX}.sender"), passquorum_text::read_pasted_name)
+    else {
         return Ok(stored.cloned());
     };
     let before = stored.map(|stored| EmailSettings::clone(stored)).unwrap_or_else(|| EmailSettings {

@@ -173,7 +173,7 @@ fn read_webhook(
     current: Option<&Webhook>,
     stored: &[Webhook],
 ) -> Result<Option<Webhook>, AppError> {
-    let address = fields.text(&field_name(current, "url"));
+    let address = passquorum_text::read_pasted_link(fields.raw(&field_name(current, "url")));
     if address.is_empty() && fields.text(&field_name(current, "name")).is_empty() {
         return Ok(None);
     }

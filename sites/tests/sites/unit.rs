@@ -47,4 +47,3 @@ mod svg;
 mod tab;
 mod text_review;
 mod verification_reason;
-mod word_list;

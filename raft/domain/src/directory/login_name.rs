@@ -1,6 +1,7 @@
 //! Logon names, told apart by their form.
 
 use super::{DistinguishedName, NameError};
+use passquorum_text::read_pasted_name;
 use std::fmt;
 
 /// What a user typed to identify themselves.
@@ -56,11 +57,26 @@ impl LoginName {
         Ok(Self::Account { domain: None, account: text.to_owned() })
     }
 
-    /// Drops the leading, trailing and repeated blanks that LDAP ignores. An alias stays, since no directory compares it.
+    /// What a pasted name means if no account has exactly this one.
     #[must_use]
-    pub fn normalize_blanks(&self) -> Self {
+    pub fn without_decoration(&self) -> Self {
+        let mut name = match self {
+            Self::Value { .. } => self.clone(),
+            _ => Self::parse(&read_pasted_name(&self.to_string())).unwrap_or_else(|_| self.clone()),
+        };
+        // A domain that was chosen from a list stands outside the quotation marks.
+        if let Self::Account { domain: Some(_), account: text } | Self::Value { value: text, .. } = &mut name
+        {
+            *text = read_pasted_name(text);
+        }
+        name
+    }
+
+    /// Drops the decoration, and the extra blanks that LDAP ignores. An alias keeps its blanks, since no directory compares it.
+    #[must_use]
+    pub fn normalize(&self) -> Self {
         let collapse = |part: &str| part.split_whitespace().collect::<Vec<_>>().join(" ");
-        let mut name = self.clone();
+        let mut name = self.without_decoration();
         let (Self::Account { account: text, .. } | Self::Value { value: text, .. } | Self::Address(text)) =
             &mut name;
         *text = text.split('@').map(collapse).collect::<Vec<_>>().join("@");
@@ -178,5 +194,13 @@ mod tests {
         assert_eq!(owners(&[own, by_mail]), ["ALICE"]);
         assert_eq!(owners(&[own, by_mail, ("carol", Some("alice@corp.example"))]), ["carol"]);
         assert_eq!(owners(&[by_mail]), ["bob"]);
+    }
+
+    #[test]
+    fn a_pasted_name_keeps_its_domain() {
+        for text in ["\"CORP\\bob\"", "CORP\\bob;", "\"bob\""] {
+            let name = LoginName::parse(text).unwrap().with_default_domain("CORP");
+            assert_eq!(name.normalize(), LoginName::parse("CORP\\bob").unwrap(), "{text}");
+        }
     }
 }

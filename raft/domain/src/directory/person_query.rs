@@ -2,7 +2,7 @@
 
 use super::NameError;
 use crate::types::time::Span;
-use passquorum_text::{fold_accents, strip_invisible};
+use passquorum_text::{fold_accents, read_pasted_name};
 
 /// A search for users.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -74,8 +74,7 @@ impl PersonQuery {
     }
 
     fn validate_input(text: &str, min_len: usize) -> Result<String, NameError> {
-        let text = strip_invisible(text);
-        let text = text.trim();
+        let text = read_pasted_name(text);
         if text.chars().nth(Self::MAX_LEN).is_some() {
             return Err(NameError::TooLong { max: Self::MAX_LEN });
         }
@@ -85,7 +84,7 @@ impl PersonQuery {
         if text.chars().filter(|c| c.is_alphanumeric()).count() < min_len {
             return Err(NameError::Empty);
         }
-        Ok(text.to_owned())
+        Ok(text)
     }
 
     /// Whether it matches a user, for directories that have no search of their own and know only these two attributes.

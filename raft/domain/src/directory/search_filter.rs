@@ -24,6 +24,19 @@ impl SearchFilter {
     }
 }
 
+/// Drops the blanks and line ends between the parts, which `ldapsearch` accepts. Those in a value count.
+fn strip_layout(text: &str) -> String {
+    let mut filter = String::new();
+    for character in text.trim().chars() {
+        let is_layout = character.is_whitespace()
+            && ["(", ")", "(&", "(|", "(!"].into_iter().any(|end| filter.ends_with(end));
+        if !is_layout {
+            filter.push(character);
+        }
+    }
+    filter
+}
+
 /// The text after the first filter.
 fn skip_filter(text: &str, max_depth: usize) -> Option<&str> {
     let max_depth = max_depth.checked_sub(1)?;
@@ -71,9 +84,9 @@ fn is_name(text: &str) -> bool {
 impl FromStr for SearchFilter {
     type Err = ParseSearchFilterError;
     fn from_str(text: &str) -> Result<Self, ParseSearchFilterError> {
-        let text = text.trim();
-        let is_valid = text.len() <= MAX_BYTES && skip_filter(text, MAX_DEPTH) == Some("");
-        if is_valid { Ok(Self(text.to_owned())) } else { Err(ParseSearchFilterError) }
+        let text = strip_layout(text);
+        let is_valid = text.len() <= MAX_BYTES && skip_filter(&text, MAX_DEPTH) == Some("");
+        if is_valid { Ok(Self(text)) } else { Err(ParseSearchFilterError) }
     }
 }
 
@@ -103,5 +116,11 @@ mod tests {
         for bad in ["", "a=b", "(a=b", "(a=b)(c=d)", "(a=b))", "(!(a=b)(c=d))", "(a>=*)", r"(a=\2)", &deep] {
             assert!(bad.parse::<SearchFilter>().is_err(), "{bad}");
         }
+    }
+
+    #[test]
+    fn blanks_are_dropped_between_parts_and_kept_in_values() {
+        let filter: SearchFilter = "(& (a= b & c )\r\n\t( ! (d=e) ) )".parse().unwrap();
+        assert_eq!(filter.as_str(), "(&(a= b & c )(!(d=e)))");
     }
 }

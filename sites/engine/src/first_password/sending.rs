@@ -64,9 +64,10 @@ impl LinkOptions {
             (to, _) if to.contains('@') && config.general.email.is_none() => {
                 Err(MessageKey("link-no-mail-server"))
             }
-            (to, _) if to.contains('@') => {
-                to.parse().map(LinkDestination::Email).map_err(|_| MessageKey("link-not-an-email"))
-            }
+            (to, _) if to.contains('@') => passquorum_text::read_pasted_name(to)
+                .parse()
+                .map(LinkDestination::Email)
+                .map_err(|_| MessageKey("link-not-an-email")),
             (_, None) => Err(MessageKey("link-not-an-email")),
             (to, Some(provider)) => PhoneNumber::for_provider(to, provider)
                 .map(|number| LinkDestination::Phone(Box::new(provider.clone()), number))

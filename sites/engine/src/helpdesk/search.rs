@@ -18,11 +18,11 @@ use crate::visitor::FormData;
 use crate::visitor::session::StaffSession;
 use futures::future::{join_all, try_join_all};
 use passquorum_domain::config::{DomainConnection, RealmConfig};
-use passquorum_domain::directory::{PersonQuery, UserRecord};
+use passquorum_domain::directory::{DistinguishedName, PersonQuery, UserRecord};
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::ports::{DirectoryError, DirectoryErrorKind, UserCandidate};
 use passquorum_domain::state::audit::AuditEvent;
-use passquorum_text::fold_accents;
+use passquorum_text::{fold_accents, read_pasted_name};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::OnceLock;
 
@@ -104,9 +104,12 @@ pub async fn list_users(
 ) -> Result<Option<SearchResults>, AppError> {
     let ports = &app.ports;
     let config = ports.current_config().await?;
-    let (connections, text) = match input.trim().split_once('\\') {
-        Some((domain, text)) => (users::resolve_domain(ports, &config, domain), text),
-        None => (config.user_connections().collect(), input),
+    let input = read_pasted_name(input);
+    let dn = DistinguishedName::parse(&input).ok().filter(|dn| dn.parent().is_some());
+    let common_name = dn.as_ref().and_then(DistinguishedName::first_value);
+    let (connections, text) = match (common_name.as_deref(), input.split_once('\\')) {
+        (None, Some((domain, text))) => (users::resolve_domain(ports, &config, domain), text),
+        (name, _) => (config.user_connections().collect(), name.unwrap_or(input.as_str())),
     };
     let Ok([quick, slow]) = PersonQuery::for_operator(text) else { return Ok(None) };
     let operator = match scope {
@@ -131,6 +134,7 @@ pub async fn list_users(
         config: &config,
         operator,
         sees_all_policies,
+        dn,
         failure: OnceLock::new(),
     };
     let connections: Vec<_> = connections
@@ -153,6 +157,8 @@ struct SearchContext<'s> {
     /// None for an administrator.
     operator: Option<GroupMember>,
     sees_all_policies: bool,
+    /// If a DN was entered, namesakes are left out.
+    dn: Option<DistinguishedName>,
     /// Why a domain was left out.
     failure: OnceLock<DirectoryError>,
 }
@@ -287,6 +293,9 @@ impl<'s> SearchContext<'s> {
         // An address book proposes users of a domain that is down too.
         let read = users::find_by_ref(self.ports, self.config, &candidate.user).await;
         let Ok(Some(matches)) = read.map_err(|error| self.failure.set(error)) else { return Ok(None) };
+        if self.dn.as_ref().is_some_and(|dn| !dn.is_same(&matches.first.record.dn)) {
+            return Ok(None);
+        }
         let serving = match users::find_serving_policy(self.config, &matches).await {
             // One account that is gone, or whose scope cannot be decided, must not hide the others.
             Err(error) if error.reason == DirectoryErrorKind::NotFound => None,

@@ -69,8 +69,7 @@ pub fn masked_address(
     login_name: &str,
     sender: &EmailAddress,
 ) -> Result<String, AppError> {
-    let name =
-        LoginName::parse(login_name).map(|name| name.normalize_blanks().to_string()).unwrap_or_default();
+    let name = LoginName::parse(login_name).map(|name| name.normalize().to_string()).unwrap_or_default();
     let account = name.rsplit('\\').next().unwrap_or_default();
     let identifier = config.general.logon.identifier.as_ref();
     let is_email_login =

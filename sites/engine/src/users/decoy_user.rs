@@ -30,7 +30,7 @@ impl<'c> DecoyUser<'c> {
             let data = format!("passquorum nobody{directory}: {}", account.to_lowercase());
             ports.vault.keyed_hash(KeyPurpose::Subject, data.as_bytes())
         };
-        let name = name.normalize_blanks();
+        let name = name.normalize();
         let (account, searched) = resolve_name(ports, config, &name);
         let mut candidates = Vec::new();
         for (index, connection) in config.user_connections().enumerate() {

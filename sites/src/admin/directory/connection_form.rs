@@ -46,7 +46,7 @@ fn add_default_scheme(fields: &mut FormReader) {
     let is_complete =
         |line: &str| line.contains("://") || [CLIENT_CONTROLLER, DEFAULT_CONTROLLER].contains(&line);
     let complete = |line: String| if is_complete(&line) { line } else { format!("ldaps://{line}") };
-    let servers: Vec<_> = fields.lines("servers").into_iter().map(complete).collect();
+    let servers: Vec<_> = fields.values("servers").into_iter().map(complete).collect();
     fields.set("servers", servers.join("\n"));
 }
 

@@ -133,6 +133,11 @@ impl FormReader {
         self.raw(name).lines().map(str::trim).filter(|line| !line.is_empty()).map(str::to_owned).collect()
     }
 
+    /// The values of a list in which commas and semicolons separate too.
+    pub(crate) fn values(&self, name: &str) -> Vec<String> {
+        passquorum_text::split_pasted_values(self.raw(name), [])
+    }
+
     /// Parses one DN per line.
     pub fn distinguished_names(&mut self, name: &str) -> Vec<DistinguishedName> {
         // The search for a short name has already said what is wrong.
@@ -149,10 +154,10 @@ impl FormReader {
         self.form = std::mem::take(&mut self.form).with_field(name, Some(value));
     }
 
-    /// Parses one value per line.
+    /// Parses the [values](Self::values) of a list.
     pub(crate) fn parse_lines<T: FromStr<Err: Display>>(&mut self, name: &str) -> Vec<T> {
-        self.parse_lines_with(name, |line| {
-            line.parse().map_err(|error: T::Err| format!("cannot be read: {error}"))
+        self.parse_entries(name, self.values(name), |value| {
+            value.parse().map_err(|error: T::Err| format!("cannot be read: {error}"))
         })
     }
 
@@ -162,9 +167,18 @@ impl FormReader {
         name: &str,
         parse: impl Fn(&str) -> Result<T, String>,
     ) -> Vec<T> {
+        self.parse_entries(name, self.lines(name), parse)
+    }
+
+    fn parse_entries<T>(
+        &mut self,
+        name: &str,
+        entries: Vec<String>,
+        parse: impl Fn(&str) -> Result<T, String>,
+    ) -> Vec<T> {
         let mut values = Vec::new();
-        for (number, line) in (1..).zip(self.lines(name)) {
-            match parse(&line) {
+        for (number, entry) in (1..).zip(entries) {
+            match parse(&entry) {
                 Ok(value) => values.push(value),
                 Err(problem) => self.add_problem(name, &format!("entry {number} {problem}")),
             }

@@ -18,6 +18,7 @@ use passquorum_sites_engine::error::AppError;
 use passquorum_sites_engine::ports::Ports;
 use passquorum_sites_engine::staff::permission::Permission;
 use passquorum_sites_engine::visitor::FormData;
+use passquorum_text::read_pasted_name;
 use serde::Serialize;
 
 /// The most suggestions or candidates from one domain.
@@ -120,8 +121,14 @@ pub(crate) async fn resolve_short_names(
     for input in sections.iter().flat_map(|section| &section.inputs) {
         let Some(lookup @ LookupKind::Objects(kind, _)) = input.lookup else { continue };
         let mut lines = fields.lines(&input.name);
-        if lines.iter().all(|line| line.contains('=')) {
+        if lines.is_empty() {
             continue;
+        }
+        for line in &mut lines {
+            let bare = read_pasted_name(line);
+            if !is_valid_dn(line) && is_valid_dn(&bare) {
+                *line = bare;
+            }
         }
         for line in lines.iter_mut().filter(|line| !line.contains('=')) {
             searches += 1;
@@ -141,6 +148,10 @@ pub(crate) async fn resolve_short_names(
     }
 }
 
+fn is_valid_dn(text: &str) -> bool {
+    DistinguishedName::parse(text).is_ok_and(|dn| dn.syntax_error().is_none())
+}
+
 /// The only object with exactly this name. A part of a name is never taken: a wrong group could get a role.
 pub(crate) async fn find_unique(
     ports: &Ports,
@@ -150,7 +161,7 @@ pub(crate) async fn find_unique(
     name: &str,
 ) -> Result<DistinguishedName, String> {
     let kind_name = lookup.kind();
-    let find = |is_exact| async move {
+    let find = |name: String, is_exact| async move {
         let query = ObjectQuery { kind, name: name.chars().take(PersonQuery::MAX_LEN).collect(), is_exact };
         let mut found = Vec::new();
         for domain in lookup.domains(config) {
@@ -165,9 +176,15 @@ pub(crate) async fn find_unique(
     let join_names = |found: &[DistinguishedName]| {
         found.iter().map(DistinguishedName::as_str).collect::<Vec<_>>().join("; ")
     };
-    match find(true).await.map_err(failed)?.as_slice() {
+    let bare =
+        Some(read_pasted_name(name)).filter(|bare| !bare.is_empty()).unwrap_or_else(|| name.to_owned());
+    let mut exact = find(name.to_owned(), true).await.map_err(failed)?;
+    if exact.is_empty() && bare != name {
+        exact = find(bare.clone(), true).await.map_err(failed)?;
+    }
+    match exact.as_slice() {
         [entry] => Ok(entry.clone()),
-        [] => Err(match find(false).await.map_err(failed)?.as_slice() {
+        [] => Err(match find(bare, false).await.map_err(failed)?.as_slice() {
             [] => format!(
                 "no {kind_name} has the name {name}; check its spelling, or enter a distinguished name"
             ),

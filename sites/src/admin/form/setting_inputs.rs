@@ -4,9 +4,11 @@ use super::duration;
 use super::fields::FormReader;
 use super::inputs::{EditInput, InputControl};
 use passquorum_domain::types::time::Span;
+use passquorum_sites_engine::configuration::settings::password::SCIM_URL;
 use passquorum_sites_engine::configuration::settings::{
     Setting, SettingInput, SettingOption, to_json_fields,
 };
+use passquorum_text::{read_pasted_link, read_pasted_name, split_pasted_list, split_pasted_values};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use serde_json::{Map, Value};
@@ -144,6 +146,29 @@ fn set_or_remove(values: &mut Map<String, Value>, field: &str, value: Option<Val
 
 /// The settings whose lines are email addresses.
 const ADDRESS_LIST_FIELDS: [&str; 2] = ["administrators", "recipients"];
+/// The lists in which a comma separates. In others it may be part of a DN, a header or a name.
+const VALUE_LIST_FIELDS: [&str; 10] = [
+    "allowed_prefixes",
+    "attributes",
+    "inside_networks",
+    "logging",
+    "monitors",
+    "phone_attributes",
+    "push_sites",
+    "scopes",
+    "sites",
+    "statuses",
+];
+
+fn read_line(setting: &Setting, text: &str) -> String {
+    match setting.field {
+        "address" | "help" | "token_url" => read_pasted_link(text),
+        // An issuer's URL must equal the one in its tokens, and in a provider's `%` marks a placeholder.
+        "url" if setting.label == SCIM_URL.label => read_pasted_link(text),
+        "sender" if text.contains('@') => read_pasted_name(text),
+        _ => text.trim().to_owned(),
+    }
+}
 
 /// Stores the entered value of one setting in `values`.
 fn read_setting(fields: &mut FormReader, prefix: &str, setting: &Setting, values: &mut Map<String, Value>) {
@@ -151,12 +176,16 @@ fn read_setting(fields: &mut FormReader, prefix: &str, setting: &Setting, values
     let current = values.get(setting.field);
     let value = match setting.input {
         SettingInput::Custom => return,
-        SettingInput::Line => Some(fields.text(&input).into()),
+        SettingInput::Line => Some(read_line(setting, fields.raw(&input)).into()),
         SettingInput::OptionalLine => {
-            Some(fields.text(&input)).filter(|text| !text.is_empty()).map(Value::from)
+            Some(read_line(setting, fields.raw(&input))).filter(|text| !text.is_empty()).map(Value::from)
         }
         SettingInput::Lines if ADDRESS_LIST_FIELDS.contains(&setting.field) => {
-            Some(passquorum_text::split_pasted_list(fields.raw(&input)).into())
+            Some(split_pasted_list(fields.raw(&input)).into())
+        }
+        SettingInput::Lines if VALUE_LIST_FIELDS.contains(&setting.field) => {
+            let stored = current.and_then(Value::as_array).into_iter().flatten().filter_map(Value::as_str);
+            Some(split_pasted_values(fields.raw(&input), stored).into())
         }
         SettingInput::Lines => Some(fields.lines(&input).into()),
         SettingInput::Block => {

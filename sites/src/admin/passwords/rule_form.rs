@@ -4,7 +4,6 @@ use super::split_index;
 use crate::admin::form::fields::FormReader;
 use crate::admin::form::inputs::{EditInput, FormSection, InputControl};
 use crate::admin::form::translations::TranslationLanguages;
-use crate::admin::form::word_list;
 use crate::admin::form::{setting_inputs, translations};
 use passquorum_domain::policy::password_policy::PolicyRule;
 use passquorum_domain::policy::password_rules::{
@@ -248,7 +247,10 @@ impl EditableRule for PolicyRule {
     fn read(&self, fields: &mut FormReader, prefix: &str) -> Self {
         let mut rule = read_variant(fields, prefix, title_and_settings(&self.rule).1, &self.rule);
         if let (Rule::Dictionary(rule), Rule::Dictionary(before)) = (&mut rule, &self.rule) {
-            let words = word_list::parse_words(fields.raw(&format!("{prefix}.words")), before.words.iter());
+            let words = passquorum_text::split_pasted_values(
+                fields.raw(&format!("{prefix}.words")),
+                before.words.iter(),
+            );
             rule.words = words.iter().map(String::as_str).collect();
         }
         if let Rule::Age(age) = &mut rule {
@@ -302,8 +304,9 @@ impl EditableRule for PasswordRule {
         let mut rule = read_variant(fields, prefix, legacy_settings(self), self);
         if let Self::Dictionary(rule) = &mut rule {
             let stored = rule.words.iter().map(String::as_str);
-            rule.words =
-                word_list::parse_words(fields.raw(&format!("{prefix}.words")), stored).into_iter().collect();
+            rule.words = passquorum_text::split_pasted_values(fields.raw(&format!("{prefix}.words")), stored)
+                .into_iter()
+                .collect();
         }
         rule
     }

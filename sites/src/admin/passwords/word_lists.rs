@@ -5,7 +5,6 @@ use crate::admin::context::AdminContext;
 use crate::admin::form::edit::{EditForm, PageNotice, SubmittedEdit};
 use crate::admin::form::fields::FormReader;
 use crate::admin::form::inputs::{EditInput, FormSection};
-use crate::admin::form::word_list;
 use crate::extract::CsrfCheckedForm;
 use crate::page_error::PageError;
 use axum::response::Response;
@@ -48,7 +47,10 @@ pub(super) fn edit_form(config: &RealmConfig) -> EditForm {
 
 fn read_word_lists(fields: &mut FormReader, current: &WordLists) -> WordLists {
     let read_words = |input: &str, stored: &WordList| -> WordList {
-        word_list::parse_words(fields.raw(input), stored.iter()).iter().map(String::as_str).collect()
+        passquorum_text::split_pasted_values(fields.raw(input), stored.iter())
+            .iter()
+            .map(String::as_str)
+            .collect()
     };
     let stored = current.iter().map(|(name, words)| (name.clone(), read_words(&field_name(name), words)));
     let mut lists: WordLists = stored.filter(|(_, words)| !words.is_empty()).collect();

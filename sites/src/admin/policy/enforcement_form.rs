@@ -92,8 +92,8 @@ fn read_rule(fields: &mut FormReader, prefix: &str, config: &RealmConfig) -> Opt
         return None;
     }
     let field = format!("{prefix}.days");
-    let input = fields.text(&field);
-    let numbers = input.split(|c: char| c == ',' || c.is_whitespace()).filter(|number| !number.is_empty());
+    let input = fields.values(&field);
+    let numbers = input.iter().flat_map(|value| value.split_whitespace());
     let days: Result<BTreeSet<u16>, _> = numbers.map(str::parse).collect();
     if days.is_err() {
         fields.add_problem(&field, "use whole numbers of days with commas between them, such as 7, 30");

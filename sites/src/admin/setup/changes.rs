@@ -150,7 +150,7 @@ async fn read_administrators(
         return Ok(None);
     }
     let admin = match LoginName::parse(fields.raw(ADMIN_USER_FIELD)) {
-        Ok(name) => directory.find_user(&name).await?,
+        Ok(name) => users::find_in_directory(directory.as_ref(), &name).await?,
         Err(_) => UserLookup::NotFound,
     };
     match admin {

@@ -239,3 +239,26 @@ async fn a_search_is_in_the_audit_with_its_operator() {
         "{audit}"
     );
 }
+
+#[tokio::test]
+async fn pasted_text_finds_its_user_and_no_other() {
+    let world = World::raised();
+    let alice = r"CN=Ames\, Alice,DC=example,DC=com";
+    world.directory.edit("alice", |user| {
+        user.record.email = Some("a@post.example".into());
+        user.record.dn = dn(alice);
+    });
+    let mut browser = operator(&world).await;
+    for typed in ["Bob <a@post.example>", "a@post.example;", "mailto:a@post.example", "'alice'"] {
+        assert_eq!(find(&mut browser, typed).await.heading(), "Alice Ames", "{typed}");
+    }
+    for typed in ["\"Alice Ames\"", alice] {
+        assert_eq!(listed(&find(&mut browser, typed).await), ["Alice Ames"], "{typed}");
+    }
+    for typed in ["alice; bob", "b@post.example <a@post.example>", "CN=Alice Ames,DC=other"] {
+        assert_eq!(find(&mut browser, typed).await.status, StatusCode::UNPROCESSABLE_ENTITY, "{typed}");
+    }
+    add(&world, 10, "Zoe James", STAFF);
+    world.directory.edit("u10", |user| user.record.account = "'alice'".into());
+    assert_eq!(find(&mut browser, "'alice'").await.heading(), "Zoe James");
+}

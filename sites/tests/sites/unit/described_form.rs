@@ -38,3 +38,10 @@ fn a_form_that_is_sent_back_untouched_changes_nothing() {
     assert_eq!(read(&mut fields, "g", &settings, &general), general);
     assert!(fields.take_problems().is_empty());
 }
+
+#[test]
+fn networks_may_stand_in_one_line() {
+    let pairs = vec![("g.monitors".to_owned(), "10.0.0.0/8, 192.168.0.0/16;".to_owned())];
+    let mut fields = FormReader::new(FormData::from(pairs));
+    assert_eq!(read(&mut fields, "g", MONITORING_SETTINGS, &RealmConfig::empty().general).monitors.len(), 2);
+}

@@ -136,12 +136,15 @@ pub(crate) async fn find_by_name(
     let Ok(name) = LoginName::parse(input) else {
         return Ok(Err("This is not a logon name, user principal name or email address."));
     };
-    let is_this_domain =
-        |domain| users::resolve_domain(ports, config, domain).iter().any(|other| other.id == connection.id);
+    let is_this_domain = |domain: &str| {
+        users::resolve_domain(ports, config, domain).iter().any(|other| other.id == connection.id)
+    };
+    // A quotation mark before `DOMAIN\name` is read as part of the domain.
+    let name = if name.domain().is_none_or(is_this_domain) { name } else { name.without_decoration() };
     if !name.domain().is_none_or(is_this_domain) {
         return Ok(Err("This name belongs to another domain."));
     }
-    Ok(match directory.find_user(&name).await? {
+    Ok(match users::find_in_directory(directory, &name).await? {
         UserLookup::NotFound if input.contains(',') => {
             Err("No user has this name. Enter one logon name or email address per line, not a display name.")
         }

@@ -85,7 +85,8 @@ pub(super) async fn begin_run(
         return Err(AppError { until: Some(until), ..AppError::new(ErrorCode::Locked) });
     }
     let activities = plan_steps(&workflow.activities);
-    let login_name = name.to_string();
+    // The run keeps only its beginning. A decoy address made from a long display name would show that no user exists.
+    let login_name = name.without_decoration().to_string();
     let plan = WorkflowRevision { revision: config.revision, workflow: workflow.id };
     Ok(RunProgress {
         kind: workflow.kind,
