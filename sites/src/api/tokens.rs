@@ -15,7 +15,7 @@ use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::{ApiTokenId, JoinTokenId, NodeId};
 use passquorum_domain::types::time::Span;
 use passquorum_sites_engine::tokens::list::{self, ApiTokenView, JoinTokenView};
-use passquorum_sites_engine::tokens::revocation::{self};
+use passquorum_sites_engine::tokens::revocation;
 use passquorum_sites_engine::tokens::{API_TOKEN_TTL_RANGE, NewApiToken, SECS_PER_DAY, TokenProblem};
 use serde::Deserialize;
 use std::ops::RangeInclusive;

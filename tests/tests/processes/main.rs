@@ -12,3 +12,4 @@ mod collector;
 mod config_tree;
 mod otlp;
 mod panics;
+mod parity;

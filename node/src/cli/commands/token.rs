@@ -97,6 +97,12 @@ fn origin_columns(TokenOrigin { made_by, made_at }: TokenOrigin) -> [String; 2] 
 
 async fn revoke(args: &RevokeTokenArgs) -> Result<(), CliError> {
     let client = LocalClient::new(data_dir(&args.local.dir)?);
+    // Trying a join token as an API token would leave a refusal in the audit log.
+    let join_tokens: Vec<Value> = client.get("/api/v1/join-tokens").await.unwrap_or_default();
+    if !args.with_descendants && join_tokens.iter().any(|token| token.get("id") == Some(&json!(args.id))) {
+        client.send(Method::DELETE, &format!("/api/v1/join-tokens/{}", args.id), &[], Vec::new()).await?;
+        return print_line(&format!("token {} is revoked", args.id));
+    }
     let path = format!("/api/v1/api-tokens/{}/revoke", args.id);
     let body = json!({ "with_descendants": args.with_descendants });
     let response: RevokeTokenResponse = match client.post(&path, &body).await {
@@ -122,7 +128,7 @@ async fn revoke(args: &RevokeTokenArgs) -> Result<(), CliError> {
     Ok(())
 }
 
-/// For a join token, and for a node that still runs release 0.3.0.
+/// For a join token that is not listed, and for a node that still runs release 0.3.0.
 async fn delete_token(client: &LocalClient, args: &RevokeTokenArgs) -> Result<(), CliError> {
     let delete = async |kind: &str| {
         client.send(Method::DELETE, &format!("/api/v1/{kind}/{}", args.id), &[], Vec::new()).await
