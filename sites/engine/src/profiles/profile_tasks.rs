@@ -26,7 +26,9 @@ use passquorum_domain::policy::profile::{DirectoryProfile, ProfileValue};
 use passquorum_domain::ports::{Directory, DirectoryError, DirectoryErrorKind, UserFilter};
 use passquorum_domain::state::audit::{Actor, AuditEvent, ProfileTask};
 use passquorum_domain::state::command::Action;
+use passquorum_domain::state::ticket::TicketResult;
 use passquorum_domain::types::error_code::ErrorCode;
+use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::KeyedHash;
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
@@ -237,12 +239,29 @@ impl TaskContext {
             self.audit_batch(task, &batch).await?;
         }
         let permit = self.permit()?;
-        let mut outcomes =
-            stream::iter(writes).map(|write| write.execute(&permit)).buffered(CONCURRENT_USERS);
+        let mut outcomes = stream::iter(writes)
+            .map(|write| self.execute_write(task, write, &permit))
+            .buffered(CONCURRENT_USERS);
         while let Some(outcome) = outcomes.next().await {
             listener.record(outcome?);
         }
         Ok(())
+    }
+
+    /// A removal gets the same record as in a bulk task. Below feature level 10, that record ends verifications and approvals.
+    async fn execute_write(
+        &self,
+        task: ProfileTask,
+        write: ProfileWrite,
+        permit: &ChangePermit,
+    ) -> Result<ProfileOutcome, ProfileTaskError> {
+        let subject = users::subject(&self.ports, &write.user)?;
+        let outcome = write.execute(permit).await?;
+        let is_removed = task == ProfileTask::Unregister && matches!(outcome, ProfileOutcome::Changed);
+        if is_removed && self.ports.has_level(FeatureLevel::SEVENTH) {
+            self.commit(AuditEvent::Unregistered(TicketResult::Done), Some(subject)).await?;
+        }
+        Ok(outcome)
     }
 
     /// Runs `action` for each user of a list.

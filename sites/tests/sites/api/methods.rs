@@ -217,3 +217,21 @@ async fn unregistering_ends_the_passcode_of_a_user_without_a_profile() {
         post(&api, "methods/withdraw-passcode", json!({ "name": "bob" })).await.problem(404, "PQ-NOT-FOUND");
     }
 }
+
+#[tokio::test]
+async fn unregistering_an_ou_ends_the_proofs_of_users_who_never_registered() {
+    let api = Api::new();
+    api.world.raise();
+    let ou = "OU=Users,DC=example,DC=com";
+    let bob = subject(&api.world, "bob");
+    let before = api.consensus.state().revocation(bob).mark;
+    for dry_run in [true, false] {
+        let body = json!({ "domain": "EXAMPLE", "who": { "below": ou }, "dry_run": dry_run });
+        post(&api, "profiles/unregister", body).await;
+        assert_eq!(api.consensus.state().revocation(bob).mark == before, dry_run);
+    }
+    api.world.directory.lose(ou);
+    let body = json!({ "domain": "EXAMPLE", "who": { "below": ou } });
+    let last = lines(&post(&api, "profiles/unregister", body).await).pop().unwrap();
+    assert_eq!(last["problem"]["code"], "PQ-NOT-FOUND", "{last}");
+}

@@ -11,6 +11,7 @@ use crate::ports::Ports;
 use crate::profiles::bulk_task;
 use crate::profiles::profile_store::{self, StoredProfile};
 use crate::users;
+use futures::future::join_all;
 use passquorum_domain::config::{DomainConnection, RealmConfig};
 use passquorum_domain::directory::{DistinguishedName, ListedUser, LoginName, ObjectGuid, UserRecord};
 use passquorum_domain::policy::scope::UserScope;
@@ -19,6 +20,7 @@ use passquorum_domain::ports::{
 };
 use passquorum_domain::state::audit::ProfileTask;
 use passquorum_domain::types::error_code::ErrorCode;
+use passquorum_domain::types::ids::KeyedHash;
 use serde::Deserialize;
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -104,12 +106,14 @@ pub async fn unregister(
     let config = context.ports.current_config().await?;
     let mut filters = Vec::new();
     let mut without_profile = Vec::new();
+    let mut unregistered = Vec::new();
+    let is_daily = matches!(selection, RemovalSelection::Leavers { .. });
     let mut total = 0;
     for filter in selection.filters() {
         if !filter_target_exists(&*directory, &filter).await? {
             let name = filter.member_of.or(filter.base).map(|name| name.to_string()).unwrap_or_default();
             let domain = &connection.alias;
-            if !matches!(selection, RemovalSelection::Leavers { .. }) {
+            if !is_daily {
                 let message = format!("{name} does not exist in {domain}.");
                 return Err(AppError::new(ErrorCode::NotFound).with_message(message).into());
             }
@@ -119,7 +123,13 @@ pub async fn unregister(
             continue;
         }
         total += count_users(&*directory, &filter, &mut listener).await?;
-        without_profile.extend(list_without_profile(context, &*directory, &filter, &mut listener).await?);
+        let (with_methods, others) =
+            list_without_profile(context, &*directory, &filter, &mut listener).await?;
+        without_profile.extend(with_methods);
+        // The daily task would revoke the same users every day.
+        if !is_daily && !context.dry_run {
+            unregistered.extend(others);
+        }
         filters.push(filter);
     }
     total += without_profile.len() as u64;
@@ -127,7 +137,7 @@ pub async fn unregister(
         total = users.len() as u64;
     }
     listener.progress.total = Some(total);
-    if total == 0 {
+    if total == 0 && unregistered.is_empty() {
         return listener.finish().await;
     }
     let note = format!("domain {}: {}", connection.alias, selection.describe());
@@ -153,6 +163,14 @@ pub async fn unregister(
             let plan = |user| plan_for_listed(context, connection, &directory, user, &removal);
             context.run_batch(ProfileTask::Unregister, batch, &mut listener, plan).await?;
         }
+        // They are not counted, but may have a session or be verified at the helpdesk.
+        for batch in batches(unregistered) {
+            let revocations = batch
+                .into_iter()
+                .map(|subject| revocation::revoke_proofs(&context.ports, &context.actor, subject, None));
+            join_all(revocations).await;
+            listener.report().await?;
+        }
         listener.report().await
     }
     .await;
@@ -168,15 +186,16 @@ pub async fn unregister(
     context.finish(ProfileTask::Unregister, listener).await
 }
 
-/// The users who have credentials, a passcode or a link, and whom the list would show if they had a profile.
+/// The users whom the list would show if they had a profile: those with credentials, a passcode or a link, and the others.
 async fn list_without_profile(
     context: &TaskContext,
     directory: &dyn Directory,
     filter: &UserFilter,
     listener: &mut ProgressListener,
-) -> Result<Vec<ListedUser>, ProfileTaskError> {
+) -> Result<(Vec<ListedUser>, Vec<KeyedHash>), ProfileTaskError> {
     let state = context.ports.consensus.local_state();
     let mut found = BTreeMap::new();
+    let mut others = BTreeMap::new();
     let mut pages =
         directory.list_users(&UserFilter { profile: ProfileFilter::Any, ..filter.clone() }).await?;
     while let Some(page) = pages.next_page().await? {
@@ -186,22 +205,22 @@ async fn list_without_profile(
                 || state.passcode(subject, context.ports.now()).is_some()
             {
                 found.insert(listed.user.guid, listed);
+            } else {
+                others.insert(listed.user.guid, subject);
             }
         }
         listener.report().await?;
     }
     drop(pages);
-    if found.is_empty() {
-        return Ok(Vec::new());
-    }
     let mut pages = directory.list_users(filter).await?;
     while let Some(page) = pages.next_page().await? {
         for listed in page {
             found.remove(&listed.user.guid);
+            others.remove(&listed.user.guid);
         }
         listener.report().await?;
     }
-    Ok(found.into_values().collect())
+    Ok((found.into_values().collect(), others.into_values().collect()))
 }
 
 /// Removes a user's credentials and their passcode or link, each with its own audit record. Returns whether they had any.
@@ -247,11 +266,15 @@ async fn remove_credentials(
     Ok(true)
 }
 
-/// Whether the group or OU of a list exists.
+/// Whether the group or OU of a list exists, and the connection can list it.
 async fn filter_target_exists(
     directory: &dyn Directory,
     filter: &UserFilter,
 ) -> Result<bool, DirectoryError> {
+    let names: Vec<_> = filter.member_of.iter().chain(&filter.base).cloned().collect();
+    if !directory.find_missing(&names).await?.is_empty() {
+        return Ok(false);
+    }
     let first = async { directory.list_users(filter).await?.next_page().await };
     match first.await {
         Err(error) if error.reason == DirectoryErrorKind::NotFound => Ok(false),
