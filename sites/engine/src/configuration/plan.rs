@@ -1,6 +1,7 @@
 //! The plan of a change: its differences and warnings. Every interface shows this one.
 
 use super::{consequences, directory_trial, save_warnings, scripts, service_checks, unlikely_values};
+use crate::locale::email::regional_warnings;
 use crate::ports::Ports;
 use crate::profiles::former_profiles;
 use futures::FutureExt as _;
@@ -63,6 +64,7 @@ impl ChangePlan {
         warnings.extend(unlikely_values::network_warnings(current, next));
         warnings.extend(unlikely_values::span_warnings(&differences));
         warnings.extend(unlikely_values::date_warnings(current, next, ports.now()));
+        warnings.extend(regional_warnings(current, next));
         let notes = unlikely_values::network_ranges(current, next);
         Self { differences, warnings, notes, failed_tests: Vec::new() }
     }

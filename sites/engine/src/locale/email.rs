@@ -67,6 +67,26 @@ pub(super) fn validate_policy_texts(config: &RealmConfig) -> Vec<ConfigProblem> 
     problems
 }
 
+fn all_texts(config: &RealmConfig) -> Vec<&EmailText> {
+    let of_policies = config.policies.iter().flat_map(|policy| &policy.email.texts);
+    config.general.email.iter().flat_map(|settings| &settings.texts).chain(of_policies).collect()
+}
+
+/// Warns of new texts for a region that has no pages, since a run's emails have the language of its pages.
+pub(crate) fn regional_warnings(current: &RealmConfig, next: &RealmConfig) -> Vec<String> {
+    let known = all_texts(current);
+    let mut warnings = Vec::new();
+    for text in all_texts(next).into_iter().filter(|text| !known.contains(text)) {
+        let (name, language) = (text.template.name(), &text.language);
+        let offered = language.fallback_chain().find(|nearest| next.general.languages.offers(nearest));
+        if let Some(offered) = offered.filter(|offered| offered != language) {
+            warnings.push(format!(
+"Users of the pages in {0} do not get the email {name} in {1}. To reach them, write it for {0}.", offered.as_str(), language.as_str()));
+        }
+    }
+    warnings
+}
+
 /// The subject and body of an email in one language, with placeholders.
 pub fn template_text(
     settings: &EmailSettings,

@@ -126,7 +126,9 @@ async fn a_dry_run_has_the_plan_of_the_save() {
     let groups = json!([{ "connection": policy().scope[0].connection, "group": "CN=Old,DC=example,DC=com" }]);
     let nobody = json!({ "CN=Old,DC=example,DC=com": { "group": "CN=Nobody,DC=example,DC=com" } });
     let everyone = |patch: Value| json!({ "policies": { "Everyone": patch } });
+    let text = json!({ "template": "password-reset", "language": "en-us", "subject": "A", "body": "B" });
     for (patch, words) in [
+        (everyone(json!({ "mail": { "texts": [text] } })), "write it for en."),
         (json!({ "administrators": nobody }), "No administrator"),
         (json!({ "general": { "monitors": ["172.0.0.0/8"] } }), "to 172.255.255.255"),
         (everyone(json!({ "lockout": { "duration": 1800 } })), "1.8 seconds"),

@@ -80,6 +80,11 @@ fn the_nearest_language_is_taken_if_it_is_offered_or_has_an_own_text() {
     assert_eq!(["zh-hk", ""].map(|preferred| mail(&general, &settings, preferred).subject), ["own"; 2]);
     general.languages.offered = Locales::built_in().known_languages();
     assert_eq!(mail(&general, &settings, "zh-hk").language.as_str(), "zh-tw");
+    settings.texts = vec![own("de-ch")];
+    assert_eq!(
+        ["de-ch", "de", "de-at"].map(|reader| mail(&general, &settings, reader).subject == "own"),
+        [true, false, false]
+    );
 }
 
 #[test]
