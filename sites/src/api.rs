@@ -54,6 +54,7 @@ mod tokens;
 pub mod types;
 mod upgrade;
 mod users;
+mod warnings;
 mod webhooks;
 mod workflows;
 

@@ -2,6 +2,7 @@
 
 use crate::error::AppError;
 use crate::ports::Ports;
+use passquorum_domain::projections::findings::{Finding, FindingCode};
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::Action;
 use passquorum_domain::types::address::SiteUrl;
@@ -29,4 +30,19 @@ pub async fn set_site_url(
     };
     let detail = Some(ports.seal_detail(&note)?);
     ports.commit_with_detail(actor, Action::SetSiteUrl { node, seen, url }, detail).await.map(drop)
+}
+
+const DIRECTORY_CODES: [FindingCode; 3] =
+    [FindingCode::DirectoryUnreachable, FindingCode::DirectoryTls, FindingCode::DirectoryLookup];
+
+/// Why resets may fail after a switch to this voter.
+#[must_use]
+pub fn switch_warnings(findings: &[Finding], target: NodeId) -> Vec<String> {
+    findings
+        .iter()
+        .filter(|finding| finding.node == Some(target) && DIRECTORY_CODES.contains(&finding.code))
+        .map(|Finding { code, what, remedy, .. }| {
+            format!("resets may fail with node {target} as the only voter: {what} [{code}] {remedy}")
+        })
+        .collect()
 }

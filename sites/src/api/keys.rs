@@ -5,9 +5,10 @@ use super::auth::ApiCaller;
 use super::problem::ApiError;
 use super::request::{PathParam, RawBody, ReadConsistency};
 use super::types::{KeysResponse, RenewCertificateResponse, RotateKeyResponse};
+use super::warnings::warning_headers;
 use axum::extract::State;
 use axum::{Extension, Json};
-use http::StatusCode;
+use http::{HeaderMap, StatusCode};
 use passquorum_domain::ports::{CaRequest, CompanyCa};
 use passquorum_domain::state::outcome::Rejection;
 use serde::Deserialize;
@@ -26,10 +27,11 @@ pub(super) async fn list_keys(
 pub(super) async fn rotate_key(
     State(ports): State<ApiState>,
     Extension(caller): Extension<ApiCaller>,
-) -> Result<(StatusCode, Json<RotateKeyResponse>), ApiError> {
+) -> Result<(StatusCode, HeaderMap, Json<RotateKeyResponse>), ApiError> {
+    let warnings = warning_headers([ports.consensus.local_state().backup_status().rotation_warning()]);
     tracing::info!(actor = ?caller.actor, "rotate the data key");
     let generation = ports.key_admin.rotate(caller.actor).await?;
-    Ok((StatusCode::ACCEPTED, Json(RotateKeyResponse { generation })))
+    Ok((StatusCode::ACCEPTED, warnings, Json(RotateKeyResponse { generation })))
 }
 
 #[derive(Deserialize)]
@@ -76,10 +78,11 @@ pub(super) async fn retire_key(
     State(ports): State<ApiState>,
     Extension(caller): Extension<ApiCaller>,
     PathParam(generation): PathParam<u32>,
-) -> Result<StatusCode, ApiError> {
+) -> Result<(StatusCode, HeaderMap), ApiError> {
+    let warnings = warning_headers(ports.consensus.local_state().backup_status().missing_key_warning());
     tracing::info!(actor = ?caller.actor, generation, "retire a data key");
     ports.key_admin.retire(generation, caller.actor).await?;
-    Ok(StatusCode::NO_CONTENT)
+    Ok((StatusCode::NO_CONTENT, warnings))
 }
 
 /// `POST /api/v1/certificate/renew`: renews the certificate of the node that gets the request.

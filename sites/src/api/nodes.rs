@@ -5,9 +5,10 @@ use super::auth::ApiCaller;
 use super::problem::ApiError;
 use super::request::{ForceParam, PathParam, RawBody, ReadConsistency, commit};
 use super::types::{LeaderTransferResponse, NodeResponse};
+use super::warnings::warning_headers;
 use axum::extract::State;
 use axum::{Extension, Json};
-use http::StatusCode;
+use http::{HeaderMap, StatusCode};
 use passquorum_domain::ports::MembershipError;
 use passquorum_domain::ports::{Consistency, RoleChange};
 use passquorum_domain::state::command::Action;
@@ -97,10 +98,11 @@ pub(super) async fn switch_voter(
     Extension(caller): Extension<ApiCaller>,
     PathParam(NodeIdParam(node)): PathParam<NodeIdParam>,
     ForceParam(removal): ForceParam,
-) -> Result<StatusCode, ApiError> {
+) -> Result<(StatusCode, HeaderMap), ApiError> {
+    let warnings = warning_headers(nodes::switch_warnings(&ports.consensus.board().list(), node));
     tracing::info!(actor = ?caller.actor, %node, ?removal, "switch to another voter");
     ports.membership.change_roles(RoleChange::SwitchTo(node), removal, caller.actor).await?;
-    Ok(StatusCode::NO_CONTENT)
+    Ok((StatusCode::NO_CONTENT, warnings))
 }
 
 /// `DELETE /api/v1/nodes/{id}`. With `?force=true` it also removes the last spare voter.
@@ -109,10 +111,11 @@ pub(super) async fn remove_node(
     Extension(caller): Extension<ApiCaller>,
     PathParam(NodeIdParam(node)): PathParam<NodeIdParam>,
     ForceParam(removal): ForceParam,
-) -> Result<StatusCode, ApiError> {
+) -> Result<(StatusCode, HeaderMap), ApiError> {
+    let warnings = warning_headers(ports.consensus.local_state().backup_status().removal_warning(node));
     tracing::info!(actor = ?caller.actor, %node, ?removal, "remove a node");
     ports.membership.remove(node, removal, caller.actor).await?;
-    Ok(StatusCode::NO_CONTENT)
+    Ok((StatusCode::NO_CONTENT, warnings))
 }
 
 #[derive(Deserialize)]

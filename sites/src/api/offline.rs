@@ -5,9 +5,10 @@ use super::auth::ApiCaller;
 use super::problem::ApiError;
 use super::request::{PathParam, RawBody};
 use super::types::{ComputersResponse, OfflineKeyResponse};
+use super::warnings::warning_headers;
 use axum::extract::State;
 use axum::{Extension, Json};
-use http::StatusCode;
+use http::{HeaderMap, StatusCode};
 use passquorum_domain::directory::ComputerName;
 use passquorum_sites_engine::offline::management;
 use passquorum_sites_engine::offline::management::OfflineStatus;
@@ -27,9 +28,12 @@ pub(super) async fn get_status(State(ports): State<ApiState>) -> Result<Json<Off
 pub(super) async fn rotate_key(
     State(ports): State<ApiState>,
     Extension(caller): Extension<ApiCaller>,
-) -> Result<(StatusCode, Json<OfflineKeyResponse>), ApiError> {
+) -> Result<(StatusCode, HeaderMap, Json<OfflineKeyResponse>), ApiError> {
+    let warnings =
+        warning_headers([ports.consensus.local_state().backup_status().offline_rotation_warning()]);
     Ok((
         StatusCode::CREATED,
+        warnings,
         Json(OfflineKeyResponse { fingerprint: management::rotate_key(&ports, caller.actor).await? }),
     ))
 }

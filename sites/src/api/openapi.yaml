@@ -955,7 +955,7 @@ paths:
       parameters:
         - {name: force, in: query, description: Give up the last spare voter., schema: {type: boolean, default: false}}
       responses:
-        '204': {description: Done.}
+        '204': {description: Done., headers: {Passquorum-Warning: {$ref: '#/components/headers/Warning'}}}
         '400': {$ref: '#/components/responses/BadInput'}
         '401': {$ref: '#/components/responses/Unauthenticated'}
         '403': {$ref: '#/components/responses/Forbidden'}
@@ -1018,7 +1018,7 @@ paths:
       parameters:
         - {name: force, in: query, description: Go on although another node is down or behind., schema: {type: boolean, default: false}}
       responses:
-        '204': {description: Done.}
+        '204': {description: Done., headers: {Passquorum-Warning: {$ref: '#/components/headers/Warning'}}}
         '400': {$ref: '#/components/responses/BadInput'}
         '401': {$ref: '#/components/responses/Unauthenticated'}
         '403': {$ref: '#/components/responses/Forbidden'}
@@ -1171,7 +1171,7 @@ paths:
       x-body-limit: 65536
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/NewJoinToken'}}}}
       responses:
-        '201': {description: The token; it is in no other answer., content: {application/json: {schema: {$ref: '#/components/schemas/Token'}}}}
+        '201': {description: The token; it is in no other answer., content: {application/json: {schema: {$ref: '#/components/schemas/Token'}}}, headers: {Passquorum-Warning: {$ref: '#/components/headers/Warning'}}}
         '400': {$ref: '#/components/responses/BadInput'}
         '401': {$ref: '#/components/responses/Unauthenticated'}
         '403': {$ref: '#/components/responses/Forbidden'}
@@ -1452,7 +1452,7 @@ paths:
       security: [{token: [nodes]}]
       x-body-limit: 65536
       responses:
-        '202': {description: The new generation., content: {application/json: {schema: {$ref: '#/components/schemas/Generation'}}}}
+        '202': {description: The new generation., content: {application/json: {schema: {$ref: '#/components/schemas/Generation'}}}, headers: {Passquorum-Warning: {$ref: '#/components/headers/Warning'}}}
         '401': {$ref: '#/components/responses/Unauthenticated'}
         '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
@@ -1471,7 +1471,7 @@ paths:
       security: [{token: [nodes]}]
       x-body-limit: 65536
       responses:
-        '204': {description: Done.}
+        '204': {description: Done., headers: {Passquorum-Warning: {$ref: '#/components/headers/Warning'}}}
         '400': {$ref: '#/components/responses/BadInput'}
         '401': {$ref: '#/components/responses/Unauthenticated'}
         '403': {$ref: '#/components/responses/Forbidden'}
@@ -1998,7 +1998,7 @@ paths:
       security: [{token: [nodes]}]
       x-body-limit: 65536
       responses:
-        '201': {description: The new key., content: {application/json: {schema: {$ref: '#/components/schemas/OfflineKeyMade'}}}}
+        '201': {description: The new key., content: {application/json: {schema: {$ref: '#/components/schemas/OfflineKeyMade'}}}, headers: {Passquorum-Warning: {$ref: '#/components/headers/Warning'}}}
         '401': {$ref: '#/components/responses/Unauthenticated'}
         '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
@@ -2485,6 +2485,7 @@ components:
 
   headers:
     ETag: {description: The revision in double quotes., required: true, schema: {type: string, pattern: '^"[0-9]+"$'}}
+    Warning: {description: An effect that the caller may not intend. There is one header for each., required: false, schema: {type: string}}
     RetryAfter: {description: Seconds to wait., required: true, schema: {type: string, pattern: '^[0-9]+$'}}
 
   parameters:

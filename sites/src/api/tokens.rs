@@ -5,6 +5,7 @@ use super::auth::ApiCaller;
 use super::problem::ApiError;
 use super::request::{PathParam, RawBody, ReadConsistency};
 use super::types::{CreateTokenResponse, RevokeTokenResponse};
+use super::warnings::warning_headers;
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
 use axum::{Extension, Json};
@@ -63,12 +64,14 @@ pub(super) async fn create_join_token(
         return Err(ttl_error(&JOIN_TOKEN_TTL_RANGE));
     }
     let ttl = Span::seconds(request.life_seconds);
+    let warning =
+        request.replaces.and_then(|node| ports.consensus.local_state().backup_status().removal_warning(node));
     let token = match (request.role, request.replaces) {
         (Some(role), None) => ports.admission.create_join_token(caller.actor, role, ttl).await?,
         (None, Some(node)) => ports.admission.create_replacement_token(caller.actor, node, ttl).await?,
         _ => return Err(ApiError::bad_input("role", "give either role or replaces")),
     };
-    Ok(created_response(token))
+    Ok((warning_headers(warning), created_response(token)).into_response())
 }
 
 /// `POST /api/v1/api-tokens`. Callers can only grant scopes that they have.

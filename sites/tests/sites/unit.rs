@@ -44,6 +44,7 @@ mod run_values;
 mod script_runs;
 mod source_address;
 mod svg;
+mod switch_warnings;
 mod tab;
 mod text_review;
 mod verification_reason;

@@ -18,55 +18,29 @@ async fn fetch_status(output: &OutputArgs) -> Option<BackupStatus> {
 /// It asks nothing, since a rotation may be urgent.
 pub(super) async fn warn_before_rotation(output: &OutputArgs) {
     if let Some(status) = fetch_status(output).await {
-        print_new_key_warning(&status);
+        eprint_line(&format!("warning: {}", status.rotation_warning()));
     }
 }
 
-/// The removal of a node that holds keys starts a rotation.
 pub(super) async fn warn_before_removal(output: &OutputArgs, node: NodeId) {
-    if let Some(status) = fetch_status(output).await
-        && status.nodes.iter().any(|holder| holder.node == node)
-    {
-        print_new_key_warning(&status);
+    if let Some(warning) = fetch_status(output).await.and_then(|status| status.removal_warning(node)) {
+        eprint_line(&format!("warning: {warning}"));
     }
 }
 
 pub(super) async fn warn_before_offline_rotation(output: &OutputArgs) {
     if let Some(status) = fetch_status(output).await {
-        let next = describe_next_backup(&status);
-        eprint_line(&format!(
-            "warning: earlier backups cannot answer the computers that take the new key. {next}"
-        ));
+        eprint_line(&format!("warning: {}", status.offline_rotation_warning()));
     }
 }
 
-fn describe_next_backup(status: &BackupStatus) -> &'static str {
-    match status.schedule {
-        Some(_) => "The nodes then take new backups; see: passquorum backup schedule show",
-        None => "Take a new backup afterwards: passquorum backup FILE",
-    }
-}
-
-fn print_new_key_warning(status: &BackupStatus) {
-    let next = describe_next_backup(status);
-    eprint_line(&format!(
-        "warning: this leads to a new data key. Earlier backups cannot decrypt the security questions that are saved with it. {next}"
-    ));
-}
-
-/// Warns if no backup has the newest key, and asks at a terminal. Every backup has the first key.
+/// Warns if no backup has the newest key, and asks at a terminal.
 pub(super) async fn confirm_without_backup(output: &OutputArgs) -> Result<(), CliError> {
     let Some(status) = fetch_status(output).await else { return Ok(()) };
-    let generation = status.keys.generation;
-    if generation <= 1 || status.last_with_newest_key().is_some() {
-        return Ok(());
-    }
-    eprint_line(&format!(
-        "warning: no backup with data key {generation} is recorded. Restoring an older backup loses the security questions of all migrated profiles. {}",
-        status.remedy()
-    ));
+    let Some(warning) = status.missing_key_warning() else { return Ok(()) };
+    eprint_line(&format!("warning: {warning}"));
     if !output.json && stdin().is_terminal() && stderr().is_terminal() {
-        confirm::require_name("the key's number", &generation.to_string(), "--json")?;
+        confirm::require_name("the key's number", &status.keys.generation.to_string(), "--json")?;
     }
     Ok(())
 }

@@ -20,6 +20,7 @@ use http::Method;
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::NodeId;
 use passquorum_sites::api::types::{LeaderTransferResponse, NodeResponse, RenewCertificateResponse};
+use passquorum_sites_engine::nodes::switch_warnings;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 
@@ -91,8 +92,8 @@ async fn switch_voter(args: SwitchArgs) -> Result<(), CliError> {
     let SwitchArgs { output, to, force } = args;
     let local = client(&output)?;
     let findings = fetch_status(&local).await.map(|status| status.findings).unwrap_or_default();
-    for warning in switch_advice::directory_warnings(&findings, to) {
-        eprint_line(&escape_controls(&warning));
+    for warning in switch_warnings(&findings, to) {
+        eprint_line(&format!("warning: {}", escape_controls(&warning)));
     }
     let path = format!("/api/v1/nodes/{to}/switch?force={force}");
     let target = NodeArgs { output, node: to };

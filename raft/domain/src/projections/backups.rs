@@ -2,6 +2,7 @@
 
 use crate::state::backups::{BackupStatus, CompletedBackup, NodeBackupStatus};
 use crate::types::finding::{Finding, FindingCode};
+use crate::types::ids::NodeId;
 use crate::types::time::{Span, Timestamp};
 use crate::types::utc;
 
@@ -53,6 +54,48 @@ impl BackupStatus {
             let generation = self.keys.generation;
             format!("The last backup lacks data key {generation}. Restoring it would lose the security questions that this key encrypts.")
         })
+    }
+
+    /// For a rotation of the data key.
+    #[must_use]
+    pub fn rotation_warning(&self) -> String {
+        let next = self.describe_next_backup();
+        format!(
+            "this leads to a new data key. Earlier backups cannot decrypt the security questions that are saved with it. {next}"
+        )
+    }
+
+    /// The removal of a node that holds keys starts a rotation.
+    #[must_use]
+    pub fn removal_warning(&self, node: NodeId) -> Option<String> {
+        self.nodes.iter().any(|holder| holder.node == node).then(|| self.rotation_warning())
+    }
+
+    /// For a rotation of the key for offline reset.
+    #[must_use]
+    pub fn offline_rotation_warning(&self) -> String {
+        let next = self.describe_next_backup();
+        format!("earlier backups cannot answer the computers that take the new key. {next}")
+    }
+
+    /// For a step after which profiles need the newest key. Every backup has the first key.
+    #[must_use]
+    pub fn missing_key_warning(&self) -> Option<String> {
+        let generation = self.keys.generation;
+        if generation <= 1 || self.last_with_newest_key().is_some() {
+            return None;
+        }
+        let remedy = self.remedy();
+        Some(format!(
+            "no backup with data key {generation} is recorded. Restoring an older backup loses the security questions of all migrated profiles. {remedy}"
+        ))
+    }
+
+    fn describe_next_backup(&self) -> &'static str {
+        match self.schedule {
+            Some(_) => "The nodes then take new backups; see: passquorum backup schedule show",
+            None => "Take a new backup afterwards: passquorum backup FILE",
+        }
     }
 
     /// How to get a new backup.

@@ -197,6 +197,9 @@ impl Driver {
         }
         let response = request.body(body.to_owned()).send().await?;
         let status = response.status();
+        for value in response.headers().get_all("passquorum-warning") {
+            self.warnings.push(value.to_str().unwrap().to_owned());
+        }
         self.output = response.text().await?;
         if status.is_server_error() || status.as_u16() == 405 {
             return Err(StepError::Broken(format!("{method} {path}: {status} {}", self.output)));

@@ -1,22 +1,8 @@
-//! What `node switch` tells the operator before it starts and after it fails.
+//! What `node switch` tells the operator after it fails.
 
 use passquorum_domain::ports::MemberStatus;
-use passquorum_domain::projections::findings::{Finding, FindingCode};
 use passquorum_domain::state::instance::NodeRole;
 use passquorum_domain::types::ids::NodeId;
-
-const DIRECTORY_CODES: [FindingCode; 3] =
-    [FindingCode::DirectoryUnreachable, FindingCode::DirectoryTls, FindingCode::DirectoryLookup];
-
-pub(super) fn directory_warnings(findings: &[Finding], target: NodeId) -> Vec<String> {
-    findings
-        .iter()
-        .filter(|finding| finding.node == Some(target) && DIRECTORY_CODES.contains(&finding.code))
-        .map(|Finding { code, what, remedy, .. }| {
-            format!("warning: resets may fail with node {target} as the only voter: {what} [{code}] {remedy}")
-        })
-        .collect()
-}
 
 /// The failed command may itself have been the way back, so the hint does not say which voter to keep.
 pub(super) fn half_done_hint(members: &[MemberStatus], target: NodeId) -> Option<String> {
@@ -51,12 +37,5 @@ mod tests {
             let members = [member(1, NodeRole::Voter), member(2, role), member(3, NodeRole::DmzLearner)];
             assert_eq!(half_done_hint(&members, NodeId(target)).is_some(), expected, "{role} {target}");
         }
-    }
-
-    #[test]
-    fn only_the_directory_findings_of_the_target_cause_a_warning() {
-        let findings = [FindingCode::DirectoryUnreachable, FindingCode::NodeBehind]
-            .map(|code| Finding::new(code, "", "").on(NodeId(2)));
-        assert_eq!([1, 2].map(|target| directory_warnings(&findings, NodeId(target)).len()), [0, 1]);
     }
 }

@@ -42,6 +42,10 @@ pub async fn migrate(
     rewritten: RewriteHandling,
     mut listener: ProgressListener,
 ) -> Result<(), ProfileTaskError> {
+    listener
+        .progress
+        .warnings
+        .extend(context.ports.consensus.local_state().backup_status().missing_key_warning());
     let directory = context.ports.directories.open(connection.id).await?;
     let directory = directory.as_ref();
     let all_profiles = UserFilter { profile: ProfileFilter::InEitherAttribute, ..UserFilter::default() };
