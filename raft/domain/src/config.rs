@@ -158,11 +158,6 @@ impl RealmConfig {
     /// The largest encoded size that a leader accepts.
     pub const MAX_BYTES: usize = 960 * 1024;
 
-    /// Parses a configuration without validating it. Not generic, so that the parser is compiled here and not in each crate.
-    pub fn from_json(json: &[u8]) -> Result<Self, serde_json::Error> {
-        serde_json::from_slice(json)
-    }
-
     /// The rules against guesses at one place, for a user of this policy.
     #[must_use]
     pub fn guess_rules(&self, origin: AttemptOrigin, policy: Option<PolicyId>) -> GuessRules {

@@ -57,7 +57,7 @@ pub(super) async fn replace_config(
     body: RawBody,
 ) -> Result<Response, ApiError> {
     let base = base_revision(&headers)?;
-    let config = body.parse_with(RealmConfig::from_json)?;
+    let config: RealmConfig = body.json()?;
     let change = ConfigChange::Replace(Box::new(config));
     let edit = ConfigEdit {
         abandon_profiles,

@@ -38,8 +38,7 @@ pub(super) async fn put_factors(
     let base = base_revision(&headers)?;
     let mut json: Value = body.secret_json()?;
     let secrets = service_secrets::take_secret_edits(&mut json).map_err(ApiError::invalid_config)?;
-    let mut factors: Box<FactorSettings> =
-        serde_json::from_value(json).map_err(|error| redact_parse_error(&error))?;
+    let mut factors: Box<FactorSettings> = RawBody(json.to_string().into()).secret_json()?;
     let state = ports.consensus.read(Consistency::Linearizable).await?;
     let current = &state.config().ok_or_else(no_realm)?.general;
     let problems = service_secrets::fill_secrets(&ports, &mut factors, &current.factors, &secrets)?;
@@ -53,17 +52,4 @@ pub(super) async fn put_factors(
         ConfigEdit::new(base, change, PasswordOrigin::Submitted(BTreeSet::new())),
     )
     .await
-}
-
-/// Says what was expected. It leaves out what serde quotes of the body, which may be a secret in the wrong place.
-fn redact_parse_error(error: &serde_json::Error) -> ApiError {
-    let text = error.to_string();
-    let message = match text.rsplit_once(", expected ") {
-        Some((_, expected)) if text.starts_with("unknown field") => {
-            format!("a field is unknown, expected {expected}")
-        }
-        Some((_, expected)) => format!("a value is wrong, expected {expected}"),
-        None => text,
-    };
-    ApiError::bad_input("body", message)
 }

@@ -47,11 +47,6 @@ impl RawBody {
         self.parse(false)
     }
 
-    /// The same with the type's own parser.
-    pub(super) fn parse_with<T>(&self, parse: fn(&[u8]) -> serde_json::Result<T>) -> Result<T, ApiError> {
-        parse(self.require_object()?).map_err(|error| ApiError::bad_input("body", error.to_string()))
-    }
-
     /// The same for a body with a secret. An error quotes no value.
     pub fn secret_json<T: DeserializeOwned>(&self) -> Result<T, ApiError> {
         self.parse(true)

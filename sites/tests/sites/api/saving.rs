@@ -158,3 +158,15 @@ async fn an_import_names_the_mail_server_that_it_would_remove() {
     assert!(plan["warnings"].to_string().contains("mail server"), "{plan}");
     assert!(api.consensus.state().config().unwrap().general.email.is_some());
 }
+
+#[tokio::test]
+async fn an_unreadable_document_is_refused_with_its_field() {
+    let api = Api::new();
+    for (path, body, field) in [
+        ("/api/v1/config", json!({ "general": { "organisation": 1 } }), "general.organisation"),
+        ("/api/v1/factors", json!({ "staff": { "passkeys": 1 } }), "staff.passkeys"),
+    ] {
+        let problem = api.on_top("PUT", path, &body).await.problem(400, "PQ-BAD-INPUT");
+        assert_eq!(problem["problems"][0]["field"], field);
+    }
+}
