@@ -1,6 +1,7 @@
 //! `POST /api/v1/first-password`: an HR system sends a new employee the link for their first password.
 
 use super::auth::ApiCaller;
+use super::methods::parse_ticket;
 use super::problem::ApiError;
 use super::request::{RawBody, request_id};
 use axum::{Extension, Json};
@@ -8,6 +9,7 @@ use http::HeaderMap;
 use passquorum_domain::directory::LoginName;
 use passquorum_domain::types::language::Language;
 use passquorum_sites_engine::app::App;
+use passquorum_sites_engine::audit::note::with_ticket;
 use passquorum_sites_engine::error::field_errors::FieldErrors;
 use passquorum_sites_engine::first_password::sending::{self, LinkOptions, LinkSender, SentLink};
 use passquorum_sites_engine::locale::Texts;
@@ -23,6 +25,7 @@ struct LinkRequest {
     valid_from: Option<String>,
     #[serde(default)]
     language: Option<Language>,
+    ticket: Option<String>,
 }
 
 pub(super) async fn send_link(
@@ -31,7 +34,8 @@ pub(super) async fn send_link(
     headers: HeaderMap,
     body: RawBody,
 ) -> Result<Json<SentLink>, ApiError> {
-    let LinkRequest { name, to, valid_from, language } = body.json()?;
+    let LinkRequest { name, to, valid_from, language, ticket } = body.json()?;
+    let ticket = parse_ticket(ticket.as_deref())?;
     let name =
         LoginName::parse(name.trim()).map_err(|error| ApiError::bad_input("name", error.to_string()))?;
     let (user, settings) = sending::find_user(&app.ports, &name).await?;
@@ -51,6 +55,7 @@ pub(super) async fn send_link(
         identity::subject(&app.ports, &user)?.to_string()
     };
     let request = request_id(&app.ports, &caller, "POST", &format!("first password of {id}"), &headers)?;
-    let sender = LinkSender { actor: caller.actor, request, note: name.to_string(), basis: None };
+    let note = with_ticket(&name.to_string(), ticket.as_deref());
+    let sender = LinkSender { actor: caller.actor, request, note, basis: None };
     Ok(Json(sending::send_link(&app, sender, &user, options).await?))
 }

@@ -12,6 +12,7 @@ use axum::{Extension, Json};
 use passquorum_domain::directory::LoginName;
 use passquorum_domain::types::ids::CredentialId;
 use passquorum_sites_engine::app::App;
+use passquorum_sites_engine::audit::note;
 use passquorum_sites_engine::profiles::profile_tasks::{self, MethodsReportKind};
 use passquorum_sites_engine::profiles::user_methods::{self, CredentialSelection, UserMethods, UserPasscode};
 use serde::Deserialize;
@@ -60,6 +61,14 @@ struct PasscodeRequest {
     name: String,
     #[serde(default)]
     hours: Option<u64>,
+    ticket: Option<String>,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct WithdrawPasscodeRequest {
+    name: String,
+    ticket: Option<String>,
 }
 
 pub(super) async fn assign_passcode(
@@ -67,10 +76,20 @@ pub(super) async fn assign_passcode(
     Extension(caller): Extension<ApiCaller>,
     body: RawBody,
 ) -> Result<Json<UserPasscode>, ApiError> {
-    let PasscodeRequest { name, hours } = body.json()?;
+    let PasscodeRequest { name, hours, ticket } = body.json()?;
+    let ticket = parse_ticket(ticket.as_deref())?;
     let ttl =
         user_methods::passcode_lifetime(hours).map_err(|reason| ApiError::bad_input("hours", reason))?;
-    Ok(Json(user_methods::assign_passcode(&ports, &caller.actor, &parse_login_name(&name)?, ttl).await?))
+    Ok(Json(
+        user_methods::assign_passcode(
+            &ports,
+            &caller.actor,
+            &parse_login_name(&name)?,
+            ttl,
+            ticket.as_deref(),
+        )
+        .await?,
+    ))
 }
 
 pub(super) async fn withdraw_passcode(
@@ -78,8 +97,12 @@ pub(super) async fn withdraw_passcode(
     Extension(caller): Extension<ApiCaller>,
     body: RawBody,
 ) -> Result<Json<UserMethods>, ApiError> {
-    let ListMethodsRequest { name } = body.json()?;
-    Ok(Json(user_methods::withdraw_passcode(&ports, &caller.actor, &parse_login_name(&name)?).await?))
+    let WithdrawPasscodeRequest { name, ticket } = body.json()?;
+    let ticket = parse_ticket(ticket.as_deref())?;
+    Ok(Json(
+        user_methods::withdraw_passcode(&ports, &caller.actor, &parse_login_name(&name)?, ticket.as_deref())
+            .await?,
+    ))
 }
 
 pub(super) async fn clear_objection(
@@ -112,4 +135,8 @@ pub(super) async fn report_methods(
 
 fn parse_login_name(name: &str) -> Result<LoginName, ApiError> {
     LoginName::parse(name.trim()).map_err(|error| ApiError::bad_input("name", error.to_string()))
+}
+
+pub(super) fn parse_ticket(input: Option<&str>) -> Result<Option<String>, ApiError> {
+    note::parse_ticket(input).map_err(|reason| ApiError::bad_input("ticket", reason))
 }

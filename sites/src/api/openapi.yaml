@@ -2358,7 +2358,7 @@ paths:
       summary: Withdraws a user's unused passcode. This works for staff too.
       security: [{token: [profiles]}]
       x-body-limit: 65536
-      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/Asked'}}}}
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/WithdrawPasscodeRequest'}}}}
       responses:
         '200': {description: The credentials without their secrets., content: {application/json: {schema: {$ref: '#/components/schemas/UserMethods'}}}}
         '400': {$ref: '#/components/responses/BadInput'}
@@ -3085,6 +3085,7 @@ components:
         to: {type: string, description: 'A private email address or phone number.'}
         valid_from: {type: [string, 'null'], description: 'The first day on the clock of the daily tasks, such as 2027-03-01. Without it the link works at once.'}
         language: {type: [string, 'null'], description: 'The language of the message, such as de.'}
+        ticket: {$ref: '#/components/schemas/TicketNumber'}
       examples: [{name: alice, to: alice@home.example, valid_from: '2027-03-01'}]
     SentLink:
       type: object
@@ -4815,6 +4816,14 @@ components:
       properties:
         name: {type: string, minLength: 1, description: 'A logon name, a UPN, an email address or DOMAIN\name.'}
         hours: {type: [integer, 'null'], minimum: 1, maximum: 168, default: 1}
+        ticket: {$ref: '#/components/schemas/TicketNumber'}
+    WithdrawPasscodeRequest:
+      type: object
+      additionalProperties: false
+      required: [name]
+      properties:
+        name: {type: string, minLength: 1, description: 'A logon name, a UPN, an email address or DOMAIN\name.'}
+        ticket: {$ref: '#/components/schemas/TicketNumber'}
     UserPasscode:
       type: object
       additionalProperties: false

@@ -98,8 +98,14 @@ pub(super) async fn turn_on(
         if let Some(name) =
             name.filter(|_| needs_passcode && requires_factor(&plan.next) && !requires_factor(config))
         {
-            match user_methods::assign_passcode(&ports, &caller.actor, &name, StaffSignIn::PASSCODE_LIFETIME)
-                .await
+            match user_methods::assign_passcode(
+                &ports,
+                &caller.actor,
+                &name,
+                StaffSignIn::PASSCODE_LIFETIME,
+                None,
+            )
+            .await
             {
                 Ok(passcode) => response.passcode = Some(passcode),
                 Err(error) => response.warnings.push(format!(

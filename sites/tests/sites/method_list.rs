@@ -348,7 +348,7 @@ async fn a_refused_passcode_names_the_protection_of_an_excluded_account() {
     world.directory.edit("alice", |user| user.is_protected = true);
     let actor = Actor::Administrator(KeyedHash(Default::default()));
     let name = LoginName::parse("alice").unwrap();
-    let result = assign_passcode(&world.ports(), &actor, &name, Span(3_600_000)).await;
+    let result = assign_passcode(&world.ports(), &actor, &name, Span(3_600_000), None).await;
     let message = result.err().unwrap().to_string();
     assert!(message.contains("exclude_protected"), "{message}");
 }

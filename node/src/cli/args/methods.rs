@@ -19,7 +19,14 @@ pub enum MethodsCommand {
     /// Send a new employee a link with which they choose their first password.
     FirstPassword(FirstPasswordArgs),
     /// Withdraw the unused passcode or link of a user.
-    WithdrawPasscode(ListMethodsArgs),
+    WithdrawPasscode {
+        /// Which user.
+        #[command(flatten)]
+        of: ListMethodsArgs,
+        /// The number of a ticket in your service desk, for the audit log.
+        #[arg(long, value_name = "NUMBER")]
+        ticket: Option<String>,
+    },
     /// Name the users who have security questions and nothing else, as CSV.
     Report {
         /// Which node does the work, and the form of the answer.
@@ -68,6 +75,9 @@ pub struct PasscodeArgs {
     /// For how many hours it is valid.
     #[arg(long, default_value_t = 1, value_parser = clap::value_parser!(u64).range(1..=168))]
     pub hours: u64,
+    /// The number of a ticket in your service desk, for the audit log.
+    #[arg(long, value_name = "NUMBER")]
+    pub ticket: Option<String>,
 }
 
 /// `methods first-password`.
@@ -87,4 +97,7 @@ pub struct FirstPasswordArgs {
     /// The language of the message, such as de.
     #[arg(long)]
     pub language: Option<String>,
+    /// The number of a ticket in your service desk, for the audit log.
+    #[arg(long, value_name = "NUMBER")]
+    pub ticket: Option<String>,
 }

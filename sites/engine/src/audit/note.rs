@@ -2,6 +2,20 @@
 
 use std::ops::RangeInclusive;
 
+pub const MAX_TICKET_LEN: usize = 64;
+
+/// The number of a ticket in a service desk, or what is wrong with it. An empty text is no number.
+pub fn parse_ticket(input: Option<&str>) -> Result<Option<String>, String> {
+    match parse_line(input.unwrap_or(""), 0..=MAX_TICKET_LEN) {
+        Some(number) => Ok((!number.is_empty()).then_some(number)),
+        None => Err(format!("use at most {MAX_TICKET_LEN} characters")),
+    }
+}
+
+pub fn with_ticket(note: &str, ticket: Option<&str>) -> String {
+    ticket.map_or_else(|| note.to_owned(), |number| format!("{note}: ticket {number}"))
+}
+
 /// The text on one line, if its length is within the bounds. Characters that show nothing do not count towards the minimum.
 pub fn parse_line(input: &str, bounds: RangeInclusive<usize>) -> Option<String> {
     let text = passquorum_text::strip_invisible(input);

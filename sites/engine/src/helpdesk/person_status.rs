@@ -6,6 +6,7 @@ use super::caller;
 use super::caller::{CallerStatus, OperatorCallerPair};
 use super::objection::ObjectionStatus;
 use super::operator::OperatorContext;
+use crate::audit::note::with_ticket;
 use crate::connected_systems::SystemAccount;
 use crate::notify;
 use crate::passwords::age::PasswordDates;
@@ -403,8 +404,7 @@ impl OperatorContext {
     pub fn audit_note(&self, user: &PersonStatus) -> String {
         let mut note = format!("{}, by {}", user.name, self.staff.display_name);
         note.extend(self.visitor.origin().via.map(|client| format!(" by way of {client}")));
-        note.extend(user.ticket_number.as_ref().map(|number| format!(": ticket {number}")));
-        note
+        with_ticket(&note, user.ticket_number.as_deref())
     }
 }
 

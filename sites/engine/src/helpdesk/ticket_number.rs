@@ -5,11 +5,8 @@ use crate::locale::{Message, MessageKey};
 use crate::visitor::FormData;
 
 pub(super) const FIELD: &str = "ticket";
-const MAX_LEN: usize = 64;
 
 pub(super) fn parse(form: &FormData) -> Result<Option<String>, Message> {
-    match note::parse_line(form.text(FIELD).unwrap_or(""), 0..=MAX_LEN) {
-        Some(number) => Ok((!number.is_empty()).then_some(number)),
-        None => Err(MessageKey("reason-length").with("least", 1_usize).with("most", MAX_LEN)),
-    }
+    note::parse_ticket(form.text(FIELD))
+        .map_err(|_| MessageKey("reason-length").with("least", 1_usize).with("most", note::MAX_TICKET_LEN))
 }

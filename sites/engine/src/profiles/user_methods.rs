@@ -3,6 +3,7 @@
 //!
 //! Administrators reach every user of a connection here, also staff, for whom the helpdesk does nothing.
 
+use crate::audit::note::with_ticket;
 use crate::error::AppError;
 use crate::methods::credential_emails::CredentialOwner;
 use crate::methods::credentials::CredentialSummary;
@@ -326,8 +327,9 @@ pub async fn assign_passcode(
     actor: &Actor,
     name: &LoginName,
     lifetime: Span,
+    ticket: Option<&str>,
 ) -> Result<UserPasscode, AppError> {
-    issue_passcode(ports, actor, None, name, lifetime).await
+    issue_passcode(ports, actor, None, name, lifetime, ticket).await
 }
 
 /// The same on the Admin site. This passcode rests on its administrator.
@@ -336,9 +338,10 @@ pub async fn assign_passcode_as(
     staff: &StaffSession,
     name: &LoginName,
     lifetime: Span,
+    ticket: Option<&str>,
 ) -> Result<UserPasscode, AppError> {
     let sponsor = grants::staff_sponsor(ports, &ports.consensus.local_state(), staff, None)?;
-    issue_passcode(ports, &staff.actor(), Some(sponsor), name, lifetime).await
+    issue_passcode(ports, &staff.actor(), Some(sponsor), name, lifetime, ticket).await
 }
 
 async fn issue_passcode(
@@ -347,6 +350,7 @@ async fn issue_passcode(
     sponsor: Option<Sponsor>,
     name: &LoginName,
     lifetime: Span,
+    ticket: Option<&str>,
 ) -> Result<UserPasscode, AppError> {
     let config = ports.current_config().await?;
     let UserCredentials { matches, name, subject, .. } = find_user(ports, &config, name).await?;
@@ -410,7 +414,9 @@ async fn issue_passcode(
     } else {
         passcode.to_action(ports, record, lifetime)
     };
-    ports.commit_with_detail(actor.clone(), action, Some(ports.seal_detail(&name)?)).await?;
+    ports
+        .commit_with_detail(actor.clone(), action, Some(ports.seal_detail(&with_ticket(&name, ticket))?))
+        .await?;
     let task = "Administrator: assign passcode";
     if let Some(policy) = serving.map(|(policy, _)| policy).or(config.policies.first()) {
         notify::report_helpdesk_task(
@@ -439,10 +445,11 @@ pub async fn withdraw_passcode(
     ports: &Ports,
     actor: &Actor,
     name: &LoginName,
+    ticket: Option<&str>,
 ) -> Result<UserMethods, AppError> {
     let UserCredentials { name, subject, credentials, .. } =
         find_user(ports, &*ports.current_config().await?, name).await?;
-    if !passcodes::withdraw(ports, actor, subject, &name).await? {
+    if !passcodes::withdraw(ports, actor, subject, &with_ticket(&name, ticket)).await? {
         return Err(AppError::new(ErrorCode::NotFound).with_message("This user has no passcode."));
     }
     Ok(UserMethods::new(name, &credentials, []))

@@ -10,6 +10,7 @@ use http::StatusCode;
 use passquorum_domain::directory::LoginName;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::time::Span;
+use passquorum_sites_engine::audit::note;
 use passquorum_sites_engine::error::AppError;
 use passquorum_sites_engine::locale::text;
 use passquorum_sites_engine::profiles::user_methods::{self, UserPasscode};
@@ -48,9 +49,18 @@ pub(crate) async fn assign_passcode(
     CsrfCheckedForm(form): CsrfCheckedForm,
 ) -> Result<Response, PageError> {
     let input = form.text("name").unwrap_or("").trim();
+    let ticket = note::parse_ticket(form.text("ticket"))
+        .map_err(|reason| AppError::bad_input(format!("Ticket number: {reason}.")))?;
     let assigned = match LoginName::parse(input) {
         Ok(name) => {
-            user_methods::assign_passcode_as(&context.app.ports, &context.staff, &name, PASSCODE_TTL).await
+            user_methods::assign_passcode_as(
+                &context.app.ports,
+                &context.staff,
+                &name,
+                PASSCODE_TTL,
+                ticket.as_deref(),
+            )
+            .await
         }
         Err(_) => Err(AppError::bad_input(text::NAME_INVALID)),
     };

@@ -248,7 +248,7 @@ async fn staff_lose_their_session_but_can_sign_in() {
 async fn object_to_administrators_passcode(world: &World) {
     let earlier = links(world);
     let name = LoginName::parse("alice").unwrap();
-    user_methods::assign_passcode(&world.ports(), &Actor::Realm, &name, Span::hours(1)).await.unwrap();
+    user_methods::assign_passcode(&world.ports(), &Actor::Realm, &name, Span::hours(1), None).await.unwrap();
     let link = links(world).into_iter().find(|link| !earlier.contains(link)).unwrap();
     assert_eq!(confirm(world, &link).await, StatusCode::OK);
 }

@@ -164,7 +164,7 @@ async fn a_passcode_for_staff_works_for_an_hour_and_only_after_the_password() {
     let world = world(PolicyPreset::Standard);
     world.consensus.configure(plan(&world).to_change());
     let assign = async |name: &str| {
-        assign_passcode(&world.ports(), &Actor::Realm, &LoginName::parse(name).unwrap(), Span::days(1))
+        assign_passcode(&world.ports(), &Actor::Realm, &LoginName::parse(name).unwrap(), Span::days(1), None)
             .await
             .unwrap()
     };

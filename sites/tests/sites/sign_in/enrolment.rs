@@ -20,7 +20,7 @@ use passquorum_sites_engine::profiles::user_methods::assign_passcode;
 
 pub(crate) async fn passcode(world: &World, name: &str) -> String {
     let name = LoginName::parse(name).unwrap();
-    assign_passcode(&world.ports(), &Actor::Realm, &name, Span::hours(1)).await.unwrap().passcode
+    assign_passcode(&world.ports(), &Actor::Realm, &name, Span::hours(1), None).await.unwrap().passcode
 }
 
 /// Registers the app that a sign-in's page shows.

@@ -40,8 +40,8 @@ pub(in crate::cli::commands) async fn run(command: MethodsCommand) -> Result<(),
         }
         MethodsCommand::Passcode(args) => assign_passcode(&args).await,
         MethodsCommand::FirstPassword(args) => send_first_password_link(&args).await,
-        MethodsCommand::WithdrawPasscode(ListMethodsArgs { output, user }) => {
-            let body = json!({ "name": user });
+        MethodsCommand::WithdrawPasscode { of: ListMethodsArgs { output, user }, ticket } => {
+            let body = add_ticket(json!({ "name": user }), ticket.as_deref());
             let outcome = "registered; the passcode is withdrawn";
             post_and_print_credentials(&output, "/api/v1/methods/withdraw-passcode", &body, outcome).await
         }
@@ -51,8 +51,18 @@ pub(in crate::cli::commands) async fn run(command: MethodsCommand) -> Result<(),
     }
 }
 
-async fn assign_passcode(PasscodeArgs { output, user, hours }: &PasscodeArgs) -> Result<(), CliError> {
-    let body = json!({ "name": user, "hours": hours });
+/// A node of release 0.3 refuses the field even if it is null.
+fn add_ticket(mut body: Value, ticket: Option<&str>) -> Value {
+    if let (Value::Object(fields), Some(number)) = (&mut body, ticket) {
+        fields.insert("ticket".to_owned(), number.into());
+    }
+    body
+}
+
+async fn assign_passcode(
+    PasscodeArgs { output, user, hours, ticket }: &PasscodeArgs,
+) -> Result<(), CliError> {
+    let body = add_ticket(json!({ "name": user, "hours": hours }), ticket.as_deref());
     let response: Value =
         LocalClient::new(data_dir(&output.local.dir)?).post("/api/v1/methods/passcode", &body).await?;
     if output.json {
@@ -82,8 +92,9 @@ async fn assign_passcode(PasscodeArgs { output, user, hours }: &PasscodeArgs) ->
 }
 
 async fn send_first_password_link(args: &FirstPasswordArgs) -> Result<(), CliError> {
-    let FirstPasswordArgs { output, user, to, valid_from, language } = args;
+    let FirstPasswordArgs { output, user, to, valid_from, language, ticket } = args;
     let body = json!({ "name": user, "to": to, "valid_from": valid_from, "language": language });
+    let body = add_ticket(body, ticket.as_deref());
     let response: Value =
         LocalClient::new(data_dir(&output.local.dir)?).post("/api/v1/first-password", &body).await?;
     if output.json {

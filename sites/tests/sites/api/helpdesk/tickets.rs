@@ -1,6 +1,7 @@
 //! What a ticket system needs from the helpdesk.
 
 use super::HelpdeskClient;
+use crate::api::Api;
 use crate::fakes::World;
 use crate::helpdesk_tasks::by_method::subject;
 use crate::helpdesk_tasks::{act, all, configure, hilda, named};
@@ -54,4 +55,16 @@ async fn another_change_in_progress_is_not_taken_for_a_repetition() {
     let helpdesk = HelpdeskClient::of(world).await;
     let answer = helpdesk.about("alice", "task", "INC-1", json!({ "task": "reset-password" })).await;
     assert_eq!(answer.problem(409, "PQ-TICKET-USED")["conflict"], "busy");
+}
+
+#[tokio::test]
+async fn an_administrators_passcode_takes_a_ticket_number() {
+    let api = Api::new();
+    api.world.raise();
+    configure(&api.world, all());
+    for (route, ticket) in [("passcode", "INC-1"), ("withdraw-passcode", "INC-2")] {
+        let body = json!({ "name": "bob", "ticket": ticket }).to_string();
+        api.call("POST", &format!("/api/v1/methods/{route}"), &[], body).await;
+        assert!(is_audited(&api.world, &format!("bob: ticket {ticket}")), "{route}");
+    }
 }

@@ -50,7 +50,7 @@ async fn recover(testbed: &Testbed, scenario: &Scenario) -> bool {
             // With this safeguard, only the directory can replace their password.
             configure(world, |config| config.general.factors.staff.passcode_needs_password = false);
             let name = LoginName::parse(&testbed.login_name(Person::Victim)).unwrap();
-            let assigned = assign_passcode(&world.ports(), &Actor::Realm, &name, Span::hours(1)).await;
+            let assigned = assign_passcode(&world.ports(), &Actor::Realm, &name, Span::hours(1), None).await;
             owner.passcode = Some(assigned.unwrap().passcode);
         }
         owner.run("use-passcode").await;
