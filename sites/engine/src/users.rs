@@ -7,6 +7,7 @@ pub mod identity;
 pub(crate) mod missing_groups;
 pub(crate) mod read_back;
 pub mod roles;
+pub mod short_names;
 pub mod standing;
 pub(crate) mod stored_profile;
 

@@ -141,7 +141,10 @@ pub(super) async fn submit_report(
 ) -> Result<Response, PageError> {
     let config = context.config().await?;
     let mut form = ReportForm::parse(&form_data)?;
-    let resolved = form.resolve_user(&context, &config).await?.and(form.resolve_ou(&context, &config).await);
+    let resolved = form
+        .resolve_user(&context, &config)
+        .await?
+        .and(form.filters.resolve_ou(&context.app.ports, &config).await);
     let query = match resolved.and_then(|()| form.to_query(&context, &config)) {
         Ok(query) => query,
         Err(error) => return render_filter_error(&context, config, form, error),

@@ -4673,7 +4673,7 @@ components:
         to: {type: [string, 'null'], description: The last day.}
         policy: {type: [string, 'null'], description: The name or the id of a policy.}
         domain: {type: [string, 'null'], description: The alias or the id of a domain connection.}
-        unit: {type: [string, 'null'], description: The distinguished name of an OU.}
+        unit: {type: [string, 'null'], description: The short or distinguished name of an OU.}
         action: {type: [string, 'null'], description: One of the actions that listReports names.}
         words: {type: [string, 'null'], description: Words that the column Detail must all contain. Refused if the report has no such column or masks names.}
         name: {type: [string, 'null'], description: One user or operator.}

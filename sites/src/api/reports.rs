@@ -40,11 +40,11 @@ struct ReportRequest {
 }
 
 impl ReportRequest {
-    fn to_query(&self, ports: &Ports, config: &RealmConfig) -> Result<ReportQuery, ApiError> {
+    async fn to_query(&self, ports: &Ports, config: &RealmConfig) -> Result<ReportQuery, ApiError> {
         if self.report.direction().is_none() && (self.from.is_some() || self.to.is_some()) {
             return Err(ApiError::bad_input("from", "this report shows the present and has no period"));
         }
-        let filters = ReportFilters {
+        let mut filters = ReportFilters {
             from: self.from.clone().unwrap_or_default(),
             to: self.to.clone().unwrap_or_default(),
             policy: self.policy.clone().unwrap_or_default(),
@@ -53,6 +53,7 @@ impl ReportRequest {
             action: self.action.clone().unwrap_or_default(),
             words: self.words.clone().unwrap_or_default(),
         };
+        filters.resolve_ou(ports, config).await.map_err(bad_filter)?;
         filters.to_query(self.report, config, ports.now()).map_err(bad_filter)
     }
 
@@ -87,7 +88,7 @@ pub(super) async fn run_report(
     let file = request.file;
     let ports = &app.ports;
     let config = ports.current_config().await?;
-    let mut query = request.to_query(ports, &config)?;
+    let mut query = request.to_query(ports, &config).await?;
     let census_warning = match census::refresh_with_timeout(&app, census::MAX_CENSUS_AGE).await {
         CensusStatus::Fresh => None,
         CensusStatus::InProgress => {
@@ -136,7 +137,7 @@ pub(super) async fn remind_users(
     }
     let ports = &app.ports;
     let config = ports.current_config().await?;
-    let mut query = request.to_query(ports, &config)?;
+    let mut query = request.to_query(ports, &config).await?;
     query.person = request.find_person(ports, &config).await?;
     daily_tasks::remind_users(ports, &caller.actor, &query)
         .await?

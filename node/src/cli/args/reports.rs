@@ -36,7 +36,7 @@ pub struct ReportArgs {
     /// Only the users of the domain with this alias.
     #[arg(long)]
     pub domain: Option<String>,
-    /// Only the users in this OU or below it.
+    /// Only the users in this OU or below it. A unique short name works too.
     #[arg(long, value_name = "DN")]
     pub ou: Option<String>,
     /// Only this user or operator.

@@ -2,10 +2,11 @@
 
 use crate::error::AppError;
 use crate::ports::Ports;
-use crate::users::{self, UserMatch};
+use crate::users::{self, UserMatch, short_names};
 use passquorum_domain::config::{PersonalData, RealmConfig, ReportKind};
 use passquorum_domain::directory::{DistinguishedName, LoginName};
-use passquorum_domain::types::ids::KeyedHash;
+use passquorum_domain::ports::ObjectKind;
+use passquorum_domain::types::ids::{ConnectionId, KeyedHash};
 use passquorum_domain::types::time::Timestamp;
 use passquorum_reports::{ActionFilter, Calendar, Day, NoteFilter, ReportQuery};
 use std::fmt::Display;
@@ -41,6 +42,21 @@ impl FilterError {
 }
 
 impl ReportFilters {
+    /// Replaces the short name of an OU with its distinguished name.
+    pub async fn resolve_ou(&mut self, ports: &Ports, config: &RealmConfig) -> Result<(), FilterError> {
+        let Some(name) = non_empty(&self.ou).filter(|name| !name.contains('=')) else { return Ok(()) };
+        let connection = self.find_connection(config)?;
+        let found = short_names::find_unique(ports, config, connection, ObjectKind::Ou, name).await;
+        self.ou = found.map_err(|reason| FilterError::new("unit", "OU", reason))?.to_string();
+        Ok(())
+    }
+
+    fn find_connection(&self, config: &RealmConfig) -> Result<Option<ConnectionId>, FilterError> {
+        let domains =
+            config.user_connections().map(|item| (item.alias.as_str(), item.id.to_string(), item.id));
+        find_option(&self.domain, domains).map_err(|reason| FilterError::new("domain", "Domain", reason))
+    }
+
     pub fn to_query(
         &self,
         kind: ReportKind,
@@ -80,14 +96,11 @@ impl ReportFilters {
         }
         let ou = non_empty(&self.ou).map(DistinguishedName::parse).transpose();
         let policies = config.policies.iter().map(|item| (item.name.as_str(), item.id.to_string(), item.id));
-        let domains =
-            config.user_connections().map(|item| (item.alias.as_str(), item.id.to_string(), item.id));
         let actions = ActionFilter::ALL.into_iter().map(|item| (item.name, item.label.to_owned(), item));
         Ok(ReportQuery {
             policy: find_option(&self.policy, policies)
                 .map_err(|reason| FilterError::new("policy", "Policy", reason))?,
-            connection: find_option(&self.domain, domains)
-                .map_err(|reason| FilterError::new("domain", "Domain", reason))?,
+            connection: self.find_connection(config)?,
             action: find_option(&self.action, actions)
                 .map_err(|reason| FilterError::new("action", "Action", reason))?,
             ou: ou.map_err(|reason| FilterError::new("unit", "OU", reason))?,

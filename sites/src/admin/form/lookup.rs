@@ -17,11 +17,12 @@ use passquorum_domain::ports::{DirectoryError, ObjectKind, ObjectQuery};
 use passquorum_sites_engine::error::AppError;
 use passquorum_sites_engine::ports::Ports;
 use passquorum_sites_engine::staff::permission::Permission;
+use passquorum_sites_engine::users::short_names::find_unique;
 use passquorum_sites_engine::visitor::FormData;
 use passquorum_text::read_pasted_name;
 use serde::Serialize;
 
-/// The most suggestions or candidates from one domain.
+/// The most suggestions from one domain.
 const MAX_SUGGESTIONS: u32 = 10;
 /// The most short names that one form may hold. Each costs a search.
 const MAX_SHORT_NAMES: usize = 50;
@@ -119,7 +120,7 @@ pub(crate) async fn resolve_short_names(
 ) {
     let mut searches = 0;
     for input in sections.iter().flat_map(|section| &section.inputs) {
-        let Some(lookup @ LookupKind::Objects(kind, _)) = input.lookup else { continue };
+        let Some(LookupKind::Objects(kind, connection)) = input.lookup else { continue };
         let mut lines = fields.lines(&input.name);
         if lines.is_empty() {
             continue;
@@ -139,7 +140,7 @@ pub(crate) async fn resolve_short_names(
                 fields.add_problem(&input.name, &message);
                 break;
             }
-            match find_unique(ports, config, lookup, kind, line).await {
+            match find_unique(ports, config, connection, kind, line).await {
                 Ok(dn) => *line = dn.to_string(),
                 Err(message) => fields.add_problem(&input.name, &message),
             }
@@ -150,51 +151,4 @@ pub(crate) async fn resolve_short_names(
 
 fn is_valid_dn(text: &str) -> bool {
     DistinguishedName::parse(text).is_ok_and(|dn| dn.syntax_error().is_none())
-}
-
-/// The only object with exactly this name. A part of a name is never taken: a wrong group could get a role.
-pub(crate) async fn find_unique(
-    ports: &Ports,
-    config: &RealmConfig,
-    lookup: LookupKind,
-    kind: ObjectKind,
-    name: &str,
-) -> Result<DistinguishedName, String> {
-    let kind_name = lookup.kind();
-    let find = |name: String, is_exact| async move {
-        let query = ObjectQuery { kind, name: name.chars().take(PersonQuery::MAX_LEN).collect(), is_exact };
-        let mut found = Vec::new();
-        for domain in lookup.domains(config) {
-            found.extend(
-                ports.directories.open(domain.id).await?.search_objects(&query, MAX_SUGGESTIONS).await?,
-            );
-        }
-        Ok::<_, DirectoryError>(found)
-    };
-    let failed =
-        |error| format!("the realm could not look for {name} ({error}); enter its distinguished name");
-    let join_names = |found: &[DistinguishedName]| {
-        found.iter().map(DistinguishedName::as_str).collect::<Vec<_>>().join("; ")
-    };
-    let bare =
-        Some(read_pasted_name(name)).filter(|bare| !bare.is_empty()).unwrap_or_else(|| name.to_owned());
-    let mut exact = find(name.to_owned(), true).await.map_err(failed)?;
-    if exact.is_empty() && bare != name {
-        exact = find(bare.clone(), true).await.map_err(failed)?;
-    }
-    match exact.as_slice() {
-        [entry] => Ok(entry.clone()),
-        [] => Err(match find(bare, false).await.map_err(failed)?.as_slice() {
-            [] => format!(
-                "no {kind_name} has the name {name}; check its spelling, or enter a distinguished name"
-            ),
-            similar => {
-                format!("no {kind_name} has the name {name}; these are similar: {}", join_names(similar))
-            }
-        }),
-        candidates => Err(format!(
-            "more than one {kind_name} has the name {name}; enter one of these: {}",
-            join_names(candidates)
-        )),
-    }
 }

@@ -2,10 +2,7 @@
 
 use super::REPORT_PATH;
 use crate::admin::context::AdminContext;
-use crate::admin::form::inputs::LookupKind;
-use crate::admin::form::lookup;
 use passquorum_domain::config::{RealmConfig, ReportKind};
-use passquorum_domain::ports::ObjectKind;
 use passquorum_domain::types::ids::KeyedHash;
 use passquorum_reports::ReportQuery;
 use passquorum_sites_engine::error::AppError;
@@ -45,21 +42,6 @@ impl ReportForm {
             person: text("person"),
             page: text("page").parse::<u16>().map_or(0, usize::from),
         })
-    }
-
-    /// Replaces the short name of an OU with its distinguished name.
-    pub(super) async fn resolve_ou(
-        &mut self,
-        context: &AdminContext,
-        config: &RealmConfig,
-    ) -> Result<(), FilterError> {
-        let ReportFilters { ou, domain, .. } = &mut self.filters;
-        if !ou.is_empty() && !ou.contains('=') {
-            let ous = LookupKind::Objects(ObjectKind::Ou, domain.parse().ok());
-            let found = lookup::find_unique(&context.app.ports, config, ous, ObjectKind::Ou, ou).await;
-            *ou = found.map_err(|error| FilterError::new("unit", "OU", error))?.to_string();
-        }
-        Ok(())
     }
 
     /// Replaces a typed name with its user's keyed hash.
