@@ -36,7 +36,8 @@ pub(super) fn parse_tree(tree: &ConfigTree, current: &RealmConfig) -> Result<Par
     let parsed = parser.read_all();
     parser.report_unlisted_files();
     match parsed {
-        Some(ParsedTree { revision, config }) if parser.problems.is_empty() => {
+        Some(ParsedTree { revision, mut config }) if parser.problems.is_empty() => {
+            config.general.branding.normalize_help();
             let mut problems = config.problems();
             match current.normalize_config_cas(config) {
                 Ok(config) if problems.is_empty() => return Ok(ParsedTree { revision, config }),

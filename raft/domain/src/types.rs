@@ -11,6 +11,7 @@ pub mod finding_code;
 pub mod health_report;
 pub mod ids;
 pub mod language;
+pub mod pasted_list;
 pub mod sealed;
 pub mod storage_engine;
 pub mod time;

@@ -21,6 +21,7 @@ use passquorum_domain::state::command::Action;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::EmailId;
 use passquorum_domain::types::language::Language;
+use passquorum_domain::types::pasted_list;
 use passquorum_domain::types::sealed::KeyPurpose;
 use passquorum_sites_engine::configuration::editing::{ConfigEdit, PasswordOrigin};
 use passquorum_sites_engine::notify;
@@ -34,7 +35,7 @@ struct NewEmailSettings {
     servers: Vec<NewEmailServer>,
     sender: EmailAddress,
     sender_name: String,
-    #[serde(default)]
+    #[serde(default, deserialize_with = "pasted_list::deserialize")]
     administrators: Vec<EmailAddress>,
     #[serde(default)]
     language: Language,

@@ -45,6 +45,7 @@ pub struct SetSystemArgs {
     pub connection: Option<String>,
     /// The base URL of the SCIM service, without /Users.
     #[arg(long, value_name = "URL")]
+    #[arg(value_parser = |text: &str| WebhookUrl::try_from(text.to_owned()))]
     pub scim_url: Option<WebhookUrl>,
     /// A file with the service's bearer token in its first line; - is standard input [default: the token that is stored for
     /// this URL, else standard input]

@@ -45,6 +45,7 @@ pub struct SetMailArgs {
     /// The OAuth token URL of that account, for servers that accept no password, such as Exchange Online:
     /// https://login.microsoftonline.com/TENANT/oauth2/v2.0/token. Enter the client secret instead of a password.
     #[arg(long, value_name = "URL", requires = "user", requires = "oauth_client")]
+    #[arg(value_parser = |text: &str| WebhookUrl::try_from(text.to_owned()))]
     pub oauth_token_url: Option<WebhookUrl>,
     /// The OAuth client id of the application that was registered to send email.
     #[arg(long, value_name = "ID", requires = "oauth_token_url")]

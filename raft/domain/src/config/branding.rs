@@ -41,6 +41,11 @@ pub struct Branding {
 const HELP_URL_SCHEMES: [&str; 3] = ["https://", "http://", "mailto:"];
 
 impl Branding {
+    /// Encodes a link for help that was entered as a browser shows it.
+    pub fn normalize_help(&mut self) {
+        self.help = passquorum_text::read_pasted_link(&self.help);
+    }
+
     #[must_use]
     pub fn is_default(&self) -> bool {
         *self == Self::default()

@@ -20,6 +20,7 @@ use crate::types::address::{IpNetwork, SiteUrl};
 use crate::types::document;
 use crate::types::feature_level::FeatureLevel;
 use crate::types::ids::ConnectionId;
+use crate::types::pasted_list;
 use crate::types::sealed::Sealed;
 use crate::types::time::Span;
 use crate::webhook::Webhook;
@@ -41,7 +42,7 @@ pub struct GeneralSettings {
     pub mirror: Option<MirrorSettings>,
     /// The networks that may read a node's status and metrics without a token, besides its own host and the
     /// realm's nodes.
-    #[serde(default)]
+    #[serde(default, deserialize_with = "pasted_list::deserialize")]
     pub monitors: Vec<IpNetwork>,
     /// How much the nodes write into their logs, where that differs from their own settings.
     #[serde(default)]
@@ -98,7 +99,8 @@ pub struct GeneralSettings {
     #[serde(default, with = "document::only", skip_serializing_if = "LanguageSettings::is_default")]
     pub languages: Box<LanguageSettings>,
     /// The organisation's own networks. If it is empty, only the visitors of DMZ nodes are outside.
-    #[serde(default, with = "document::only", skip_serializing_if = "Vec::is_empty")]
+    #[serde(default, serialize_with = "document::only::serialize", skip_serializing_if = "Vec::is_empty")]
+    #[serde(deserialize_with = "pasted_list::deserialize_in_document")]
     pub inside_networks: Vec<IpNetwork>,
 }
 

@@ -2,6 +2,7 @@
 
 use super::{ConfigValidator, LimitUnit, ValidationError};
 use crate::email::EmailAddress;
+use crate::types::pasted_list;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 
@@ -144,7 +145,7 @@ pub struct ReportSettings {
     /// The reports that the daily task `reports` emails.
     #[serde(skip_serializing_if = "BTreeSet::is_empty")]
     pub mailed: BTreeSet<ReportKind>,
-    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[serde(skip_serializing_if = "Vec::is_empty", deserialize_with = "pasted_list::deserialize")]
     pub recipients: Vec<EmailAddress>,
     /// The length of an emailed report's period.
     pub days: u16,

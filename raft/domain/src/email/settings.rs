@@ -5,6 +5,7 @@ use super::template::EmailTemplate;
 use crate::types::document;
 use crate::types::feature_level::FeatureLevel;
 use crate::types::language::Language;
+use crate::types::pasted_list;
 use crate::types::sealed::Sealed;
 use crate::webhook::WebhookUrl;
 use serde::{Deserialize, Serialize};
@@ -20,7 +21,7 @@ pub struct EmailSettings {
     /// The sender's name; at most 100 characters.
     pub sender_name: String,
     /// The recipients of notices to administrators.
-    #[serde(default)]
+    #[serde(default, deserialize_with = "pasted_list::deserialize")]
     pub administrators: Vec<EmailAddress>,
     /// The language of recipients whose own language has no texts.
     #[serde(default)]

@@ -90,10 +90,11 @@ impl From<ReceiverUrl> for String {
     }
 }
 
+/// Also takes a link as a browser shows it. The stored form is the encoded one, which every release reads.
 impl TryFrom<String> for ReceiverUrl {
     type Error = ParseReceiverUrlError;
 
     fn try_from(text: String) -> Result<Self, ParseReceiverUrlError> {
-        text.parse()
+        passquorum_text::read_pasted_link(&text).parse()
     }
 }

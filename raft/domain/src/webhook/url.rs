@@ -98,11 +98,12 @@ impl From<WebhookUrl> for String {
     }
 }
 
+/// Also takes a link as a browser shows it. The stored form is the encoded one, which every release reads.
 impl TryFrom<String> for WebhookUrl {
     type Error = ParseWebhookUrlError;
 
     fn try_from(text: String) -> Result<Self, ParseWebhookUrlError> {
-        text.parse()
+        passquorum_text::read_pasted_link(&text).parse()
     }
 }
 

@@ -159,6 +159,11 @@ impl DraftEdit {
             edit.problems.extend(sealed_passwords::find_undecryptable(ports, &edit.change));
         }
         if edit.source != EditSource::Revision {
+            match &mut edit.change {
+                ConfigChange::SetGeneral(general) => general.branding.normalize_help(),
+                ConfigChange::Replace(config) => config.general.branding.normalize_help(),
+                _ => {}
+            }
             let change = current.restore_webhook_paths(edit.change.clone());
             match change.and_then(|change| current.normalize_change_cas(change)) {
                 Ok((change, had_key)) => {

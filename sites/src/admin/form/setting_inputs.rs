@@ -4,7 +4,6 @@ use super::duration;
 use super::fields::FormReader;
 use super::inputs::{EditInput, InputControl};
 use passquorum_domain::types::time::Span;
-use passquorum_sites_engine::configuration::settings::password::SCIM_URL;
 use passquorum_sites_engine::configuration::settings::{
     Setting, SettingInput, SettingOption, to_json_fields,
 };
@@ -162,9 +161,7 @@ const VALUE_LIST_FIELDS: [&str; 10] = [
 
 fn read_line(setting: &Setting, text: &str) -> String {
     match setting.field {
-        "address" | "help" | "token_url" => read_pasted_link(text),
-        // An issuer's URL must equal the one in its tokens, and in a provider's `%` marks a placeholder.
-        "url" if setting.label == SCIM_URL.label => read_pasted_link(text),
+        "address" | "help" => read_pasted_link(text),
         "sender" if text.contains('@') => read_pasted_name(text),
         _ => text.trim().to_owned(),
     }

@@ -170,3 +170,18 @@ async fn an_unreadable_document_is_refused_with_its_field() {
         assert_eq!(problem["problems"][0]["field"], field);
     }
 }
+
+#[tokio::test]
+async fn pasted_links_and_lists_are_stored_in_their_plain_form() {
+    let api = Api::new();
+    api.world.raise();
+    let general = json!({ "looks": { "help": "https://x/a b" }, "monitors": ["10.1.0.0/16, 10.2.0.0/16"] });
+    assert_eq!(api.patch_config("", &json!({ "general": general })).await.status, 200);
+    let config = api.call("GET", "/api/v1/config", &[], "").await.json();
+    assert_eq!(config["general"]["looks"]["help"], "https://x/a%20b");
+    assert_eq!(config["general"]["monitors"], json!(["10.1.0.0/16", "10.2.0.0/16"]));
+    for entry in ["", "10.1.0.0/16, typo"] {
+        let patch = json!({ "general": { "monitors": [entry] } });
+        api.patch_config("", &patch).await.problem(400, "PQ-BAD-INPUT");
+    }
+}

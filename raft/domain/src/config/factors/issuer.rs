@@ -8,7 +8,11 @@ use crate::types::feature_level::FeatureLevel;
 use crate::types::ids::ConnectionId;
 use crate::types::sealed::Sealed;
 use crate::webhook::WebhookUrl;
-use serde::{Deserialize, Serialize};
+use serde::{Deserialize, Deserializer, Serialize, de};
+
+fn deserialize_exact_url<'de, D: Deserializer<'de>>(deserializer: D) -> Result<WebhookUrl, D::Error> {
+    String::deserialize(deserializer)?.parse::<WebhookUrl>().map_err(de::Error::custom)
+}
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -18,6 +22,7 @@ pub struct OidcIssuer {
     /// What users call it.
     pub label: String,
     /// The issuer identifier, exactly as its tokens have it. Discovery starts there.
+    #[serde(deserialize_with = "deserialize_exact_url")]
     pub url: WebhookUrl,
     pub client: String,
     /// The client's secret, sealed with [`OidcIssuer::context`]. A public client has none.
