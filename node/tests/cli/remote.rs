@@ -3,23 +3,27 @@
 use crate::program::{Ran, command, ran};
 use crate::realm::Realm;
 use passquorum_node::host::secret_file;
+use serde_json::Value;
+use std::path::Path;
 
 #[track_caller]
 fn assert_fails(ran: &Ran, code: i32, text: &str) {
     assert!(ran.code == code && ran.err.contains(text), "{ran:?}");
 }
 
+fn run_remote(realm: &Realm, folder: &Path, token: &str, line: &str) -> Ran {
+    let mut command = command();
+    command.current_dir(folder).args(line.split(' ')).env("PASSQUORUM_DIR", "no-node");
+    command.env("PASSQUORUM_API_URL", realm.node(1).health.as_str()).env("PASSQUORUM_API_TOKEN", token);
+    command.env("PASSQUORUM_API_CA_FILE", realm.line["authority"].as_str().unwrap());
+    ran(command.output().unwrap())
+}
+
 #[tokio::test]
 async fn a_workstation_does_what_its_token_allows() {
     let folder = tempfile::tempdir().unwrap();
     let realm = Realm::start_with(folder.path(), &["--nodes", "1"]).await;
-    let run = |token: &str, line: &str| {
-        let mut command = command();
-        command.current_dir(folder.path()).args(line.split(' ')).env("PASSQUORUM_DIR", "no-node");
-        command.env("PASSQUORUM_API_URL", realm.node(1).health.as_str()).env("PASSQUORUM_API_TOKEN", token);
-        command.env("PASSQUORUM_API_CA_FILE", realm.line["authority"].as_str().unwrap());
-        ran(command.output().unwrap())
-    };
+    let run = |token: &str, line: &str| run_remote(&realm, folder.path(), token, line);
     let admin = realm.line["api_token"].as_str().unwrap();
     for line in [
         "status",
@@ -49,4 +53,38 @@ async fn a_workstation_does_what_its_token_allows() {
     let other = rcgen::generate_simple_self_signed(vec!["other.example".to_owned()]).unwrap();
     std::fs::write(folder.path().join("other.crt"), other.cert.pem()).unwrap();
     assert_fails(&run(admin, "--api-ca-file other.crt node list"), 1, "TLS failed");
+}
+
+#[tokio::test]
+async fn a_pipeline_applies_a_part_and_stops_at_a_warning() {
+    let folder = tempfile::tempdir().unwrap();
+    let realm = Realm::start_with(folder.path(), &["--nodes", "1"]).await;
+    let run = |line: &str| run_remote(&realm, folder.path(), realm.line["api_token"].as_str().unwrap(), line);
+    let edit = |file: &str, old: &str, new: &str| {
+        let path = folder.path().join("tree").join(file);
+        let text = std::fs::read_to_string(&path).unwrap();
+        assert!(text.contains(old), "{text}");
+        std::fs::write(path, text.replacen(old, new, 1)).unwrap();
+    };
+    let read_revision =
+        || serde_json::from_str::<Value>(&run("config history --json").out).unwrap()["current"].clone();
+    let first = read_revision();
+    run("config export --tree tree");
+    edit("general.toml", "monitors = []", r#"monitors = ["172.0.0.0/8"]"#);
+    edit("policies/everyone/policy.toml", r#"duration = "15m""#, r#"duration = "30m""#);
+    for verb in ["plan", "apply"] {
+        assert_fails(&run(&format!("config {verb} tree --fail-on-warning")), 1, "public addresses");
+    }
+    assert_eq!(read_revision(), first);
+
+    for (line, code) in [
+        ("config plan tree --only policies/everyone --keep lockout.duration", 0),
+        ("config apply tree --only policies/everyone --fail-on-warning", 0),
+        (format!("config rollback {first} --dry-run").as_str(), 2),
+        ("config plan tree --only policies/everyone", 0),
+        ("config plan tree --only general.toml", 2),
+    ] {
+        let result = run(line);
+        assert_eq!(result.code, code, "{line}: {result:?}");
+    }
 }

@@ -1,7 +1,8 @@
 //! A connection's filters and client certificate over the API.
 
 use super::{Answer, Api};
-use crate::fakes::SECOND;
+use crate::fakes::{SECOND, policy};
+use passquorum_domain::config::ConfigChange;
 use serde_json::{Value, json};
 
 async fn put(api: &Api, field: &str, value: Option<&str>) -> Answer {
@@ -47,5 +48,25 @@ async fn a_malformed_filter_is_refused_with_its_field() {
     for field in ["user_filter", "disabled_filter"] {
         let problem = put(&api, field, Some("(uid=a")).await.problem(400, "PQ-BAD-INPUT");
         assert!(problem.to_string().contains(field), "{problem}");
+    }
+}
+
+#[tokio::test]
+async fn a_filter_that_leaves_nobody_gets_a_warning_and_a_finding() {
+    for is_disabled in [false, true] {
+        let api = Api::new();
+        api.world.raise();
+        let mut user = api.world.directory.user("alice");
+        user.record.status.disabled = is_disabled;
+        api.world.second.add(user);
+        let plan = put(&api, "disabled_filter", Some("(loginShell=/bin/false)")).await.json();
+        let warnings = plan["warnings"].to_string();
+        assert_eq!(warnings.contains("LINUX leave no enabled user"), is_disabled, "{plan}");
+
+        let mut policy = policy();
+        policy.scope[0].connection = SECOND;
+        api.consensus.configure(ConfigChange::PutPolicy(Box::new(policy)));
+        let notices = api.call("GET", "/api/v1/notices", &[], "").await.json().to_string();
+        assert_eq!(notices.contains("serves nobody of LINUX"), is_disabled, "{notices}");
     }
 }
