@@ -4,6 +4,7 @@ use crate::ports::Ports;
 use crate::users::roles::is_claimable;
 use crate::users::unique_names;
 use passquorum_domain::config::{DomainConnection, RealmConfig};
+use passquorum_domain::directory::DistinguishedName;
 use passquorum_domain::policy::scope::{ScopeDecision, UserScope};
 use passquorum_domain::ports::{Directory, DirectoryError, DirectoryErrorKind, UserFilter};
 use passquorum_domain::types::ids::ConnectionId;
@@ -36,20 +37,28 @@ pub(super) fn has_filter(connection: &DomainConnection) -> bool {
     connection.ldaps().is_some_and(|ldaps| ldaps.user_filter.is_some() || ldaps.disabled_filter.is_some())
 }
 
-pub(super) async fn has_enabled_user(directory: &dyn Directory) -> Result<bool, DirectoryError> {
-    finds_user(directory, UserFilter::default(), None).await
+pub(super) async fn has_enabled_user(
+    directory: &dyn Directory,
+    connection: &DomainConnection,
+) -> Result<bool, DirectoryError> {
+    finds_user(directory, connection, UserFilter::default(), None).await
 }
 
 /// Whether a list has an enabled user whom the scope does not deny.
 async fn finds_user(
     directory: &dyn Directory,
+    connection: &DomainConnection,
     filter: UserFilter,
     scope: Option<&UserScope>,
 ) -> Result<bool, DirectoryError> {
     let scope = scope.filter(|scope| !scope.denied_groups.is_empty() || !scope.denied_ous.is_empty());
+    // It may read all of its own entry, and so pass a filter that hides everybody else.
+    let access_account = connection.ldaps().and_then(|ldaps| DistinguishedName::parse(&ldaps.bind_name).ok());
     let mut pages = directory.list_users(&UserFilter { with_disabled_flag: true, ..filter }).await?;
     while let Some(mut users) = pages.next_page().await? {
-        users.retain(|user| !user.is_disabled);
+        users.retain(|user| {
+            !user.is_disabled && access_account.as_ref().is_none_or(|dn| !dn.is_same(&user.dn))
+        });
         for user in users {
             let Some(scope) = scope else { return Ok(true) };
             if scope.denied_ous.iter().any(|ou| user.dn.is_within(ou)) {
@@ -110,7 +119,7 @@ impl DirectoryTrial<'_> {
         for connection in &next.connections {
             if has_filter(connection) && self.changes_users(connection.id) {
                 let directory = self.open(connection).await?;
-                if !has_enabled_user(&*directory).await? {
+                if !has_enabled_user(&*directory, connection).await? {
                     warnings.push(format!(
                         "The filters of {} leave no enabled user. {FILTER_REMEDY}",
                         connection.alias
@@ -170,7 +179,7 @@ impl DirectoryTrial<'_> {
             let Some(connection) = next.connection(scope.connection) else { continue };
             let directory = self.open(connection).await?;
             for filter in allowed_lists(connection, scope) {
-                match finds_user(&*directory, filter, Some(scope)).await {
+                match finds_user(&*directory, connection, filter, Some(scope)).await {
                     Ok(true) => return Ok(false),
                     Err(error) if error.reason != DirectoryErrorKind::NotFound => return Err(error),
                     _ => {}

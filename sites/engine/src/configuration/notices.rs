@@ -124,7 +124,10 @@ async fn lacks_users(ports: &Ports, connection: &DomainConnection) -> bool {
         return false;
     }
     let Ok(directory) = ports.directories.open(connection.id).await else { return false };
-    matches!(timeout(DIRECTORY_TIMEOUT, directory_trial::has_enabled_user(&*directory)).await, Ok(Ok(false)))
+    matches!(
+        timeout(DIRECTORY_TIMEOUT, directory_trial::has_enabled_user(&*directory, connection)).await,
+        Ok(Ok(false))
+    )
 }
 
 fn check_filters(policy: &ManagementPolicy, emptied: &[&DomainConnection]) -> Option<Finding> {

@@ -106,6 +106,9 @@ fn removal_warnings(current: &RealmConfig, next: &RealmConfig) -> Vec<String> {
             Some(_) => {}
         }
     }
+    if !current.policies.is_empty() && next.policies.is_empty() {
+        warnings.push("This removes every policy, so the realm serves nobody.".to_owned());
+    }
     if current.general.email.is_some() && next.general.email.is_none() {
         warnings.push("This removes every mail server, so the realm sends no more email.".to_owned());
     }

@@ -3,6 +3,7 @@
 use super::{Answer, Api};
 use crate::fakes::{SECOND, policy};
 use passquorum_domain::config::ConfigChange;
+use passquorum_domain::directory::DistinguishedName;
 use serde_json::{Value, json};
 
 async fn put(api: &Api, field: &str, value: Option<&str>) -> Answer {
@@ -59,6 +60,9 @@ async fn a_filter_that_leaves_nobody_gets_a_warning_and_a_finding() {
         let mut user = api.world.directory.user("alice");
         user.record.status.disabled = is_disabled;
         api.world.second.add(user);
+        let mut access_account = api.world.directory.user("bob");
+        access_account.record.dn = DistinguishedName::parse("uid=svc,dc=example,dc=org").unwrap();
+        api.world.second.add(access_account);
         let plan = put(&api, "disabled_filter", Some("(loginShell=/bin/false)")).await.json();
         let warnings = plan["warnings"].to_string();
         assert_eq!(warnings.contains("LINUX leave no enabled user"), is_disabled, "{plan}");

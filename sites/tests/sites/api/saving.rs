@@ -130,6 +130,7 @@ async fn a_dry_run_has_the_plan_of_the_save() {
     for (patch, words) in [
         (everyone(json!({ "mail": { "texts": [text] } })), "write it for en."),
         (json!({ "administrators": nobody }), "No administrator"),
+        (everyone(Value::Null), "serves nobody"),
         (json!({ "general": { "monitors": ["172.0.0.0/8"] } }), "to 172.255.255.255"),
         (everyone(json!({ "lockout": { "duration": 1800 } })), "1.8 seconds"),
         (everyone(json!({ "safeguards": { "registration_until": "1999-01-01" } })), "in the past"),
