@@ -121,6 +121,8 @@ pub(super) async fn patch_config(
     }
     let next =
         current.with_patch(&patch).map_err(|problem| ApiError::bad_input(&problem.field, problem.message))?;
+    // A script that repeats its patch must not use up the history.
+    let dry_run = dry_run || next == *current;
     let change = ConfigChange::between(&current, next);
     let edit = ConfigEdit {
         abandon_profiles,

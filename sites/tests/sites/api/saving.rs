@@ -118,6 +118,7 @@ async fn a_patch_changes_only_what_it_names() {
     assert_eq!(saved["differences"][0]["fields"][0]["after"], "2h", "{saved}");
     expected["policies"][0]["lockout"]["duration"] = json!(7_200_000);
     expected["revision"] = saved["revision"].clone();
+    assert_eq!(api.patch_config("", &patch).await.json()["revision"], saved["revision"]);
     assert_eq!(api.call("GET", "/api/v1/config", &[], "").await.json(), expected);
 }
 
@@ -128,7 +129,7 @@ async fn a_dry_run_has_the_plan_of_the_save() {
     let everyone = |patch: Value| json!({ "policies": { "Everyone": patch } });
     let text = json!({ "template": "password-reset", "language": "en-us", "subject": "A", "body": "B" });
     for (patch, words) in [
-        (everyone(json!({ "mail": { "texts": [text] } })), "write it for en."),
+        (everyone(json!({ "mail": { "texts": { "-": text } } })), "write it for en."),
         (json!({ "administrators": nobody }), "No administrator"),
         (everyone(Value::Null), "serves nobody"),
         (json!({ "general": { "monitors": ["172.0.0.0/8"] } }), "to 172.255.255.255"),
