@@ -75,3 +75,7 @@ for (const form of document.querySelectorAll("form[method=post]:not([data-file])
   });
   addEventListener("pageshow", () => { sent = false; });
 }
+
+// A ticket number goes with the operator's next action, also if it was not saved.
+const ticket = document.querySelector(".user-page #ticket");
+if (ticket) document.addEventListener("formdata", (event) => event.formData.has("guid") && event.formData.set("ticket", ticket.value));

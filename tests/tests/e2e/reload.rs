@@ -109,7 +109,9 @@ async fn a_passcode_of_the_helpdesk_ends_with_a_password_that_binds() {
     browser.fill("Name, email, phone or department", "alice").await.unwrap();
     browser.submit().await.unwrap();
     browser.wait_for_text("Not registered").await.unwrap();
+    browser.fill("Ticket number for the next actions", "INC-200").await.unwrap();
     browser.press("Assign a passcode").await.unwrap();
+    browser.wait_for_text("INC-200").await.unwrap();
     browser.wait_for_text("The passcode").await.unwrap();
     let passcode = browser.texts("code.passcode").await.unwrap().remove(0);
     // Neither sends a form again, and the passcode is shown only once.
