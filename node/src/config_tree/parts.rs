@@ -9,8 +9,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use toml::{Table, Value};
 use uuid::Uuid;
 
-const PART_HINT: &str =
-    "the tree has no such part; name policies/NAME, connections/NAME.toml, or a file such as mail.toml";
+const PART_HINT: &str = "the tree has no such part; name a folder as policies/NAME, connections/NAME.toml, or a file such as mail.toml";
 
 /// The texts of one part, by what follows the part's path.
 type PartFiles = BTreeMap<String, String>;
@@ -57,7 +56,7 @@ impl ConfigTree {
         if let Some(key) = keep.iter().find(|key| !kept.contains(*key)) {
             return Err(problem(
                 key,
-                "--keep found this key in no file that both the part and the realm have",
+                "--keep found this key in no file that both the part and the realm have. For a new policy, leave it out and edit the value in the tree",
             ));
         }
         let head = serialize_file("", &head).map_err(|error| problem(TREE_FILE, error.to_string()))?;

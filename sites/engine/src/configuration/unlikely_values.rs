@@ -7,7 +7,7 @@ use passquorum_domain::types::address::IpNetwork;
 use passquorum_domain::types::time::{Span, Timestamp};
 use passquorum_domain::types::utc::Date;
 
-const UNIT_HINT: &str = "If you meant another time, give its unit: s, m (minutes), h or d.";
+const UNIT_HINT: &str = "If you meant another time, check its unit: s, m (minutes), h or d.";
 
 fn added_networks(current: &RealmConfig, next: &RealmConfig) -> Vec<(&'static str, IpNetwork)> {
     let mut added = Vec::new();

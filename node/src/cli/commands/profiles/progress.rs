@@ -1,6 +1,7 @@
 //! Reads the node's progress reports line by line, and shows them as a bar on a terminal.
 
 use crate::cli::commands::CliError;
+use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_sites_engine::profiles::profile_tasks::TaskProgress;
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
@@ -44,9 +45,10 @@ impl LineBuffer {
             match serde_json::from_slice(&line)? {
                 ProgressEvent::Progress(item) => items.push(item),
                 ProgressEvent::Failed { problem: StreamProblem { code, detail, remedy } } => {
-                    let message = format!(
-                        "{code}: {detail}\n{remedy}\nFinished work is kept; run the command again to continue."
-                    );
+                    let mut message = format!("{code}: {detail}\n{remedy}");
+                    if code != ErrorCode::NotFound.as_str() {
+                        message.push_str("\nFinished work is kept; run the command again to continue.");
+                    }
                     return Err(CliError::unavailable(message));
                 }
             }
