@@ -222,3 +222,16 @@ async fn a_transfer_waits_for_the_lease_only_while_older_peers_are_possible() {
     }
     rig.stop().await;
 }
+
+#[tokio::test(start_paused = true)]
+async fn an_idle_leader_stays_although_answers_take_longer_than_an_election_time() {
+    let wires = Wires::with_round_trip(ROUND_TRIP * 2);
+    let tuning = RaftTuning { election_max: Duration::from_millis(550), ..RaftTuning::default() };
+    let rig = Rig::found(tuning, Disk::memory(), Some(wires)).await.with_two_more().await;
+    let leader = rig.leader().await;
+    timeout(ROUND_TRIP * 2, pending::<()>()).await.unwrap_err();
+    move_away(&rig, leader);
+    timeout(ROUND_TRIP * 30, pending::<()>()).await.unwrap_err();
+    assert_eq!(rig.leader().await, leader);
+    rig.stop().await;
+}

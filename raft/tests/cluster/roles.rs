@@ -2,6 +2,7 @@
 
 use crate::rig::{Disk, Node, Rig, command, commit, eventually, identity, label, put, tuning};
 use crate::stranger::{FORBIDDEN, REFUSED, RawPeer, WELCOME};
+use crate::unsynced::memory;
 use passquorum_domain::ports::{
     Consensus, MembershipAdmin, MembershipError, ProposeError, RemovalMode, RoleChange, UpgradeAdmin,
 };
@@ -10,11 +11,12 @@ use passquorum_domain::state::command::Action;
 use passquorum_domain::state::instance::NodeRole;
 use passquorum_domain::types::ids::NodeId;
 use passquorum_raft::MemberPhase;
+use passquorum_storage::engine::CrashMode;
 use std::collections::BTreeSet;
 use std::time::Duration;
 use tokio::net::TcpListener;
 use tokio::task::yield_now;
-use tokio::time::interval;
+use tokio::time::{interval, timeout};
 
 const MAIN: NodeId = NodeId(1);
 const STANDBY: NodeId = NodeId(2);
@@ -100,6 +102,31 @@ async fn a_switch_survives_a_crash_of_both_servers_midway() {
         rig.crash(MAIN).await;
         write_everywhere(&rig, "alone").await;
         assert!(label(&rig.any().local_state(), "joined-2").is_some());
+        rig.stop().await;
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_demotion_survives_a_power_cut_of_the_leader_midway() {
+    const SYNC_TIME: Duration = Duration::from_millis(40);
+    let demotion = RoleChange::Set(STANDBY, NodeRole::SiteLearner);
+    for syncs in 0..4 {
+        let mut rig = two_servers().await;
+        let main = rig.node(MAIN.0);
+        let promotion = RoleChange::Set(STANDBY, NodeRole::Voter);
+        main.change_roles(promotion, RemovalMode::Forced, Actor::Realm).await.unwrap();
+        write_everywhere(&rig, "promoted").await;
+        memory(&rig.nodes[&MAIN].disk).raft.set_latency(SYNC_TIME);
+        let demoted = main.change_roles(demotion, RemovalMode::Forced, Actor::Realm);
+        drop(timeout(SYNC_TIME * syncs + SYNC_TIME / 2, demoted).await);
+        let disk = memory(&rig.nodes[&MAIN].disk).deep_clone();
+        disk.crash(CrashMode::LoseUnsynced);
+        disk.raft.set_latency(Duration::ZERO);
+        let standby = rig.crash(STANDBY).await;
+        let main = Node { disk: Disk::Memory(disk), ..rig.crash(MAIN).await };
+        rig.restart(standby).await;
+        rig.restart(main).await;
+        write_everywhere(&rig, "restarted").await;
         rig.stop().await;
     }
 }

@@ -16,7 +16,7 @@ use tokio::time::{sleep, timeout};
 /// Longer than any test.
 const STUCK: Duration = Duration::from_secs(3600);
 
-fn memory(disk: &Disk) -> MemoryDisk {
+pub(crate) fn memory(disk: &Disk) -> MemoryDisk {
     match disk {
         Disk::Memory(disk) => disk.clone(),
         Disk::Directory(_) => panic!("these tests run on memory"),
