@@ -54,6 +54,10 @@ impl Member {
         let target = self.choose_successor(to)?;
         let target = if to.is_some() { target } else { self.avoid_tie_breaker(target).await };
         let address = self.address_of(target).ok_or(MembershipError::NoSuchNode(target))?;
+        // A named successor may have just died. Finding that out must not pause writes.
+        if to.is_some() {
+            self.wait_for_log(target).await?;
+        }
         let resume_heartbeats = || self.raft.runtime_config().heartbeat(true);
         let Some(guard) = TransferGuard::try_acquire(&self.is_transferring, resume_heartbeats) else {
             return Err(MembershipError::Refused("leadership is already being transferred".into()));
@@ -157,7 +161,8 @@ impl Member {
         let mut metrics = self.metrics.clone();
         let complete = metrics.wait_until(|current| {
             let matched = current.replication.as_ref().and_then(|all| all.get(&target.0)).copied().flatten();
-            matched >= last && matched.map(|log| log.index) >= current.last_log_index
+            let is_paused = self.is_transferring.load(Ordering::SeqCst);
+            matched >= last && (!is_paused || matched.map(|log| log.index) >= current.last_log_index)
         });
         match timeout(CATCH_UP_TIMEOUT, complete).await {
             Ok(Ok(_)) => Ok(()),

@@ -235,3 +235,18 @@ async fn an_idle_leader_stays_although_answers_take_longer_than_an_election_time
     assert_eq!(rig.leader().await, leader);
     rig.stop().await;
 }
+
+#[tokio::test(start_paused = true)]
+async fn a_transfer_to_a_dead_voter_pauses_no_write() {
+    let mut rig = near_voters().await;
+    let (leader, successor) = (rig.node(rig.leader().await.0), rig.follower().await);
+    rig.crash(successor).await;
+    commit(&leader, put("missed", "1")).await.unwrap();
+    let write = async {
+        timeout(ROUND_TRIP, pending::<()>()).await.unwrap_err();
+        round_trips(commit(&leader, put("during", "1"))).await
+    };
+    let (transfer, waited) = join(leader.transfer_leader(Some(successor), Actor::Realm), write).await;
+    assert_eq!((transfer.ok(), waited), (None, 0));
+    rig.stop().await;
+}
