@@ -117,7 +117,7 @@ async fn two_whole_added_languages_fit_into_the_configuration() {
         edit(&mut root, LANGUAGES, &[(&format!("general.languages.offered.{tag}"), "on")]).await;
     }
     assert!(settings(&world).texts.values().all(|texts| texts.len() > 800));
-    assert!(serde_json::to_vec(&**world.consensus.state().config().unwrap()).unwrap().len() < 240 * 1024);
+    assert!(serde_json::to_vec(&**world.consensus.state().config().unwrap()).unwrap().len() < 320 * 1024);
     let page = accepting(&mut Browser::new(world.node("n2")), HOME, "fa-IR").await;
     assert!(page.html.contains("<html lang=\"fa\" dir=\"rtl\">"), "{}", page.html);
 }
