@@ -65,7 +65,8 @@ impl NewScim {
             .map(PlaintextSecret::parse)
             .transpose()
             .map_err(|error| invalid_field(TOKEN_FIELD, error))?;
-        let url = url.parse().map_err(|_| invalid_field("target.scim.url", ValidationError::ScimAddress))?;
+        let url =
+            url.try_into().map_err(|_| invalid_field("target.scim.url", ValidationError::ScimAddress))?;
         let mut scim = ScimTarget { url, token: placeholder(), authorities, attribute, excluded_groups };
         match fill_token(ports, &mut scim, &current.general.passwords.connected_systems, new_token.as_ref())?
         {
