@@ -43,10 +43,10 @@ macro_rules! caught {
 caught! {
     ack_before_flush: "liveness", 1, "--unmixed";
     answer_again: "answered-once", 91, "--unmixed";
-    any_code: "nobody-elses-code", 19, "--unmixed";
+    any_code: "nobody-elses-code", 27, "--unmixed";
     apply_reads_clock: "state-match", 0, "--unmixed";
-    approve_own_task: "bulk-exact", 0, "--unmixed";
-    bulk_skips_user: "bulk-exact", 1, "--unmixed";
+    approve_own_task: "bulk-exact", 2, "--unmixed";
+    bulk_skips_user: "bulk-exact", 2, "--unmixed";
     challenge_of_any_run: "factor-once", 33, "--unmixed";
     code_of_any_run: "code-in-its-run", 7, "--unmixed";
     copy_skips_entry: "history-complete", 0, "--unmixed";
