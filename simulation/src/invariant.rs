@@ -9,6 +9,7 @@ pub mod bulk_exact;
 pub mod changes_audited;
 pub mod code_in_its_run;
 pub mod codes_bounded;
+pub mod commit_durable;
 pub mod config_linear;
 pub mod election_safety;
 pub mod ended_runs;

@@ -1,6 +1,7 @@
 //! Checks invariants during a run. Each node reports every state and leader that it sees, and the first broken invariant is stored.
 
 use crate::ca::FIRST_EPOCH;
+use crate::invariant::commit_durable::NewCommit;
 use crate::invariant::election_safety::ElectionSafetyChecker;
 use crate::invariant::membership::RemovalChecker;
 use crate::invariant::state_match::StateMatchChecker;
@@ -22,6 +23,7 @@ struct MonitorState {
     logs: BTreeMap<u32, LogCheckers>,
     leader: Option<NodeId>,
     ended: Vec<(NodeId, String)>,
+    new_commit: Option<NewCommit>,
 }
 
 #[derive(Default)]
@@ -29,6 +31,7 @@ struct LogCheckers {
     leaders: ElectionSafetyChecker,
     states: StateMatchChecker,
     leavers: RemovalChecker,
+    highest_applied: u64,
 }
 
 impl InvariantMonitor {
@@ -58,6 +61,12 @@ impl InvariantMonitor {
     #[must_use]
     pub fn take_ended(&self) -> Vec<(NodeId, String)> {
         std::mem::take(&mut self.seen().ended)
+    }
+
+    /// Returns the newest entry that was first applied since the last call.
+    #[must_use]
+    pub fn take_new_commit(&self) -> Option<NewCommit> {
+        self.seen().new_commit.take()
     }
 
     /// Checks the report of a node. Returns the index and digest of a new state.
@@ -99,6 +108,10 @@ impl MonitorState {
             self.logs.entry(progress.state.realm().map_or(FIRST_EPOCH, |realm| realm.epoch)).or_default();
         if let Some(AppliedLogId { term, leader, index }) = progress.applied {
             log.leaders.observe_entry(node, index, (term, leader))?;
+            if index > log.highest_applied {
+                log.highest_applied = index;
+                self.new_commit = Some(NewCommit { index, voters: progress.voters.clone() });
+            }
         }
         membership::check(node, belief, progress)?;
         log.leavers.observe(node, progress)?;

@@ -7,7 +7,7 @@ use crate::context::node::{SimEnvironment, Workload};
 use crate::fault::FaultInjector;
 use crate::history::ClientOperation;
 use crate::injected_bug::InjectedBug;
-use crate::invariant::{InvariantError, no_panic};
+use crate::invariant::{InvariantError, commit_durable, no_panic};
 use crate::mirror::MirrorWorkload;
 use crate::monitor::InvariantMonitor;
 use crate::scenario::Scenario;
@@ -114,6 +114,11 @@ fn step_through(
         nemesis.act(&mut sim);
         let done = sim.step();
         if let Err(broken) = no_panic::check() {
+            watch.breaks(broken);
+        }
+        if let Some(commit) = watch.take_new_commit()
+            && let Err(broken) = commit_durable::check(&commit, |id| stage.node(id).map(|node| node.disk()))
+        {
             watch.breaks(broken);
         }
         for (id, _why) in watch.take_ended() {

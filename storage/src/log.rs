@@ -6,7 +6,7 @@
 mod batch_writer;
 mod durable;
 mod inline;
-mod layout;
+pub(crate) mod layout;
 mod log_cache;
 mod writer;
 

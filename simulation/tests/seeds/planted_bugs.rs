@@ -41,7 +41,7 @@ macro_rules! caught {
 }
 
 caught! {
-    ack_before_flush: "liveness", 1, "--unmixed";
+    ack_before_flush: "commit-durable", 2, "--unmixed";
     answer_again: "answered-once", 91, "--unmixed";
     any_code: "nobody-elses-code", 27, "--unmixed";
     apply_reads_clock: "state-match", 0, "--unmixed";

@@ -119,6 +119,10 @@ impl MemoryEngine {
         self.disk().current.keys().cloned().collect()
     }
 
+    pub(crate) fn last_synced_key_before(&self, end: &[u8]) -> Option<Vec<u8>> {
+        self.disk().durable.range(..end.to_vec()).next_back().map(|(key, _)| key.clone())
+    }
+
     /// Whether any key or value contains these bytes, synced or not.
     #[must_use]
     pub fn contains_bytes(&self, bytes: &[u8]) -> bool {

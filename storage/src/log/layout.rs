@@ -38,7 +38,7 @@ pub(crate) fn entry_key(index: u64, part: u16) -> Vec<u8> {
     key
 }
 
-fn parse_key(key: &[u8]) -> Option<(u64, u16)> {
+pub(crate) fn parse_key(key: &[u8]) -> Option<(u64, u16)> {
     let (tag, rest) = key.split_first()?;
     let (index, rest) = rest.split_first_chunk::<8>()?;
     let part = <[u8; 2]>::try_from(rest).ok()?;

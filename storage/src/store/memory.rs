@@ -7,7 +7,7 @@ use crate::RaftConfig;
 use crate::engine::{CrashMode, MemoryEngine};
 use crate::error::StoreError;
 use crate::format::StorageFormat;
-use crate::log::LogStore;
+use crate::log::{LogStore, layout};
 use crate::snapshot::{MemorySnapshots, SnapshotStore};
 use crate::state_machine::StateMachine;
 
@@ -33,6 +33,13 @@ impl MemoryDisk {
     #[must_use]
     pub fn contains_bytes(&self, bytes: &[u8]) -> bool {
         self.raft.contains_bytes(bytes) || self.snapshots.contains_bytes(bytes)
+    }
+
+    /// The last entry of the log that a power cut would leave. None if no entry would remain, as after a purge of all.
+    #[must_use]
+    pub fn last_synced_index(&self) -> Option<u64> {
+        let key = self.raft.last_synced_key_before(layout::ENTRIES_END)?;
+        layout::parse_key(&key).map(|(index, _)| index)
     }
 
     /// Simulates the end of the process that used the disk.
