@@ -294,6 +294,7 @@ async fn a_realm_is_upgraded_under_load_and_a_node_can_go_back_until_the_level_r
         assert!(obstacles.is_empty(), "{status}");
     }
     commands::check_manual_backups(&site, &[via, back]).await;
+    commands::check_zone_stays(&site, via, back).await;
     site.change(back, &new).await;
     load.more(50).await;
 
@@ -301,6 +302,7 @@ async fn a_realm_is_upgraded_under_load_and_a_node_can_go_back_until_the_level_r
     assert_eq!(finished, json!({ "level": new_level }));
     let again = site.json(back, &["upgrade", "finalise", "--json"]).await;
     assert_eq!(again, json!({ "level": new_level }), "what is done already is not done again");
+    commands::check_zone_removal(&site, via, back).await;
     for held in [&of_old, &of_new] {
         site.continues(&direct, held).await;
     }

@@ -1,4 +1,4 @@
-//! The commands that need feature level 9, in a realm of two releases.
+//! The commands that need feature level 9 or 10, in a realm of two releases.
 
 use super::Site;
 
@@ -43,4 +43,17 @@ pub(super) async fn check_results(site: &Site, via: u64, other: u64) {
     for command in commands {
         site.run_cli(&site.new, via, &words(&command)).await.unwrap();
     }
+}
+
+/// The old program cannot read the removal of a zone.
+pub(super) async fn check_zone_stays(site: &Site, via: u64, other: u64) {
+    site.run_cli(&site.new, via, &words(&format!("node set-zone {via} berlin"))).await.unwrap();
+    let refusal = site.refusal(&site.new, via, &words(&format!("node set-zone {via} --off"))).await;
+    assert!(refusal.contains("upgrade finalise"), "{refusal}");
+    assert!(site.json(other, &words("node list --json")).await.to_string().contains("berlin"));
+}
+
+pub(super) async fn check_zone_removal(site: &Site, via: u64, other: u64) {
+    site.run_cli(&site.new, via, &words(&format!("node set-zone {via} --off"))).await.unwrap();
+    assert!(!site.json(other, &words("node list --json")).await.to_string().contains("berlin"));
 }
