@@ -4,20 +4,21 @@
 //! DNS only names the servers to try. A server proves its identity with a certificate, for a name that does not come
 //! from DNS.
 
+mod known_hosts;
 mod runtime;
 
 use futures::future::join_all;
 use hickory_resolver::Resolver;
 use hickory_resolver::config::{ConnectionConfig, NameServerConfig, ResolverConfig};
-use hickory_resolver::net::NetError;
 use hickory_resolver::proto::rr::rdata::SRV;
 use hickory_resolver::proto::rr::{Name, RData};
+use known_hosts::KnownHosts;
 use passquorum_containment::contain_async;
 use passquorum_domain::directory::{AdSite, ControllerAddress};
 use runtime::ContainedRuntime;
 use std::cmp::Reverse;
 use std::io;
-use std::net::SocketAddr;
+use std::net::{IpAddr, SocketAddr};
 use std::time::Duration;
 use tokio::net::{TcpStream, lookup_host};
 use tokio::task::JoinSet;
@@ -46,6 +47,7 @@ pub struct DnsResolver {
     has_custom_servers: bool,
     /// The AD site of this host, if configured.
     site: Option<AdSite>,
+    known_hosts: KnownHosts,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -71,7 +73,12 @@ impl DnsResolver {
     #[must_use]
     pub fn from_system() -> Self {
         let built = Resolver::builder(ContainedRuntime::default()).and_then(|builder| builder.build());
-        Self { resolver: built.map_err(|error| error.to_string()), has_custom_servers: false, site: None }
+        Self {
+            resolver: built.map_err(|error| error.to_string()),
+            has_custom_servers: false,
+            site: None,
+            known_hosts: KnownHosts::default(),
+        }
     }
 
     /// Uses these name servers, for hosts whose own do not know the domain.
@@ -87,7 +94,12 @@ impl DnsResolver {
         };
         let config = ResolverConfig::from_name_servers(servers.iter().map(server).collect());
         let built = Resolver::builder_with_config(config, ContainedRuntime::default()).build();
-        Self { resolver: built.map_err(|error| error.to_string()), has_custom_servers: true, site: None }
+        Self {
+            resolver: built.map_err(|error| error.to_string()),
+            has_custom_servers: true,
+            site: None,
+            known_hosts: KnownHosts::default(),
+        }
     }
 
     /// The same, for a host in this AD site.
@@ -214,14 +226,19 @@ impl DnsResolver {
 
     /// Connects to a host by name or address.
     pub(crate) async fn connect(&self, address: &ControllerAddress) -> io::Result<TcpStream> {
-        let found: Vec<SocketAddr> = if self.has_custom_servers {
-            let resolver = self.resolver().map_err(io::Error::other)?;
-            let found = contain_async(resolver.lookup_ip(address.host())).await.map_err(io::Error::other)?;
-            let found = found.map_err(not_found_error)?;
-            found.iter().map(|ip| SocketAddr::new(ip, address.port())).collect()
-        } else {
-            lookup_host((address.host(), address.port())).await?.collect()
+        let host = address.host();
+        let ips = match host.parse::<IpAddr>() {
+            Ok(ip) => vec![ip],
+            Err(_) => {
+                let custom = self
+                    .has_custom_servers
+                    .then(|| self.resolver().cloned())
+                    .transpose()
+                    .map_err(io::Error::other)?;
+                self.known_hosts.resolve(host, lookup_ips(custom, host.to_owned())).await?
+            }
         };
+        let found: Vec<_> = ips.into_iter().map(|ip| SocketAddr::new(ip, address.port())).collect();
         let stream = connect_first(&found, TcpStream::connect).await?;
         // Without this, the bind waits until the controller acknowledges the end of the handshake: 40 ms with Samba.
         stream.set_nodelay(true)?;
@@ -261,8 +278,14 @@ where
     }
 }
 
-fn not_found_error(error: NetError) -> io::Error {
-    io::Error::new(io::ErrorKind::NotFound, error.to_string())
+/// Without a resolver it asks the operating system.
+async fn lookup_ips(resolver: Option<Resolver<ContainedRuntime>>, host: String) -> io::Result<Vec<IpAddr>> {
+    let Some(resolver) = resolver else {
+        return Ok(lookup_host((host, 0)).await?.map(|address| address.ip()).collect());
+    };
+    let found = contain_async(resolver.lookup_ip(host.as_str())).await.map_err(io::Error::other)?;
+    let found = found.map_err(|error| io::Error::other(error.to_string()))?;
+    Ok(found.iter().collect())
 }
 
 /// The lowest priority first, then the greatest weight. Equal records are sorted by name, so that a node keeps to the

@@ -40,7 +40,7 @@ pub enum ClusterStartError {
         certified: NodeId,
     },
     /// The address cannot be used for listening.
-    #[error("cannot listen for peers on {address}: {source}; free the address, or configure another")]
+    #[error("cannot listen for peers on {address}: {source}; {remedy}", remedy = listen_remedy(.source))]
     Listen { address: String, source: io::Error },
     /// The node was removed from the realm, so its id can never be used again.
     #[error("node {0} was removed from the realm; run `passquorum rejoin --force` with a new token")]
@@ -80,4 +80,13 @@ pub enum ClusterStartError {
     /// The node has already created or joined a cluster.
     #[error("this node is already part of a realm")]
     AlreadyInitialized,
+}
+
+/// A failed lookup has no error number.
+fn listen_remedy(error: &io::Error) -> &'static str {
+    if error.raw_os_error().is_some() {
+        "free the address, or configure another"
+    } else {
+        "repair DNS, or set cluster.listen in node.toml to an IP address and port"
+    }
 }

@@ -7,6 +7,7 @@ use crate::config::{NodeConfig, file};
 use crate::host::env::NodeEnv;
 use crate::host::last_stop;
 use crate::host::pid_file::PidFileError;
+use crate::http::listener::ListenError;
 use crate::keys::node_keys::{KeyFolder, NodeKeys};
 use crate::server::compose::{Node, StartError};
 use crate::server::supervise;
@@ -51,6 +52,10 @@ async fn serve(config: NodeConfig, env: NodeEnv, log: LogControl, id: NodeId) ->
 fn with_remedy(error: StartError) -> CliError {
     let remedy = match &error {
         StartError::Claim(PidFileError::Running(_)) => "; check it with: passquorum status",
+        // A failed lookup has no error number.
+        StartError::Listen(ListenError::Bind { source, .. }) if source.raw_os_error().is_none() => {
+            "; repair DNS, or set site.address in node.toml to an IP address and port"
+        }
         StartError::Listen(_) => "; free the address, or change site.address in node.toml",
         _ => "",
     };
