@@ -1,11 +1,17 @@
 //! Checks the rights of the access account at the first server that takes changes.
 
 use super::LdapsDirectory;
+use crate::connection::{LdapConnection, MAX_PAGE_SIZE};
 use crate::error::LdapRequestError;
 use crate::pool::ControllerPreference;
 use crate::users::dialect::{ResponseOrigin, RightsCheckParams};
 use passquorum_domain::ports::{DirectoryError, DirectoryErrorKind, RightsQuery, RightsReport};
+use std::time::Duration;
 use tokio::sync::Mutex;
+use tokio::time::timeout;
+
+/// How long to list users in search of a size limit.
+const LIST_TIMEOUT: Duration = Duration::from_secs(3);
 
 impl LdapsDirectory {
     pub(super) async fn report_rights(&self, query: &RightsQuery) -> Result<RightsReport, DirectoryError> {
@@ -29,10 +35,42 @@ impl LdapsDirectory {
             }
             let mut report = result?;
             report.warnings.extend(self.local_lock_warning(&lease.connection).await);
+            report.warnings.extend(self.size_limit_warning(&lease.connection).await);
             Ok(report)
         });
         let mut report = request.await?;
         report.warnings.append(&mut *warnings.lock().await);
         Ok(report)
+    }
+
+    /// Microsoft's servers limit only the size of a page.
+    async fn size_limit_warning(&self, connection: &LdapConnection) -> Option<String> {
+        if connection.schema().is_microsoft() {
+            return None;
+        }
+        // The list may stay unfinished.
+        connection.reserve();
+        match timeout(LIST_TIMEOUT, self.page_through_users(connection)).await {
+            Ok(Err(LdapRequestError::Reason(DirectoryErrorKind::SizeLimit))) => Some(
+                "the server's size limit (olcLimits, nsSizeLimit) stops lists of users, reports and daily tasks; \
+                 the script of passquorum directory delegate lifts it"
+                    .to_owned(),
+            ),
+            _ => None,
+        }
+    }
+
+    async fn page_through_users(&self, connection: &LdapConnection) -> Result<(), LdapRequestError> {
+        let users = connection.schema().users();
+        let mut cookie = Vec::new();
+        loop {
+            cookie = connection
+                .search_page(self.base.as_str(), users, &["1.1"], MAX_PAGE_SIZE, cookie)
+                .await?
+                .cookie;
+            if cookie.is_empty() {
+                return Ok(());
+            }
+        }
     }
 }
