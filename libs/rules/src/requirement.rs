@@ -103,14 +103,14 @@ impl CharacterKind {
     }
 }
 
-/// How many of the five kinds of character in MS-SAMR 3.1.1.7.2 the password has. A space is of none.
+/// How many of the five kinds of character in MS-SAMR 3.1.1.7.2 the password has. A space is of none, nor is a digit or sign outside ASCII.
 fn count_kinds(password: &str) -> usize {
     let kinds: [fn(char) -> bool; 5] = [
         char::is_uppercase,
         char::is_lowercase,
         |c| c.is_alphabetic() && !c.is_uppercase() && !c.is_lowercase(),
-        char::is_numeric,
-        |c| !c.is_alphanumeric() && c != ' ',
+        |c| c.is_ascii_digit(),
+        |c| c.is_ascii_punctuation(),
     ];
     kinds.iter().filter(|kind| password.chars().any(kind)).count()
 }
