@@ -26,73 +26,75 @@ allow() {
     echo "delegated on $at"
 }
 sid=$(find '(sAMAccountName=svc-fresh)' objectSid "$@" -b "$base")
-users="(OA;CIIO;CR;00299570-246d-11d0-a768-00aa006e0529;bf967aba-0de6-11d0-a285-00aa003049e2;$sid)"
+users=
+grant() { for class in bf967aba-0de6-11d0-a285-00aa003049e2 4828cc14-1437-45bc-9b07-ad6f015e5f28; do users="$users(OA;CIIO;$1;$2;$class;$sid)"; done; }
+grant CR 00299570-246d-11d0-a768-00aa006e0529
 id=$(id_of lockoutTime "$@")
-users="$users(OA;CIIO;RPWP;$id;bf967aba-0de6-11d0-a285-00aa003049e2;$sid)"
+grant RPWP "$id"
 id=$(id_of pwdLastSet "$@")
-users="$users(OA;CIIO;RPWP;$id;bf967aba-0de6-11d0-a285-00aa003049e2;$sid)"
+grant RPWP "$id"
 id=$(id_of userAccountControl "$@")
-users="$users(OA;CIIO;RPWP;$id;bf967aba-0de6-11d0-a285-00aa003049e2;$sid)"
+grant RPWP "$id"
 id=$(id_of comment "$@")
-users="$users(OA;CIIO;RPWP;$id;bf967aba-0de6-11d0-a285-00aa003049e2;$sid)"
+grant RPWP "$id"
 id=$(id_of replPropertyMetaData "$@")
-users="$users(OA;CIIO;RP;$id;bf967aba-0de6-11d0-a285-00aa003049e2;$sid)"
+grant RP "$id"
 id=$(id_of memberOf "$@")
-users="$users(OA;CIIO;RP;$id;bf967aba-0de6-11d0-a285-00aa003049e2;$sid)"
+grant RP "$id"
 id=$(id_of accountExpires "$@")
-users="$users(OA;CIIO;RP;$id;bf967aba-0de6-11d0-a285-00aa003049e2;$sid)"
+grant RP "$id"
 id=$(id_of msDS-User-Account-Control-Computed "$@")
-users="$users(OA;CIIO;RP;$id;bf967aba-0de6-11d0-a285-00aa003049e2;$sid)"
+grant RP "$id"
 id=$(id_of msDS-UserPasswordExpiryTimeComputed "$@")
-users="$users(OA;CIIO;RP;$id;bf967aba-0de6-11d0-a285-00aa003049e2;$sid)"
+grant RP "$id"
 id=$(id_of msDS-ResultantPSO "$@")
-users="$users(OA;CIIO;RP;$id;bf967aba-0de6-11d0-a285-00aa003049e2;$sid)"
+grant RP "$id"
 id=$(id_of whenCreated "$@")
-users="$users(OA;CIIO;RP;$id;bf967aba-0de6-11d0-a285-00aa003049e2;$sid)"
+grant RP "$id"
 id=$(id_of logonCount "$@")
-users="$users(OA;CIIO;RP;$id;bf967aba-0de6-11d0-a285-00aa003049e2;$sid)"
+grant RP "$id"
 id=$(id_of adminCount "$@")
-users="$users(OA;CIIO;RP;$id;bf967aba-0de6-11d0-a285-00aa003049e2;$sid)"
+grant RP "$id"
 id=$(id_of primaryGroupID "$@")
-users="$users(OA;CIIO;RP;$id;bf967aba-0de6-11d0-a285-00aa003049e2;$sid)"
+grant RP "$id"
 id=$(id_of objectSid "$@")
-users="$users(OA;CIIO;RP;$id;bf967aba-0de6-11d0-a285-00aa003049e2;$sid)"
+grant RP "$id"
 id=$(id_of objectGUID "$@")
-users="$users(OA;CIIO;RP;$id;bf967aba-0de6-11d0-a285-00aa003049e2;$sid)"
+grant RP "$id"
 id=$(id_of objectClass "$@")
-users="$users(OA;CIIO;RP;$id;bf967aba-0de6-11d0-a285-00aa003049e2;$sid)"
+grant RP "$id"
 id=$(id_of objectCategory "$@")
-users="$users(OA;CIIO;RP;$id;bf967aba-0de6-11d0-a285-00aa003049e2;$sid)"
+grant RP "$id"
 id=$(id_of sAMAccountType "$@")
-users="$users(OA;CIIO;RP;$id;bf967aba-0de6-11d0-a285-00aa003049e2;$sid)"
+grant RP "$id"
 id=$(id_of sAMAccountName "$@")
-users="$users(OA;CIIO;RP;$id;bf967aba-0de6-11d0-a285-00aa003049e2;$sid)"
+grant RP "$id"
 id=$(id_of userPrincipalName "$@")
-users="$users(OA;CIIO;RP;$id;bf967aba-0de6-11d0-a285-00aa003049e2;$sid)"
+grant RP "$id"
 id=$(id_of cn "$@")
-users="$users(OA;CIIO;RP;$id;bf967aba-0de6-11d0-a285-00aa003049e2;$sid)"
+grant RP "$id"
 id=$(id_of displayName "$@")
-users="$users(OA;CIIO;RP;$id;bf967aba-0de6-11d0-a285-00aa003049e2;$sid)"
+grant RP "$id"
 id=$(id_of givenName "$@")
-users="$users(OA;CIIO;RP;$id;bf967aba-0de6-11d0-a285-00aa003049e2;$sid)"
+grant RP "$id"
 id=$(id_of sn "$@")
-users="$users(OA;CIIO;RP;$id;bf967aba-0de6-11d0-a285-00aa003049e2;$sid)"
+grant RP "$id"
 id=$(id_of mail "$@")
-users="$users(OA;CIIO;RP;$id;bf967aba-0de6-11d0-a285-00aa003049e2;$sid)"
+grant RP "$id"
 id=$(id_of proxyAddresses "$@")
-users="$users(OA;CIIO;RP;$id;bf967aba-0de6-11d0-a285-00aa003049e2;$sid)"
+grant RP "$id"
 id=$(id_of mobile "$@")
-users="$users(OA;CIIO;RP;$id;bf967aba-0de6-11d0-a285-00aa003049e2;$sid)"
+grant RP "$id"
 id=$(id_of telephoneNumber "$@")
-users="$users(OA;CIIO;RP;$id;bf967aba-0de6-11d0-a285-00aa003049e2;$sid)"
+grant RP "$id"
 id=$(id_of title "$@")
-users="$users(OA;CIIO;RP;$id;bf967aba-0de6-11d0-a285-00aa003049e2;$sid)"
+grant RP "$id"
 id=$(id_of department "$@")
-users="$users(OA;CIIO;RP;$id;bf967aba-0de6-11d0-a285-00aa003049e2;$sid)"
+grant RP "$id"
 id=$(id_of employeeID "$@")
-users="$users(OA;CIIO;RP;$id;bf967aba-0de6-11d0-a285-00aa003049e2;$sid)"
+grant RP "$id"
 id=$(id_of preferredLanguage "$@")
-users="$users(OA;CIIO;RP;$id;bf967aba-0de6-11d0-a285-00aa003049e2;$sid)"
+grant RP "$id"
 allow 'OU=People,DC=corp,DC=example,DC=test' "$users" "$@"
 allow 'OU=O'\''Brien & $(Sons),DC=corp,DC=example,DC=test' "$users" "$@"
 allow "CN=Password Settings Container,CN=System,$base" "(A;CI;LCRPLORC;;;$sid)" "$@"

@@ -13,7 +13,11 @@ pub use servers::ServerDelegation;
 use passquorum_domain::directory::{DirectoryKind, DistinguishedName};
 
 const RESET_PASSWORD_RIGHT: &str = "00299570-246d-11d0-a768-00aa006e0529";
-const USER_CLASS_GUID: &str = "bf967aba-0de6-11d0-a285-00aa003049e2";
+/// By id and by name. An access entry for `user` is not inherited by objects of its subclass.
+const USER_CLASSES: [(&str, &str); 2] = [
+    ("bf967aba-0de6-11d0-a285-00aa003049e2", "user"),
+    ("4828cc14-1437-45bc-9b07-ad6f015e5f28", "inetOrgPerson"),
+];
 const CONNECTION_POINT_CLASS_GUID: &str = "28630ec1-41d5-11d1-a9c1-0000f80367c1";
 
 /// Without it a password expires as soon as it is set (MS-SAMR 3.1.1.8.7).
@@ -151,13 +155,14 @@ fn render_samba_script(delegation: &DomainDelegation, attributes: &[(&str, &str)
          echo \"delegated on $at\"\n\
          }}\n\
          sid=$(find '(sAMAccountName={account})' objectSid \"$@\" -b \"$base\")\n\
-         users=\"(OA;CIIO;CR;{RESET_PASSWORD_RIGHT};{USER_CLASS_GUID};$sid)\"\n",
+         users=\n\
+         grant() {{ for class in {classes}; do users=\"$users(OA;CIIO;$1;$2;$class;$sid)\"; done; }}\n\
+         grant CR {RESET_PASSWORD_RIGHT}\n",
         account = delegation.account.name,
+        classes = USER_CLASSES.map(|(id, _)| id).join(" "),
     );
     for (attribute, rights) in attributes {
-        script.push_str(&format!(
-            "id=$(id_of {attribute} \"$@\")\nusers=\"$users(OA;CIIO;{rights};$id;{USER_CLASS_GUID};$sid)\"\n"
-        ));
+        script.push_str(&format!("id=$(id_of {attribute} \"$@\")\ngrant {rights} \"$id\"\n"));
     }
     for ou in &delegation.ous {
         script.push_str(&format!("allow {} \"$users\" \"$@\"\n", quote_for_shell(&ou.to_windows_format())));
@@ -211,10 +216,13 @@ fn render_dsacls_script(
         ));
         Ok(())
     };
-    let mut users = vec!["CA;Reset Password;user".to_owned()];
-    users.extend(attributes.iter().map(|(attribute, rights)| format!("{rights};{attribute};user")));
-    for ou in &delegation.ous {
-        push_line(&ou.to_windows_format(), "/I:S ", &users)?;
+    // A line for each class, since `cmd.exe` limits the length of a line.
+    for (_, class) in USER_CLASSES {
+        let mut grants = vec![format!("CA;Reset Password;{class}")];
+        grants.extend(attributes.iter().map(|(attribute, rights)| format!("{rights};{attribute};{class}")));
+        for ou in &delegation.ous {
+            push_line(&ou.to_windows_format(), "/I:S ", &grants)?;
+        }
     }
     for domain in domains(delegation)? {
         let settings = format!("CN=Password Settings Container,CN=System,{domain}");

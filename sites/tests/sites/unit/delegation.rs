@@ -46,10 +46,11 @@ fn the_batch_file_keeps_to_the_grammar_of_dsacls() {
                  \"CORP\\svc:RP;msDS-User-Account-Control-Computed;user\" ";
     assert_eq!(lines[..2], ["@echo off", "chcp 65001 >nul"]);
     assert!(lines[3].starts_with(users) && lines[3].ends_with(";user\" || exit /b 1"), "{}", lines[3]);
+    assert_eq!(lines[4], lines[3].replace(";user\"", ";inetOrgPerson\""));
     let settings = "dsacls \"CN=Password Settings Container,CN=System,DC=a,DC=b\" /I:T /G \"CORP\\svc:LCRPLORC\" || exit /b 1";
-    assert_eq!(lines[4], settings);
-    assert_eq!(lines[5], r#"dsacls "DC=a,DC=b" /G "CORP\svc:CA;Unexpire Password" || exit /b 1"#);
-    assert!(lines[6].ends_with("/G \"CORP\\svc:CCDC;serviceConnectionPoint\" || exit /b 1"), "{}", lines[6]);
+    assert_eq!(lines[5], settings);
+    assert_eq!(lines[6], r#"dsacls "DC=a,DC=b" /G "CORP\svc:CA;Unexpire Password" || exit /b 1"#);
+    assert!(lines[7].ends_with("/G \"CORP\\svc:CCDC;serviceConnectionPoint\" || exit /b 1"), "{}", lines[7]);
     assert!(delegation_for("OU=a\"b,DC=a").dsacls_script().is_err());
     let pushing = DomainDelegation { push: Some(PushRights::Passwords), ..delegation_for("DC=a,DC=b") };
     let text = pushing.dsacls_script().unwrap();
