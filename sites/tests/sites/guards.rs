@@ -2,6 +2,7 @@
 
 #![expect(clippy::unwrap_used, clippy::indexing_slicing, reason = "what a test reads must be there")]
 
+mod accounts;
 mod changes;
 mod grants;
 mod missing_groups;

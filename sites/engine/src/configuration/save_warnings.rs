@@ -33,6 +33,7 @@ pub async fn warnings(ports: &Ports, current: &RealmConfig, next: &RealmConfig) 
     messages.extend(next.policies.iter().flat_map(|policy| method_warnings(current, next, policy)));
     messages.extend(attack_path_warnings(ports, current, next));
     messages.extend(approval_warnings(current, next));
+    messages.extend(kerberos_warnings(current, next));
     messages.extend(super::scope_warnings::list_added(current, next));
     messages.extend(super::password_warnings::list_added(current, next));
     messages.extend(super::connected_systems::warnings(ports, current, next).await);
@@ -86,6 +87,21 @@ pub(super) fn approval_warnings(current: &RealmConfig, next: &RealmConfig) -> Ve
             current.policy(policy.id).is_some_and(always_needs_approval) && !always_needs_approval(policy)
         })
         .map(|policy| format!("The policy {} no longer requires approval for every reset.", policy.name))
+        .collect()
+}
+
+fn kerberos_warnings(current: &RealmConfig, next: &RealmConfig) -> Vec<String> {
+    let existing = &current.general.factors.staff.kerberos;
+    let domains = next.general.factors.staff.kerberos.iter();
+    domains
+        .filter(|domain| existing.iter().all(|other| other.connection != domain.connection))
+        .filter_map(|domain| next.connection(domain.connection))
+        .map(|connection| {
+            format!(
+                "With the SPN for Kerberos, any user of {} can request a ticket and guess the service account's password offline. Make sure that it has at least 32 random characters.",
+                connection.alias
+            )
+        })
         .collect()
 }
 
