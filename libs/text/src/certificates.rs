@@ -149,6 +149,16 @@ impl CertificateFile {
         pem
     }
 
+    /// Whether it has a server's certificate without the CA that issued it. Such trust ends when the server renews it.
+    #[must_use]
+    pub fn has_pinned_certificate(&self) -> bool {
+        let (cas, servers): (Vec<_>, Vec<_>) =
+            self.der.iter().filter_map(|der| der::parse_certificate(der)).partition(|parts| parts.is_ca);
+        servers
+            .iter()
+            .any(|server| server.issuer != server.subject && cas.iter().all(|ca| ca.subject != server.issuer))
+    }
+
     /// Sorts the certificates as a server sends them. The one with this public key (in the encoding of certificates)
     /// comes first, and after each certificate that of its issuer. Certificates outside the chain come last. If no
     /// certificate has this key, the order stays.

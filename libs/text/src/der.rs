@@ -4,6 +4,7 @@
 /// How deep values of indefinite length may be nested.
 const MAX_DEPTH: usize = 16;
 
+const TAG_BOOLEAN: u8 = 0x01;
 const TAG_INTEGER: u8 = 0x02;
 const TAG_BIT_STRING: u8 = 0x03;
 const TAG_OCTET_STRING: u8 = 0x04;
@@ -12,9 +13,12 @@ const TAG_SEQUENCE: u8 = 0x30;
 const TAG_SET: u8 = 0x31;
 /// The tag of a part that has the number 0 instead of a type.
 const TAG_CONTEXT_0: u8 = 0xa0;
+const TAG_EXTENSIONS: u8 = 0xa3;
 
 /// PKCS#7 signed data, 1.2.840.113549.1.7.2.
 const SIGNED_DATA_OID: &[u8] = b"\x2a\x86\x48\x86\xf7\x0d\x01\x07\x02";
+/// 2.5.29.19.
+const BASIC_CONSTRAINTS_OID: &[u8] = b"\x55\x1d\x13";
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 struct DerValue<'a> {
@@ -42,6 +46,7 @@ pub(crate) struct CertificateParts<'a> {
     pub(crate) issuer: &'a [u8],
     pub(crate) subject: &'a [u8],
     pub(crate) public_key: &'a [u8],
+    pub(crate) is_ca: bool,
 }
 
 /// Splits off the next value.
@@ -158,5 +163,22 @@ fn parse_tbs_certificate(signed: DerValue<'_>) -> Option<CertificateParts<'_>> {
         issuer: issuer.raw,
         subject: subject.raw,
         public_key: public_key.raw,
+        is_ca: match values.iter().find(|value| value.tag == TAG_EXTENSIONS) {
+            Some(extensions) => read_ca_flag(*extensions) == Some(true),
+            // A root of version 1.
+            None => issuer.raw == subject.raw,
+        },
     })
+}
+
+/// `cA` of the basic constraints (RFC 5280, 4.2.1.9).
+fn read_ca_flag(extensions: DerValue<'_>) -> Option<bool> {
+    let (list, _) = parse_value(extensions.content, MAX_DEPTH)?;
+    let fields = parse_children(list.content)?
+        .into_iter()
+        .filter_map(|extension| parse_children(extension.content))
+        .find(|fields| fields.first().is_some_and(|id| id.content == BASIC_CONSTRAINTS_OID))?;
+    let (constraints, _) = parse_value(fields.last()?.content, MAX_DEPTH)?;
+    let (flag, _) = parse_value(constraints.content, MAX_DEPTH)?;
+    Some(flag.tag == TAG_BOOLEAN && flag.content != [0])
 }

@@ -46,6 +46,15 @@ fn utf16(text: &str) -> Vec<u8> {
 }
 
 #[test]
+fn a_servers_certificate_is_pinned_until_its_ca_is_trusted() {
+    let issued = Issued::new();
+    assert!(!issued.both().has_pinned_certificate());
+    for (der, is_pinned) in [(issued.site, true), (issued.ca_certificate, false)] {
+        assert_eq!(CertificateFile { der: vec![der], had_key: false }.has_pinned_certificate(), is_pinned);
+    }
+}
+
+#[test]
 fn the_same_certificates_are_read_from_every_form_of_a_file() {
     let issued = Issued::new();
     let both = issued.both();

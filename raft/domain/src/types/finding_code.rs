@@ -87,6 +87,7 @@ finding_codes! {
     ControllerRules, "controller-rules", Warning, "Other password rules may apply when users change a password in Windows.";
     WeakFactor, "weak-factor", Warning, "This method may fail for users, or protect them less than it should.";
     Expiring, "expiring", Note, "Users notice nothing before that date.";
+    PinnedCertificate, "pinned-certificate", Note, "Users notice nothing until the controllers renew their certificates.";
     UnusableText, "unusable-text", Note, "Users get the built-in text instead.";
     IdlePolicy, "idle-policy", Note, "The users for whom the policy is meant may not be served.";
     MissingGroup, "missing-group", Note, "Some users may not be served, and some staff may lack their role.";

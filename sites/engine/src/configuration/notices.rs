@@ -234,7 +234,23 @@ fn check_approvers(ports: &Ports, config: &RealmConfig, policy: &ManagementPolic
 fn check_config(ports: &Ports, config: &RealmConfig) -> Vec<Finding> {
     let issuers = config.general.factors.issuers.iter().filter(|issuer| issuer.groups_claim.is_some());
     let policies = config.policies.iter().filter(|policy| may_leave_staff_unserved(config, policy));
-    issuers.map(|issuer| describe_claims(ports, issuer)).chain(policies.map(describe_delegated)).collect()
+    issuers
+        .map(|issuer| describe_claims(ports, issuer))
+        .chain(policies.map(describe_delegated))
+        .chain(config.connections.iter().filter_map(check_trust))
+        .collect()
+}
+
+fn check_trust(connection: &DomainConnection) -> Option<Finding> {
+    let trusted = passquorum_text::CertificateFile::parse(connection.ldaps()?.authorities.as_bytes()).ok()?;
+    trusted.has_pinned_certificate().then(|| {
+        let message = format!(
+            "The connection {} trusts a controller's own certificate instead of its CA, so it fails when that certificate is renewed. Windows renews it six weeks before it expires.",
+            connection.alias
+        );
+        let remedy = "Add the CA that issued it, under Domains or with passquorum connection set --authorities.";
+        Finding::new(FindingCode::PinnedCertificate, message, remedy).about(connection.alias.as_str())
+    })
 }
 
 fn describe_claims(ports: &Ports, issuer: &OidcIssuer) -> Finding {
