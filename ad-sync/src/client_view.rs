@@ -5,6 +5,7 @@
 //! [`LocatedController::open`], [`BoundConnection::read_points`]. The points may be those of another product. The caller decides which point
 //! a client would take.
 
+use crate::connection::bind_answer::BindAnswer;
 use crate::connection::dns::{DnsError, DnsResolver};
 use crate::connection::{LdapConnectError, LdapConnection, LdapEntry, tls};
 use crate::error::{self, LdapRequestError};
@@ -132,7 +133,7 @@ impl LocatedController {
             }
             LdapConnectError::Unsuitable(reason) => OpenControllerError::Unreachable(reason.to_string()),
             LdapConnectError::BindRefused(result) => OpenControllerError::BindRefused(
-                error::from_bind_result(&self.name(), "sign in", &result).to_string(),
+                BindAnswer::parse(&result).to_error(&self.name(), "sign in").to_string(),
             ),
         })
     }
@@ -158,7 +159,9 @@ impl ReadPointsError {
             LdapRequestError::Refused(result) => {
                 Self::Refused(error::from_ldap_result("", "read", &result).to_string())
             }
-            LdapRequestError::NotDone | LdapRequestError::NoResponse => Self::NoResponse,
+            LdapRequestError::NotDone | LdapRequestError::NoResponse | LdapRequestError::ServerTrouble(_) => {
+                Self::NoResponse
+            }
             LdapRequestError::Reason(reason) => Self::Refused(reason.to_string()),
         }
     }

@@ -1,11 +1,12 @@
-//! The rules that every `Directory` must keep, as a test suite. It runs on the demonstration directory, on a fake, and on real domain
+//! The rules that every `Directory` must keep, as a test suite. It runs on the directory in memory and on real domain
 //! controllers, also on a customer's ([`crate::selftest`]). So it follows the domain's own password rules, and no password is a constant.
 //!
-//! [`container::verify`] does the same for the storage container. Each run changes the users of the [`DirectoryFixture`], so it
-//! needs a fresh directory.
+//! [`container::verify`] does the same for the storage container, and [`events::verify`] for renamed and deleted objects.
+//! Each run changes the users of the [`DirectoryFixture`], so it needs a fresh directory.
 
 mod accounts;
 pub mod container;
+pub mod events;
 mod lists;
 mod names;
 mod objects;

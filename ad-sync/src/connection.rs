@@ -4,6 +4,7 @@
 //! without an answer may have happened ([`LdapRequestError::NoResponse`]). Neither connection is used again.
 
 pub(crate) mod ber;
+pub(crate) mod bind_answer;
 mod change;
 pub(crate) mod client_auth;
 pub(crate) mod client_certificate;
@@ -88,11 +89,13 @@ impl LdapConnection {
         name: &str,
         password: &str,
     ) -> Result<Self, LdapConnectError> {
-        Self::bind(connect(address, resolver, tls).await?, name, password).await
+        Self::bind(connect(address, resolver, tls).await?, None, name, password).await
     }
 
+    /// `anonymous` is the same connection, if its root entry was read before the bind.
     pub(crate) async fn bind(
         mut unbound: UnboundConnection,
+        anonymous: Option<Self>,
         name: &str,
         password: &str,
     ) -> Result<Self, LdapConnectError> {
@@ -103,13 +106,20 @@ impl LdapConnection {
             let result = LdapResult { rc: 49, matched: String::new(), text, refs, ctrls: Vec::new() };
             return Err(LdapConnectError::BindRefused(result));
         }
+        if unbound.wants_policy_errors {
+            unbound.ldap.with_controls(password_policy_control());
+        }
         let started = Instant::now();
         let result = unbound.ldap.with_timeout(RESPONSE_TIMEOUT).simple_bind(name, password).await;
         let result = result.map_err(|_| unbound.unanswered("the bind", started))?;
-        if result.rc != 0 {
+        // After a reset, ppolicy accepts the bind and then refuses every request.
+        if result.rc != 0 || bind_answer::policy_error(&result) == Some(bind_answer::CHANGE_AFTER_RESET) {
             return Err(LdapConnectError::BindRefused(result));
         }
-        Self::from_client(&unbound).await
+        match anonymous {
+            Some(connection) => Ok(connection),
+            None => Self::from_client(&unbound).await,
+        }
     }
 
     /// Connects without a bind. Returns the server's kind and the DN of its first domain or suffix.
@@ -132,7 +142,7 @@ impl LdapConnection {
         }
     }
 
-    async fn from_client(unbound: &UnboundConnection) -> Result<Self, LdapConnectError> {
+    pub(crate) async fn from_client(unbound: &UnboundConnection) -> Result<Self, LdapConnectError> {
         let connection = Self::new(unbound.ldap.clone(), RootDseInfo::default());
         let root = root_dse::read(&connection, unbound).await?;
         Ok(Self { root: Arc::new(RootDseInfo::from_entry(&root)), ..connection })
@@ -192,11 +202,7 @@ impl LdapConnection {
     }
 
     fn policy_control(&self) -> Vec<RawControl> {
-        Vec::from_iter(self.offers_password_policy().then(|| RawControl {
-            ctype: PASSWORD_POLICY_OID.to_owned(),
-            crit: false,
-            val: None,
-        }))
+        Vec::from_iter(self.offers_password_policy().then(password_policy_control))
     }
 
     /// Keeps the pool from giving it to another request. OpenLDAP forgets a paged search when the next one begins on its connection.
@@ -409,6 +415,10 @@ impl LdapConnection {
         let remaining = self.response_timeout();
         if remaining.is_zero() { Err(LdapRequestError::NotDone) } else { Ok(remaining) }
     }
+}
+
+fn password_policy_control() -> RawControl {
+    RawControl { ctype: PASSWORD_POLICY_OID.to_owned(), crit: false, val: None }
 }
 
 /// Reads a search to its end. Gives up when the controller sends more than the search asked for. Drops references to

@@ -3,9 +3,8 @@
 //! message.
 
 use ldap3::LdapResult;
-use passquorum_domain::ports::{
-    BarredReason, DirectoryError, DirectoryErrorKind, PasswordCheck, RetrySafety,
-};
+use passquorum_domain::ports::directory_answer::AnswerMeaning;
+use passquorum_domain::ports::{DirectoryError, DirectoryErrorKind, RetrySafety};
 
 /// Why a request on one connection failed.
 #[derive(Debug)]
@@ -16,6 +15,8 @@ pub(crate) enum LdapRequestError {
     NoResponse,
     /// The controller refused the request.
     Refused(LdapResult),
+    /// The controller answered a user's bind with trouble of its own, which has this code.
+    ServerTrouble(u32),
     /// This program refused the request, for this reason.
     Reason(DirectoryErrorKind),
 }
@@ -26,7 +27,6 @@ mod ldap_code {
     pub(super) const NO_SUCH_ATTRIBUTE: u32 = 16;
     pub(super) const ATTRIBUTE_OR_VALUE_EXISTS: u32 = 20;
     pub(super) const NO_SUCH_OBJECT: u32 = 32;
-    pub(super) const INVALID_CREDENTIALS: u32 = 49;
     pub(super) const INSUFFICIENT_ACCESS_RIGHTS: u32 = 50;
     pub(super) const BUSY: u32 = 51;
     pub(super) const UNAVAILABLE: u32 = 52;
@@ -57,6 +57,10 @@ pub(crate) fn from_request_error(
 ) -> DirectoryError {
     match error {
         LdapRequestError::Refused(result) => from_ldap_result(dc, operation, &result),
+        LdapRequestError::ServerTrouble(code) => DirectoryError {
+            ad_code: Some(code),
+            ..from_kind(dc, operation, DirectoryErrorKind::Unreachable)
+        },
         LdapRequestError::Reason(reason) => from_kind(dc, operation, reason),
         LdapRequestError::NoResponse => from_kind(dc, operation, DirectoryErrorKind::NoResponse),
         LdapRequestError::NotDone => from_kind(dc, operation, DirectoryErrorKind::Unreachable),
@@ -66,28 +70,8 @@ pub(crate) fn from_request_error(
 /// The error for a controller's refusal.
 pub(crate) fn from_ldap_result(dc: &str, operation: &'static str, result: &LdapResult) -> DirectoryError {
     let win32 = win32_code(&result.text);
-    let retry = match result.rc {
-        ldap_code::BUSY | ldap_code::UNAVAILABLE => RetrySafety::Safe,
-        _ => RetrySafety::Pointless,
-    };
-    DirectoryError {
-        dc: dc.to_owned(),
-        operation,
-        reason: classify(result.rc, win32),
-        ad_code: Some(win32.unwrap_or(result.rc)),
-        retry,
-    }
-}
-
-/// The error for a refused bind of the access account.
-pub(crate) fn from_bind_result(dc: &str, operation: &'static str, result: &LdapResult) -> DirectoryError {
-    let ad_code = Some(bind_code(&result.text).unwrap_or(result.rc));
-    match result.rc {
-        ldap_code::BUSY | ldap_code::UNAVAILABLE => {
-            DirectoryError { ad_code, ..from_kind(dc, operation, DirectoryErrorKind::Unreachable) }
-        }
-        _ => DirectoryError { ad_code, ..from_kind(dc, operation, DirectoryErrorKind::BindRefused) },
-    }
+    let ad_code = Some(win32.unwrap_or(result.rc));
+    DirectoryError { ad_code, ..from_kind(dc, operation, classify(result.rc, win32)) }
 }
 
 /// The server's own words, cut to a length that fits a line.
@@ -109,12 +93,27 @@ pub(crate) fn from_refused_write(result: LdapResult) -> LdapRequestError {
 }
 
 fn classify(ldap: u32, win32: Option<u32>) -> DirectoryErrorKind {
+    let meaning = match win32 {
+        Some(code) if !matches!(ldap, ldap_code::BUSY | ldap_code::UNAVAILABLE) => {
+            AnswerMeaning::from_win32(code)
+        }
+        // An LDAP result code speaks of the account only in the answer to a bind.
+        _ => AnswerMeaning::from_code(ldap).filter(|meaning| *meaning == AnswerMeaning::ServerTrouble),
+    };
+    match meaning {
+        Some(AnswerMeaning::ServerTrouble) => DirectoryErrorKind::Unreachable,
+        Some(AnswerMeaning::Locked) => DirectoryErrorKind::AccountLocked,
+        Some(AnswerMeaning::Disabled) => DirectoryErrorKind::AccountDisabled,
+        Some(AnswerMeaning::Expired) => DirectoryErrorKind::AccountExpired,
+        _ => classify_request_fault(ldap, win32),
+    }
+}
+
+/// What is wrong with the request itself.
+fn classify_request_fault(ldap: u32, win32: Option<u32>) -> DirectoryErrorKind {
     match (ldap, win32) {
         (_, Some(0x52D)) => DirectoryErrorKind::PasswordPolicy,
         (_, Some(0x56)) => DirectoryErrorKind::WrongPassword,
-        (_, Some(0x775)) => DirectoryErrorKind::AccountLocked,
-        (_, Some(0x533)) => DirectoryErrorKind::AccountDisabled,
-        (_, Some(0x701)) => DirectoryErrorKind::AccountExpired,
         // ERROR_DS_RANGE_CONSTRAINT
         (_, Some(0x2082)) | (ldap_code::ADMIN_LIMIT_EXCEEDED, _) => DirectoryErrorKind::TooLarge,
         // ERROR_DS_SINGLE_VALUE_CONSTRAINT: another writer has set a value first.
@@ -128,25 +127,6 @@ fn classify(ldap: u32, win32: Option<u32>) -> DirectoryErrorKind {
     }
 }
 
-/// What the answer to a user's bind says about the password; `None` when it is about something else.
-pub(crate) fn to_password_check(result: &LdapResult) -> Option<PasswordCheck> {
-    match (result.rc, bind_code(&result.text)) {
-        (0, _) => Some(PasswordCheck::Right),
-        (ldap_code::INVALID_CREDENTIALS, Some(code)) => match code {
-            0x525 | 0x52E => Some(PasswordCheck::Wrong),
-            // The domain refuses every simple bind of the members of Protected Users, and of users who may not log on
-            // over the network.
-            0x52F | 0x530 | 0x531 | 0x569 => Some(PasswordCheck::Barred(BarredReason::Restricted)),
-            0x532 | 0x773 => Some(PasswordCheck::RightButMustChange),
-            0x533 => Some(PasswordCheck::Barred(BarredReason::Disabled)),
-            0x701 => Some(PasswordCheck::Barred(BarredReason::Expired)),
-            0x775 => Some(PasswordCheck::Barred(BarredReason::Locked)),
-            _ => None,
-        },
-        _ => None,
-    }
-}
-
 /// The eight hexadecimal digits with which Active Directory begins its messages.
 fn win32_code(message: &str) -> Option<u32> {
     let digits = message.get(..8)?;
@@ -156,13 +136,6 @@ fn win32_code(message: &str) -> Option<u32> {
     } else {
         None
     }
-}
-
-/// The `data 52e` of a refused bind.
-fn bind_code(message: &str) -> Option<u32> {
-    let (_, rest) = message.split_once("data ")?;
-    let digits = rest.split(|c: char| !c.is_ascii_hexdigit()).next()?;
-    u32::from_str_radix(digits, 16).ok()
 }
 
 #[cfg(test)]
@@ -219,31 +192,6 @@ mod tests {
     }
 
     #[test]
-    fn every_bind_code_has_its_verdict() {
-        let text = |code: &str| {
-            format!(
-                "80090308: LdapErr: DSID-0C090447, comment: AcceptSecurityContext error, data {code}, v3839"
-            )
-        };
-        let verdict = |code| to_password_check(&answer(49, &text(code)));
-        assert_eq!(to_password_check(&answer(0, "")), Some(PasswordCheck::Right));
-        for (codes, expected) in [
-            (&["52e", "525"][..], PasswordCheck::Wrong),
-            (&["52f", "530", "531", "569"], PasswordCheck::Barred(BarredReason::Restricted)),
-            (&["532", "773"], PasswordCheck::RightButMustChange),
-            (&["533"], PasswordCheck::Barred(BarredReason::Disabled)),
-            (&["701"], PasswordCheck::Barred(BarredReason::Expired)),
-            (&["775"], PasswordCheck::Barred(BarredReason::Locked)),
-        ] {
-            for code in codes {
-                assert_eq!(verdict(code), Some(expected), "{code}");
-            }
-        }
-        assert_eq!(verdict("999"), None);
-        assert_eq!(to_password_check(&answer(52, &text("52e"))), None);
-    }
-
-    #[test]
     fn a_request_that_was_not_sent_is_safe_to_retry_and_one_without_an_answer_is_not() {
         assert_eq!(from_kind("", "find", DirectoryErrorKind::Unreachable).retry, RetrySafety::Safe);
         assert_eq!(from_kind("", "find", DirectoryErrorKind::ReadOnly).retry, RetrySafety::Safe);
@@ -273,8 +221,6 @@ mod tests {
         #[test]
         fn any_message_is_read_without_a_panic(rc in any::<u32>(), text in any::<String>()) {
             from_ldap_result("dc", "find", &answer(rc, &text));
-            from_bind_result("dc", "find", &answer(rc, &text));
-            to_password_check(&answer(rc, &text));
         }
     }
 }

@@ -3,6 +3,7 @@
 
 #![expect(clippy::expect_used, reason = "a finding is a panic")]
 
+use crate::connection::bind_answer::BindAnswer;
 use crate::connection::fuzzing::scripted_connection;
 use crate::connection::{LdapConnection, ber};
 use crate::error::{self, LdapRequestError};
@@ -36,9 +37,9 @@ pub fn ldap_answers(data: &[u8]) {
     if let Err(LdapRequestError::Refused(result)) = run_with_responses(*task, responses) {
         drop((
             error::from_ldap_result("dc1", "any", &result),
-            error::from_bind_result("dc1", "bind", &result),
+            BindAnswer::parse(&result).to_error("dc1", "bind"),
+            BindAnswer::parse(&result).to_password_check(),
         ));
-        error::to_password_check(&result);
     }
     security::with_first_entry(responses, &[0; 8]);
     if let Some(descriptor) = SecurityDescriptor::parse(responses) {
@@ -58,6 +59,7 @@ pub fn ldap_answers(data: &[u8]) {
     str::from_utf8(responses).ok().and_then(time::parse_generalized);
     ber::is_start_tls_success(responses);
     ber::parse_policy_error(responses);
+    kinds::active_directory::foreign_members::parse_sid(&String::from_utf8_lossy(responses));
     if let Ok(filter) = String::from_utf8_lossy(responses).parse::<SearchFilter>() {
         assert!(ldap3::parse_filter(filter.as_str()).is_ok());
     }
@@ -87,7 +89,7 @@ async fn run_task(
         }
         1 => {
             let user = find::read_user(dialect, connection, ORIGIN, USER_GUID).await?;
-            scope::read_memberships(dialect, connection, &user, &[dn("CN=Served")], &[dn("OU=Staff")], &[])
+            scope::read_memberships(dialect, connection, &user, &[dn("CN=Served")], &[dn("OU=Staff")])
                 .await
                 .map(drop)
         }

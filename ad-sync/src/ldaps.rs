@@ -1,6 +1,7 @@
 //! The `Directory` port over LDAPS. It picks the domain controller for each task; the tasks themselves are in `users`
 //! and `kinds`.
 
+mod checks;
 pub mod controllers;
 mod logon_state;
 mod probe;
@@ -10,7 +11,7 @@ mod setup;
 mod user_pages;
 
 use crate::error::LdapRequestError;
-use crate::kinds::active_directory::computers;
+use crate::kinds::active_directory::{computers, foreign_members};
 use crate::ldaps::push::{ChangePusher, PushKind};
 use crate::pool::{ControllerLease, ControllerPreference, FIND_USER, LdapPool};
 use crate::users::dialect::{LdapDialect, ResponseOrigin};
@@ -19,10 +20,10 @@ use crate::users::profile::ProfileAttributes;
 use crate::users::{find, objects, profile, scope, versions};
 use async_trait::async_trait;
 use passquorum_domain::authentication::secret::Password;
-use passquorum_domain::directory::{AccountUse, DomainLockout};
+use passquorum_domain::directory::{AccountUse, ForeignMembers, LockoutPolicy, SecurityId};
 use passquorum_domain::directory::{
     AdSite, ClientController, ComputerAccount, ComputerName, DistinguishedName, DomainPasswordAges,
-    DomainPasswordRules, LoginName, PersonQuery, UserRecord, UserRef,
+    DomainPasswordRules, LoginName, ObjectGuid, PersonQuery, UserRecord, UserRef,
 };
 use passquorum_domain::policy::profile::{DirectoryProfile, ProfileValue};
 use passquorum_domain::policy::scope::ScopeMemberships;
@@ -30,9 +31,8 @@ use passquorum_domain::policy::workflow::UserAttribute;
 use passquorum_domain::ports::directory_probe::DirectoryProbe;
 use passquorum_domain::ports::logon_state::{ExpectedState, LogonState};
 use passquorum_domain::ports::{
-    CheckOutcome, ControllerCheck, Directory, DirectoryError, DirectoryErrorKind, ObjectQuery, PasswordCheck,
-    PasswordOwner, PushReport, ResetOptions, RightsQuery, RightsReport, UserCandidate, UserFilter,
-    UserLookup, UserPages,
+    ControllerCheck, Directory, DirectoryError, ObjectQuery, PasswordCheck, PasswordOwner, PushReport,
+    ResetOptions, RightsQuery, RightsReport, UserCandidate, UserFilter, UserLookup, UserPages,
 };
 use passquorum_domain::types::ids::ConnectionId;
 use passquorum_domain::types::time::Timestamp;
@@ -49,7 +49,6 @@ struct LdapsDirectory {
     base: DistinguishedName,
     attributes: ProfileAttributes,
     pool: Arc<LdapPool>,
-    protected_groups: Vec<DistinguishedName>,
     push_sites: Vec<AdSite>,
     pusher: Option<Arc<ChangePusher>>,
 }
@@ -78,47 +77,31 @@ impl LdapsDirectory {
         }
         Ok(())
     }
-
-    async fn lookup_user(
-        &self,
-        name: &LoginName,
-        preference: ControllerPreference<'_>,
-    ) -> Result<UserLookup, DirectoryError> {
-        self.pool
-            .run(FIND_USER, preference, |lease| async move {
-                let origin = ResponseOrigin { connection: self.connection, dc: lease.dc() };
-                find::find_user(self.dialect, &lease.connection, origin, &self.base, name).await
-            })
-            .await
-    }
-}
-
-impl LdapsDirectory {
-    async fn check_base(&self) -> Result<(), DirectoryError> {
-        let request = |lease: ControllerLease<'_>| async move {
-            let missing = scope::find_missing(&lease.connection, std::slice::from_ref(&self.base)).await?;
-            if missing.is_empty() {
-                Ok(())
-            } else {
-                Err(LdapRequestError::Reason(DirectoryErrorKind::NoSuchBase))
-            }
-        };
-        self.pool.run("read the search base", ControllerPreference::First, request).await
-    }
 }
 
 #[async_trait]
 impl Directory for LdapsDirectory {
     async fn find_user(&self, name: &LoginName) -> Result<UserLookup, DirectoryError> {
-        self.lookup_user(name, ControllerPreference::First).await
+        self.pool
+            .run(FIND_USER, ControllerPreference::First, |lease| async move {
+                let origin = ResponseOrigin { connection: self.connection, dc: lease.dc() };
+                find::find_user(self.dialect, &lease.connection, origin, &self.base, name).await
+            })
+            .await
     }
 
-    async fn find_user_near(
+    async fn find_accounts(
         &self,
         name: &LoginName,
-        near: &ClientController,
-    ) -> Result<UserLookup, DirectoryError> {
-        self.lookup_user(name, ControllerPreference::Client(near)).await
+        near: Option<&ClientController>,
+    ) -> Result<Vec<UserRecord>, DirectoryError> {
+        let preference = near.map_or(ControllerPreference::First, ControllerPreference::Client);
+        self.pool
+            .run(FIND_USER, preference, |lease| async move {
+                let origin = ResponseOrigin { connection: self.connection, dc: lease.dc() };
+                find::find_accounts(self.dialect, &lease.connection, origin, &self.base, name).await
+            })
+            .await
     }
 
     async fn search_users(
@@ -203,15 +186,7 @@ impl Directory for LdapsDirectory {
     ) -> Result<ScopeMemberships, DirectoryError> {
         self.pool
             .run("read groups", ControllerPreference::Named(&user.user.dc), |lease| async move {
-                scope::read_memberships(
-                    self.dialect,
-                    &lease.connection,
-                    user,
-                    groups,
-                    containers,
-                    &self.protected_groups,
-                )
-                .await
+                scope::read_memberships(self.dialect, &lease.connection, user, groups, containers).await
             })
             .await
     }
@@ -226,6 +201,47 @@ impl Directory for LdapsDirectory {
                 objects::search(&lease.connection, query, limit).await
             })
             .await
+    }
+
+    async fn read_object_ids(
+        &self,
+        names: &[DistinguishedName],
+    ) -> Result<BTreeMap<DistinguishedName, ObjectGuid>, DirectoryError> {
+        self.pool
+            .run("look for objects", ControllerPreference::First, |lease| async move {
+                objects::read_ids(&lease.connection, names).await
+            })
+            .await
+    }
+
+    async fn locate_objects(
+        &self,
+        ids: &[ObjectGuid],
+        dc: Option<&str>,
+    ) -> Result<BTreeMap<ObjectGuid, DistinguishedName>, DirectoryError> {
+        let preference = dc.map_or(ControllerPreference::First, ControllerPreference::Named);
+        self.pool
+            .run("look for objects", preference, |lease| async move {
+                objects::locate(&lease.connection, ids).await
+            })
+            .await
+    }
+
+    async fn read_foreign_members(
+        &self,
+        groups: &[DistinguishedName],
+    ) -> Result<ForeignMembers, DirectoryError> {
+        let request = |lease: ControllerLease<'_>| async move {
+            foreign_members::read(&lease.connection, groups).await
+        };
+        self.pool.run("read groups", ControllerPreference::First, request).await
+    }
+
+    async fn read_security_ids(&self, user: &UserRef) -> Result<BTreeSet<SecurityId>, DirectoryError> {
+        let request = |lease: ControllerLease<'_>| async move {
+            foreign_members::read_security_ids(&lease.connection, user.guid).await
+        };
+        self.pool.run("read groups", ControllerPreference::Named(&user.dc), request).await
     }
 
     async fn find_missing(
@@ -389,10 +405,11 @@ impl Directory for LdapsDirectory {
             .await
     }
 
-    async fn strictest_lockout(&self) -> Result<Option<DomainLockout>, DirectoryError> {
+    async fn lockouts(&self) -> Result<Vec<LockoutPolicy>, DirectoryError> {
         self.pool
             .run("read password rules", ControllerPreference::First, |lease| async move {
-                self.dialect.strictest_lockout(&lease.connection).await
+                let origin = ResponseOrigin { connection: self.connection, dc: lease.dc() };
+                self.dialect.lockouts(&lease.connection, origin).await
             })
             .await
     }
@@ -463,17 +480,7 @@ impl Directory for LdapsDirectory {
     }
 
     async fn check_controllers(&self) -> Vec<ControllerCheck> {
-        let mut checks = self.pool.check_controllers("reach the domain controller").await;
-        if checks.iter().any(|check| check.outcome == CheckOutcome::Healthy)
-            && let Err(error) = self.check_base().await
-            && error.reason == DirectoryErrorKind::NoSuchBase
-        {
-            for check in checks.iter_mut().filter(|check| check.outcome == CheckOutcome::Healthy) {
-                check.outcome =
-                    CheckOutcome::Failed(DirectoryError { dc: check.dc.clone(), ..error.clone() });
-            }
-        }
-        checks
+        self.check_each_controller().await
     }
 }
 

@@ -1,7 +1,7 @@
 //! Access to Active Directory and other LDAP servers: finds users, checks, resets and changes their passwords, and stores the sealed profile.
 //!
-//! [`ldaps::open`] returns the domain's `Directory` port for real domain controllers, [`demo::DemoDirectory`]
-//! implements it for a demonstration. Both must pass the test suite [`conformance`], which [`selftest`] runs in a customer's
+//! [`ldaps::open`] returns the domain's `Directory` port for real domain controllers, [`memory`]
+//! implements it for the [`demo`] and for tests. Both must pass the test suite [`conformance`], which [`selftest`] runs in a customer's
 //! domain. [`mirror`] keeps the storage [`container`] and the service connection [`connection_points`] up to date. [`client_view`] reads the domain as a legacy client
 //! does.
 //!
@@ -34,6 +34,7 @@ mod error;
 pub mod fuzzing;
 mod kinds;
 pub mod ldaps;
+pub mod memory;
 pub mod mirror;
 mod pool;
 

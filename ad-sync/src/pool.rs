@@ -17,9 +17,8 @@ use crate::connection::schema::LdapSchema;
 use crate::connection::{LdapConnectError, LdapConnection, client_auth, tls};
 use crate::error::{self, LdapRequestError};
 use controller_list::ControllerList;
-use ldap3::LdapResult;
 use passquorum_domain::config::LdapsSettings;
-use passquorum_domain::directory::ServerEntry;
+use passquorum_domain::directory::{ControllerAddress, ServerEntry};
 use passquorum_domain::ports::{
     CheckOutcome, ControllerCheck, DirectoryError, DirectoryErrorKind, RetrySafety,
 };
@@ -70,6 +69,7 @@ pub(crate) struct LdapPool {
     pub(crate) tls: Arc<ClientConfig>,
     account: BindAccount,
     bind_refusal: Mutex<Option<(Instant, DirectoryError)>>,
+    bind_turn: tokio::sync::Mutex<()>,
 }
 
 /// The controller on which a request runs, with the connection that the request uses.
@@ -94,18 +94,6 @@ impl ControllerLease<'_> {
     pub(crate) fn account(&self) -> &str {
         &self.pool.account.name
     }
-
-    /// Binds as a user on a separate connection to this controller.
-    pub(crate) async fn bind_as(
-        &self,
-        name: &str,
-        password: &str,
-    ) -> Result<(LdapResult, LdapConnection), LdapRequestError> {
-        let LdapPool { controller_list, tls, .. } = self.pool;
-        self.connection
-            .bind_as(&self.controller.address, controller_list.resolver(), tls, name, password)
-            .await
-    }
 }
 
 impl LdapPool {
@@ -126,6 +114,7 @@ impl LdapPool {
             tls: client_auth::record_requests(tls),
             account,
             bind_refusal: Mutex::default(),
+            bind_turn: tokio::sync::Mutex::default(),
         });
         tokio::spawn(maintain(Arc::downgrade(&pool)));
         pool
@@ -161,12 +150,16 @@ impl LdapPool {
             };
             if error.reason != DirectoryErrorKind::BindRefused {
                 tracing::warn!(
-                    dc = %error.dc, operation, reason = %error.reason,
+                    dc = %error.dc, operation, reason = %error.explanation(),
                     "a domain controller failed; trying the next one"
                 );
             }
-            // An untrusted certificate or a refused bind is the more helpful error.
-            if first_failure.as_ref().is_none_or(|first| first.reason == DirectoryErrorKind::Unreachable) {
+            // Any answer is a more helpful error than silence, and a read-only controller was never going to serve.
+            if first_failure.as_ref().is_none_or(|first| match first.reason {
+                DirectoryErrorKind::Unreachable => !first.is_server_trouble(),
+                DirectoryErrorKind::ReadOnly => error.ad_code.is_some(),
+                _ => false,
+            }) {
                 first_failure = Some(error);
             }
         }
@@ -179,6 +172,18 @@ impl LdapPool {
     /// The controllers, in order of preference.
     pub(crate) async fn controllers(&self) -> Vec<Arc<PooledController>> {
         self.controller_list.controllers().await
+    }
+
+    /// The controllers that may hold a lock of their own: the listed ones and the PDC emulator.
+    pub(crate) async fn lock_holders(&self) -> Vec<Arc<PooledController>> {
+        let mut holders = self.controllers().await;
+        holders.extend(self.controller_list.unlisted_pdc());
+        holders.retain(|holder| !holder.is_unusable());
+        holders
+    }
+
+    pub(crate) fn set_pdc(&self, address: Option<ControllerAddress>) {
+        self.controller_list.set_pdc(address);
     }
 
     /// The controller with this name from a user's record.
@@ -276,21 +281,23 @@ impl LdapPool {
             Ok(None) => return Err(paused()),
             Ok(Some(connection)) => {
                 controller.mark_reachable();
-                let is_unusable = connection.is_read_only() && self.read_only == ReadOnlyControllers::Skip;
-                lock(&controller.state).is_unusable = is_unusable;
-                return if is_unusable {
-                    Err(error::from_kind(&controller.name, operation, DirectoryErrorKind::ReadOnly))
-                } else {
-                    Ok(connection)
-                };
+                return Ok(connection);
+            }
+            Err(LdapConnectError::Unsuitable(reason @ DirectoryErrorKind::ReadOnly)) => {
+                controller.mark_reachable();
+                return Err(error::from_kind(&controller.name, operation, reason));
             }
             Err(cause) => cause,
         };
         let failure = to_failure(&controller.name, operation, &cause);
-        tracing::warn!(
-            dc = %controller.name, reason = %failure.error.explanation(), why = ?failure.diagnostic,
-            "cannot connect to the domain controller"
-        );
+        // A firewall may hide an unlisted PDC emulator for good.
+        let is_pdc = self.controller_list.unlisted_pdc().is_some_and(|pdc| pdc.name == controller.name);
+        if !(is_pdc && controller.is_unreachable()) {
+            tracing::warn!(
+                dc = %controller.name, reason = %failure.error.explanation(), why = ?failure.diagnostic,
+                "cannot connect to the domain controller"
+            );
+        }
         if failure.is_bind_refused() {
             // The controller answers, and would refuse the next attempt too.
             controller.mark_reachable();
@@ -409,6 +416,9 @@ pub(crate) fn log_request(server: &str, operation: &str, started: Instant, error
         Some(LdapRequestError::Refused(result)) => {
             log_call(server, operation, started, &format!("result code {}", result.rc))
         }
+        Some(LdapRequestError::ServerTrouble(code)) => {
+            log_call(server, operation, started, &format!("code {code:#x}"))
+        }
         Some(LdapRequestError::Reason(reason)) => log_call(server, operation, started, &reason.to_string()),
         Some(LdapRequestError::NotDone | LdapRequestError::NoResponse) => {
             log_call(server, operation, started, "no answer")
@@ -445,6 +455,12 @@ impl PooledController {
             }
         }
         None
+    }
+
+    /// Keeps a new connection in place of an older one.
+    pub(crate) fn renew_idle(&self, connection: LdapConnection) {
+        self.take_idle();
+        self.put_idle(connection);
     }
 
     fn put_idle(&self, connection: LdapConnection) {

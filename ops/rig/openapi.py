@@ -685,6 +685,12 @@ class Recipes:
         self.on_top("putAccount", [400], account, lambda config: {"id": config["connections"][0]["id"]})
         self.on_top("putAccount", [404], account, lambda _: {"id": NOBODY})
 
+    def adoptObjects(self):
+        path = {"id": self.connection()["id"]}
+        self.get("adoptObjects", [200], path=path, body={"all": True})
+        self.get("adoptObjects", [400], path=path, body={})
+        self.get("adoptObjects", [404], path=path, body={"dn": "CN=nothing,DC=corp"})
+
     def checkRights(self):
         self.get("checkRights", [400], path={"id": self.connection()["id"]}, body={"users": ["alice"]})
         self.get("checkRights", [404], path={"id": NOBODY}, body={})

@@ -4,20 +4,16 @@
 //! A request takes effect when it arrives, even if the node that sent it is down by then. The ledger records each change twice: when
 //! it is sent and when it is made.
 
-pub mod account;
 pub mod directory_faults;
-pub mod domain;
 mod port;
 
-pub use account::SimulatedAccount;
-pub use account::SimulatedDomainPolicy;
 pub use directory_faults::FaultRates;
-pub use domain::SimulatedDomain;
 
 use crate::fact_log::{Fact, FactLog};
 use directory_faults::{CallDelivery, DirectoryFaultInjector};
+use passquorum_ad_sync::memory::{MemoryDomain, to_error};
 use passquorum_domain::directory::ObjectGuid;
-use passquorum_domain::ports::{Clock, DirectoryError, DirectoryErrorKind, RetrySafety};
+use passquorum_domain::ports::{Clock, DirectoryError, DirectoryErrorKind};
 use passquorum_domain::types::ids::{ConnectionId, NodeId};
 use passquorum_domain::types::time::{Span, Timestamp};
 use rand::rngs::SmallRng;
@@ -25,7 +21,7 @@ use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
-const DC_HOST: &str = "dc1.sim.example";
+pub(crate) const DC_HOST: &str = "dc1.sim.example";
 
 /// The domain controller and the network to it.
 pub struct SimulatedController {
@@ -33,18 +29,20 @@ pub struct SimulatedController {
     ledger: Arc<FactLog>,
     inner: Mutex<SimulatedControllerState>,
     /// Plants a bug: a reset changes the account that has the name now, not the object that was found.
-    by_name: bool,
+    found_by: Option<FoundNames>,
 }
 
 struct SimulatedControllerState {
-    domain: SimulatedDomain,
+    domain: MemoryDomain,
     weather: DirectoryFaultInjector,
     /// The requests in transit, by their time of arrival and the order in which they were sent.
     under_way: BTreeMap<(Timestamp, u64), InFlightRequest>,
     sent: u64,
 }
 
-type InFlightRequest = Box<dyn FnOnce(&mut SimulatedDomain, Timestamp, &FactLog) + Send>;
+/// The name by which each user was last found.
+type FoundNames = Arc<Mutex<BTreeMap<ObjectGuid, String>>>;
+type InFlightRequest = Box<dyn FnOnce(&mut MemoryDomain, Timestamp, &FactLog) + Send>;
 type ResultSlot<T> = Arc<Mutex<Option<Result<T, DirectoryErrorKind>>>>;
 
 fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
@@ -61,7 +59,7 @@ impl SimulatedController {
     /// A domain with an accurate clock.
     #[must_use]
     pub fn new(
-        domain: SimulatedDomain,
+        domain: MemoryDomain,
         climate: FaultRates,
         rng: SmallRng,
         clock: Arc<dyn Clock>,
@@ -71,7 +69,7 @@ impl SimulatedController {
         let weather = DirectoryFaultInjector::new(climate, rng);
         let inner =
             Mutex::new(SimulatedControllerState { domain, weather, under_way: BTreeMap::new(), sent: 0 });
-        Self { clock, ledger, inner, by_name }
+        Self { clock, ledger, inner, found_by: by_name.then(Arc::default) }
     }
 
     /// The connection of one node to the domain.
@@ -81,7 +79,7 @@ impl SimulatedController {
     }
 
     /// Reads the domain, or changes it as a domain administrator would.
-    pub fn with<T>(&self, act: impl FnOnce(&mut SimulatedDomain) -> T) -> T {
+    pub fn with<T>(&self, act: impl FnOnce(&mut MemoryDomain) -> T) -> T {
         act(&mut lock(&self.inner).domain)
     }
 
@@ -124,7 +122,7 @@ impl SimulatedDirectory {
         &self,
         operation: &'static str,
         kind: AccessKind,
-        act: impl FnOnce(&mut SimulatedDomain, Timestamp, ChangeRecorder<'_>) -> Result<T, DirectoryErrorKind>
+        act: impl FnOnce(&mut MemoryDomain, Timestamp, ChangeRecorder<'_>) -> Result<T, DirectoryErrorKind>
         + Send
         + 'static,
     ) -> Result<T, DirectoryError> {
@@ -136,10 +134,10 @@ impl SimulatedDirectory {
         };
         let fate = lock(&controller.inner).weather.draw(self.node, now);
         let (after, answer) = match fate {
-            CallDelivery::Down => return Err(error(operation, DirectoryErrorKind::Unreachable)),
+            CallDelivery::Down => return Err(to_error(DC_HOST, operation, DirectoryErrorKind::Unreachable)),
             CallDelivery::Lost(span) => {
                 pass(span).await;
-                return Err(error(operation, no_answer));
+                return Err(to_error(DC_HOST, operation, no_answer));
             }
             CallDelivery::Delivered { after, answer } => (after, answer),
         };
@@ -151,11 +149,11 @@ impl SimulatedDirectory {
             Ok(span) => pass(span).await,
             Err(span) => {
                 pass(span).await;
-                return Err(error(operation, no_answer));
+                return Err(to_error(DC_HOST, operation, no_answer));
             }
         }
         let outcome = lock(&slot).take().unwrap_or(Err(no_answer));
-        outcome.map_err(|reason| error(operation, reason))
+        outcome.map_err(|reason| to_error(DC_HOST, operation, reason))
     }
 
     fn send<T: Send + 'static>(
@@ -163,7 +161,7 @@ impl SimulatedDirectory {
         kind: AccessKind,
         arrives: Timestamp,
         slot: ResultSlot<T>,
-        act: impl FnOnce(&mut SimulatedDomain, Timestamp, ChangeRecorder<'_>) -> Result<T, DirectoryErrorKind>
+        act: impl FnOnce(&mut MemoryDomain, Timestamp, ChangeRecorder<'_>) -> Result<T, DirectoryErrorKind>
         + Send
         + 'static,
     ) -> (Timestamp, u64) {
@@ -195,18 +193,4 @@ impl ChangeRecorder<'_> {
             self.ledger.note(Fact::ChangeApplied(sent, guid, change));
         }
     }
-}
-
-fn error(operation: &'static str, reason: DirectoryErrorKind) -> DirectoryError {
-    let retry = match reason {
-        DirectoryErrorKind::Unreachable => RetrySafety::Safe,
-        DirectoryErrorKind::NoResponse => RetrySafety::Unknown,
-        _ => RetrySafety::Pointless,
-    };
-    let ad_code = match reason {
-        DirectoryErrorKind::PasswordPolicy => Some(0x52D),
-        DirectoryErrorKind::WrongPassword => Some(0x56),
-        _ => None,
-    };
-    DirectoryError { dc: DC_HOST.to_owned(), operation, reason, ad_code, retry }
 }

@@ -28,8 +28,10 @@ impl ConformanceSuite<'_> {
         let threshold = self.fixture.lockout_threshold;
         let user = self.find_user(fixture_user).await?;
         let rule = "the directory knows a threshold that is no higher than this user's";
-        let strictest =
-            expect_ok(rule, self.directory.strictest_lockout().await)?.map(|lockout| lockout.threshold);
+        let strictest = expect_ok(rule, self.directory.lockouts().await)?
+            .iter()
+            .map(|policy| policy.lockout.threshold)
+            .min();
         if !self.hides_policy() {
             expect_eq(rule, &strictest.map(|strictest| strictest.max(threshold)), &Some(threshold))?;
         }

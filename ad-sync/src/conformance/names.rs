@@ -210,6 +210,6 @@ impl ConformanceSuite<'_> {
     }
 }
 
-fn parse_dn(rule: &'static str, text: &str) -> Result<DistinguishedName, ConformanceError> {
+pub(super) fn parse_dn(rule: &'static str, text: &str) -> Result<DistinguishedName, ConformanceError> {
     DistinguishedName::parse(text).map_err(|error| ConformanceError { rule, observed: error.to_string() })
 }

@@ -44,6 +44,8 @@ pub(crate) enum LdapConnectError {
 pub(crate) struct UnboundConnection {
     pub(super) ldap: Ldap,
     pub(crate) certificate_expires: Option<Timestamp>,
+    /// Whether the bind carries the password policy control.
+    pub(crate) wants_policy_errors: bool,
     is_certificate_requested: bool,
     alert: Arc<OnceLock<String>>,
 }
@@ -123,7 +125,13 @@ pub(crate) async fn connect(
     let stream = tokio::io::join(AlertReader { reader, alert: Arc::clone(&alert) }, writer);
     let ldap =
         spawn_client(stream).await.map_err(|error| LdapConnectError::Unreachable(error.to_string()))?;
-    Ok(UnboundConnection { ldap, certificate_expires, is_certificate_requested, alert })
+    Ok(UnboundConnection {
+        ldap,
+        certificate_expires,
+        wants_policy_errors: false,
+        is_certificate_requested,
+        alert,
+    })
 }
 
 /// A port for StartTLS closes the connection when TLS begins at once, as a server without a certificate does.

@@ -33,6 +33,19 @@ impl LdapEntry {
         found.map_or(&[], |(_, values)| values)
     }
 
+    /// The values of a list that Windows may send in ranges (MS-ADTS 3.1.1.3.1.3.3), and whether more follow.
+    pub(crate) fn ranged_texts(&self, attribute: &str) -> (&[String], bool) {
+        let prefix = format!("{attribute};range=").to_ascii_lowercase();
+        let range = self
+            .0
+            .attrs
+            .iter()
+            .find(|(name, values)| !values.is_empty() && name.to_ascii_lowercase().starts_with(&prefix));
+        range.map_or((self.texts(attribute), false), |(name, values)| {
+            (values.as_slice(), !name.ends_with('*'))
+        })
+    }
+
     /// The first valid address in sorted order, or else the first value: servers return values in any order.
     pub(crate) fn email(&self) -> Option<String> {
         let values =

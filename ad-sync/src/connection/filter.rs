@@ -8,6 +8,8 @@ pub(crate) const USER: &str = super::schema::WINDOWS_USERS;
 
 pub(crate) const ANY_OBJECT: &str = "(objectClass=*)";
 pub(crate) const COMPUTER: &str = "(objectCategory=computer)";
+/// A domain-local or universal group. A global one has members of its own domain only.
+pub(crate) const NON_GLOBAL_GROUP: &str = "(&(objectCategory=group)(!(groupType:1.2.840.113556.1.4.803:=2)))";
 /// The *NTDS Settings* of a read-only controller.
 pub(crate) const READ_ONLY_CONTROLLER: &str = "(objectClass=nTDSDSARO)";
 /// The computer account of a writable domain controller.
@@ -17,6 +19,15 @@ pub(crate) const WRITABLE_CONTROLLER: &str =
 /// The users whom a login name may mean. In the domain with this DNS name, every account is also known as
 /// `account@domain`.
 pub(crate) fn user_by_name(schema: &LdapSchema, name: &LoginName, domain: Option<&str>) -> String {
+    name_filter(schema, name, domain, false)
+}
+
+/// The same with email aliases. Only a Windows domain has an index of them.
+pub(crate) fn user_by_name_or_alias(schema: &LdapSchema, name: &LoginName, domain: Option<&str>) -> String {
+    name_filter(schema, name, domain, schema.kind.is_windows_domain())
+}
+
+fn name_filter(schema: &LdapSchema, name: &LoginName, domain: Option<&str>, with_aliases: bool) -> String {
     let account_attribute = schema.attribute_name("sAMAccountName");
     match name {
         LoginName::Account { account, .. } => {
@@ -30,7 +41,8 @@ pub(crate) fn user_by_name(schema: &LdapSchema, name: &LoginName, domain: Option
             let address = escape(address);
             let whole =
                 (!schema.kind.is_windows_domain()).then(|| format!("({account_attribute}={address})"));
-            let accounts: String = in_domain.into_iter().chain(whole).collect();
+            let alias = with_aliases.then(|| format!("({}=smtp:{address})", PersonQuery::ALIAS_ATTRIBUTE));
+            let accounts: String = in_domain.into_iter().chain(whole).chain(alias).collect();
             users_where_selective(
                 schema,
                 &[format!("(|(userPrincipalName={address})(mail={address}){accounts})")],
@@ -127,6 +139,10 @@ pub(crate) fn groups_where(condition: &str) -> String {
     format!("(&(objectCategory=group){condition})")
 }
 
+pub(crate) fn non_global_groups_where(condition: &str) -> String {
+    format!("(&{condition}{NON_GLOBAL_GROUP})")
+}
+
 pub(crate) fn any_of(conditions: impl Iterator<Item = String>) -> String {
     format!("(|{})", conditions.collect::<String>())
 }
@@ -202,6 +218,10 @@ pub(crate) fn user_by_guid(schema: &LdapSchema, guid: ObjectGuid) -> String {
     )
 }
 
+pub(crate) fn objects_by_guid(schema: &LdapSchema, ids: &[ObjectGuid]) -> String {
+    any_of(ids.iter().map(|id| equal(schema.attribute_name("objectGUID"), schema.guid_format.encode(*id))))
+}
+
 pub(crate) fn equal(attribute: &str, value: impl AsRef<[u8]>) -> String {
     format!("({attribute}={})", escape(value))
 }
@@ -243,6 +263,8 @@ mod tests {
         let filter = user_by_name(&LdapSchema::ACTIVE_DIRECTORY, &account("*)(uid=*".to_owned()), None);
         assert!(filter.contains("(sAMAccountName=\\2a\\29\\28uid\\3d\\2a)(&"), "{filter}");
         let typed = LoginName::Address("a*)(mail=*@B".to_owned());
+        let filter = user_by_name_or_alias(&LdapSchema::ACTIVE_DIRECTORY, &typed, None);
+        assert!(filter.contains(&format!("(proxyAddresses=smtp:{})", escape("a*)(mail=*@B"))), "{filter}");
         let filter = user_by_name(&LdapSchema::ACTIVE_DIRECTORY, &typed, Some("b"));
         assert_eq!(filter.matches('*').count(), 0, "{filter}");
         assert!(filter.contains("(sAMAccountName=a\\2a\\29\\28mail\\3d\\2a))(&"), "{filter}");

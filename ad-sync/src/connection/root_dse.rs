@@ -32,11 +32,19 @@ pub(super) async fn read(
     }
 }
 
+impl LdapConnection {
+    /// A domain controller's own DNS name, however it was addressed.
+    pub(crate) fn host_name(&self) -> Option<&str> {
+        self.root.host.as_deref()
+    }
+}
+
 #[derive(Debug, Clone, Default)]
 pub(super) struct RootDseInfo {
     /// `None` if the server does not say.
     pub(super) kind: Option<DirectoryKind>,
     pub(super) domain: String,
+    pub(super) host: Option<String>,
     pub(super) contexts: Vec<String>,
     pub(super) policy_hints: bool,
     pub(super) password_policy: bool,
@@ -52,6 +60,7 @@ impl RootDseInfo {
         "supportedCapabilities",
         "objectClass",
         "vendorName",
+        "dnsHostName",
     ];
 
     pub(super) fn from_entry(root: &LdapEntry) -> Self {
@@ -78,6 +87,7 @@ impl RootDseInfo {
                 .or(contexts.first().map(String::as_str))
                 .unwrap_or_default()
                 .to_owned(),
+            host: root.text("dnsHostName").map(str::to_lowercase),
             contexts,
             policy_hints: has("supportedControl", POLICY_HINTS_OID),
             password_policy: has("supportedControl", PASSWORD_POLICY_OID),

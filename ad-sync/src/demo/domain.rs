@@ -1,17 +1,24 @@
 //! The format of the demonstration directory's file: users, groups and rules.
+//!
+//! During an upgrade, nodes of the previous release share the file, and they refuse unknown fields. So it holds no ids of groups and OUs;
+//! these follow from the names.
 
+use super::DC_NAME;
 use super::password::PasswordHash;
-use passquorum_domain::directory::{DistinguishedName, LoginName, ObjectGuid, implicit_upn};
-use passquorum_domain::policy::profile::RequirementsDigest;
+use crate::memory::{MemoryDomain, MemoryPolicy, MemoryPso, MemoryUser};
+use passquorum_domain::directory::{DistinguishedName, ObjectGuid, UserRef};
+use passquorum_domain::policy::profile::{ProfileValue, RequirementsDigest};
+use passquorum_domain::ports::ObjectKind;
 use passquorum_domain::types::blob::Blob;
-use passquorum_domain::types::time::{Span, Timestamp};
+use passquorum_domain::types::ids::ConnectionId;
+use passquorum_domain::types::time::Timestamp;
 use serde::{Deserialize, Serialize};
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(super) struct DemoDomain {
-    pub(super) rules: DemoPolicy,
+    pub(super) rules: MemoryPolicy,
     pub(super) users: Vec<DemoUser>,
     pub(super) groups: Vec<DemoGroup>,
     /// The storage containers, by folded DN.
@@ -24,20 +31,6 @@ pub(super) struct DemoDomain {
 pub(super) struct StoredContainer {
     pub(super) fence: String,
     pub(super) document: Blob,
-}
-
-/// The domain's password and lockout policy.
-#[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(deny_unknown_fields)]
-pub(super) struct DemoPolicy {
-    pub(super) min_length: u32,
-    pub(super) complexity: bool,
-    pub(super) history: u32,
-    /// The number of wrong passwords that locks an account.
-    pub(super) lockout_threshold: u32,
-    pub(super) lockout_duration: Span,
-    /// Without a wrong password for this long, their count starts again at zero.
-    pub(super) lockout_window: Span,
 }
 
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -75,15 +68,7 @@ pub(super) struct DemoUser {
     /// Whether the access account may only read this user.
     pub(super) protected: bool,
     /// The PSO that applies to this user.
-    pub(super) pso: Option<DemoPso>,
-}
-
-/// A fine-grained password policy.
-#[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(deny_unknown_fields)]
-pub(super) struct DemoPso {
-    pub(super) dn: DistinguishedName,
-    pub(super) min_length: u32,
+    pub(super) pso: Option<MemoryPso>,
 }
 
 /// A group and the DNs of its direct members.
@@ -100,67 +85,76 @@ pub(super) fn normalize_dn(dn: &DistinguishedName) -> String {
 }
 
 impl DemoDomain {
-    /// The group's folded DN, if the group exists.
-    pub(super) fn find_group(&self, dn: &DistinguishedName) -> Option<String> {
-        let dn = normalize_dn(dn);
-        self.groups.iter().any(|group| normalize_dn(&group.dn) == dn).then_some(dn)
-    }
-
-    /// Whether the container exists. This directory has no empty ones.
-    pub(super) fn has_container(&self, container: &DistinguishedName) -> bool {
-        let objects = self.users.iter().map(|user| &user.dn).chain(self.groups.iter().map(|group| &group.dn));
-        objects.into_iter().any(|dn| dn.is_within(container))
-    }
-
-    /// The folded DNs of the user's groups: the primary one, direct ones, and those that contain them.
-    pub(super) fn groups_of(&self, user: &DemoUser) -> BTreeSet<String> {
-        let mut found = BTreeSet::new();
-        let mut pending = vec![normalize_dn(&user.dn), normalize_dn(&user.primary_group)];
-        found.insert(normalize_dn(&user.primary_group));
-        while let Some(member) = pending.pop() {
-            for group in &self.groups {
-                let is_member = group.members.iter().any(|dn| normalize_dn(dn) == member);
-                if is_member && found.insert(normalize_dn(&group.dn)) {
-                    pending.push(normalize_dn(&group.dn));
+    pub(super) fn to_model(&self, connection: ConnectionId, now: Timestamp) -> MemoryDomain<PasswordHash> {
+        let mut domain = MemoryDomain::<PasswordHash>::new(self.rules.clone());
+        let mut groups_by_member: BTreeMap<String, Vec<DistinguishedName>> = BTreeMap::new();
+        for group in &self.groups {
+            for member in &group.members {
+                groups_by_member.entry(normalize_dn(member)).or_default().push(group.dn.clone());
+            }
+        }
+        for group in &self.groups {
+            domain.objects.add(&group.dn, ObjectKind::Group);
+            for outer in groups_by_member.remove(&normalize_dn(&group.dn)).unwrap_or_default() {
+                domain.objects.nest(&group.dn, &outer);
+            }
+        }
+        for stored in &self.users {
+            let mut user = stored.to_model(connection, now);
+            user.groups.extend(groups_by_member.remove(&normalize_dn(&stored.dn)).unwrap_or_default());
+            domain.users.push(user);
+            domain.objects.add_parents(&stored.dn);
+            for (name, value) in [("department", &stored.department), ("telephoneNumber", &stored.telephone)]
+            {
+                if let Some(value) = value {
+                    domain.attributes.insert((stored.account.clone(), name.to_owned()), value.clone());
                 }
             }
         }
-        found
+        domain
+    }
+
+    /// Takes over all that a request can change in the result of [`Self::to_model`].
+    pub(super) fn update(&mut self, domain: MemoryDomain<PasswordHash>) {
+        for (stored, user) in self.users.iter_mut().zip(domain.users) {
+            stored.password = user.password;
+            stored.password_set = user.record.password_set;
+            stored.earlier = user.earlier_passwords;
+            stored.must_change = user.record.status.must_change_password;
+            stored.disabled = user.record.status.disabled;
+            stored.wrong_passwords = user.wrong_passwords;
+            stored.last_wrong_password = user.last_wrong_password;
+            stored.locked_at = user.locked_at;
+            stored.profile_digest = user.profile.as_ref().and_then(|profile| profile.digest);
+            stored.profile = user.profile.map(|profile| profile.sealed);
+            stored.profile_version = user.profile_version;
+        }
     }
 }
 
 impl DemoUser {
-    pub(super) fn guid(&self) -> ObjectGuid {
-        ObjectGuid(self.guid.to_bytes_le())
-    }
-
-    /// Whether the typed name means this user. Names compare without case.
-    pub(super) fn matches_name(&self, name: &LoginName) -> bool {
-        let equals = |stored: &str, input: &str| stored.to_lowercase() == input.to_lowercase();
-        match name {
-            LoginName::Account { account, .. } => equals(&self.account, account),
-            LoginName::Address(address) => {
-                let implicit = implicit_upn(&self.account, &self.dn);
-                let others = [self.mail.as_deref(), implicit.as_deref()];
-                equals(&self.upn, address)
-                    || others.into_iter().flatten().any(|stored| equals(stored, address))
-            }
-            LoginName::Value { attribute, value, .. } => {
-                self.attribute_value(attribute).is_some_and(|stored| equals(stored, value))
-            }
-        }
-    }
-
-    /// The value of one of the attributes that this directory supports.
-    pub(super) fn attribute_value(&self, attribute: &str) -> Option<&str> {
-        match attribute.to_lowercase().as_str() {
-            "samaccountname" => Some(&self.account),
-            "userprincipalname" => Some(&self.upn),
-            "displayname" => Some(&self.display_name),
-            "mail" => self.mail.as_deref(),
-            "department" => self.department.as_deref(),
-            "telephonenumber" => self.telephone.as_deref(),
-            _ => None,
-        }
+    fn to_model(&self, connection: ConnectionId, now: Timestamp) -> MemoryUser<PasswordHash> {
+        let reference =
+            UserRef { connection, guid: ObjectGuid(self.guid.to_bytes_le()), dc: DC_NAME.to_owned() };
+        let mut user = MemoryUser {
+            earlier_passwords: self.earlier.clone(),
+            wrong_passwords: self.wrong_passwords,
+            last_wrong_password: self.last_wrong_password,
+            locked_at: self.locked_at,
+            pso: self.pso.clone(),
+            groups: vec![self.primary_group.clone()],
+            profile: self.profile.clone().map(|sealed| ProfileValue { sealed, digest: self.profile_digest }),
+            profile_version: self.profile_version,
+            is_read_only: self.protected,
+            ..MemoryUser::new(reference, self.dn.clone(), &self.account, self.password.clone())
+        };
+        user.record.upn = Some(self.upn.clone());
+        user.record.display_name.clone_from(&self.display_name);
+        user.record.email.clone_from(&self.mail);
+        user.record.password_set = self.password_set;
+        user.record.status.disabled = self.disabled;
+        user.record.status.expired = self.expires.is_some_and(|at| at <= now);
+        user.record.status.must_change_password = self.must_change;
+        user
     }
 }

@@ -1,11 +1,12 @@
 //! Creates a new demonstration directory with its first users and groups.
 
-use super::domain::{DemoDomain, DemoGroup, DemoPolicy, DemoPso, DemoUser};
+use super::domain::{DemoDomain, DemoGroup, DemoUser};
 use super::password::PasswordHash;
 use super::store::{DemoStore, DemoStoreError};
+use crate::memory::{MemoryPolicy, MemoryPso, StoredPassword as _};
 use passquorum_domain::authentication::secret::{Password, SecretError};
 use passquorum_domain::directory::{DistinguishedName, NameError};
-use passquorum_domain::types::time::{Span, Timestamp};
+use passquorum_domain::types::time::Timestamp;
 use secrecy::{ExposeSecret as _, SecretString};
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -146,14 +147,7 @@ pub fn seed(path: &Path, seed: &DemoSeed) -> Result<bool, SeedError> {
     }
     let groups = members.into_iter().map(|(name, members)| Ok(DemoGroup { dn: group_dn(name)?, members }));
     let domain = DemoDomain {
-        rules: DemoPolicy {
-            min_length: 8,
-            complexity: true,
-            history: 5,
-            lockout_threshold: 5,
-            lockout_duration: Span::minutes(5),
-            lockout_window: Span::minutes(5),
-        },
+        rules: MemoryPolicy::default(),
         users,
         groups: groups.collect::<Result<Vec<_>, NameError>>()?,
         containers: BTreeMap::new(),
@@ -170,8 +164,8 @@ fn group_dn(name: &str) -> Result<DistinguishedName, NameError> {
 fn build_user(seed_user: &SeedUser) -> Result<DemoUser, SeedError> {
     let upn = format!("{}@{EMAIL_DOMAIN}", seed_user.account);
     let password = Password::parse(seed_user.password.expose_secret().to_owned())?;
-    let strict = || -> Result<DemoPso, NameError> {
-        Ok(DemoPso { dn: DistinguishedName::parse(STRICT_PSO)?, min_length: STRICT_MIN_LENGTH })
+    let strict = || -> Result<MemoryPso, NameError> {
+        Ok(MemoryPso { dn: DistinguishedName::parse(STRICT_PSO)?, min_length: STRICT_MIN_LENGTH })
     };
     Ok(DemoUser {
         guid: uuid::Uuid::new_v4(),
@@ -183,7 +177,7 @@ fn build_user(seed_user: &SeedUser) -> Result<DemoUser, SeedError> {
         telephone: seed_user.telephone.clone(),
         upn,
         primary_group: DistinguishedName::parse(USERS_GROUP)?,
-        password: PasswordHash::new(&password).map_err(|_| SeedError::Hash)?,
+        password: PasswordHash::store(&password).map_err(|_| SeedError::Hash)?,
         password_set: seed_user.password_set,
         earlier: Vec::new(),
         must_change: false,

@@ -1,7 +1,9 @@
 //! Active Directory Domain Services, and Samba.
 
 pub(crate) mod computers;
+pub(crate) mod foreign_members;
 pub(super) mod groups;
+mod lockouts;
 pub(super) mod password;
 mod password_rules;
 pub(super) mod rights;
@@ -22,8 +24,8 @@ use crate::users::dialect::{
 use async_trait::async_trait;
 use passquorum_domain::authentication::secret::Password;
 use passquorum_domain::directory::{
-    AccountUse, DistinguishedName, DomainLockout, DomainPasswordAges, DomainPasswordRules, ObjectGuid,
-    UserRecord,
+    AccountUse, DistinguishedName, DomainLockout, DomainPasswordAges, DomainPasswordRules, LockoutPolicy,
+    ObjectGuid, UserRecord,
 };
 use passquorum_domain::policy::scope::ScopeMemberships;
 use passquorum_domain::ports::{PasswordCheck, PasswordOwner, ResetOptions, RightsReport};
@@ -161,7 +163,15 @@ impl LdapDialect for ActiveDirectory {
         &self,
         connection: &LdapConnection,
     ) -> Result<Option<DomainLockout>, LdapRequestError> {
-        password_rules::strictest_lockout(connection).await
+        lockouts::read_strictest(connection).await
+    }
+
+    async fn lockouts(
+        &self,
+        connection: &LdapConnection,
+        origin: ResponseOrigin<'_>,
+    ) -> Result<Vec<LockoutPolicy>, LdapRequestError> {
+        lockouts::read_policies(connection, origin).await
     }
 
     async fn account_use(

@@ -71,6 +71,7 @@ impl LdapDialect for AdLds {
         let mut states = Vec::new();
         for user in users {
             let status = AccountStatus {
+                smart_card_required: false,
                 locked: user.is_true(LOCKED_ATTR),
                 disabled: user.is_true(DISABLED_ATTR),
                 expired: state::has_expired(connection, user.number("accountExpires")).await?,

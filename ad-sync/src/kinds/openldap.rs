@@ -187,6 +187,7 @@ impl StandardServer for OpenLdap {
         let is_idle = last_use.zip(policy.max_idle).is_some_and(|(last, max)| last.plus(max) < now);
         let password_expires = password_set.zip(policy.maximum_age).map(|(set, age)| set.plus(age));
         let status = AccountStatus {
+            smart_card_required: false,
             locked: !disabled && (is_idle || (user.text(LOCKED_TIME_ATTR).is_some() && !has_ended)),
             disabled,
             expired: time_of("pwdEndTime").is_some_and(|end| end <= now)

@@ -1,6 +1,7 @@
 //! Finds the writable controllers of a domain, reads what their agents report, and asks each of them the questions of
 //! the probe. Nothing is changed in the directory.
 
+use crate::connection::bind_answer::BindAnswer;
 use crate::connection::dns::DnsResolver;
 use crate::connection::schema::LdapSchema;
 use crate::connection::{LdapConnectError, LdapConnection, LdapEntry, connect, filter};
@@ -203,9 +204,10 @@ impl LdapsControllers {
                 return None;
             }
             let bound =
-                LdapConnection::bind(unbound, &self.bind_name, self.bind_password.expose_secret()).await;
+                LdapConnection::bind(unbound, None, &self.bind_name, self.bind_password.expose_secret())
+                    .await;
             if let Err(LdapConnectError::BindRefused(result)) = &bound
-                && error::from_bind_result(&controller.host, "bind", result).reason
+                && BindAnswer::parse(result).to_error(&controller.host, "bind").reason
                     == DirectoryErrorKind::BindRefused
             {
                 state.refusal = Some((Instant::now(), error::diagnostic(result)));

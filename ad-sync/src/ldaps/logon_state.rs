@@ -1,5 +1,5 @@
-//! Reads an account's state back, and ends its locks at all servers. OpenLDAP and 389 keep a lock at the server that saw the
-//! wrong passwords.
+//! Reads an account's state back, and ends its locks at all servers. A lock begins at the server that saw the wrong
+//! passwords, and reaches the others late or never.
 
 use super::LdapsDirectory;
 use crate::connection::{LdapConnection, filter};
@@ -7,10 +7,10 @@ use crate::error::LdapRequestError;
 use crate::pool::{ControllerPreference, PooledController};
 use crate::users::dialect::{AccountState, StatePart};
 use crate::users::identity;
-use futures::future::join_all;
+use futures::future::{join, join_all};
 use passquorum_domain::directory::{DirectoryKind, ObjectGuid, RulesSource, UserRef};
 use passquorum_domain::ports::DirectoryError;
-use passquorum_domain::ports::logon_state::{ExpectedState, LogonState};
+use passquorum_domain::ports::logon_state::{AccountObstacles, ExpectedState, LogonState};
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::time::{Instant, sleep, timeout};
@@ -19,6 +19,25 @@ use tokio::time::{Instant, sleep, timeout};
 const REPLICA_TIMEOUT: Duration = Duration::from_secs(2);
 const POLL_INTERVAL: Duration = Duration::from_millis(250);
 const READ_OPERATION: &str = "read account state";
+const PROTECTED_USERS_RID: u32 = 525;
+
+/// These only explain a refused logon, so what cannot be read is left out. `tokenGroups` fails without a global catalog.
+async fn read_logon_limits(connection: &LdapConnection, guid: ObjectGuid) -> AccountObstacles {
+    let (user, token) = join(
+        identity::read_entry(connection, guid, &["userWorkstations", "logonHours"]),
+        identity::read_entry(connection, guid, &["tokenGroups"]),
+    )
+    .await;
+    let Ok(user) = user else { return AccountObstacles::default() };
+    let groups = token.as_ref().map(|token| token.values("tokenGroups")).unwrap_or_default();
+    AccountObstacles {
+        has_workstation_limit: user.text("userWorkstations").is_some_and(|names| !names.is_empty()),
+        // One bit for each hour of the week.
+        has_hour_limit: user.values("logonHours").into_iter().flatten().any(|hours| *hours != u8::MAX),
+        is_kerberos_only: groups.iter().any(|sid| sid.ends_with(&PROTECTED_USERS_RID.to_le_bytes())),
+        ..AccountObstacles::default()
+    }
+}
 
 impl LdapsDirectory {
     pub(super) async fn read_logon_state(
@@ -26,6 +45,9 @@ impl LdapsDirectory {
         user: &UserRef,
         expected: ExpectedState,
     ) -> Result<LogonState, DirectoryError> {
+        if self.dialect.schema().is_microsoft() {
+            return self.read_with_all_locks(user, expected).await;
+        }
         let deadline = Instant::now() + REPLICA_TIMEOUT;
         let replicas = self.replicas().await;
         loop {
@@ -67,6 +89,45 @@ impl LdapsDirectory {
         }
     }
 
+    /// Replication between AD sites takes minutes, so only the locks of the other controllers count.
+    async fn read_with_all_locks(
+        &self,
+        user: &UserRef,
+        expected: ExpectedState,
+    ) -> Result<LogonState, DirectoryError> {
+        let wants_limits =
+            expected == ExpectedState::default() && self.dialect.schema().kind.is_windows_domain();
+        let request =
+            self.pool.run(READ_OPERATION, ControllerPreference::Named(&user.dc), |lease| async move {
+                let mut state = self.read_state(&lease.connection, user.guid).await?;
+                if wants_limits {
+                    state.obstacles = read_logon_limits(&lease.connection, user.guid).await;
+                }
+                Ok((lease.dc() == user.dc, state))
+            });
+        let mut replicas = self.replicas().await;
+        replicas.retain(|replica| replica.name != user.dc);
+        let mut reads = Vec::new();
+        for replica in &replicas {
+            reads.push(self.read_replica(replica, user.guid));
+        }
+        let (first, others) = join(request, join_all(reads)).await;
+        let (mut is_complete, mut state) = first?;
+        let is_unlock_alone = expected.unlocked && !expected.new_password;
+        for (replica, other) in replicas.iter().zip(others) {
+            match other {
+                Some(other) => state.status.locked |= other.status.locked,
+                None => is_complete &= !(is_unlock_alone && replica.has_served()),
+            }
+        }
+        Ok(LogonState {
+            status: state.status,
+            is_complete,
+            enforces_change: Some(state.can_require_change),
+            obstacles: state.obstacles,
+        })
+    }
+
     /// A failure is only logged: reading the state back shows a lock that remains.
     pub(super) async fn unlock_replicas(&self, guid: ObjectGuid) {
         let replicas = self.replicas().await;
@@ -94,12 +155,9 @@ impl LdapsDirectory {
         ))
     }
 
-    /// The connection's servers, if there are several and each has its own locks.
+    /// The servers that may hold a lock, if there are several.
     async fn replicas(&self) -> Vec<Arc<PooledController>> {
-        if self.dialect.schema().is_microsoft() {
-            return Vec::new();
-        }
-        let servers = self.pool.controllers().await;
+        let servers = self.pool.lock_holders().await;
         if servers.len() > 1 { servers } else { Vec::new() }
     }
 
@@ -110,8 +168,17 @@ impl LdapsDirectory {
             }
             Ok(())
         });
-        if let Ok(Err(error)) = timeout(REPLICA_TIMEOUT, request).await {
-            tracing::info!(%error, "an account may still be locked at one server");
+        match timeout(REPLICA_TIMEOUT, request).await {
+            Ok(Ok(())) => {}
+            Ok(Err(error)) => tracing::info!(%error, "an account may still be locked at one server"),
+            Err(_) => self.skip_silent(replica),
+        }
+    }
+
+    /// A domain may have many controllers behind firewalls. Nobody waits for one again until it answers the pool's check.
+    fn skip_silent(&self, replica: &PooledController) {
+        if self.dialect.schema().is_microsoft() {
+            replica.mark_unreachable();
         }
     }
 
@@ -119,7 +186,7 @@ impl LdapsDirectory {
         let request = self.pool.run_only_on(replica, READ_OPERATION, |lease| async move {
             self.read_state(&lease.connection, guid).await
         });
-        timeout(REPLICA_TIMEOUT, request).await.ok()?.ok()
+        timeout(REPLICA_TIMEOUT, request).await.inspect_err(|_| self.skip_silent(replica)).ok()?.ok()
     }
 
     async fn read_state(
@@ -132,15 +199,11 @@ impl LdapsDirectory {
         Ok(self.dialect.account_states(connection, &[entry]).await?.pop().unwrap_or_default())
     }
 
-    /// Microsoft's servers need no policy to show whether they demand a change.
     async fn is_policy_readable(
         &self,
         connection: &LdapConnection,
         guid: ObjectGuid,
     ) -> Result<bool, LdapRequestError> {
-        if self.dialect.schema().is_microsoft() {
-            return Ok(true);
-        }
         let rules = self.dialect.password_rules(connection, guid).await?;
         Ok(!matches!(rules.source, RulesSource::Unreadable | RulesSource::UnreadablePso(_)))
     }

@@ -8,7 +8,7 @@ use crate::users::dialect::StatePart;
 use crate::users::scope;
 use crate::users::time::from_file_time;
 use ldap3::Scope;
-use passquorum_domain::directory::{DistinguishedName, LoginName};
+use passquorum_domain::directory::{ControllerAddress, DistinguishedName, LoginName};
 use passquorum_domain::ports::directory_probe::{ControllerFailure, DirectoryProbe};
 use passquorum_domain::ports::{CheckOutcome, DirectoryError, DirectoryErrorKind};
 use passquorum_domain::types::health_report::{Expiry, ExpiryKind};
@@ -33,11 +33,29 @@ async fn read_netbios_name(connection: &LdapConnection) -> Option<String> {
     found.first()?.text(NAME_ATTR).map(str::to_owned)
 }
 
+/// The owner of the domain's role is the *NTDS Settings* object below the PDC emulator's server. Unlike a name from DNS,
+/// this one can be trusted as the name for its certificate.
+async fn read_pdc(connection: &LdapConnection) -> Option<ControllerAddress> {
+    const OWNER_ATTR: &str = "fSMORoleOwner";
+    const HOST_ATTR: &str = "dNSHostName";
+    if !connection.schema().kind.is_windows_domain() {
+        return None;
+    }
+    let domain = connection.read(connection.domain(), filter::ANY_OBJECT, &[OWNER_ATTR]).await.ok()??;
+    let server_dn = DistinguishedName::parse(domain.text(OWNER_ATTR)?).ok()?.parent()?;
+    let server = connection.read(server_dn.as_str(), filter::ANY_OBJECT, &[HOST_ATTR]).await.ok()??;
+    ControllerAddress::parse(&format!("ldaps://{}", server.text(HOST_ATTR)?)).ok()
+}
+
 impl LdapsDirectory {
     pub(super) async fn probe_controllers(&self, with_lockout: bool) -> DirectoryProbe {
         let mut probe = DirectoryProbe::default();
         let controllers = self.pool.dial_all().await;
         let started = Instant::now();
+        // A reset asks every controller about the lock, and should not have to connect first.
+        let keeps_connections = controllers.len() > 1 && self.dialect.schema().is_microsoft();
+        let mut pdc = None;
+        let mut hosts = Vec::new();
         for (controller, dialled) in controllers {
             let dc = controller.name.clone();
             let unbound = match dialled {
@@ -66,14 +84,24 @@ impl LdapsDirectory {
                     if !probe.works() {
                         self.read_dates(&connection, with_lockout, &mut probe).await;
                         probe.netbios_name = read_netbios_name(&connection).await;
+                        pdc = read_pdc(&connection).await;
                     }
                     if !probe.works() || probe.lacks_locks {
                         probe.lacks_locks = connection.lacks_ppolicy().await.unwrap_or(false);
                     }
                     probe.serving.push(dc);
+                    hosts.extend(connection.host_name().map(str::to_owned));
+                    if keeps_connections {
+                        controller.renew_idle(connection);
+                    }
                 }
                 Err(failure) => probe.failures.push(failure),
             }
+        }
+        if let Some(pdc) = pdc {
+            // It may be listed under an address or an alias.
+            let is_listed = hosts.iter().any(|host: &String| host == pdc.host());
+            self.pool.set_pdc((!is_listed).then_some(pdc));
         }
         probe
     }
@@ -118,9 +146,6 @@ impl LdapsDirectory {
     }
 
     async fn look_up(&self, connection: &LdapConnection) -> Result<(), LdapRequestError> {
-        if connection.is_read_only() {
-            return Err(LdapRequestError::Reason(DirectoryErrorKind::ReadOnly));
-        }
         if !scope::find_missing(connection, std::slice::from_ref(&self.base)).await?.is_empty() {
             return Err(LdapRequestError::Reason(DirectoryErrorKind::NoSuchBase));
         }

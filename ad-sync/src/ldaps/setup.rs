@@ -51,12 +51,10 @@ pub fn open(
     };
     let base = settings.base.clone();
     let push_sites = settings.push_sites.clone();
-    let protected_groups = settings.protected_groups.clone();
     Ok(Arc::new(LdapsDirectory {
         dialect,
         connection,
         base,
-        protected_groups,
         attributes,
         pool: main_pool,
         push_sites,
@@ -73,15 +71,5 @@ pub(crate) fn from_pool(
 ) -> impl Directory + use<> {
     let dialect = kinds::dialect_for(settings.kind);
     let base = settings.base.clone();
-    let protected_groups = settings.protected_groups.clone();
-    LdapsDirectory {
-        dialect,
-        connection,
-        base,
-        protected_groups,
-        attributes,
-        pool,
-        push_sites: Vec::new(),
-        pusher: None,
-    }
+    LdapsDirectory { dialect, connection, base, attributes, pool, push_sites: Vec::new(), pusher: None }
 }

@@ -101,7 +101,6 @@ fn directory(source: &FakeController, targets: &[&FakeController]) -> LdapsDirec
         base: DistinguishedName::parse("DC=corp,DC=example,DC=test").unwrap(),
         attributes: ProfileAttributes::new("comment", None),
         pool: Arc::clone(&own),
-        protected_groups: Vec::new(),
         push_sites: Vec::new(),
         pusher: Some(ChangePusher::new(own, pool(targets, ReadOnlyControllers::Include))),
     }

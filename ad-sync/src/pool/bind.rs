@@ -1,21 +1,32 @@
-//! Connects and binds as the access account, and tells a monitor whether the directory accepted it.
+//! Connects and binds, and tells a monitor whether the directory accepted the access account.
 
-use super::{ControllerPreference, LdapPool, PooledController, log_call};
+use super::{
+    ControllerLease, ControllerPreference, LdapPool, PooledController, ReadOnlyControllers, lock, log_call,
+};
+use crate::connection::bind_answer::BindAnswer;
 use crate::connection::schema::LdapSchema;
 use crate::connection::{
     LdapConnectError, LdapConnection, NO_SUCH_OBJECT, UnboundConnection, connect, filter,
 };
 use crate::error::{self, LdapRequestError};
 use futures::future::join_all;
-use ldap3::Scope;
+use ldap3::{LdapResult, Scope};
 use passquorum_domain::directory::{DirectoryKind, DistinguishedName};
+use passquorum_domain::ports::directory_answer::AnswerMeaning;
 use passquorum_domain::ports::directory_probe::ControllerFailure;
 use passquorum_domain::ports::{DirectoryErrorKind, RetrySafety};
+use passquorum_domain::types::tls_failure::TlsFailure;
 use rustls::ClientConfig;
 use rustls::client::Resumption;
 use secrecy::{ExposeSecret as _, SecretString};
 use std::sync::Arc;
-use tokio::time::Instant;
+use std::time::Duration;
+use tokio::time::{Instant, timeout};
+use uuid::Uuid;
+
+/// How long a bind waits for those at other controllers. All at once, binds with an outdated password would lock the
+/// access account before the first refusal pauses them.
+const BIND_TURN_TIMEOUT: Duration = Duration::from_millis(500);
 
 /// Who wants to bind. It decides how long a refusal holds the bind back.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -63,6 +74,35 @@ pub(crate) struct BindAccount {
 
 type DialResult = Result<UnboundConnection, LdapConnectError>;
 
+impl ControllerLease<'_> {
+    /// Binds as a user on a separate connection to this controller.
+    pub(crate) async fn bind_as(
+        &self,
+        name: &str,
+        password: &str,
+    ) -> Result<(LdapResult, LdapConnection), LdapRequestError> {
+        let LdapPool { controller_list, tls, .. } = self.pool;
+        self.connection
+            .bind_as(&self.controller.address, controller_list.resolver(), tls, name, password)
+            .await
+    }
+
+    /// Whether the refusal that this user just got differs from that of a wrong password. The trial counts towards the
+    /// user's lockout, so a controller has to pass it only once for each code.
+    pub(crate) async fn proves_password(&self, name: &str, code: u32) -> bool {
+        if lock(&self.controller.state).proving_codes.contains(&code) {
+            return true;
+        }
+        let wrong = Uuid::new_v4().to_string();
+        let Ok((response, _)) = self.bind_as(name, &wrong).await else { return false };
+        let differs = BindAnswer::parse(&response).meaning == Some(AnswerMeaning::WrongPassword);
+        if differs {
+            lock(&self.controller.state).proving_codes.insert(code);
+        }
+        differs
+    }
+}
+
 impl LdapPool {
     pub(crate) fn account_name(&self) -> &str {
         &self.account.name
@@ -90,6 +130,7 @@ impl LdapPool {
     pub(super) async fn dial(&self, controller: &PooledController, tls: &Arc<ClientConfig>) -> DialResult {
         let started = Instant::now();
         let dialled = connect(&controller.address, self.controller_list.resolver(), tls).await;
+        let dialled = dialled.map_err(|cause| self.explain_closure(cause));
         let failure = dialled.as_ref().err().map(|cause| to_failure(&controller.name, "connect", cause));
         log_call(&controller.name, "connect", started, &describe(failure.as_ref()));
         dialled
@@ -110,17 +151,66 @@ impl LdapPool {
         controllers.iter().cloned().zip(results).collect()
     }
 
+    /// Windows asks every client for a certificate and needs none (MS-ADTS 5.1.1.2).
+    fn explain_closure(&self, cause: LdapConnectError) -> LdapConnectError {
+        let (schema, _) = &self.account.user_scope;
+        match cause {
+            LdapConnectError::Tls(TlsFailure::ClosedAfterCertificateRequest, text)
+                if schema.is_microsoft() =>
+            {
+                LdapConnectError::Unreachable(text)
+            }
+            cause => cause,
+        }
+    }
+
+    fn ensure_usable(
+        &self,
+        controller: &PooledController,
+        connection: &LdapConnection,
+    ) -> Result<(), LdapConnectError> {
+        let is_unusable = connection.is_read_only() && self.read_only == ReadOnlyControllers::Skip;
+        lock(&controller.state).is_unusable = is_unusable;
+        if is_unusable { Err(LdapConnectError::Unsuitable(DirectoryErrorKind::ReadOnly)) } else { Ok(()) }
+    }
+
+    /// A domain controller shows its root entry to anybody, so a read-only one is recognised before it gets the password.
+    async fn inspect_anonymously(
+        &self,
+        controller: &PooledController,
+        unbound: &UnboundConnection,
+    ) -> Result<Option<LdapConnection>, LdapConnectError> {
+        let (schema, _) = &self.account.user_scope;
+        if !schema.kind.is_windows_domain() {
+            return Ok(None);
+        }
+        match LdapConnection::from_client(unbound).await {
+            Ok(connection) => self.ensure_usable(controller, &connection).map(|()| Some(connection)),
+            // It is another kind of server, and says which after the bind.
+            Err(LdapConnectError::Unsuitable(DirectoryErrorKind::RootDseHidden)) => Ok(None),
+            Err(cause) => Err(self.explain_closure(cause)),
+        }
+    }
+
     /// Returns `None` if an earlier refusal holds the bind back.
     pub(crate) async fn bind(
         &self,
         controller: &PooledController,
-        unbound: UnboundConnection,
+        mut unbound: UnboundConnection,
         purpose: BindPurpose,
     ) -> Result<Option<LdapConnection>, LdapConnectError> {
+        let anonymous = self.inspect_anonymously(controller, &unbound).await?;
         let has_other_controller = !self.has_all_servers
-            || self.controllers().await.iter().any(|other| other.name != controller.name);
+            || self
+                .controllers()
+                .await
+                .iter()
+                .any(|other| other.name != controller.name && !other.is_unusable());
         let _guard = match self.monitor() {
-            Some(monitor) => Some(monitor.bind_lock(&controller.name).lock_owned().await),
+            Some(monitor) => {
+                let own = monitor.bind_lock(&controller.name).lock_owned().await;
+                Some((own, timeout(BIND_TURN_TIMEOUT, self.bind_turn.lock()).await))
+            }
             None => None,
         };
         if !self.may_bind(&controller.name, purpose) {
@@ -128,7 +218,9 @@ impl LdapPool {
         }
         let BindAccount { name, password, user_scope: (schema, base) } = &self.account;
         let started = Instant::now();
-        let bound = LdapConnection::bind(unbound, name, password.secret.expose_secret()).await;
+        unbound.wants_policy_errors = !schema.is_microsoft();
+        let bound = LdapConnection::bind(unbound, anonymous, name, password.secret.expose_secret()).await;
+        let bound = bound.map_err(|cause| self.explain_closure(cause));
         let failure = bound.as_ref().err().map(|cause| to_failure(&controller.name, "bind", cause));
         log_call(&controller.name, "bind", started, &describe(failure.as_ref()));
         match (&password.monitor, failure) {
@@ -139,6 +231,8 @@ impl LdapPool {
             _ => {}
         }
         let connection = bound?.for_users(Arc::clone(schema), base)?;
+        self.ensure_usable(controller, &connection)?;
+        lock(&controller.state).has_served = true;
         // OpenLDAP does not replicate access rules with the data, so another server may show what this one hides.
         if schema.kind == DirectoryKind::Openldap {
             let found = connection.search(base.as_str(), Scope::Base, filter::ANY_OBJECT, &["1.1"], 1).await;
@@ -168,7 +262,7 @@ pub(crate) fn to_failure(dc: &str, operation: &'static str, cause: &LdapConnectE
             failure
         }
         LdapConnectError::BindRefused(result) => ControllerFailure {
-            error: error::from_bind_result(dc, operation, result),
+            error: BindAnswer::parse(result).to_error(dc, operation),
             diagnostic: error::diagnostic(result),
         },
     }

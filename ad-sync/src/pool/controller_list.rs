@@ -10,6 +10,7 @@ use super::{MAX_CONNECTIONS, lock};
 use crate::connection::LdapConnection;
 use crate::connection::dns::DnsResolver;
 use passquorum_domain::directory::{ClientController, ControllerAddress, ServerEntry};
+use std::collections::BTreeSet;
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 use tokio::sync::Semaphore;
@@ -36,6 +37,9 @@ pub(super) struct ControllerState {
     pub(super) unreachable_since: Option<Instant>,
     /// Whether requests cannot use it: it was read-only at the last connection, and they need a writable one.
     pub(super) is_unusable: bool,
+    pub(super) has_served: bool,
+    /// The refusals that it is known to give only to a right password.
+    pub(super) proving_codes: BTreeSet<u32>,
 }
 
 impl PooledController {
@@ -48,12 +52,21 @@ impl PooledController {
         lock(&self.state).unreachable_since.is_some()
     }
 
-    /// Whether requests try every other controller first.
-    fn is_last_resort(&self) -> bool {
-        self.is_unreachable() || lock(&self.state).is_unusable
+    pub(super) fn is_unusable(&self) -> bool {
+        lock(&self.state).is_unusable
     }
 
-    pub(super) fn mark_unreachable(&self) {
+    /// Whether this node has ever bound there. DNS also names controllers behind firewalls.
+    pub(crate) fn has_served(&self) -> bool {
+        lock(&self.state).has_served
+    }
+
+    /// Whether requests try every other controller first.
+    fn is_last_resort(&self) -> bool {
+        self.is_unreachable() || self.is_unusable()
+    }
+
+    pub(crate) fn mark_unreachable(&self) {
         let mut state = lock(&self.state);
         state.idle.clear();
         state.unreachable_since.get_or_insert_with(Instant::now);
@@ -89,6 +102,8 @@ struct ControllerCache {
     listed: Vec<(usize, Arc<PooledController>)>,
     /// Controllers that are not listed, but that users' computers use.
     client_named: Vec<Arc<PooledController>>,
+    /// The PDC emulator, which is asked only about locks unless it is listed.
+    pdc: Option<Arc<PooledController>>,
     /// The addresses of each server entry by the last successful lookup. For a `client` entry these are the controllers
     /// that a user's computer may choose.
     resolved: Vec<ResolvedAddresses>,
@@ -137,11 +152,26 @@ impl ControllerList {
         lock(&self.cache).listed.iter().map(|(_, controller)| Arc::clone(controller)).collect()
     }
 
-    /// The listed controllers and those that users' computers named.
+    /// The listed controllers, those that users' computers named, and the PDC emulator.
     pub(super) async fn all(&self) -> Vec<Arc<PooledController>> {
         let mut all = self.controllers().await;
         all.extend(lock(&self.cache).client_named.iter().cloned());
+        all.extend(self.unlisted_pdc());
         all
+    }
+
+    pub(super) fn unlisted_pdc(&self) -> Option<Arc<PooledController>> {
+        let cache = lock(&self.cache);
+        let pdc = cache.pdc.as_ref()?;
+        let is_listed = cache.listed.iter().any(|(_, listed)| listed.address.is_same_endpoint(&pdc.address));
+        (!is_listed).then(|| Arc::clone(pdc))
+    }
+
+    pub(super) fn set_pdc(&self, address: Option<ControllerAddress>) {
+        let mut cache = lock(&self.cache);
+        if cache.pdc.as_ref().map(|pdc| &pdc.address) != address.as_ref() {
+            cache.pdc = address.map(PooledController::new);
+        }
     }
 
     fn needs_lookup(&self) -> bool {

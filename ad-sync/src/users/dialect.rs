@@ -9,7 +9,7 @@ use async_trait::async_trait;
 use passquorum_domain::authentication::secret::Password;
 use passquorum_domain::directory::{
     AccountStatus, AccountUse, AdSite, DistinguishedName, DomainLockout, DomainPasswordAges,
-    DomainPasswordRules, NormalizedDn, ObjectGuid, UserRecord,
+    DomainPasswordRules, LockoutPolicy, NormalizedDn, ObjectGuid, UserRecord,
 };
 use passquorum_domain::policy::scope::ScopeMemberships;
 use passquorum_domain::ports::logon_state::AccountObstacles;
@@ -169,6 +169,14 @@ pub(crate) trait LdapDialect: TestAccounts + Send + Sync {
         &self,
         connection: &LdapConnection,
     ) -> Result<Option<DomainLockout>, LdapRequestError>;
+
+    async fn lockouts(
+        &self,
+        connection: &LdapConnection,
+        _origin: ResponseOrigin<'_>,
+    ) -> Result<Vec<LockoutPolicy>, LdapRequestError> {
+        Ok(Vec::from_iter(self.strictest_lockout(connection).await?.map(LockoutPolicy::from)))
+    }
 
     /// Only Active Directory shows for certain that an account has never logged on.
     async fn account_use(&self, _: &LdapConnection, _: ObjectGuid) -> Result<AccountUse, LdapRequestError> {

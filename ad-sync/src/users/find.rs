@@ -16,8 +16,6 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 const NAME_ATTRS: &[&str] = &["objectGUID", "sAMAccountName", "userPrincipalName", "displayName", "mail"];
-/// The most users with the same name to read, when looking for the one who owns it.
-const MAX_NAME_MATCHES: i32 = 16;
 
 /// What [`load_record`] needs.
 pub(crate) fn record_attributes(dialect: &dyn LdapDialect) -> Vec<&'static str> {
@@ -34,9 +32,7 @@ pub(crate) async fn find_user(
 ) -> Result<UserLookup, LdapRequestError> {
     let domain = parse_dn(connection.domain()).and_then(|domain| domain.dns_domain());
     let filter = filter::user_by_name(connection.schema(), name, domain.as_deref());
-    let entries = connection
-        .search(base.as_str(), Scope::Subtree, &filter, &record_attributes(dialect), MAX_NAME_MATCHES)
-        .await?;
+    let entries = search_by_name(dialect, connection, base, &filter).await?;
     let principal = if connection.schema().is_microsoft() { "userPrincipalName" } else { "uid" };
     let implicit = |entry: &LdapEntry| implicit_upn(entry.text("sAMAccountName")?, &parse_dn(entry.dn())?);
     match name.best_matches(entries, |entry| entry.text(principal), implicit).as_slice() {
@@ -44,6 +40,40 @@ pub(crate) async fn find_user(
         [entry] => Ok(UserLookup::One(Box::new(load_record(dialect, connection, origin, entry).await?))),
         _ => Ok(UserLookup::Ambiguous),
     }
+}
+
+/// Finds all accounts with this name or email alias below `base`.
+pub(crate) async fn find_accounts(
+    dialect: &dyn LdapDialect,
+    connection: &LdapConnection,
+    origin: ResponseOrigin<'_>,
+    base: &DistinguishedName,
+    name: &LoginName,
+) -> Result<Vec<UserRecord>, LdapRequestError> {
+    let domain = parse_dn(connection.domain()).and_then(|domain| domain.dns_domain());
+    let filter = filter::user_by_name_or_alias(connection.schema(), name, domain.as_deref());
+    let entries = search_by_name(dialect, connection, base, &filter).await?;
+    if entries.is_empty() {
+        return Ok(Vec::new());
+    }
+    let states = dialect.account_states(connection, &entries).await?;
+    let mut records: Vec<_> =
+        entries.iter().zip(states).map(|(entry, state)| build_record(origin, entry, state)).collect();
+    // An unreadable entry cannot be served, and must not hide one that can.
+    if records.iter().any(Result::is_ok) {
+        records.retain(Result::is_ok);
+    }
+    records.into_iter().collect()
+}
+
+async fn search_by_name(
+    dialect: &dyn LdapDialect,
+    connection: &LdapConnection,
+    base: &DistinguishedName,
+    filter: &str,
+) -> Result<Vec<LdapEntry>, LdapRequestError> {
+    let limit = i32::try_from(LoginName::MAX_MATCHES).unwrap_or(i32::MAX);
+    connection.search(base.as_str(), Scope::Subtree, filter, &record_attributes(dialect), limit).await
 }
 
 fn parse_dn(text: &str) -> Option<DistinguishedName> {

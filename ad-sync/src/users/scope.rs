@@ -22,10 +22,7 @@ pub(crate) async fn read_memberships(
     user: &UserRecord,
     groups: &[DistinguishedName],
     containers: &[DistinguishedName],
-    protected_groups: &[DistinguishedName],
 ) -> Result<ScopeMemberships, LdapRequestError> {
-    let mut all_groups = groups.to_vec();
-    all_groups.extend(protected_groups.iter().filter(|group| !groups.contains(group)).cloned());
     let containment = containers.iter().map(|container| async move {
         if user.dn.is_within(container) {
             return Ok(Some(true));
@@ -37,19 +34,8 @@ pub(crate) async fn read_memberships(
         )
     });
     let (memberships, containment) =
-        join(dialect.read_memberships(connection, user.user.guid, &all_groups), try_join_all(containment))
-            .await;
+        join(dialect.read_memberships(connection, user.user.guid, groups), try_join_all(containment)).await;
     let mut memberships = memberships?;
-    for group in protected_groups {
-        let is_missing = memberships.not_found.contains(group);
-        if is_missing {
-            tracing::warn!(%group, "a protected group is missing, so every account counts as protected");
-        }
-        memberships.is_protected |= is_missing || memberships.member_of.contains(group);
-    }
-    for names in [&mut memberships.member_of, &mut memberships.not_found, &mut memberships.unproven] {
-        names.retain(|name| groups.contains(name));
-    }
     for (container, is_inside) in containers.iter().zip(containment?) {
         memberships.add(container, is_inside);
     }

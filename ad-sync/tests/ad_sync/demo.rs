@@ -140,6 +140,26 @@ async fn attempts_through_many_handles_are_all_counted() {
     assert_eq!(wrong, 5);
 }
 
+#[tokio::test]
+async fn a_released_file_gets_stable_ids_and_no_new_field() {
+    let released = include_str!("../../../tests/golden/0df1c4b8/data/directory.json");
+    let folder = tempfile::tempdir().unwrap();
+    let path = folder.path().join("directory.json");
+    std::fs::write(&path, released).unwrap();
+    let directory = DemoDirectory::open(&path, CONNECTION);
+    let admins = dn(demo::ADMIN_GROUP);
+    let ids = directory.read_object_ids(&[admins.clone(), dn(demo::USERS_OU)]).await.unwrap();
+    assert_eq!(ids.len(), 2);
+    // Realms have recorded this id, so its derivation must not change.
+    assert_eq!(ids.get(&admins).unwrap().to_string(), "0f2abb57-788c-014f-c2b6-e28526fe8d43");
+
+    directory.set_must_change(&one(&directory, "alice").await.user).await.unwrap();
+    let mut expected: serde_json::Value = serde_json::from_str(released).unwrap();
+    expected["users"][0]["must_change"] = true.into();
+    let saved: serde_json::Value = serde_json::from_slice(&std::fs::read(&path).unwrap()).unwrap();
+    assert_eq!(saved, expected);
+}
+
 struct TestClock(AtomicU64);
 
 impl Clock for TestClock {

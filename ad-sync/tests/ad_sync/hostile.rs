@@ -206,7 +206,7 @@ async fn a_controller_that_is_busy_or_stopping_is_skipped_for_changes_too() {
         let busy = busy.await;
         let second = FakeController::honest().await;
         let error = directory(&[&busy]).find_user(&alice()).await.unwrap_err();
-        let expected = (DirectoryErrorKind::Refused, Some(u32::from(code)), RetrySafety::Safe);
+        let expected = (DirectoryErrorKind::Unreachable, Some(u32::from(code)), RetrySafety::Safe);
         assert_eq!((error.reason, error.ad_code, error.retry), expected);
         let directory = directory(&[&busy, &second]);
         let mut alice = one(directory.as_ref(), "alice").await.user;

@@ -12,12 +12,14 @@ mod operator_search;
 mod people;
 
 mod ad_lds;
+mod answers;
 mod container;
 mod demo;
 mod fake_controller;
 mod hostile;
 mod lds_instance;
 mod lds_requests;
+mod locks;
 mod mirror;
 mod probe;
 mod start_tls;

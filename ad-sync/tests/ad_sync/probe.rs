@@ -61,8 +61,11 @@ fn open(controllers: &[&FakeController], refusals: &Arc<Refusals>) -> Arc<dyn Di
 async fn refusing(code: &str) -> FakeController {
     let words = format!("80090308: LdapErr: AcceptSecurityContext error, data {code}, v3839");
     let response = element(BIND + 1, &[vec![10, 1, 49], text(""), text(words)]);
-    FakeController::start(Vec::new(), move |request| vec![Act::Send(message(request.id, response.clone()))])
-        .await
+    FakeController::start(Vec::new(), move |request| match request.operation {
+        BIND => vec![Act::Send(message(request.id, response.clone()))],
+        _ => vec![Act::Send(honest(request))],
+    })
+    .await
 }
 
 #[tokio::test]
@@ -91,7 +94,7 @@ async fn concurrent_requests_and_checks_cost_one_refusal() {
     futures::future::join_all((0..8).map(|_| directory.find_user(&name))).await;
     assert_eq!(directory.probe(false).await.skipped, [controller.dc()]);
     directory.check_connection().await.unwrap_err();
-    directory.strictest_lockout().await.unwrap_err();
+    directory.lockouts().await.unwrap_err();
     assert_eq!(refusals.controllers.lock().unwrap().len(), 1);
     assert_eq!(*refusals.reach.lock().unwrap(), Some(false));
 }
@@ -105,6 +108,18 @@ async fn one_refusing_replica_stops_nothing() {
     let refusals = Arc::default();
     open(&[&first, &second], &refusals).find_user(&LoginName::parse("alice").unwrap()).await.unwrap();
     assert_eq!(*refusals.reach.lock().unwrap(), Some(true));
+}
+
+#[tokio::test]
+async fn a_servers_own_trouble_pauses_no_bind() {
+    let first = refusing("51f").await;
+    let second = refusing("51f").await;
+    let third = FakeController::honest().await;
+    let refusals = Arc::default();
+    let probe = open(&[&first, &second, &third], &refusals).probe(false).await;
+    assert_eq!(probe.serving, [third.dc()]);
+    assert!(refusals.controllers.lock().unwrap().is_empty());
+    assert!(probe.findings("CORP")[0].what.contains("cannot check logons"), "{probe:?}");
 }
 
 #[tokio::test]

@@ -36,6 +36,16 @@ async fn failure_of(
     trusted: &str,
     client_auth: ClientAuth,
 ) -> Option<TlsFailure> {
+    failure_at(DirectoryKind::Openldap, certificate, key, trusted, client_auth).await
+}
+
+async fn failure_at(
+    kind: DirectoryKind,
+    certificate: &str,
+    key: &KeyPair,
+    trusted: &str,
+    client_auth: ClientAuth,
+) -> Option<TlsFailure> {
     let certificate = CertificateDer::from_pem_slice(certificate.as_bytes()).unwrap();
     let provider = Arc::new(default_provider());
     let mut roots = RootCertStore::empty();
@@ -64,8 +74,7 @@ async fn failure_of(
             stream.read_to_end(&mut Vec::new()).await.ok();
         }
     });
-    let directory =
-        open(&settings(DirectoryKind::ActiveDirectory, url, trusted.to_owned(), "svc".to_owned()));
+    let directory = open(&settings(kind, url, trusted.to_owned(), "svc".to_owned()));
     match directory.check_connection().await.unwrap_err().reason {
         DirectoryErrorKind::Tls(failure) => Some(failure),
         _ => None,
@@ -152,5 +161,14 @@ async fn a_trusted_self_signed_certificate_works_without_a_name() {
         parameters.is_ca = is_ca;
         let certificate = parameters.self_signed(&key).unwrap().pem();
         assert_eq!(failure_of(&certificate, &key, &certificate, ClientAuth::Off).await, None);
+    }
+}
+
+#[tokio::test]
+async fn a_connection_that_windows_closes_is_not_blamed_on_a_client_certificate() {
+    let key = KeyPair::generate().unwrap();
+    let pem = CertificateParams::new(vec!["127.0.0.1".to_owned()]).unwrap().self_signed(&key).unwrap().pem();
+    for kind in [DirectoryKind::ActiveDirectory, DirectoryKind::AdLds] {
+        assert_eq!(failure_at(kind, &pem, &key, &pem, ClientAuth::DemandedSilently).await, None);
     }
 }

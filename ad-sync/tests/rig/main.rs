@@ -13,6 +13,7 @@ mod people;
 mod connection_points;
 mod container;
 mod domain_controller;
+mod events;
 mod ldap_server;
 mod logons;
 mod privileges;

@@ -2,6 +2,7 @@
 //! has.
 
 use crate::domain_controller::{BASE, DOMAIN, DomainController, SERVICE_ACCOUNT};
+use crate::events::objects_keep_their_ids;
 use crate::ldaps::{SERVICE_PASSWORD, names, open};
 use crate::operator_search::{PEOPLE, finds_by_department_and_number};
 use crate::people::{CONNECTION, Layout, dn, fixture, one, password};
@@ -50,6 +51,7 @@ async fn a_real_domain_controller_conforms() {
     let skipped = conformance::verify(directory.as_ref(), &fixture(&layout)).await.unwrap();
     assert_eq!(skipped, ["history of resets", "minimum age"]);
 
+    objects_keep_their_ids(directory.as_ref(), "group", async |ldif: String| samba.modify(&ldif).await).await;
     nothing_typed_is_filter_syntax(directory.as_ref()).await;
     a_domain_controller_finds_by_department_and_number(&samba, directory.as_ref()).await;
     a_foreign_value_is_never_overwritten(&samba, directory.as_ref()).await;

@@ -2,6 +2,7 @@
 
 use crate::connections::{BASE, PLAIN, accounts, missing, open, people, rights, selftest};
 use crate::domain_controller::ADMINISTRATOR;
+use crate::events::objects_keep_their_ids;
 use crate::ldap_server::{LdapServer, person};
 use crate::ldaps::names;
 use crate::logons::{Situation, results_agree_with_binds};
@@ -50,7 +51,6 @@ on_both! {
     3 the_rules_are_read_and_a_refusal_names_the_rule,
     4 groups_and_lists_are_complete,
     5 writable_and_shared_values_prove_no_membership,
-    6 the_connection_names_protected_groups,
 }
 
 async fn a_real_server_conforms(server: &LdapServer) {
@@ -91,6 +91,7 @@ async fn a_real_server_conforms(server: &LdapServer) {
     };
     assert_eq!(conformance::verify(directory, &fixture).await.unwrap(), ["profile versions", "minimum age"]);
 
+    objects_keep_their_ids(directory, "groupOfNames", async |ldif: String| server.modify(&ldif).await).await;
     the_kind_is_detected_also_by_start_tls(server).await;
     results_agree_with_binds(server, directory, &server.situations()).await;
     the_selftest_follows_the_policy(server).await;
@@ -440,18 +441,4 @@ async fn writable_and_shared_values_prove_no_membership(server: &LdapServer) {
     let twin = format!("dn: uid=grace,ou=Svc,{BASE}\nobjectClass: inetOrgPerson\nuid: grace\ncn: G\nsn: G\n");
     server.modify(&twin).await;
     assert_eq!(directory.read_memberships(&grace, &groups, &[]).await.unwrap().unproven, groups);
-}
-
-async fn the_connection_names_protected_groups(server: &LdapServer) {
-    server.delegate().await;
-    for (group, account, expected) in
-        [("SSPR-Users", "carol", true), ("SSPR-Users", "hugo", false), ("Gone", "hugo", true)]
-    {
-        let protected_groups = vec![dn(&format!("cn={group},ou=Groups,{BASE}"))];
-        let directory = open(&LdapsSettings { protected_groups, ..server.settings() });
-        let user = one(directory.as_ref(), account).await;
-        let belonging = directory.read_memberships(&user, &[], &[]).await.unwrap();
-        assert_eq!(belonging.is_protected, expected, "{account} in {group}");
-        assert!(belonging.member_of.is_empty() && belonging.not_found.is_empty(), "{belonging:?}");
-    }
 }

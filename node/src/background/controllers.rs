@@ -154,7 +154,7 @@ impl ControllerMonitor {
         let domain =
             self.directories.controller_domain(realm.id, config, settings.connection, &settings.container);
         let domain = domain.map_err(|error| error.to_string())?;
-        let mut rules = config.rule_set(realm.id, settings);
+        let mut rules = read.state.with_present_names(config).rule_set(realm.id, settings);
         let written = async {
             if rules
                 .policies

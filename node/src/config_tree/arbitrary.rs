@@ -320,6 +320,7 @@ fn base_config() -> impl Strategy<Value = RealmConfig> {
                         passcode_delay: Some(Span::minutes(15)),
                         objection_link: true,
                         limit_links: true,
+                        allow_smart_card_passwords: true,
                         ..policy.safeguards.clone()
                     };
                     policy.safeguards.protected_groups.clone_from(&policy.helpdesk.groups);

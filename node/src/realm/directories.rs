@@ -48,6 +48,8 @@ pub struct RealmDirectories {
 
 struct CachedDirectory {
     connection: DomainConnection,
+    /// The present name of its search base.
+    base: Option<DistinguishedName>,
     directory: Arc<dyn Directory>,
 }
 
@@ -97,9 +99,10 @@ impl RealmDirectories {
             DirectoryEndpoint::Ldaps(settings) => {
                 let password = self.monitored_password(connection, settings)?;
                 let resolver = Arc::clone(&self.resolver);
+                let known = self.consensus.local_state().known_objects(connection.id);
                 ldaps::open(
                     connection.id,
-                    settings,
+                    &LdapsSettings { base: known.present_name(&settings.base).clone(), ..settings.clone() },
                     resolver,
                     password,
                     ProfileAttributes::for_connection(connection),
@@ -325,13 +328,16 @@ impl DirectoryProvider for RealmDirectories {
         // An open directory keeps checking its domain controllers, so those no longer configured are closed.
         cache.retain(|id, _| configured(*id).is_some());
         let connection = configured(id).ok_or_else(|| open_error(DirectoryErrorKind::NotFound))?;
-        if let Some(cached) = cache.get(&id).filter(|cached| cached.connection == *connection) {
+        let base = state.present_base(connection);
+        if let Some(cached) =
+            cache.get(&id).filter(|cached| cached.connection == *connection && cached.base == base)
+        {
             return Ok(Arc::clone(&cached.directory));
         }
         let directory = self.connect(connection)?;
         cache.insert(
             id,
-            CachedDirectory { connection: connection.clone(), directory: Arc::clone(&directory) },
+            CachedDirectory { connection: connection.clone(), base, directory: Arc::clone(&directory) },
         );
         Ok(directory)
     }
@@ -402,6 +408,8 @@ impl DirectoryProvider for RealmDirectories {
         let not_found = || open_error(DirectoryErrorKind::NotFound);
         let connection = state.config().and_then(|config| config.connection(id)).ok_or_else(not_found)?;
         let DirectoryEndpoint::Ldaps(settings) = &connection.endpoint else { return Err(not_found()) };
+        let base = state.known_objects(id).present_name(&settings.base).clone();
+        let settings = &LdapsSettings { base, ..settings.clone() };
         let domain = TestedDomain {
             connection: id,
             settings,

@@ -8,10 +8,12 @@ use async_trait::async_trait;
 use passquorum_domain::authentication::lockout::AttemptVerdict;
 use passquorum_domain::authentication::secret::Password;
 use passquorum_domain::config::DomainConnection;
-use passquorum_domain::directory::{AccountUse, ControllerAddress, DomainLockout};
+use passquorum_domain::directory::{
+    AccountUse, ControllerAddress, ForeignMembers, LockoutPolicy, SecurityId,
+};
 use passquorum_domain::directory::{
     ClientController, ComputerAccount, ComputerName, DistinguishedName, DomainPasswordAges,
-    DomainPasswordRules, LoginName, PersonQuery, UserRecord, UserRef,
+    DomainPasswordRules, LoginName, ObjectGuid, PersonQuery, UserRecord, UserRef,
 };
 use passquorum_domain::policy::profile::{DirectoryProfile, ProfileValue};
 use passquorum_domain::policy::scope::ScopeMemberships;
@@ -240,12 +242,12 @@ impl Directory for InstrumentedDirectory {
         self.measure("find", self.inner.find_user(name)).await
     }
 
-    async fn find_user_near(
+    async fn find_accounts(
         &self,
         name: &LoginName,
-        near: &ClientController,
-    ) -> Result<UserLookup, DirectoryError> {
-        self.measure("find", self.inner.find_user_near(name, near)).await
+        near: Option<&ClientController>,
+    ) -> Result<Vec<UserRecord>, DirectoryError> {
+        self.measure("find", self.inner.find_accounts(name, near)).await
     }
 
     async fn search_users(
@@ -281,8 +283,8 @@ impl Directory for InstrumentedDirectory {
         self.measure("attributes", self.inner.read_attribute_values(user, attributes)).await
     }
 
-    async fn strictest_lockout(&self) -> Result<Option<DomainLockout>, DirectoryError> {
-        self.measure("password-rules", self.inner.strictest_lockout()).await
+    async fn lockouts(&self) -> Result<Vec<LockoutPolicy>, DirectoryError> {
+        self.measure("password-rules", self.inner.lockouts()).await
     }
 
     async fn account_use(&self, user: &UserRef) -> Result<AccountUse, DirectoryError> {
@@ -312,6 +314,32 @@ impl Directory for InstrumentedDirectory {
         limit: u32,
     ) -> Result<Vec<DistinguishedName>, DirectoryError> {
         self.measure("search", self.inner.search_objects(query, limit)).await
+    }
+
+    async fn read_object_ids(
+        &self,
+        names: &[DistinguishedName],
+    ) -> Result<BTreeMap<DistinguishedName, ObjectGuid>, DirectoryError> {
+        self.measure("object-ids", self.inner.read_object_ids(names)).await
+    }
+
+    async fn locate_objects(
+        &self,
+        ids: &[ObjectGuid],
+        dc: Option<&str>,
+    ) -> Result<BTreeMap<ObjectGuid, DistinguishedName>, DirectoryError> {
+        self.measure("locate", self.inner.locate_objects(ids, dc)).await
+    }
+
+    async fn read_foreign_members(
+        &self,
+        groups: &[DistinguishedName],
+    ) -> Result<ForeignMembers, DirectoryError> {
+        self.measure("belonging", self.inner.read_foreign_members(groups)).await
+    }
+
+    async fn read_security_ids(&self, user: &UserRef) -> Result<BTreeSet<SecurityId>, DirectoryError> {
+        self.measure("belonging", self.inner.read_security_ids(user)).await
     }
 
     async fn find_missing(

@@ -30,10 +30,11 @@ impl ResetWatch {
                 "If no right is missing, see whether the server is read-only, and read its log."
             }
             DirectoryErrorKind::OldPasswordRequired => error.remedy(),
+            _ if error.is_server_trouble() => error.remedy(),
             _ => return,
         };
         let code = error.ad_code.map(|code| format!(" (code {code:#X})")).unwrap_or_default();
-        let message = format!("The latest reset in {alias} failed: {}.", error.reason);
+        let message = format!("The latest reset in {alias} failed: {}.", error.explanation());
         let remedy = format!("Run passquorum directory check --alias {alias}. {advice}");
         let finding = Finding::new(FindingCode::ResetsRefused, message, remedy)
             .about(alias)

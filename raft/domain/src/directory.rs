@@ -4,6 +4,7 @@ mod ad_site;
 mod attributes;
 mod computer;
 mod dn_syntax;
+mod foreign_members;
 mod identity;
 mod kind;
 mod login_name;
@@ -16,10 +17,13 @@ pub use ad_site::AdSite;
 pub use attributes::DirectoryAttributes;
 pub use computer::{ComputerAccount, ComputerName};
 pub use dn_syntax::DnSyntaxError;
+pub use foreign_members::{ForeignMembers, SecurityId};
 pub use identity::{DirectoryId, NamingRoot, UserId};
 pub use kind::{DirectoryKind, ParseDirectoryKindError};
 pub use login_name::{LoginName, implicit_upn};
-pub use password_rules::{DomainLockout, DomainPasswordAges, DomainPasswordRules, RulesSource};
+pub use password_rules::{
+    DomainLockout, DomainPasswordAges, DomainPasswordRules, LockoutPolicy, RulesSource,
+};
 pub use person_query::{PersonQuery, extract_digits};
 pub use search_filter::{ParseSearchFilterError, SearchFilter};
 pub use server::{
@@ -362,6 +366,9 @@ pub struct AccountStatus {
     pub expired: bool,
     /// The password must be changed at next logon, or has expired.
     pub must_change_password: bool,
+    /// *Smart card is required*: the domain has replaced the password by a random one.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub smart_card_required: bool,
 }
 
 /// How new an account is.

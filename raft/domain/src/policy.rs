@@ -100,6 +100,9 @@ impl ManagementPolicy {
 
     /// The lowest feature level that allows this policy.
     pub(crate) fn required_level(&self) -> FeatureLevel {
+        if self.safeguards.allow_smart_card_passwords {
+            return FeatureLevel::TENTH;
+        }
         if self.safeguards.needs_ninth_level() || !self.email.is_default() {
             return FeatureLevel::NINTH;
         }

@@ -7,8 +7,10 @@ mod bundles;
 pub mod connection_point;
 mod container;
 mod directory;
+pub mod directory_answer;
 mod directory_error;
 pub mod directory_probe;
+mod directory_provider;
 pub mod discovery;
 mod extensions;
 pub mod history;
@@ -32,10 +34,11 @@ pub use bundles::{
 };
 pub use container::{ChangeMarker, ContainerContent, ContainerError, Fence, StorageContainer};
 pub use directory::{
-    BarredReason, CheckOutcome, ControllerCheck, Directory, DirectoryProvider, PasswordCheck, PasswordOwner,
-    ProfileFilter, PushReport, ResetOptions, UserCandidate, UserFilter, UserLookup, UserPages,
+    BarredReason, CheckOutcome, ControllerCheck, Directory, PasswordCheck, PasswordOwner, ProfileFilter,
+    PushReport, ResetOptions, UserCandidate, UserFilter, UserLookup, UserPages,
 };
 pub use directory_error::{DirectoryError, DirectoryErrorKind, PasswordRuleError, RetrySafety};
+pub use directory_provider::DirectoryProvider;
 pub use extensions::{
     ExtensionError, ExtensionOutcome, ExtensionRunner, ScriptError, ScriptInput, ScriptLog, ScriptLogLine,
     ScriptOutput, ScriptPhase,

@@ -18,6 +18,7 @@ pub mod daily_task;
 pub mod drill;
 pub mod id_owner;
 pub mod instance;
+pub mod known_objects;
 pub mod label;
 pub mod offline;
 pub mod outcome;
@@ -43,7 +44,7 @@ use crate::authentication::password_record::PasswordRecord;
 use crate::authentication::revocation::Revocation;
 use crate::authentication::session::{CookieId, SessionId, StoredCookie};
 use crate::config::RealmConfig;
-use crate::directory::{DirectoryId, NamingRoot, ObjectGuid};
+use crate::directory::{DirectoryId, DistinguishedName, NamingRoot, ObjectGuid};
 use crate::email::QueuedEmail;
 use crate::policy::workflow::NotificationEvent;
 use crate::state::audit::{AuditRecord, ChainHash};
@@ -186,6 +187,8 @@ pub struct RealmState {
     /// By subject.
     pub(crate) claimed_staff: OrdMap<KeyedHash, ClaimedStaff>,
     pub(crate) calls: OrdMap<KeyedHash, Call>,
+    /// Groups and OUs, by their configured names.
+    pub(crate) objects: OrdMap<(ConnectionId, DistinguishedName), Arc<known_objects::KnownObject>>,
     /// The users who once had a factor.
     pub(crate) had_factor: imbl::OrdSet<KeyedHash>,
     /// By the user whom the tasks are for.

@@ -1,10 +1,11 @@
 //! The configuration of the realm in a run with users, and the domain with their accounts.
 
-use crate::directory::{SimulatedAccount, SimulatedDomain, SimulatedDomainPolicy};
+use crate::directory::DC_HOST;
 use crate::fact_log::SECRET_MARKER;
+use passquorum_ad_sync::memory::{DirectoryEvent, MemoryDomain, MemoryPolicy, MemoryUser};
 use passquorum_domain::authentication::lockout::LockoutSettings;
 use passquorum_domain::config::{DirectoryEndpoint, DomainConnection, RealmConfig};
-use passquorum_domain::directory::{DistinguishedName, NameError, ObjectGuid};
+use passquorum_domain::directory::{DistinguishedName, NameError, ObjectGuid, UserRef};
 use passquorum_domain::email::{
     EmailSettings, NoticeRecipients, ParseEmailAddressError, SmtpSecurity, SmtpServer,
 };
@@ -19,12 +20,11 @@ use passquorum_domain::policy::workflow::{
 };
 use passquorum_domain::types::ids::{ConnectionId, PolicyId, QuestionId, WorkflowId};
 use passquorum_domain::types::language::Language;
-use passquorum_domain::types::time::Span;
+use passquorum_domain::types::time::{Span, Timestamp};
 use passquorum_domain::types::translations::Translations;
 use passquorum_rules::rule::{HistoryRule, Rule};
 use rand::rngs::SmallRng;
 use rand::{Rng as _, RngExt as _};
-use std::collections::BTreeMap;
 use uuid::Uuid;
 
 pub(super) const CONNECTION_ID: ConnectionId = ConnectionId(Uuid::from_u128(0xc0));
@@ -165,19 +165,14 @@ pub(super) fn operators() -> Result<RoleScope, NameError> {
 }
 
 /// A domain with this many users.
-pub(super) fn domain(users: u32, rng: &mut SmallRng) -> Result<SimulatedDomain, NameError> {
-    let mut domain = SimulatedDomain {
-        rules: SimulatedDomainPolicy {
-            min_length: 8,
-            history: if rng.random() { 0 } else { 4 },
-            lockout_threshold: 6,
-            lockout_duration: Span::seconds(20),
-        },
-        users: BTreeMap::new(),
-        groups: BTreeMap::from([(primary_group()?, Vec::new())]),
-        found_by: BTreeMap::new(),
-        computers: BTreeMap::new(),
-    };
+pub(super) fn domain(users: u32, rng: &mut SmallRng) -> Result<MemoryDomain, NameError> {
+    let mut domain = MemoryDomain::new(MemoryPolicy {
+        history: if rng.random() { 0 } else { 4 },
+        lockout_threshold: 6,
+        lockout_duration: Span::seconds(20),
+        lockout_window: Span::seconds(20),
+        ..MemoryPolicy::default()
+    });
     for number in 0..users {
         add(&mut domain, &format!("person-{number}"), rng)?;
     }
@@ -186,15 +181,18 @@ pub(super) fn domain(users: u32, rng: &mut SmallRng) -> Result<SimulatedDomain, 
 
 /// Adds a user with this name. It is always a new object, even if a former user had the same name.
 pub(super) fn add(
-    domain: &mut SimulatedDomain,
+    domain: &mut MemoryDomain,
     account: &str,
     rng: &mut SmallRng,
 ) -> Result<ObjectGuid, NameError> {
     let guid = ObjectGuid(rng.random());
     let dn = DistinguishedName::parse(&format!("CN={account},OU=People,{BASE_DN}"))?;
-    let mut user = SimulatedAccount::new(account, dn, primary_group()?, &password(rng));
-    user.email = mailbox(guid);
-    domain.users.insert(guid, user);
+    let reference = UserRef { connection: CONNECTION_ID, guid, dc: DC_HOST.to_owned() };
+    let mut user = MemoryUser::new(reference, dn, account, password(rng));
+    user.groups.push(primary_group()?);
+    user.record.email = Some(mailbox(guid));
+    user.record.password_set = Some(Timestamp(0));
+    domain.put_user(user);
     Ok(guid)
 }
 
@@ -214,13 +212,13 @@ pub(super) fn named(guid: &str) -> Option<ObjectGuid> {
 }
 
 /// Adds the operator and more users for a realm that sends email, since each user may only get a few codes.
-pub(super) fn enlarge(domain: &mut SimulatedDomain, rng: &mut SmallRng) -> Result<(), NameError> {
+pub(super) fn enlarge(domain: &mut MemoryDomain, rng: &mut SmallRng) -> Result<(), NameError> {
     for number in 0..5 {
         add(domain, &format!("colleague-{number}"), rng)?;
     }
     let operator = add(domain, OPERATOR_ACCOUNT, rng)?;
-    let members = domain.users.get(&operator).map(|user| user.dn.clone());
-    domain.groups.insert(group("Operators")?, members.into_iter().collect());
+    let members = domain.user(operator).into_iter().map(|user| user.record.dn.clone()).collect();
+    domain.apply(&DirectoryEvent::CreateGroup { dn: group("Operators")?, members });
     Ok(())
 }
 

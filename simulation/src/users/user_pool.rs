@@ -2,7 +2,7 @@
 
 use super::realm;
 use crate::directory::SimulatedController;
-use passquorum_domain::directory::{NameError, ObjectGuid};
+use passquorum_domain::directory::{NameError, ObjectGuid, implicit_upn};
 use rand::RngExt as _;
 use rand::rngs::SmallRng;
 use std::collections::BTreeMap;
@@ -34,18 +34,19 @@ impl UserPool {
     /// All users of the domain except the operator, whose name and account never change.
     #[must_use]
     pub(super) fn of(controller: Arc<SimulatedController>) -> Self {
-        let people =
-            controller.with(|domain| {
-                let person = |(guid, user): (&ObjectGuid, &crate::directory::SimulatedAccount)| {
-                    SimulatedUser { guid: *guid, account: user.account.clone(), answers: Vec::new() }
-                };
-                let is_one = |(_, user): &(&ObjectGuid, &crate::directory::SimulatedAccount)| {
-                    user.account != realm::OPERATOR_ACCOUNT
-                };
-                let mut people: Vec<_> = domain.users.iter().filter(is_one).map(person).collect();
-                people.sort_by(|left, right| left.account.cmp(&right.account));
-                people
-            });
+        let mut people: Vec<_> = controller.with(|domain| {
+            domain
+                .users
+                .iter()
+                .filter(|user| user.record.account != realm::OPERATOR_ACCOUNT)
+                .map(|user| SimulatedUser {
+                    guid: user.record.user.guid,
+                    account: user.record.account.clone(),
+                    answers: Vec::new(),
+                })
+                .collect()
+        });
+        people.sort_by(|left, right| left.account.cmp(&right.account));
         let ever = people.iter().map(|person| person.guid).collect();
         Self { controller, people: Mutex::new(people), ever: Mutex::new(ever), passcodes: Mutex::default() }
     }
@@ -100,14 +101,11 @@ impl UserPool {
 
     /// The user's present password, from the directory.
     pub(super) fn password(&self, guid: ObjectGuid) -> Option<String> {
-        self.controller.with(|domain| domain.users.get(&guid)?.passwords.first().cloned())
+        self.controller.with(|domain| Some(domain.user(guid).ok()?.password.clone()))
     }
 
     pub(super) fn operators_password(&self) -> Option<String> {
-        self.controller.with(|domain| {
-            let operator = domain.users.values().find(|user| user.account == realm::OPERATOR_ACCOUNT);
-            operator?.passwords.first().cloned()
-        })
+        self.controller.with(|domain| Some(domain.user_named(realm::OPERATOR_ACCOUNT)?.password.clone()))
     }
 
     /// Adds a passcode that the operator read out to a user.
@@ -130,8 +128,10 @@ impl UserPool {
         };
         self.controller.with(|domain| {
             for (guid, name) in [(first.guid, &second.account), (second.guid, &first.account)] {
-                if let Some(user) = domain.users.get_mut(&guid) {
-                    user.account.clone_from(name);
+                if let Ok((user, _)) = domain.user_mut(guid) {
+                    user.record.account.clone_from(name);
+                    user.record.display_name.clone_from(name);
+                    user.record.upn = implicit_upn(name, &user.record.dn);
                 }
             }
         });
@@ -156,7 +156,7 @@ impl UserPool {
         let Some(person) = people.get_mut(number) else { return Ok(()) };
         person.answers.clear();
         person.guid = self.controller.with(|domain| {
-            domain.users.remove(&person.guid);
+            domain.remove_user(person.guid);
             realm::add(domain, &person.account, rng)
         })?;
         self.ever.lock().unwrap_or_else(PoisonError::into_inner).push(person.guid);

@@ -1,20 +1,20 @@
 //! Tests of the simulated directory: the conformance suite of all directories, and lost requests and answers.
 
 use passquorum_ad_sync::conformance::{self, DirectoryFixture, FixtureUser};
+use passquorum_ad_sync::memory::{
+    DirectoryEvent, MemoryDirectory, MemoryDomain, MemoryPolicy, MemoryPso, MemoryUser,
+};
 use passquorum_domain::authentication::secret::Password;
 use passquorum_domain::directory::{
     DistinguishedName, DomainPasswordRules, LoginName, ObjectGuid, RulesSource, UserRef,
 };
 use passquorum_domain::ports::{Clock, Directory as _, DirectoryErrorKind, ResetOptions, RetrySafety};
 use passquorum_domain::types::ids::{ConnectionId, NodeId};
-use passquorum_domain::types::time::{Span, Timestamp};
-use passquorum_simulation::directory::{
-    FaultRates, SimulatedAccount, SimulatedController, SimulatedDomain, SimulatedDomainPolicy,
-};
+use passquorum_domain::types::time::Timestamp;
+use passquorum_simulation::directory::{FaultRates, SimulatedController};
 use passquorum_simulation::fact_log::{AppliedChange, Fact, FactLog};
 use rand::SeedableRng as _;
 use rand::rngs::SmallRng;
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
 const CONNECTION: ConnectionId = ConnectionId(uuid::Uuid::nil());
@@ -40,38 +40,31 @@ fn person(account: &str) -> DistinguishedName {
     dn(&format!("CN={account},OU=People,DC=sim,DC=example"))
 }
 
-fn domain() -> SimulatedDomain {
+fn domain() -> MemoryDomain {
     let names = ["alice", "bob", "carol", "dave", "erin", "frank", "grace", "heidi", "ivan"];
-    let mut users = BTreeMap::new();
+    let mut domain: MemoryDomain = MemoryDomain::new(MemoryPolicy::default());
     for (number, name) in (1_u8..).zip(names) {
-        let mut user = SimulatedAccount::new(
-            name,
-            person(name),
-            group("Domain Users"),
-            &format!("Start-Passw0rd-{number}"),
-        );
+        let reference = UserRef { guid: ObjectGuid([100 + number; 16]), ..alice() };
+        let mut user = MemoryUser::new(reference, person(name), name, format!("Start-Passw0rd-{number}"));
+        user.groups.push(group("Domain Users"));
+        user.record.email.clone_from(&user.record.upn);
         match name {
-            "erin" => user.pso = Some((dn("CN=Strict,DC=sim,DC=example"), 16)),
-            "frank" | "grace" => user.email = "shared@sim.example".to_owned(),
-            "heidi" => user.disabled = true,
-            "ivan" => (user.protected, user.email) = (true, "erin@sim.example".to_owned()),
+            "erin" => user.pso = Some(MemoryPso { dn: dn("CN=Strict,DC=sim,DC=example"), min_length: 16 }),
+            "frank" | "grace" => user.record.email = Some("shared@sim.example".to_owned()),
+            "heidi" => user.record.status.disabled = true,
+            "ivan" => (user.is_read_only, user.record.email) = (true, Some("erin@sim.example".to_owned())),
             _ => {}
         }
-        users.insert(ObjectGuid([100 + number; 16]), user);
+        domain.put_user(user);
     }
-    let groups = BTreeMap::from([
-        (group("Domain Users"), Vec::new()),
-        (group("Users"), vec![person("alice"), group("Staff")]),
-        (group("Staff"), vec![person("carol")]),
-        (group("Admins"), Vec::new()),
-    ]);
-    let rules = SimulatedDomainPolicy {
-        min_length: 8,
-        history: 5,
-        lockout_threshold: 5,
-        lockout_duration: Span::minutes(5),
-    };
-    SimulatedDomain { rules, users, groups, found_by: BTreeMap::new(), computers: BTreeMap::new() }
+    for (name, members) in [
+        ("Staff", vec![person("carol")]),
+        ("Users", vec![person("alice"), group("Staff")]),
+        ("Admins", Vec::new()),
+    ] {
+        domain.apply(&DirectoryEvent::CreateGroup { dn: group(name), members });
+    }
+    domain
 }
 
 fn controller(climate: FaultRates) -> (Arc<SimulatedController>, Arc<FactLog>) {
@@ -123,8 +116,11 @@ async fn the_simulated_directory_conforms() {
         profile_bytes: 6000,
     };
     let (controller, _) = controller(FaultRates::NONE);
-    let skipped = conformance::verify(&controller.seen_by(NODE, CONNECTION), &fixture).await.unwrap();
+    let directory = MemoryDirectory(controller.seen_by(NODE, CONNECTION));
+    let skipped = conformance::verify(&directory, &fixture).await.unwrap();
     assert_eq!(skipped, ["history of resets", "minimum age"]);
+    let apply = async |event: DirectoryEvent| controller.with(|domain| domain.apply(&event));
+    conformance::events::verify(&directory, "alice", apply).await.unwrap();
 }
 
 fn alice() -> UserRef {
@@ -134,7 +130,7 @@ fn alice() -> UserRef {
 async fn reset(controller: &Arc<SimulatedController>) -> Result<(), (DirectoryErrorKind, RetrySafety)> {
     let options = ResetOptions { unlock: true, must_change: false };
     let new = password("Garden-Ladder-1");
-    let directory = controller.seen_by(NODE, CONNECTION);
+    let directory = MemoryDirectory(controller.seen_by(NODE, CONNECTION));
     let outcome = directory.reset_password(&alice(), &new, options).await;
     outcome.map_err(|error| (error.reason, error.retry))
 }
@@ -153,7 +149,9 @@ async fn a_request_that_is_lost_changes_nothing_and_the_outcome_is_unknown() {
     let (controller, ledger) = controller(FaultRates { lost_request: 1.0, ..FaultRates::NONE });
     assert_eq!(reset(&controller).await, Err((DirectoryErrorKind::NoResponse, RetrySafety::Unknown)));
     assert_eq!(ledger.facts(), []);
-    let found = controller.seen_by(NODE, CONNECTION).find_user(&LoginName::parse("alice").unwrap()).await;
+    let found = MemoryDirectory(controller.seen_by(NODE, CONNECTION))
+        .find_user(&LoginName::parse("alice").unwrap())
+        .await;
     assert_eq!(found.unwrap_err().reason, DirectoryErrorKind::Unreachable, "a read changes nothing");
 }
 

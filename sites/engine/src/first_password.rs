@@ -94,6 +94,9 @@ impl<'s> NewAccount<'s> {
         {
             return Ok(Err(MessageKey("link-needs-active-directory")));
         }
+        if !policy.safeguards.allows_password(matched.record.status, state.level()) {
+            return Ok(Err(MessageKey("smart-card-only")));
+        }
         let usage = directory.account_use(user).await?;
         if usage.has_logged_on {
             return Ok(Err(MessageKey("link-has-logged-on")));

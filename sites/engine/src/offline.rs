@@ -12,6 +12,7 @@ use crate::error::AppError;
 use crate::error::field_errors::FieldErrors;
 use crate::locale::{Message, MessageKey};
 use crate::ports::Ports;
+use crate::users::objects;
 use crate::visitor::FormData;
 use passquorum_domain::authentication::secret::Password;
 use passquorum_domain::directory::{ComputerAccount, ComputerName, UserRecord};
@@ -173,8 +174,10 @@ async fn compute_response(
     let Some(domain) = config.general.offline_domain().filter(is_user_domain) else {
         return Ok(Err(OfflineRefusal::OtherDomain));
     };
-    let computer =
-        ports.directories.open(domain).await?.find_computer(name, &config.general.offline.computers).await?;
+    let directory = ports.directories.open(domain).await?;
+    let known = state.known_objects(domain);
+    let groups = objects::present_names(&known, &*directory, &config.general.offline.computers).await?;
+    let computer = directory.find_computer(name, &groups).await?;
     let Some(computer) = computer.filter(|computer| computer.is_member && !computer.is_disabled) else {
         return Ok(Err(OfflineRefusal::NotAllowed));
     };

@@ -47,6 +47,7 @@ pub struct UserRules {
 
 /// Chooses among the password policies. Asks the directory only if one of them names a group or an OU.
 pub async fn select_policies<'c>(
+    ports: &Ports,
     config: &'c RealmConfig,
     directory: &dyn Directory,
     record: &UserRecord,
@@ -58,23 +59,25 @@ pub async fn select_policies<'c>(
     if groups.is_empty() && ous.is_empty() {
         return Ok(config.password_policies_of(connection, &[]));
     }
-    let membership = directory.read_memberships(record, &groups, &ous).await?;
+    let known = ports.consensus.local_state().known_objects(connection);
+    let membership = users::objects::read_memberships(&known, directory, record, &groups, &ous).await?;
     for name in &membership.not_found {
         tracing::warn!(%name, "a password policy names a group or OU that does not exist; correct its scope");
     }
-    Ok(config.password_policies_of(connection, &membership.member_of))
+    Ok(config.password_policies_of(connection, &[membership.restricting(), membership.lost].concat()))
 }
 
 impl UserRules {
     /// The rules of a user whom this management policy serves.
     pub async fn for_user(
+        ports: &Ports,
         config: &RealmConfig,
         serving: Option<&ManagementPolicy>,
         directory: &dyn Directory,
         record: UserRecord,
         domain: DomainPasswordRules,
     ) -> Result<Self, DirectoryError> {
-        let selected = select_policies(config, directory, &record).await?;
+        let selected = select_policies(ports, config, directory, &record).await?;
         let mut rules = Self::from_selection(config, serving, selected);
         let [_, _, principal_name, email] = AttributeName::name_attributes();
         let addresses = [(principal_name, &record.upn), (email, &record.email)];

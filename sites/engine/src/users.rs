@@ -5,6 +5,9 @@ pub mod decoy;
 mod decoy_user;
 pub mod identity;
 pub(crate) mod missing_groups;
+mod namesakes;
+pub mod objects;
+pub(crate) mod other_domains;
 pub(crate) mod read_back;
 pub mod roles;
 pub mod short_names;
@@ -20,13 +23,16 @@ use crate::error::AppError;
 use crate::locale::text;
 use crate::ports::Ports;
 use futures::future::try_join_all;
-use passquorum_domain::config::{DirectoryEndpoint, DomainConnection, RealmConfig};
+use namesakes::LookupMode;
+use other_domains::OtherDomains;
+use passquorum_domain::config::{DomainConnection, RealmConfig};
 use passquorum_domain::directory::{
     ClientController, DistinguishedName, LoginName, UserRecord, UserRef, implicit_upn,
 };
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::scope::{RoleScope, ScopeDecision};
 use passquorum_domain::ports::{Directory, DirectoryError, DirectoryErrorKind, RetrySafety, UserLookup};
+use passquorum_domain::state::RealmState;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::ConnectionId;
 use std::collections::BTreeSet;
@@ -46,6 +52,7 @@ pub enum UserMatch {
 }
 
 /// A user as one connection shows them.
+#[derive(Clone)]
 pub struct DirectoryMatch {
     pub record: Box<UserRecord>,
     pub directory: Arc<dyn Directory>,
@@ -57,6 +64,9 @@ pub struct DirectoryMatches {
     others: Vec<DirectoryMatch>,
     /// The groups that an issuer has claimed for the user at a recent sign-in. They protect the user, and give no role.
     claimed_groups: Vec<RoleScope>,
+    /// For the ids of groups and OUs.
+    state: Arc<RealmState>,
+    other_domains: Box<OtherDomains>,
 }
 
 impl DirectoryMatches {
@@ -66,7 +76,13 @@ impl DirectoryMatches {
         let claimed_groups = subject(ports, &first.record.user)
             .map(|subject| ports.consensus.local_state().claimed_groups(subject, ports.now()).to_vec())
             .unwrap_or_default();
-        Some(Self { first, others: matches.collect(), claimed_groups })
+        Some(Self {
+            first,
+            others: matches.collect(),
+            claimed_groups,
+            state: ports.consensus.local_state(),
+            other_domains: Box::new(OtherDomains::new(ports)),
+        })
     }
 
     pub fn iter(&self) -> impl Iterator<Item = &DirectoryMatch> {
@@ -112,13 +128,13 @@ pub async fn find(
     name: &LoginName,
 ) -> Result<UserMatch, DirectoryError> {
     let used = used_connections(config);
-    let exact = find_in_connections(ports, config, name, None, &used).await?;
+    let exact = find_in_connections(ports, config, name, LookupMode::SingleMatch, &used).await?;
     let bare = name.without_decoration();
     // A value is an issuer's claim, which must match exactly.
     if !matches!(exact, UserMatch::NotFound) || bare == *name || matches!(name, LoginName::Value { .. }) {
         return Ok(exact);
     }
-    find_in_connections(ports, config, &bare, None, &used).await
+    find_in_connections(ports, config, &bare, LookupMode::SingleMatch, &used).await
 }
 
 /// The same in one directory. The caller checks the name's domain.
@@ -135,14 +151,15 @@ pub async fn find_in_directory(
     }
 }
 
-/// The same for a name that a visitor typed, preferably at the domain controller that their computer uses.
+/// The same for Self-Service's name page, preferably at the domain controller that the visitor's computer uses. Only here do email aliases
+/// count, and accounts give way to one that is enabled and served.
 pub async fn find_near(
     ports: &Ports,
     config: &RealmConfig,
     name: &LoginName,
     client_dc: Option<&ClientController>,
 ) -> Result<UserMatch, DirectoryError> {
-    find_normalized(ports, config, name, client_dc, &used_connections(config)).await
+    find_normalized(ports, config, name, LookupMode::NamePage(client_dc), &used_connections(config)).await
 }
 
 /// The same for the sign-in of staff, which needs no domain without a role.
@@ -151,7 +168,9 @@ pub async fn find_staff(
     config: &RealmConfig,
     name: &LoginName,
 ) -> Result<UserMatch, AppError> {
-    let found = find_normalized(ports, config, name, None, &staff_connections(config).collect()).await;
+    let found =
+        find_normalized(ports, config, name, LookupMode::SingleMatch, &staff_connections(config).collect())
+            .await;
     found.map_err(|error| lookup_error(error, config, name))
 }
 
@@ -160,16 +179,16 @@ async fn find_normalized(
     ports: &Ports,
     config: &RealmConfig,
     name: &LoginName,
-    client_dc: Option<&ClientController>,
+    mode: LookupMode<'_>,
     used: &BTreeSet<ConnectionId>,
 ) -> Result<UserMatch, DirectoryError> {
-    let exact = find_in_connections(ports, config, name, client_dc, used).await?;
+    let exact = find_in_connections(ports, config, name, mode, used).await?;
     let normalized = name.normalize();
     if normalized == *name {
         return Ok(exact);
     }
     // Also after a match, so that the time does not show who exists.
-    let fallback = find_in_connections(ports, config, &normalized, client_dc, used).await?;
+    let fallback = find_in_connections(ports, config, &normalized, mode, used).await?;
     Ok(if matches!(exact, UserMatch::NotFound) { fallback } else { exact })
 }
 
@@ -190,7 +209,7 @@ async fn find_in_connections(
     ports: &Ports,
     config: &RealmConfig,
     name: &LoginName,
-    client_dc: Option<&ClientController>,
+    mode: LookupMode<'_>,
     used: &BTreeSet<ConnectionId>,
 ) -> Result<UserMatch, DirectoryError> {
     let named: Vec<_> = match name.domain() {
@@ -215,10 +234,7 @@ async fn find_in_connections(
         let is_foreign = !home.is_empty() && !overlaps(connection, &home);
         let lookup = async move {
             let directory = ports.directories.open(connection.id).await?;
-            let response = match client_dc {
-                Some(client_dc) => directory.find_user_near(name, client_dc).await?,
-                None => directory.find_user(name).await?,
-            };
+            let response = mode.read_accounts(&*directory, name).await?;
             Ok::<_, DirectoryError>((is_named(connection), response, directory))
         };
         async move {
@@ -233,10 +249,15 @@ async fn find_in_connections(
     let mut lacks_used_domain = false;
     for response in try_join_all(lookups).await? {
         match response {
-            Ok((is_named, UserLookup::One(record), directory)) => {
-                found.push((is_named, DirectoryMatch { record, directory }))
+            Ok((is_named, Some(records), directory)) => {
+                for record in records {
+                    found.push((
+                        is_named,
+                        DirectoryMatch { record: Box::new(record), directory: Arc::clone(&directory) },
+                    ));
+                }
             }
-            Ok((true, UserLookup::Ambiguous, _)) => return Ok(UserMatch::Ambiguous),
+            Ok((true, None, _)) => return Ok(UserMatch::Ambiguous),
             Ok(_) => {}
             Err(is_unused) => lacks_used_domain |= !is_unused,
         }
@@ -256,11 +277,7 @@ async fn find_in_connections(
                 .any(|value| value.to_lowercase() == lowercase_name)
         });
     }
-    let found = name.best_matches(
-        found,
-        |(_, matched): &(bool, DirectoryMatch)| matched.record.upn.as_deref(),
-        implicit,
-    );
+    let found = mode.narrow(ports, config, name, found).await;
     let result = single_user(ports, config, found);
     if let UserMatch::One(matches) = &result {
         if identity::has_duplicate_id(ports, config, &matches.first.record).await {
@@ -268,6 +285,8 @@ async fn find_in_connections(
         }
     } else if let Some(connection) = home.first().or(in_use.first()).or(named.first()) {
         identity::simulate_duplicate_search(ports, config, connection).await;
+        // A user's standing waits for the other domains, so an unknown name must too.
+        other_domains::read_all(ports, config, connection.id).await;
     }
     Ok(result)
 }
@@ -317,7 +336,7 @@ pub(crate) async fn find_by_ref_cached(
             None => directory.read_user(&UserRef { connection: connection.id, ..user.clone() }).await,
         };
         match record {
-            Ok(record) if is_in_search_base(&record, connection) => {
+            Ok(record) if is_in_search_base(ports, &record, connection) => {
                 Ok(Some(DirectoryMatch { record: Box::new(record), directory }))
             }
             Ok(_) => Ok(None),
@@ -341,11 +360,8 @@ pub(crate) async fn find_by_ref_cached(
 }
 
 /// Whether a search by name through this connection would find the user. Reading by identity also finds objects outside its base.
-fn is_in_search_base(record: &UserRecord, connection: &DomainConnection) -> bool {
-    match &connection.endpoint {
-        DirectoryEndpoint::Ldaps(ldaps) => record.dn.is_within(&ldaps.base),
-        DirectoryEndpoint::Embedded => true,
-    }
+pub(crate) fn is_in_search_base(ports: &Ports, record: &UserRecord, connection: &DomainConnection) -> bool {
+    ports.consensus.local_state().present_base(connection).is_none_or(|base| record.dn.is_within(&base))
 }
 
 /// The failure for a visitor when a domain does not answer. If they typed no domain, the text asks for it: they may belong to another one.
@@ -367,6 +383,15 @@ pub async fn find_serving_policy<'c, 'w>(
 ) -> Result<Option<(&'c ManagementPolicy, &'w DirectoryMatch)>, DirectoryError> {
     let serving = standing::assess(config, matches).await?.serving_policy()?;
     Ok(serving.map(|serving| (serving.policy, serving.matched)))
+}
+
+/// Whether the sites ever send a password of this user to the directory.
+pub(crate) async fn is_served_or_staff(
+    config: &RealmConfig,
+    matches: &DirectoryMatches,
+) -> Result<bool, DirectoryError> {
+    let assessment = standing::assess(config, matches).await?;
+    Ok(assessment.standing.is_staff() || !matches!(assessment.serving_policy(), Ok(None)))
 }
 
 /// Returns the first policy that serves a user or may serve them. For decisions where a guess is better than none.

@@ -10,6 +10,7 @@ pub(super) mod groups;
 pub mod inputs;
 pub(super) mod lockout_warnings;
 pub(super) mod lookup;
+mod present_names;
 pub(super) mod preset;
 pub(super) mod requirement;
 pub mod review;

@@ -51,6 +51,7 @@ fn remedy_link(
             ("/admin/policies".to_owned(), "Change which users a policy serves")
         }
         ResetObstacle::NotOffered => (policy_url("/workflows")?, "Turn on Forgot my password"),
+        ResetObstacle::SmartCard => (policy_url("")?, "Allow passwords for smart-card accounts"),
         ResetObstacle::NoNotification => ("/admin/mail".to_owned(), "Check the email settings"),
         ResetObstacle::NotRegistered
         | ResetObstacle::TooFewMethods

@@ -1,16 +1,18 @@
-//! Shows and cleans up the objects that the realm keeps in the directory for legacy clients.
+//! Shows and cleans up the objects that the realm keeps in the directory for legacy clients, and adopts groups and OUs.
 
 use super::ApiState;
 use super::auth::ApiCaller;
 use super::problem::ApiError;
-use super::request::RawBody;
+use super::request::{PathParam, RawBody};
 use axum::extract::State;
 use axum::{Extension, Json};
 use http::StatusCode;
 use passquorum_domain::directory::DistinguishedName;
 use passquorum_domain::ports::Consistency;
+use passquorum_domain::types::ids::ConnectionId;
 use passquorum_sites_engine::configuration::legacy::{self, MirrorReport, PointListing};
-use serde::Deserialize;
+use passquorum_sites_engine::configuration::tracking;
+use serde::{Deserialize, Serialize};
 
 /// `GET /api/v1/directory/points`.
 pub(super) async fn list_points(State(ports): State<ApiState>) -> Result<Json<PointListing>, ApiError> {
@@ -48,4 +50,31 @@ pub(super) async fn rebuild_mirror(
 ) -> Result<StatusCode, ApiError> {
     legacy::rebuild_mirror(&ports, caller.actor, None).await??;
     Ok(StatusCode::NO_CONTENT)
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct AdoptRequest {
+    dn: Option<DistinguishedName>,
+    #[serde(default)]
+    all: bool,
+}
+
+#[derive(Serialize)]
+pub(super) struct AdoptResponse {
+    adopted: Vec<DistinguishedName>,
+}
+
+/// `POST /api/v1/connections/{id}/adopt`.
+pub(super) async fn adopt(
+    State(ports): State<ApiState>,
+    Extension(caller): Extension<ApiCaller>,
+    PathParam(id): PathParam<ConnectionId>,
+    body: RawBody,
+) -> Result<Json<AdoptResponse>, ApiError> {
+    let AdoptRequest { dn, all } = body.json()?;
+    if dn.is_some() == all {
+        return Err(ApiError::bad_input("dn", "give either dn or \"all\": true"));
+    }
+    Ok(Json(AdoptResponse { adopted: tracking::adopt(&ports, caller.actor, id, dn.as_ref()).await? }))
 }

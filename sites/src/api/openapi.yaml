@@ -877,6 +877,28 @@ paths:
         '502': {$ref: '#/components/responses/Directory'}
         '503': {$ref: '#/components/responses/Unavailable'}
         '504': {$ref: '#/components/responses/UnknownOutcome'}
+  /api/v1/connections/{id}/adopt:
+    parameters:
+      - {name: id, in: path, required: true, schema: {type: string, format: uuid}}
+    post:
+      operationId: adoptObjects
+      tags: [config]
+      summary: Lets a configured name stand for the group or OU that has it now.
+      security: [{token: [config]}]
+      x-body-limit: 65536
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/AdoptRequest'}}}}
+      responses:
+        '200': {description: The adopted names., content: {application/json: {schema: {$ref: '#/components/schemas/AdoptResponse'}}}}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '502': {$ref: '#/components/responses/Directory'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
   /api/v1/connections/{id}/rights:
     parameters:
       - {name: id, in: path, required: true, schema: {type: string, format: uuid}}
@@ -2611,7 +2633,7 @@ components:
         impact: {type: string, description: What users notice.}
         remedy: {type: string}
         diagnostic: {type: string, description: The words of the server that failed.}
-    RealmNotice: {$ref: '#/components/schemas/RealmFinding', description: A finding with the severity note. Only `missing-scope` can be bad.}
+    RealmNotice: {$ref: '#/components/schemas/RealmFinding', description: A finding with the severity note. Only `missing-scope` and `missing-group` can be worse.}
     NodeStatus:
       allOf: [{$ref: '#/components/schemas/ClusterView'}]
       unevaluatedProperties: false
@@ -2723,7 +2745,7 @@ components:
     AuditEvent:
       description: 'What happened: a word, or one field named by the word with what belongs to it.'
       oneOf:
-        - enum: [PeopleSearched, RealmCreated, AttemptSucceeded, AttemptFailed, LockLifted, BackupBegun, ConfigExported, PointRemoved, MirrorRebuilt, SelfTestBegun, PasscodeSpent, ProfileRewritten, MailCodeSpent, NotificationsChosen, ComputerRevoked, ComputerReinstated, ChallengeAnswered, ChallengeRefused, ReportRead, SetupLinkMade, PersonErased, HistoryMoved, PasscodeWithdrawn, EarlierPasswordTyped, FirstPasswordLinkUsed, IdOwnersRecorded, ClaimedStaffForgotten, ObjectionCleared, RollbackVoided, OutsideChangeRepaired]
+        - enum: [PeopleSearched, RealmCreated, AttemptSucceeded, AttemptFailed, LockLifted, BackupBegun, ConfigExported, PointRemoved, MirrorRebuilt, SelfTestBegun, PasscodeSpent, ProfileRewritten, MailCodeSpent, NotificationsChosen, ComputerRevoked, ComputerReinstated, ChallengeAnswered, ChallengeRefused, ReportRead, SetupLinkMade, PersonErased, HistoryMoved, PasscodeWithdrawn, EarlierPasswordTyped, FirstPasswordLinkUsed, IdOwnersRecorded, ClaimedStaffForgotten, ObjectionCleared, ObjectAdopted, RollbackVoided, OutsideChangeRepaired]
         - type: object
           minProperties: 1
           maxProperties: 1
@@ -2998,7 +3020,7 @@ components:
         bind_password: {$ref: '#/components/schemas/Sealed', title: 'Password'}
         push_sites: {$ref: '#/components/schemas/PushSites', title: 'AD sites to push to', description: 'Active Directory only. The realm sends each change of a user to every controller in these sites at once, without waiting for replication. The access account needs a right for this (passquorum directory check).'}
         kind: {enum: [active-directory, openldap, '389', ad-lds], default: active-directory, title: 'Kind of directory'}
-        protected_groups: {$ref: '#/components/schemas/Names', title: 'Protected groups', description: 'DNs of groups whose members are protected accounts, as members of Domain Admins always are. While one of these groups is missing, every account counts as protected.'}
+        protected_groups: {$ref: '#/components/schemas/Names', title: 'Protected groups', description: 'DNs of groups whose members are protected accounts, as members of Domain Admins always are. While one of these groups is missing and its members are unknown, every account counts as protected.'}
         user_filter: {$ref: '#/components/schemas/TextOrNone', title: 'User filter', description: 'OpenLDAP and 389 only. An LDAP filter for the entries that are users, such as (objectClass=posixAccount). Leave empty for inetOrgPerson.'}
         disabled_filter: {$ref: '#/components/schemas/TextOrNone', title: 'Filter for disabled accounts', description: 'OpenLDAP and 389 only. Users who match this LDAP filter, such as (loginShell=/bin/false), count as disabled and get no new password.'}
         client_certificate: {$ref: '#/components/schemas/TextOrNone', title: 'Client certificate file', description: 'For servers that demand a TLS client certificate. The absolute path of a PEM file on each node, with the certificate and its unencrypted key.'}
@@ -3116,6 +3138,7 @@ components:
         objection_link: {type: boolean, title: 'Notifications have the link “This was not me”', description: 'With it the user locks their self-service for a day, suspends the methods involved and alerts the administrators.'}
         limit_links: {type: boolean, title: 'Limit links for a first password', description: 'An account gets at most three links a day, and its own mailbox is told of each.'}
         exclude_protected: {type: boolean, title: 'Exclude accounts that the domain protects', description: 'These are members of Domain Admins and similar groups, accounts with adminCount 1, and members of the protected groups of the connection.'}
+        allow_smart_card_passwords: {type: boolean, title: 'Allow passwords for smart-card accounts', description: 'Otherwise neither users nor operators can set a password for an account that requires a smart card. Such a password never expires, and works for network logons.'}
     Notices:
       description: 'Who gets a mail when a workflow has ended. The setting of a workflow replaces that of its policy.'
       type: object
@@ -4451,6 +4474,13 @@ components:
                   - {type: object, additionalProperties: false, required: [answer], properties: {answer: {enum: [knows_no_levels, silent]}}}
 
     # The directory.
+    AdoptRequest:
+      type: object
+      additionalProperties: false
+      properties:
+        dn: {type: string, minLength: 1, description: The name as the configuration has it.}
+        all: {type: boolean, description: Adopt the namesakes of all deleted objects. Give either this or `dn`.}
+    AdoptResponse: {type: object, additionalProperties: false, required: [adopted], properties: {adopted: {$ref: '#/components/schemas/Names'}}}
     Which: {type: object, additionalProperties: false, required: [dn], properties: {dn: {type: string, minLength: 1, description: A distinguished name.}}}
     Points:
       type: object
@@ -4714,7 +4744,7 @@ components:
       required: [can_reset, text]
       properties:
         can_reset: {type: boolean, description: Whether the user can reset their own password now. Scripts in a workflow are not considered.}
-        obstacle: {enum: [no-policy, not-offered, disabled, password-managed, staff, no-notification, locked, not-registered, too-few-methods]}
+        obstacle: {enum: [no-policy, not-offered, disabled, password-managed, smart-card, staff, no-notification, locked, not-registered, too-few-methods]}
         text: {type: string}
     Decided:
       type: object
@@ -5139,7 +5169,7 @@ components:
             credentials: {type: array, items: {$ref: '#/components/schemas/Id'}, description: Those added from an hour before the notice until the objection or with an earlier passcode.}
             has_spared_passcode: {type: boolean, description: Whether a passcode from before the objection still works.}
             has_spared_approval: {type: boolean, description: Whether a request for approval from before the objection is still valid.}
-        account: {type: object, additionalProperties: false, required: [locked, disabled, expired, must_change_password], properties: {locked: {type: boolean}, disabled: {type: boolean}, expired: {type: boolean}, must_change_password: {type: boolean}}}
+        account: {type: object, additionalProperties: false, required: [locked, disabled, expired, must_change_password], properties: {locked: {type: boolean}, disabled: {type: boolean}, expired: {type: boolean}, must_change_password: {type: boolean}, smart_card_required: {type: boolean}}}
         is_staff: {type: boolean, description: 'Whether the user is in a group of administrators or operators. Operators can then unlock self-service for them, and do nothing else. The same limit holds for a protected account.'}
         caller: {$ref: '#/components/schemas/CallerCheck'}
         tasks: {type: array, items: {$ref: '#/components/schemas/HelpdeskTask'}, description: 'What may be done now, and has a use.'}

@@ -11,7 +11,7 @@ use passquorum_domain::directory::{DistinguishedName, LoginName};
 use passquorum_domain::ports::{AccessRight, Consistency, RightsQuery, RightsReport};
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::ConnectionId;
-use passquorum_sites_engine::configuration::{directory_names, unproven_roles};
+use passquorum_sites_engine::configuration::{directory_names, foreign_members, unproven_roles};
 use serde::Deserialize;
 
 /// Where to check the rights. Without any place, it is the OUs that the policies serve.
@@ -36,7 +36,8 @@ pub(super) async fn check_rights(
     let state = ports.consensus.read(Consistency::Linearizable).await?;
     let config = state.config().ok_or_else(no_realm)?;
     let realm = state.realm().map(|realm| realm.id);
-    let query = RightsQuery { realm, ..build_query(config, id, request)? };
+    let present = state.with_present_names(config);
+    let query = RightsQuery { realm, ..build_query(&present, id, request)? };
     let directory = ports.directories.open(id).await?;
     let mut report = directory.check_rights(&query).await?;
     if let Some((report, connection)) = report.as_mut().zip(config.connection(id)) {
@@ -44,7 +45,8 @@ pub(super) async fn check_rights(
             report.checks.retain(|check| !is_for_profiles(&check.right, connection));
         }
         report.warnings.extend(directory_names::describe_missing(&ports, config, connection, None).await);
-        let groups = unproven_roles::groups_to_check(config, connection);
+        report.warnings.extend(foreign_members::describe(&ports, config, connection, None).await);
+        let groups = unproven_roles::groups_to_check(&present, connection);
         for notice in unproven_roles::list_notices(&*directory, &groups).await {
             report.warnings.push(format!("{notice} {}", unproven_roles::REMEDY_TEXT));
         }

@@ -80,6 +80,9 @@ pub const ROUTES: &[ApiRoute] = &[
     route(Method::PUT, "/api/v1/connections/{id}/account", CONFIG_SCOPE, DEFAULT_BODY_LIMIT, || {
         routing::put(connection::put_account)
     }),
+    route(Method::POST, "/api/v1/connections/{id}/adopt", CONFIG_SCOPE, DEFAULT_BODY_LIMIT, || {
+        routing::post(directory::adopt)
+    }),
     route(Method::POST, "/api/v1/connections/{id}/rights", CONFIG_SCOPE, DEFAULT_BODY_LIMIT, || {
         routing::post(rights::check_rights)
     }),

@@ -66,9 +66,9 @@ pub(super) async fn run_self_test(
     let DirectoryEndpoint::Ldaps(settings) = &connection.endpoint else {
         return Err(ApiError::bad_input("path", "this connection has no domain controllers"));
     };
-    if !ou.is_within(&settings.base) {
-        let message =
-            format!("the connection finds users below {} only; name an OU there", settings.base.as_str());
+    let base = state.known_objects(id).present_name(&settings.base).clone();
+    if !ou.is_within(&base) {
+        let message = format!("the connection finds users below {base} only; name an OU there");
         return Err(ApiError::bad_input("ou", message));
     }
     let note = format!("{} in {}, as {account}", connection.alias, ou.as_str());

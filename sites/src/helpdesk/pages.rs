@@ -89,7 +89,7 @@ impl HelpdeskUserPage {
             (HelpdeskTask::UnlockProfile, "unlock"),
         ]
         .into_iter()
-        .filter(|(task, _)| self.user.offers(*task))
+        .filter(|(task, _)| self.user.offers_button(*task))
         .map(|(task, action)| TaskButton {
             action,
             label: self.page.t(text::task_label(task).0),

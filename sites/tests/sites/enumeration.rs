@@ -1,5 +1,6 @@
 //! A stranger cannot find out which user names exist: the pages are the same for all names.
 
+mod bind_answers;
 mod directories;
 
 use crate::browser::*;

@@ -4,8 +4,6 @@
 #![expect(clippy::unwrap_used, clippy::indexing_slicing, reason = "a fake that is wrong must stop the test")]
 
 // Named by path, so that the preview finds them too.
-#[path = "fakes/account.rs"]
-mod account;
 #[path = "fakes/bundles.rs"]
 mod bundles;
 #[path = "fakes/consensus.rs"]
@@ -29,10 +27,9 @@ mod services;
 #[path = "fakes/verbs.rs"]
 mod verbs;
 
-pub(crate) use account::FakeUser;
 pub(crate) use bundles::signed;
 pub(crate) use consensus::{FakeConsensus, Quorum};
-pub(crate) use directory::{Controller, FakeDirectory};
+pub(crate) use directory::{Controller, FakeDirectory, FakeHost, FakeUser};
 pub(crate) use extensions::FakeExtensions;
 pub(crate) use history::FakeHistory;
 pub(crate) use host::{FakeBreaches, FakeClock, FakeVault};
@@ -131,8 +128,8 @@ impl World {
         Self {
             history: Arc::new(FakeHistory::of(consensus.clone(), vault.clone())),
             consensus,
-            directory: Arc::new(FakeDirectory::of(users)),
-            second: Arc::new(FakeDirectory::of([])),
+            directory: Arc::new(FakeHost::of(users)),
+            second: Arc::new(FakeHost::of([])),
             clock: Arc::new(FakeClock(AtomicU64::new(at.0))),
             vault,
             breaches: Arc::default(),
@@ -166,7 +163,11 @@ impl World {
 
     /// Raises the realm to the newest feature level.
     pub(crate) fn raise(&self) {
-        for from in 1..FeatureLevel::CURRENT.number() {
+        self.raise_to(FeatureLevel::CURRENT);
+    }
+
+    pub(crate) fn raise_to(&self, level: FeatureLevel) {
+        for from in self.consensus.state().level().number()..level.number() {
             let from = FeatureLevel::from(from);
             let polled_nodes = vec![NodeId(1)];
             self.consensus

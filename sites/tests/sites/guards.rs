@@ -3,10 +3,12 @@
 #![expect(clippy::unwrap_used, clippy::indexing_slicing, reason = "what a test reads must be there")]
 
 mod accounts;
+mod adoption;
 mod changes;
 mod grants;
 mod missing_groups;
 mod operators;
+mod other_domains;
 mod passcodes;
 mod policy_audit;
 mod revocation;

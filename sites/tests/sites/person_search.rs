@@ -71,10 +71,11 @@ async fn there_is_none_until_somebody_turns_it_on() {
 #[tokio::test]
 async fn selecting_a_result_equals_typing_the_name() {
     let world = world(5).await;
+    world.directory.details.lock().unwrap().insert(("alice".into(), "department".into()), "Logistics".into());
     for node in [world.node("n1"), world.dmz_router(Wire::to(&world))] {
         let (mut browser, found) = search(&world, node, "ames ali").await;
         assert!(found.html.contains("<strong>Alice Ames</strong>"), "{}", found.html);
-        assert!(found.html.contains("department!") && !found.html.contains("alice"), "{}", found.html);
+        assert!(found.html.contains("Logistics") && !found.html.contains("alice"), "{}", found.html);
         let chosen = person(&found);
         let page = browser.post(START, &[("person", &chosen)]).await;
         assert!(page.html.contains("<strong>Alice Ames</strong>"), "{}", page.html);

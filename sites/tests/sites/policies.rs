@@ -116,7 +116,7 @@ async fn missing_denied_ou_blocks_only_affected_users() {
     let mut admin = administrator(&world).await;
     admin.get("/admin/policies").await;
     let page = admin.post("/admin/policies/explain", &[("name", "alice")]).await;
-    let why = "Everyone: undecided: it denies users who are below OU=Admins,DC=example,DC=com, but the directory has no such entry";
+    let why = "Everyone: undecided: it depends on who is below OU=Admins,DC=example,DC=com, but the directory has no such entry";
     assert!(page.html.contains(why), "{}", page.html);
 }
 

@@ -30,7 +30,12 @@ use passquorum_sites_engine::visitor::session::StaffSession;
 use passquorum_sites_engine::visitor::{FormData, Visitor};
 use std::net::IpAddr;
 
-async fn sign_in(world: &World, site: Site, name: &str, password: &str) -> Result<StaffSession, AppError> {
+pub(crate) async fn sign_in(
+    world: &World,
+    site: Site,
+    name: &str,
+    password: &str,
+) -> Result<StaffSession, AppError> {
     let form = FormData::from(vec![
         ("name".to_owned(), name.to_owned()),
         ("password".to_owned(), password.to_owned()),

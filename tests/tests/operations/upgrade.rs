@@ -5,8 +5,10 @@
 
 mod commands;
 mod directories;
+mod objects;
 mod reminders;
 mod settings;
+mod smart_cards;
 
 use crate::{LIMIT, TURN, ca_file};
 use passquorum_tests::rig::cluster::{self, Cluster};
@@ -335,6 +337,7 @@ async fn both_releases_apply_the_commands_and_settings_of_the_old_level() {
     site.change(2, &site.new.clone()).await;
     commands::check_results(&site, 2, 3).await;
     settings::check_results(&site, 2, 3).await;
+    smart_cards::check_refusal(&site, 2).await;
     site.realm.stop().await.unwrap();
 }
 

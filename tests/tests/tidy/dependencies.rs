@@ -150,8 +150,10 @@ const FOREIGN: [(&str, &[&str]); 19] = [
 /// Exceptions for tests only: the domain tests that its types survive encoding and decoding.
 const FOREIGN_IN_TESTS: [(&str, &str); 1] = [("passquorum-domain", "bincode")];
 
-/// The benchmark of the history makes reports from its stores. No program is built with this dependency.
-const OURS_IN_TESTS: (&str, &str) = ("passquorum-history", "passquorum-reports");
+/// The benchmark of the history makes reports from its stores, and the sites' tests use the directory in memory. No program is built
+/// with these dependencies.
+const OURS_IN_TESTS: [(&str, &str); 2] =
+    [("passquorum-history", "passquorum-reports"), ("passquorum-sites", "passquorum-ad-sync")];
 
 /// Input and output, which the domain must not know at all.
 const IMPURE: [&str; 7] = ["tokio", "rand", "time", "chrono", "reqwest", "hyper", "rustls"];
@@ -170,7 +172,7 @@ fn crates_depend_on_one_another_only_as_listed() {
             let is_exempt = dependency.is_for_tests()
                 && (dependency.name == RIG
                     || dependency.name == package.name
-                    || (package.name.as_str(), dependency.name.as_str()) == OURS_IN_TESTS);
+                    || OURS_IN_TESTS.contains(&(package.name.as_str(), dependency.name.as_str())));
             if ours && !is_exempt && !allowed.contains(&dependency.name.as_str()) {
                 wrong.push(format!("{} must not depend on {}", package.name, dependency.name));
             }

@@ -19,9 +19,9 @@ const SECURITY_ENABLED: i64 = 0x8000_0000;
 const MAX_FILTER_TERMS: usize = 50;
 /// Administrator, krbtgt, Domain Admins, Domain Controllers, Schema Admins, Enterprise Admins, Read-only Domain Controllers, Key Admins
 /// and Enterprise Key Admins.
-const PROTECTED_DOMAIN_RIDS: &[u32] = &[500, 502, 512, 516, 518, 519, 521, 526, 527];
+pub(super) const PROTECTED_DOMAIN_RIDS: &[u32] = &[500, 502, 512, 516, 518, 519, 521, 526, 527];
 /// Administrators; Account, Server, Print and Backup Operators; Replicator.
-const PROTECTED_BUILTIN_RIDS: &[u32] = &[544, 548, 549, 550, 551, 552];
+pub(super) const PROTECTED_BUILTIN_RIDS: &[u32] = &[544, 548, 549, 550, 551, 552];
 
 /// A filter for the members of a group: direct ones, those of groups in it, and those whose primary group is one of
 /// these.

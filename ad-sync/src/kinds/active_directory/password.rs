@@ -6,10 +6,11 @@
 use super::password_rules;
 use super::security::{self, AccessDecision, CONTROL_ACCESS, SecurityDescriptor, USER_CLASS};
 use super::state::{ACCOUNT_DISABLED, NEVER_EXPIRES_FLAGS};
+use crate::connection::bind_answer::BindAnswer;
 use crate::connection::{
     AttributeChange, LdapConnection, LdapEntry, NO_SUCH_OBJECT, POLICY_HINTS_OID, guid_dn,
 };
-use crate::error::{self, LdapRequestError};
+use crate::error::LdapRequestError;
 use crate::pool::ControllerLease;
 use crate::users::dialect::{LdapDialect, ResponseOrigin};
 use crate::users::{find, identity};
@@ -18,6 +19,7 @@ use ldap3::Scope;
 use ldap3::controls::RawControl;
 use passquorum_domain::authentication::secret::Password;
 use passquorum_domain::directory::ObjectGuid;
+use passquorum_domain::ports::directory_answer::AnswerMeaning;
 use passquorum_domain::ports::{DirectoryErrorKind, PasswordCheck, PasswordOwner, ResetOptions};
 use uuid::{Uuid, uuid};
 
@@ -46,7 +48,13 @@ pub(crate) async fn check(
 ) -> Result<PasswordCheck, LdapRequestError> {
     let entry = identity::read_entry(&lease.connection, guid, &["objectGUID"]).await?;
     let (response, _) = lease.bind_as(entry.dn(), password.expose()).await?;
-    error::to_password_check(&response).ok_or(LdapRequestError::Refused(response))
+    let answer = BindAnswer::parse(&response);
+    if answer.meaning == Some(AnswerMeaning::LogonLimit)
+        && lease.proves_password(entry.dn(), answer.code).await
+    {
+        return Ok(PasswordCheck::RightButRestricted);
+    }
+    answer.to_password_check()
 }
 
 pub(crate) async fn reset(

@@ -4,7 +4,6 @@
 use crate::connection::{LdapConnection, LdapEntry, filter};
 use crate::error::LdapRequestError;
 use crate::users::{identity, time};
-use passquorum_domain::directory::DomainLockout;
 use passquorum_domain::directory::{
     DistinguishedName, DomainPasswordAges, DomainPasswordRules, ObjectGuid, RulesSource,
 };
@@ -71,23 +70,6 @@ pub(crate) async fn read_ages(
         max_age: max_age.map(span),
         resets_obey_history: connection.offers_policy_hints(),
     })
-}
-
-pub(crate) async fn strictest_lockout(
-    connection: &LdapConnection,
-) -> Result<Option<DomainLockout>, LdapRequestError> {
-    const DOMAIN_LOCKOUT_ATTRS: [&str; 2] = ["lockoutThreshold", "lockOutObservationWindow"];
-    const PSO_LOCKOUT_ATTRS: [&str; 2] = ["msDS-LockoutThreshold", "msDS-LockoutObservationWindow"];
-    let lockout = |entry: &LdapEntry, [threshold, window]: [&str; 2]| {
-        let threshold = u32_attribute(entry, threshold).filter(|threshold| *threshold > 0)?;
-        Some(DomainLockout::new(threshold, Some(Span(entry.number(window)?.unsigned_abs() / 10_000))))
-    };
-    let head = connection.read(connection.domain(), filter::ANY_OBJECT, &DOMAIN_LOCKOUT_ATTRS).await?;
-    let head = head.ok_or(LdapRequestError::Reason(DirectoryErrorKind::AccessDenied))?;
-    let container = format!("CN=Password Settings Container,CN=System,{}", connection.domain());
-    let psos = connection.search_all(&container, filter::ANY_OBJECT, &PSO_LOCKOUT_ATTRS).await?;
-    let pso_lockouts = psos.iter().filter_map(|pso| lockout(pso, PSO_LOCKOUT_ATTRS));
-    Ok(pso_lockouts.chain(lockout(&head, DOMAIN_LOCKOUT_ATTRS)).reduce(DomainLockout::stricter))
 }
 
 /// How many wrong passwords lock this user; 0 if none do. If the PSO cannot be read, the domain's threshold counts.

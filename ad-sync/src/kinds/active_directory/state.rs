@@ -14,7 +14,8 @@ const COMPUTED_CONTROL_ATTR: &str = "msDS-User-Account-Control-Computed";
 pub(crate) const ACCOUNT_DISABLED: i64 = 0x2;
 /// ADS_UF_DONT_EXPIRE_PASSWD and ADS_UF_SMARTCARD_REQUIRED. With either flag the domain never requires a new password,
 /// whatever the value of `pwdLastSet` (MS-SAMR 3.1.5.14.4).
-pub(crate) const NEVER_EXPIRES_FLAGS: i64 = 0x1_0000 | 0x4_0000;
+pub(crate) const NEVER_EXPIRES_FLAGS: i64 = 0x1_0000 | SMART_CARD_REQUIRED;
+const SMART_CARD_REQUIRED: i64 = 0x4_0000;
 /// ADS_UF_LOCKOUT, in the computed attribute.
 const LOCKED_OUT: i64 = 0x10;
 /// ADS_UF_PASSWORD_EXPIRED, in the computed attribute.
@@ -43,6 +44,7 @@ pub(super) async fn account_state(
             disabled: has_flag(ACCOUNT_CONTROL_ATTR, ACCOUNT_DISABLED),
             expired: has_expired(connection, user.number("accountExpires")).await?,
             must_change_password: has_flag(COMPUTED_CONTROL_ATTR, PASSWORD_EXPIRED) || is_change_required,
+            smart_card_required: has_flag(ACCOUNT_CONTROL_ATTR, SMART_CARD_REQUIRED),
         },
         password_set: user.number("pwdLastSet").and_then(from_file_time),
         password_expires: user.number(PASSWORD_EXPIRY_ATTR).and_then(from_file_time),

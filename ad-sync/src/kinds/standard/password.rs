@@ -6,19 +6,15 @@
 use super::name_tokens;
 use super::policies::{PolicyUser, now};
 use super::server::StandardServer;
-use crate::connection::{AttributeChange, LdapConnection, PASSWORD_POLICY_OID, ber};
+use crate::connection::bind_answer::{BindAnswer, policy_error};
+use crate::connection::{AttributeChange, LdapConnection};
 use crate::error::LdapRequestError;
 use crate::pool::ControllerLease;
-use ldap3::LdapResult;
-use ldap3::controls::Control;
 use ldap3::exop::PasswordModify;
 use passquorum_domain::authentication::secret::Password;
 use passquorum_domain::ports::{BarredReason, DirectoryErrorKind, PasswordCheck, PasswordRuleError};
 
 /// The errors of the control (draft-behera-ldap-password-policy, 6.2).
-const PASSWORD_EXPIRED: u8 = 0;
-const ACCOUNT_LOCKED: u8 = 1;
-const CHANGE_AFTER_RESET: u8 = 2;
 const MUST_SUPPLY_OLD_PASSWORD: u8 = 4;
 const TOO_SIMPLE: u8 = 5;
 const TOO_SHORT: u8 = 6;
@@ -29,13 +25,6 @@ const TOO_LONG: u8 = 9;
 const CONSTRAINT_VIOLATION: u32 = 19;
 /// What 389 answers for a user without a password.
 const INAPPROPRIATE_AUTHENTICATION: u32 = 48;
-const INVALID_CREDENTIALS: u32 = 49;
-const UNWILLING_TO_PERFORM: u32 = 53;
-
-fn policy_error(result: &LdapResult) -> Option<u8> {
-    let control = result.ctrls.iter().find(|Control(_, control)| control.ctype == PASSWORD_POLICY_OID)?;
-    ber::parse_policy_error(control.1.val.as_deref()?)
-}
 
 /// Binds as the user. The connection comes only with a bind that has succeeded.
 pub(super) async fn bind_as_user(
@@ -46,19 +35,13 @@ pub(super) async fn bind_as_user(
     let (response, connection) = lease.bind_as(user.entry.dn(), password.expose()).await?;
     let status = user.state.status;
     let is_bound = response.rc == 0;
-    let check = match (response.rc, policy_error(&response)) {
+    let check = match BindAnswer::parse(&response).to_password_check()? {
         _ if status.disabled => PasswordCheck::Barred(BarredReason::Disabled),
         _ if status.expired => PasswordCheck::Barred(BarredReason::Expired),
-        (0, Some(PASSWORD_EXPIRED | CHANGE_AFTER_RESET)) | (INVALID_CREDENTIALS, Some(PASSWORD_EXPIRED)) => {
-            PasswordCheck::RightButMustChange
-        }
-        (0, _) => PasswordCheck::Right,
-        (_, Some(ACCOUNT_LOCKED)) | (CONSTRAINT_VIOLATION, _) => PasswordCheck::Barred(BarredReason::Locked),
         // OpenLDAP tells of a lock only with ppolicy_use_lockout.
-        (INVALID_CREDENTIALS, _) if status.locked => PasswordCheck::Barred(BarredReason::Locked),
-        (INVALID_CREDENTIALS | INAPPROPRIATE_AUTHENTICATION, _) => PasswordCheck::Wrong,
-        (UNWILLING_TO_PERFORM, _) => PasswordCheck::Barred(BarredReason::Restricted),
-        _ => return Err(LdapRequestError::Refused(response)),
+        PasswordCheck::Wrong if status.locked => PasswordCheck::Barred(BarredReason::Locked),
+        _ if response.rc == INAPPROPRIATE_AUTHENTICATION => PasswordCheck::Wrong,
+        check => check,
     };
     Ok((check, is_bound.then_some(connection)))
 }

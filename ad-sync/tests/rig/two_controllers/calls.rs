@@ -87,7 +87,7 @@ impl Call {
         match self {
             // The call reads the user, and then binds over a new connection.
             Self::CheckPassword => 3,
-            // The call opens a connection and binds.
+            // The call opens a connection and reads the root entry.
             Self::Check | Self::CheckEach => 2,
             // The call reads the present value first.
             Self::Enable | Self::WriteProfile => 2,
@@ -197,7 +197,8 @@ impl Visit {
             Call::Find => is_another_controllers(record, &directory.find_user(&name).await?),
             Call::FindNear => {
                 let near = ClientController::parse(dc).unwrap();
-                is_another_controllers(record, &directory.find_user_near(&name, &near).await?);
+                let found = directory.find_accounts(&name, Some(&near)).await?.remove(0);
+                is_another_controllers(record, &UserLookup::One(Box::new(found)));
             }
             Call::Read => assert_ne!(directory.read_user(user).await?.user.dc, dc),
             Call::MemberOf => {

@@ -101,6 +101,7 @@ fn section_name(key: &CellKey) -> &'static str {
         CellKey::EndedSession(_) => "ended sessions",
         CellKey::Objection(_) => "objections",
         CellKey::Trust(_) => "bases of grants",
+        CellKey::KnownObject(..) => "ids of groups and OUs",
         CellKey::Revocation(_) => "revocations",
         CellKey::Streak(_) | CellKey::RightAttempts(_) => "counts of attempts",
         CellKey::KnownBrowsers(_) => "known browsers",

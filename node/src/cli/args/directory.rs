@@ -12,6 +12,20 @@ pub enum DirectoryCommand {
     SetAccount(AccountArgs),
     /// Check that the access account has the rights that it needs, and no others. This changes nothing.
     Check(CheckArgs),
+    /// Give the roles and policies of a group or OU to the one that has its name now.
+    Adopt {
+        #[command(flatten)]
+        local: DataDirArgs,
+        /// The alias of the domain connection.
+        #[arg(long)]
+        alias: String,
+        /// The name as the configuration has it.
+        #[arg(value_parser = parse_dn, required_unless_present = "all", conflicts_with = "all")]
+        dn: Option<DistinguishedName>,
+        /// Do so for every deleted group and OU, as after the directory was rebuilt.
+        #[arg(long)]
+        all: bool,
+    },
     /// Test resets, changes, lockout, groups and profiles on your own controllers. This creates throw-away users and groups in one OU,
     /// and deletes them.
     Selftest(SelftestArgs),

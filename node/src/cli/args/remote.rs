@@ -79,7 +79,7 @@ mod tests {
         config apply|export|history|import|plan|rollback|show
         connected-system check|list|remove|set|show
         connection list|show
-        directory check|selftest|set-account
+        directory adopt|check|selftest|set-account
         directory mirror rebuild|show
         directory points list|remove
         factors list|set-secret|show

@@ -5,7 +5,8 @@ use passquorum_domain::authentication::secret::Password;
 use passquorum_domain::config::DomainConnection;
 use passquorum_domain::directory::{
     AccountUse, ClientController, ComputerAccount, ComputerName, ControllerAddress, DistinguishedName,
-    DomainLockout, DomainPasswordAges, DomainPasswordRules, LoginName, PersonQuery, UserRecord, UserRef,
+    DomainPasswordAges, DomainPasswordRules, ForeignMembers, LockoutPolicy, LoginName, ObjectGuid,
+    PersonQuery, SecurityId, UserRecord, UserRef,
 };
 use passquorum_domain::policy::profile::{DirectoryProfile, ProfileValue};
 use passquorum_domain::policy::scope::ScopeMemberships;
@@ -126,8 +127,12 @@ impl Directory for ReadOnlyDirectory {
         self.read(self.inner.find_user(name)).await
     }
 
-    async fn find_user_near(&self, name: &LoginName, near: &ClientController) -> Result<UserLookup> {
-        self.read(self.inner.find_user_near(name, near)).await
+    async fn find_accounts(
+        &self,
+        name: &LoginName,
+        near: Option<&ClientController>,
+    ) -> Result<Vec<UserRecord>> {
+        self.read(self.inner.find_accounts(name, near)).await
     }
 
     async fn search_users(
@@ -163,8 +168,8 @@ impl Directory for ReadOnlyDirectory {
         self.read(self.inner.read_attribute_values(user, attributes)).await
     }
 
-    async fn strictest_lockout(&self) -> Result<Option<DomainLockout>> {
-        self.read(self.inner.strictest_lockout()).await
+    async fn lockouts(&self) -> Result<Vec<LockoutPolicy>> {
+        self.read(self.inner.lockouts()).await
     }
 
     async fn account_use(&self, user: &UserRef) -> Result<AccountUse> {
@@ -190,6 +195,29 @@ impl Directory for ReadOnlyDirectory {
 
     async fn search_objects(&self, query: &ObjectQuery, limit: u32) -> Result<Vec<DistinguishedName>> {
         self.read(self.inner.search_objects(query, limit)).await
+    }
+
+    async fn read_object_ids(
+        &self,
+        names: &[DistinguishedName],
+    ) -> Result<BTreeMap<DistinguishedName, ObjectGuid>> {
+        self.read(self.inner.read_object_ids(names)).await
+    }
+
+    async fn locate_objects(
+        &self,
+        ids: &[ObjectGuid],
+        dc: Option<&str>,
+    ) -> Result<BTreeMap<ObjectGuid, DistinguishedName>> {
+        self.read(self.inner.locate_objects(ids, dc)).await
+    }
+
+    async fn read_foreign_members(&self, groups: &[DistinguishedName]) -> Result<ForeignMembers> {
+        self.read(self.inner.read_foreign_members(groups)).await
+    }
+
+    async fn read_security_ids(&self, user: &UserRef) -> Result<BTreeSet<SecurityId>> {
+        self.read(self.inner.read_security_ids(user)).await
     }
 
     async fn find_missing(&self, names: &[DistinguishedName]) -> Result<Vec<DistinguishedName>> {

@@ -12,7 +12,7 @@ use crate::background::service_probe::ServiceProbe;
 use crate::background::webhooks::WebhookSender;
 use crate::host::shutdown::ShutdownSignal;
 use passquorum_sites::DailyTasks;
-use passquorum_sites_engine::configuration::notices;
+use passquorum_sites_engine::configuration::{notices, tracking};
 use passquorum_sites_engine::ports::Ports;
 use std::sync::Arc;
 use tokio::task::JoinSet;
@@ -51,6 +51,8 @@ impl LeaderTasks {
         tasks.spawn(named_task("the mirror", run_until_stopped(mirror.run(), stop.clone())));
         tasks.spawn(named_task("the daily tasks", run_until_stopped(daily.run(), stop.clone())));
         tasks.spawn(named_task("the backups", run_until_stopped(backup_scheduler.run(), stop.clone())));
+        let objects = tracking::keep_updated(notice_ports.clone());
+        tasks.spawn(named_task("the groups and OUs", run_until_stopped(objects, stop.clone())));
         let notices = notices::keep_updated(notice_ports);
         tasks.spawn(named_task("the notices", run_until_stopped(notices, stop.clone())));
         tasks.spawn(named_task("the mail", run_until_stopped(email_sender.run(), stop.clone())));

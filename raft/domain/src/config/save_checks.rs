@@ -1,26 +1,10 @@
 //! Checks that apply only when an administrator saves: values that can never work. Values that are in force already
 //! pass, since a realm that was configured before these checks must stay editable.
 
-use super::{ConfigChange, ConfigProblem, DirectoryEndpoint, ImageFormat, Logo, RealmConfig};
-use crate::config::connected_systems::SystemTarget;
-use crate::directory::{DistinguishedName, ServerEntry};
-use crate::policy::scope::{RoleScope, UserScope};
-use crate::policy::workflow::Activity;
+use super::{ConfigChange, ConfigProblem, DirectoryEndpoint, ImageFormat, Logo, NamedObject, RealmConfig};
+use crate::directory::ServerEntry;
+use crate::policy::scope::UserScope;
 use crate::types::ids::ConnectionId;
-
-/// A group or a container that the configuration names.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct NamedObject<'a> {
-    /// A path such as `policies[0].scope[0].denied_ous[0]`.
-    pub field: String,
-    /// The part of the configuration that names it, in words.
-    pub owner: String,
-    /// The connection in whose domain it is looked for.
-    pub connection: ConnectionId,
-    pub name: &'a DistinguishedName,
-    /// Whether its members count, and not the objects below it.
-    pub is_group: bool,
-}
 
 /// A value that can never work.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -44,119 +28,6 @@ impl NamedObject<'_> {
 }
 
 impl RealmConfig {
-    /// Every group and container that it names, except the container of its mirror, which the realm creates
-    /// itself.
-    #[must_use]
-    pub fn named_objects(&self) -> Vec<NamedObject<'_>> {
-        let mut objects = Vec::new();
-        for (index, policy) in self.policies.iter().enumerate() {
-            let path = format!("policies[{index}]");
-            let owner = format!("the policy {}", policy.name);
-            for (index, scope) in policy.scope.iter().enumerate() {
-                add_scope(&mut objects, &format!("{path}.scope[{index}]"), &owner, scope);
-            }
-            let rules = &policy.enforcement;
-            let registration = rules.registration.as_ref();
-            let expiry = rules.password_expiry.as_ref();
-            let privileged = policy.methods.as_ref().and_then(|list| list.privileged.as_ref());
-            for (part, groups) in [
-                ("methods.privileged.groups", privileged.map(|privileged| &privileged.groups)),
-                ("safeguards.protected_groups", Some(&policy.safeguards.protected_groups)),
-                ("helpdesk.groups", Some(&policy.helpdesk.groups)),
-                ("helpdesk.denied", Some(&policy.helpdesk.denied)),
-                ("enforcement.registration.except", registration.map(|rule| &rule.except)),
-                ("enforcement.password_expiry.except", expiry.map(|rule| &rule.except)),
-            ] {
-                add_groups(&mut objects, &format!("{path}.{part}"), &owner, groups.into_iter().flatten());
-            }
-            for (index, workflow) in policy.workflows.iter().enumerate() {
-                for (position, activity) in workflow.activities.iter().enumerate() {
-                    let Activity::AuthenticationMethods(methods) = activity else { continue };
-                    let path = format!("{path}.workflows[{index}].activities[{position}].privileged.groups");
-                    add_groups(
-                        &mut objects,
-                        &path,
-                        &owner,
-                        methods.privileged.iter().flat_map(|privileged| &privileged.groups),
-                    );
-                }
-            }
-        }
-        for (index, group) in self.administrators.iter().enumerate() {
-            objects.push(NamedObject {
-                field: format!("administrators[{index}].group"),
-                owner: "the Admin site".to_owned(),
-                connection: group.connection,
-                name: &group.group,
-                is_group: true,
-            });
-        }
-        add_groups(&mut objects, "helpdesk", "the Helpdesk site", self.helpdesk.iter());
-        let emergency = self.general.factors.staff.emergency.iter();
-        add_groups(&mut objects, "general.factors.staff.emergency", "the sign-in of staff", emergency);
-        for (index, issuer) in self.general.factors.issuers.iter().enumerate() {
-            objects.extend(issuer.groups.iter().enumerate().map(|(position, claimed)| NamedObject {
-                field: format!("general.factors.issuers[{index}].groups[{position}].group"),
-                owner: format!("the identity provider {}", issuer.name),
-                connection: claimed.connection,
-                name: &claimed.group,
-                is_group: true,
-            }));
-        }
-        for (index, scope) in self.general.leavers.iter().enumerate() {
-            add_scope(&mut objects, &format!("general.leavers[{index}]"), "people who have left", scope);
-        }
-        for (index, connection) in self.connections.iter().enumerate() {
-            let Some(ldaps) = connection.ldaps() else { continue };
-            objects.extend(ldaps.protected_groups.iter().enumerate().map(|(position, name)| NamedObject {
-                field: format!("connections[{index}].protected_groups[{position}]"),
-                owner: "the list of protected groups".to_owned(),
-                connection: connection.id,
-                name,
-                is_group: true,
-            }));
-        }
-        if let Some(connection) = self.general.offline_domain() {
-            objects.extend(self.general.offline.computers.iter().enumerate().map(|(index, name)| {
-                NamedObject {
-                    field: format!("general.offline.computers[{index}]"),
-                    owner: "offline reset".to_owned(),
-                    connection,
-                    name,
-                    is_group: true,
-                }
-            }));
-        }
-        for (index, system) in self.general.passwords.connected_systems.iter().enumerate() {
-            let SystemTarget::Ldap(ldap) = &system.target else { continue };
-            objects.extend(ldap.excluded_groups.iter().enumerate().map(|(position, name)| NamedObject {
-                field: format!(
-                    "general.passwords.connected_systems[{index}].target.ldap.excluded_groups[{position}]"
-                ),
-                owner: format!("the connected system {}", system.name),
-                connection: ldap.connection,
-                name,
-                is_group: true,
-            }));
-        }
-        for (index, policy) in self.general.passwords.policies.iter().enumerate() {
-            for (position, scope) in policy.scope.iter().enumerate() {
-                for (part, names, is_group) in [("ous", &scope.ous, false), ("groups", &scope.groups, true)] {
-                    objects.extend(names.iter().enumerate().map(|(number, name)| NamedObject {
-                        field: format!(
-                            "general.passwords.policies[{index}].scope[{position}].{part}[{number}]"
-                        ),
-                        owner: format!("the password policy {}", policy.name),
-                        connection: scope.connection,
-                        name,
-                        is_group,
-                    }));
-                }
-            }
-        }
-        objects
-    }
-
     /// Values that a change would add and that can never work. An invalid change has none: its other problems
     /// come first.
     #[must_use]
@@ -306,42 +177,12 @@ fn attribute_capacity(attribute: &str) -> Option<u32> {
     }
 }
 
-fn add_scope<'a>(objects: &mut Vec<NamedObject<'a>>, path: &str, owner: &str, scope: &'a UserScope) {
-    for (part, names, is_group) in [
-        ("allowed_groups", &scope.allowed_groups, true),
-        ("allowed_ous", &scope.allowed_ous, false),
-        ("denied_groups", &scope.denied_groups, true),
-        ("denied_ous", &scope.denied_ous, false),
-    ] {
-        objects.extend(names.iter().enumerate().map(|(index, name)| NamedObject {
-            field: format!("{path}.{part}[{index}]"),
-            owner: owner.to_owned(),
-            connection: scope.connection,
-            name,
-            is_group,
-        }));
-    }
-}
-
-fn add_groups<'a>(
-    objects: &mut Vec<NamedObject<'a>>,
-    path: &str,
-    owner: &str,
-    groups: impl Iterator<Item = &'a RoleScope>,
-) {
-    objects.extend(groups.enumerate().map(|(index, scope)| NamedObject {
-        field: format!("{path}[{index}].group"),
-        owner: owner.to_owned(),
-        connection: scope.connection,
-        name: &scope.group,
-        is_group: true,
-    }));
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
     use crate::config::{DomainConnection, GeneralSettings, LdapsSettings};
+    use crate::directory::DistinguishedName;
+    use crate::policy::scope::RoleScope;
     use crate::types::blob::Blob;
     use crate::types::sealed::Sealed;
     use uuid::Uuid;

@@ -30,6 +30,8 @@ pub enum LoginName {
 impl LoginName {
     /// The most characters that are accepted (a UPN may have 1,024; none in use is near that).
     pub const MAX_LEN: usize = 320;
+    /// The most accounts with one name that are read from a directory.
+    pub const MAX_MATCHES: usize = 16;
 
     /// Derives the kind of name from its form. Only the directory decides which visible differences count.
     pub fn parse(text: &str) -> Result<Self, NameError> {

@@ -1,6 +1,6 @@
 //! What a directory demands of passwords, and when it locks an account.
 
-use super::DistinguishedName;
+use super::{DistinguishedName, UserRef};
 use crate::types::time::Span;
 use passquorum_rules::rule::Rule;
 use serde::{Deserialize, Serialize};
@@ -75,6 +75,20 @@ impl DomainLockout {
             window: self.window.max(other.window),
             has_unlimited_window: self.has_unlimited_window || other.has_unlimited_window,
         }
+    }
+}
+
+/// The lockout of a domain or of a PSO.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct LockoutPolicy {
+    pub lockout: DomainLockout,
+    /// The users to whom it is assigned. `None` if they are many or unknown.
+    pub users: Option<Vec<UserRef>>,
+}
+
+impl From<DomainLockout> for LockoutPolicy {
+    fn from(lockout: DomainLockout) -> Self {
+        Self { lockout, users: None }
     }
 }
 

@@ -87,16 +87,6 @@ impl PersonQuery {
         Ok(text)
     }
 
-    /// Whether it matches a user, for directories that have no search of their own and know only these two attributes.
-    #[must_use]
-    pub fn matches_name_or_email(&self, display_name: &str, email: Option<&str>) -> bool {
-        self.matches(|attribute| match attribute {
-            "displayName" => Some(display_name),
-            "mail" => email,
-            _ => None,
-        })
-    }
-
     /// Whether it matches the user who has these values. The words of the display name stand for first and last name.
     #[must_use]
     pub fn matches<'v>(&self, value: impl Fn(&str) -> Option<&'v str>) -> bool {
@@ -159,7 +149,7 @@ mod tests {
         assert_eq!(query(" Sam  Smi "), names(&["Sam", "Smi"]));
         assert_eq!(query("sam@corp.example"), PersonQuery::Email("sam@corp.example".into()));
         assert_eq!(query("\u{202a}Marsh, Alice\u{202c}"), names(&["Marsh", "Alice"]));
-        assert!(query("WEISS, rene").matches_name_or_email("René Weiß", None));
+        assert!(query("WEISS, rene").matches(|name| (name == "displayName").then_some("René Weiß")));
         assert_eq!(query("田中"), names(&["田中"]));
         for (bad, why) in
             [("", NameError::Empty), ("s *", NameError::Empty), ("sa\0m", NameError::BadCharacter)]
@@ -167,12 +157,12 @@ mod tests {
             assert_eq!(PersonQuery::parse(bad), Err(why), "{bad:?}");
         }
         assert!(
-            query("smi sam").matches_name_or_email("Sam Smith", None)
-                && !query("mith").matches_name_or_email("Sam Smith", None)
+            query("smi sam").matches(|name| (name == "displayName").then_some("Sam Smith"))
+                && !query("mith").matches(|name| (name == "displayName").then_some("Sam Smith"))
         );
         assert!(
-            query("S@b.c").matches_name_or_email("Sam", Some("s@B.c"))
-                && !query("s@b").matches_name_or_email("Sam", Some("s@b.c"))
+            query("S@b.c").matches(|name| (name == "mail").then_some("s@B.c"))
+                && !query("s@b").matches(|name| (name == "mail").then_some("s@b.c"))
         );
     }
 }

@@ -51,7 +51,7 @@ fn fuzz_visitor_input(text: &str) {
         assert_eq!(ClientController::parse(controller.as_str()), Some(controller));
     }
     if let Ok(query) = PersonQuery::parse(text) {
-        let _ = query.matches_name_or_email(text, Some(text));
+        let _ = query.matches(|_| Some(text));
     }
     drop((parse_roundtrip::<EmailAddress>(text).map(|address| address.masked()), mask_name(text)));
 }

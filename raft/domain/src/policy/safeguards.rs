@@ -2,6 +2,8 @@
 
 use super::scope::RoleScope;
 use super::workflow::WorkflowKind;
+use crate::directory::AccountStatus;
+use crate::types::feature_level::FeatureLevel;
 use crate::types::time::{Span, Timestamp};
 use crate::types::utc::Date;
 use serde::{Deserialize, Deserializer, Serialize};
@@ -53,6 +55,9 @@ pub struct Safeguards {
     /// An account gets few links for a first password, and a notice of each.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub limit_links: bool,
+    /// Accounts with *Smart card is required* may get a password.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub allow_smart_card_passwords: bool,
 }
 
 /// Whether a visitor is in the organisation's network.
@@ -82,6 +87,12 @@ impl Safeguards {
     pub fn allows_first_registration(&self, location: Location, now: Timestamp) -> bool {
         (location == Location::Inside || !self.registration_inside_only)
             && self.registration_until.is_none_or(|last| !last.is_past(now))
+    }
+
+    /// Below level 10 no policy could allow it for smart-card accounts, so none refuses it.
+    #[must_use]
+    pub fn allows_password(&self, status: AccountStatus, level: FeatureLevel) -> bool {
+        !status.smart_card_required || self.allow_smart_card_passwords || level < FeatureLevel::TENTH
     }
 
     #[must_use]

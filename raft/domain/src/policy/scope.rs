@@ -35,12 +35,23 @@ pub struct ScopeMemberships {
     /// The groups of `to` whose membership rests on a value that the user may be able to write, or that two entries have. They
     /// count for scopes and take rights away, but give no role.
     pub unproven: Vec<DistinguishedName>,
-    /// Whether Active Directory protects the account, or it is in one of the connection's `protected_groups`. If one of those is
-    /// gone, every account is protected.
+    /// The deleted groups whose last known members include the user.
+    pub former_member_of: Vec<DistinguishedName>,
+    /// The objects whose former name belongs to another object, in which the user is.
+    pub in_namesake_of: Vec<DistinguishedName>,
+    /// Those of `not_found` that once existed, so that anybody may have been a member.
+    pub lost: Vec<DistinguishedName>,
+    /// Whether Active Directory protects the account.
     pub is_protected: bool,
 }
 
 impl ScopeMemberships {
+    /// The objects whose restrictions apply to the user. Only `member_of` gives rights.
+    #[must_use]
+    pub fn restricting(&self) -> Vec<DistinguishedName> {
+        [self.member_of.as_slice(), &self.former_member_of, &self.in_namesake_of].concat()
+    }
+
     /// Adds the result for one name: whether the user belongs to it, or `None` if it was not found.
     pub fn add(&mut self, name: &DistinguishedName, is_member: Option<bool>) {
         match is_member {
@@ -87,11 +98,14 @@ impl UserScope {
                 |names: &[DistinguishedName]| names.iter().find(|name| candidates.contains(name)).cloned();
             find_in(groups).map(ScopePart::Group).or_else(|| find_in(ous).map(ScopePart::Ou))
         };
-        if let Some(denied) = first_match(&self.denied_groups, &self.denied_ous, &user.member_of) {
+        if let Some(denied) = first_match(&self.denied_groups, &self.denied_ous, &user.restricting()) {
             return ScopeDecision::Denied(denied);
         }
-        let Some(allowed) = first_match(&self.allowed_groups, &self.allowed_ous, &user.member_of) else {
-            return ScopeDecision::NotNamed;
+        // The members of a deleted group keep their policy, since a later one may be weaker.
+        let admitting = [user.member_of.as_slice(), &user.former_member_of].concat();
+        let Some(allowed) = first_match(&self.allowed_groups, &self.allowed_ous, &admitting) else {
+            return first_match(&self.allowed_groups, &self.allowed_ous, &user.lost)
+                .map_or(ScopeDecision::NotNamed, ScopeDecision::Undecided);
         };
         match first_match(&self.denied_groups, &self.denied_ous, &user.not_found) {
             Some(missing) => ScopeDecision::Undecided(missing),
@@ -120,8 +134,7 @@ pub enum ScopeDecision {
     Denied(ScopePart),
     /// No part of it applies to the user.
     NotNamed,
-    /// The user would be allowed, but this denied group or OU was not found. It may have been renamed and still contain
-    /// the user.
+    /// The decision depends on this group or OU, which is missing and whose members are unknown.
     Undecided(ScopePart),
     /// This part would admit the user, but their account is protected and the policy excludes it. No later policy
     /// serves them.

@@ -1,30 +1,24 @@
 //! The directory port: what can be asked of one domain, and how that can fail.
 
-use super::directory_error::{DirectoryError, DirectoryErrorKind, RetrySafety};
+use super::directory_error::DirectoryError;
 use super::directory_probe::DirectoryProbe;
-use super::discovery::DiscoveredDomain;
 use super::logon_state::{AccountObstacles, ExpectedState, LogonState};
-use super::{SelfTestListener, SelfTestRequest};
 use crate::authentication::secret::Password;
-use crate::config::DomainConnection;
-use crate::directory::{AccountUse, DomainLockout};
+use crate::directory::{AccountUse, ForeignMembers, LockoutPolicy, SecurityId};
 use crate::directory::{
-    ClientController, ComputerAccount, ComputerName, ControllerAddress, DistinguishedName,
-    DomainPasswordAges, DomainPasswordRules, ListedUser, LoginName, PersonQuery, UserRecord, UserRef,
+    ClientController, ComputerAccount, ComputerName, DistinguishedName, DomainPasswordAges,
+    DomainPasswordRules, ListedUser, LoginName, ObjectGuid, PersonQuery, UserRecord, UserRef,
 };
 use crate::policy::profile::{DirectoryProfile, ProfileValue, RequirementsDigest};
 use crate::policy::scope::ScopeMemberships;
 use crate::policy::workflow::UserAttribute;
+use crate::ports::ObjectQuery;
 use crate::ports::rights::{RightsQuery, RightsReport};
-use crate::ports::{ConnectionPoints, ContainerError, ObjectQuery, StorageContainer};
-use crate::types::finding::Finding;
-use crate::types::ids::ConnectionId;
 use crate::types::time::Timestamp;
 use async_trait::async_trait;
 use passquorum_rules::context::AttributeName;
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
-use std::sync::Arc;
 
 /// The result of checking a password by a bind.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
@@ -37,6 +31,8 @@ pub enum PasswordCheck {
     Wrong,
     /// The account is locked, disabled, expired or restricted. The controller may or may not have checked the password.
     Barred(BarredReason),
+    /// It is right, but the account may log on only at other hours or computers (530, 531).
+    RightButRestricted,
 }
 
 /// Why an account cannot log on.
@@ -48,7 +44,7 @@ pub enum BarredReason {
     Disabled,
     /// 701.
     Expired,
-    /// 530, 531: hours or workstation; 52f: a member of Protected Users; 569: no right to log on that way.
+    /// Any other refusal that proves no password, such as 52f for a member of Protected Users.
     Restricted,
 }
 
@@ -158,16 +154,13 @@ pub trait Directory: Send + Sync {
     /// Looks a user up by sAMAccountName, userPrincipalName, mail or the value of an attribute.
     async fn find_user(&self, name: &LoginName) -> Result<UserLookup, DirectoryError>;
 
-    /// Like [`Self::find_user`], but asks the controller that the visitor's computer uses. The connection must allow that,
-    /// and the controller must belong to the domain. Otherwise the hint is ignored, as it is in directories without a
-    /// choice of controllers.
-    async fn find_user_near(
+    /// All accounts with this name, address or email alias, up to [`LoginName::MAX_MATCHES`]. It asks the controller that the visitor's
+    /// computer uses, if the connection allows that and the controller belongs to the domain.
+    async fn find_accounts(
         &self,
         name: &LoginName,
-        _: &ClientController,
-    ) -> Result<UserLookup, DirectoryError> {
-        self.find_user(name).await
-    }
+        near: Option<&ClientController>,
+    ) -> Result<Vec<UserRecord>, DirectoryError>;
 
     /// Returns up to `limit` matching users, with the values of `attributes`.
     async fn search_users(
@@ -227,6 +220,29 @@ pub trait Directory: Send + Sync {
         containers: &[DistinguishedName],
     ) -> Result<ScopeMemberships, DirectoryError>;
 
+    /// The ids of the groups and containers that have these names now. Missing ones are left out.
+    async fn read_object_ids(
+        &self,
+        names: &[DistinguishedName],
+    ) -> Result<BTreeMap<DistinguishedName, ObjectGuid>, DirectoryError>;
+
+    /// The present names of these groups and containers, preferably at the controller `dc`. Deleted ones are left out.
+    async fn locate_objects(
+        &self,
+        ids: &[ObjectGuid],
+        dc: Option<&str>,
+    ) -> Result<BTreeMap<ObjectGuid, DistinguishedName>, DirectoryError>;
+
+    /// The members from elsewhere in the protected groups and in these. Only for a Windows domain.
+    async fn read_foreign_members(&self, _: &[DistinguishedName]) -> Result<ForeignMembers, DirectoryError> {
+        Ok(ForeignMembers::default())
+    }
+
+    /// The SIDs of the user and of their groups. Only for a Windows domain.
+    async fn read_security_ids(&self, _: &UserRef) -> Result<BTreeSet<SecurityId>, DirectoryError> {
+        Ok(BTreeSet::new())
+    }
+
     /// Returns the names that match no object in this directory.
     async fn find_missing(
         &self,
@@ -277,7 +293,7 @@ pub trait Directory: Send + Sync {
     async fn enable(&self, user: &UserRef) -> Result<(), DirectoryError>;
 
     /// Sets `pwdLastSet` to 0: the password must be changed at next logon. Fails with
-    /// [`DirectoryErrorKind::NeverDemanded`] if that would have no effect, and with [`DirectoryErrorKind::CannotChange`] if the
+    /// [`super::DirectoryErrorKind::NeverDemanded`] if that would have no effect, and with [`super::DirectoryErrorKind::CannotChange`] if the
     /// user could not do it.
     async fn set_must_change(&self, user: &UserRef) -> Result<(), DirectoryError>;
 
@@ -326,9 +342,9 @@ pub trait Directory: Send + Sync {
         Ok(DomainPasswordAges::default())
     }
 
-    /// The strictest lockout of the domain and of the PSOs that the access account may read; none if nothing locks.
-    async fn strictest_lockout(&self) -> Result<Option<DomainLockout>, DirectoryError> {
-        Ok(None)
+    /// The lockouts of the domain and of the stricter PSOs that the access account may read; none if nothing locks.
+    async fn lockouts(&self) -> Result<Vec<LockoutPolicy>, DirectoryError> {
+        Ok(Vec::new())
     }
 
     async fn account_use(&self, _: &UserRef) -> Result<AccountUse, DirectoryError> {
@@ -341,11 +357,11 @@ pub trait Directory: Send + Sync {
     }
 
     /// Reads the profile attribute, and how often it was written if the directory reports that.
-    /// [`DirectoryErrorKind::ForeignValue`] if it has another content.
+    /// [`super::DirectoryErrorKind::ForeignValue`] if it has another content.
     async fn read_profile(&self, user: &UserRef) -> Result<DirectoryProfile, DirectoryError>;
 
     /// Writes or clears the profile attribute if it is unchanged since it was read; else
-    /// [`DirectoryErrorKind::Changed`].
+    /// [`super::DirectoryErrorKind::Changed`].
     async fn write_profile(
         &self,
         user: &UserRef,
@@ -426,72 +442,4 @@ pub struct PushReport {
     pub last_results: Vec<(String, Result<(), DirectoryError>)>,
     /// Changes that were left to replication, since too many were being pushed.
     pub skipped: u64,
-}
-
-/// The directories of the realm's domain connections.
-#[async_trait]
-pub trait DirectoryProvider: Send + Sync {
-    /// The directory of one connection, as the present configuration describes it.
-    async fn open(&self, connection: ConnectionId) -> Result<Arc<dyn Directory>, DirectoryError>;
-
-    /// The directory by settings that are not in force, to read what they would find.
-    async fn open_draft(&self, connection: &DomainConnection) -> Result<Arc<dyn Directory>, DirectoryError> {
-        self.open(connection.id).await
-    }
-
-    /// Connects to a domain controller and binds as the access account, by the settings of a connection that
-    /// is not in force.
-    async fn test_connection(&self, connection: &DomainConnection) -> Result<(), DirectoryError>;
-
-    /// As [`Self::test_connection`], with causes and remedies. Any finding above a note is a failure.
-    async fn diagnose(&self, connection: &DomainConnection) -> Vec<Finding> {
-        DirectoryProbe::from_check(self.test_connection(connection).await).findings(&connection.alias)
-    }
-
-    /// Whether a probe of this node has found that the directory cannot lock accounts.
-    fn lacks_locks(&self, _: ConnectionId) -> bool {
-        false
-    }
-
-    /// The NetBIOS name of the connection's domain, once a probe of this node has read it.
-    fn netbios_name(&self, _: &DomainConnection) -> Option<String> {
-        None
-    }
-
-    /// Finds a domain by its DNS name or by one of its controllers. It sends no credentials.
-    async fn discover(&self, name: &ControllerAddress) -> Result<DiscoveredDomain, DirectoryError> {
-        let dc = name.to_string();
-        let reason = DirectoryErrorKind::Unreachable;
-        Err(DirectoryError { dc, operation: "discover", reason, ad_code: None, retry: RetrySafety::Safe })
-    }
-
-    /// The service connection points of a connection's domain; `None` where there cannot be any.
-    async fn connection_points(
-        &self,
-        _: ConnectionId,
-    ) -> Result<Option<Arc<dyn ConnectionPoints>>, DirectoryError> {
-        Ok(None)
-    }
-
-    /// Tests the connection's controllers one after the other. Only a connection to real controllers has any.
-    async fn selftest(
-        &self,
-        _: ConnectionId,
-        _: &SelfTestRequest<'_>,
-        _: &mut dyn SelfTestListener,
-    ) -> Result<(), DirectoryError> {
-        let reason = DirectoryErrorKind::Unreachable;
-        Err(DirectoryError {
-            dc: String::new(),
-            operation: "self-test",
-            reason,
-            ad_code: None,
-            retry: RetrySafety::Pointless,
-        })
-    }
-
-    /// The container of the realm's mirror; `None` if it has none.
-    async fn mirror_container(&self) -> Result<Option<Arc<dyn StorageContainer>>, ContainerError> {
-        Ok(None)
-    }
 }

@@ -1,5 +1,6 @@
 //! Why the directory refused a request or did not answer, and whether the request may be repeated.
 
+use super::directory_answer::{AnswerMeaning, CHECK_ACCOUNT, CHECK_SERVER, DirectoryAnswer};
 use crate::directory::DirectoryKind;
 use crate::types::error_code::ErrorCode;
 use crate::types::tls_failure::TlsFailure;
@@ -35,58 +36,39 @@ impl DirectoryError {
     /// The reason, and why the directory refused the access account if it did.
     #[must_use]
     pub fn explanation(&self) -> String {
-        match self.bind_refusal() {
-            Some((cause, _)) => format!("{}: {cause}", self.reason),
+        match self.answer() {
+            Some(answer) if self.is_server_trouble() => answer.cause.to_owned(),
+            Some(answer) => format!("{}: {}", self.reason, answer.cause),
+            None if self.is_server_trouble() => "it cannot serve requests at the moment".to_owned(),
             None => self.reason.to_string(),
         }
     }
 
     #[must_use]
     pub fn remedy(&self) -> &'static str {
-        self.bind_refusal().map_or_else(|| self.reason.remedy(), |(_, remedy)| remedy)
+        match self.answer() {
+            Some(answer) => answer.remedy,
+            None if self.is_server_trouble() => CHECK_SERVER,
+            None => self.reason.remedy(),
+        }
     }
 
     /// Whether a refused bind may count towards a lockout. A refusal for the account's state does not.
     #[must_use]
     pub fn may_lock_account(&self) -> bool {
-        !matches!(self.ad_code, Some(19 | 0x52F..=0x533 | 0x569 | 0x701 | 0x773 | 0x775))
+        self.answer().is_none_or(|answer| answer.meaning == AnswerMeaning::WrongPassword)
     }
 
-    /// The cause and the remedy. Active Directory gives a Win32 error, other servers only an LDAP result code.
-    fn bind_refusal(&self) -> Option<(&'static str, &'static str)> {
-        const NEW_PASSWORD: &str = "Give the account a new password that never expires and needs no change at the next \
-                                    logon. Enter it with: passquorum directory set-account --alias ALIAS.";
-        Some(match self.ad_code.filter(|_| self.reason == DirectoryErrorKind::BindRefused)? {
-            0x52E => (
-                "its name or password is wrong",
-                "Enter the access account's password again: passquorum directory set-account --alias ALIAS.",
-            ),
-            49 => ("its name or password is wrong, or it is locked or expired", self.reason.remedy()),
-            0x525 | 32 | 34 => (
-                "no account has this name",
-                "Correct the name: passquorum directory set-account --alias ALIAS --bind-name NAME.",
-            ),
-            8 | 13 | 48 => (
-                "it demands stronger authentication or encryption",
-                "Let the account bind with a password over TLS.",
-            ),
-            0x52F => (
-                "a restriction forbids its password logon",
-                "Take the account out of Protected Users and of authentication policies.",
-            ),
-            0x530 => ("it may not log on at this hour", "Permit all logon hours for the account."),
-            0x531 | 0x569 => (
-                "it may not log on to this controller",
-                "Let the account log on to the controllers over the network.",
-            ),
-            0x532 => ("its password has expired", NEW_PASSWORD),
-            0x533 => ("it is disabled", "Enable the account in the directory."),
-            0x701 => ("it has expired", "Extend or remove the account's expiry date in the directory."),
-            0x773 => ("its password must be changed at the next logon", NEW_PASSWORD),
-            0x775 | 19 => {
-                ("it is locked", "Unlock the account, and find out what sends wrong passwords for it.")
-            }
-            _ => return None,
+    /// Whether the server has answered that it cannot serve now.
+    #[must_use]
+    pub fn is_server_trouble(&self) -> bool {
+        self.reason == DirectoryErrorKind::Unreachable && self.ad_code.is_some()
+    }
+
+    fn answer(&self) -> Option<&'static DirectoryAnswer> {
+        DirectoryAnswer::find(self.ad_code?).filter(|answer| match answer.meaning {
+            AnswerMeaning::ServerTrouble => self.is_server_trouble(),
+            _ => self.reason == DirectoryErrorKind::BindRefused,
         })
     }
 }
@@ -94,7 +76,7 @@ impl DirectoryError {
 /// Why a directory call failed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 pub enum DirectoryErrorKind {
-    /// No connection, or it broke.
+    /// No connection, or it broke. With a code, the server has reported trouble of its own.
     #[error("it cannot be reached")]
     Unreachable,
     #[error("{0}")]
@@ -246,10 +228,7 @@ impl DirectoryErrorKind {
     #[must_use]
     pub fn remedy(self) -> &'static str {
         match self {
-            Self::BindRefused => {
-                "Enter the access account's password again: passquorum directory set-account --alias ALIAS. If it is right, see in \
-                 the domain whether the account is locked, disabled or expired."
-            }
+            Self::BindRefused => CHECK_ACCOUNT,
             Self::Tls(failure) => failure.remedy(),
             Self::PasswordSealed => {
                 "If passquorum status shows that the node has the realm's keys, enter the password again: passquorum \

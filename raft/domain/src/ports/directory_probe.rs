@@ -42,7 +42,7 @@ impl ControllerFailure {
     fn describe(&self, code: FindingCode, alias: &str) -> Finding {
         let dc = &self.error.dc;
         let remedy = match self.error.reason {
-            DirectoryErrorKind::Unreachable => {
+            DirectoryErrorKind::Unreachable if !self.error.is_server_trouble() => {
                 "Check that the server runs, and this node's DNS, route and firewall to it."
             }
             _ => self.error.remedy(),

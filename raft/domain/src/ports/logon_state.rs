@@ -23,7 +23,7 @@ impl ExpectedState {
     }
 }
 
-/// What only an account in OpenLDAP or 389 can have in its way.
+/// What an account can have in its way in some kinds of directory.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub struct AccountObstacles {
     /// The connection's filter finds it, so the realm can neither enable nor reset it.
@@ -32,6 +32,11 @@ pub struct AccountObstacles {
     pub refuses_reset: bool,
     /// Unix hosts go by `shadowLastChange`, which a new password may leave as it was.
     pub is_shadow_password_expired: bool,
+    /// *Log On To*. This and the next two are read only where no change is expected.
+    pub has_workstation_limit: bool,
+    pub has_hour_limit: bool,
+    /// A member of Protected Users, whose password no bind can check.
+    pub is_kerberos_only: bool,
 }
 
 /// The state of an account at the servers that were asked.

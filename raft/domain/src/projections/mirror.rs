@@ -81,21 +81,25 @@ impl MirrorDocument {
     pub fn from_state(state: &RealmState, leader: NodeId) -> Option<Self> {
         let realm = state.realm()?;
         let config = state.config()?;
-        let domain = |scope: &UserScope| ServedDomain {
+        let domain = |scope: UserScope| ServedDomain {
             domain: config.connection(scope.connection).map(|found| found.alias.clone()).unwrap_or_default(),
             profile_attributes: config
                 .connection(scope.connection)
                 .map(profile_attributes)
                 .unwrap_or_default(),
-            allowed_groups: scope.allowed_groups.clone(),
-            allowed_ous: scope.allowed_ous.clone(),
-            denied_groups: scope.denied_groups.clone(),
-            denied_ous: scope.denied_ous.clone(),
+            allowed_groups: scope.allowed_groups,
+            allowed_ous: scope.allowed_ous,
+            denied_groups: scope.denied_groups,
+            denied_ous: scope.denied_ous,
         };
         let policy = |policy: &ManagementPolicy| ServingPolicy {
             id: policy.id,
             name: policy.name.clone(),
-            scope: policy.scope.iter().map(domain).collect(),
+            scope: policy
+                .scope
+                .iter()
+                .map(|scope| domain(state.known_objects(scope.connection).present_scope(scope)))
+                .collect(),
             // Clients see only profiles, and would keep reminding users who have registered other methods.
             requirements: policy
                 .methods
@@ -181,6 +185,7 @@ pub fn has_same_projection(one: &RealmState, other: &RealmState) -> bool {
     let revision = |state: &RealmState| state.config().map(|config| config.revision);
     one.level() == other.level()
         && revision(one) == revision(other)
+        && (one.objects.ptr_eq(&other.objects) || one.objects == other.objects)
         && one.offline().offered_key() == other.offline().offered_key()
         && (one.instances.ptr_eq(&other.instances) || one.instances == other.instances)
 }

@@ -19,6 +19,7 @@ mod exchange;
 mod grant;
 mod id_owner;
 mod keys;
+mod known_objects;
 mod label;
 mod level;
 mod link_limit;
@@ -150,6 +151,7 @@ impl ApplyContext<'_> {
             Action::CloseTicket { ticket, result } => self.close_ticket(ticket, result),
             Action::Call(subject, step) => self.apply_call_step(subject, step),
             Action::Trust(subject, change) => self.apply_trust_change(subject, *change),
+            Action::TrackObject(connection, name, change) => self.track_object(connection, name, change.0),
             Action::Sweep => self.sweep(),
             Action::PutLabel { key, value, condition } => self.put_label(key, value, condition),
             Action::RemoveLabel { key, condition } => self.remove_label(key, condition),

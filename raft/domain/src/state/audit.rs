@@ -331,6 +331,7 @@ pub enum AuditEvent {
     Approval(ApprovalEvent),
     Call(CallEvent),
     ObjectionCleared,
+    ObjectAdopted,
 }
 
 /// What is done to many profiles.
@@ -400,7 +401,7 @@ impl AuditEvent {
             | Self::Backup(_)
             | Self::RollbackVoided
             | Self::OutsideChangeRepaired => FeatureLevel::NINTH,
-            Self::ObjectionCleared => FeatureLevel::TENTH,
+            Self::ObjectionCleared | Self::ObjectAdopted => FeatureLevel::TENTH,
             _ => FeatureLevel::START,
         }
     }

@@ -18,7 +18,7 @@ use crate::authentication::password_record::PasswordRecord;
 use crate::authentication::revocation::Revocation;
 use crate::authentication::session::{CookieId, SessionId, StoredCookie};
 use crate::config::RealmConfig;
-use crate::directory::{DirectoryId, NamingRoot, ObjectGuid};
+use crate::directory::{DirectoryId, DistinguishedName, NamingRoot, ObjectGuid};
 use crate::email::QueuedEmail;
 use crate::policy::workflow::NotificationEvent;
 use crate::state::approval::Approval;
@@ -31,6 +31,7 @@ use crate::state::config_history::StoredRevision;
 use crate::state::controllers::DomainStatus;
 use crate::state::daily_task::{DailyTask, TaskRecord, UserStatistics};
 use crate::state::instance::{Instance, KeyWrap};
+use crate::state::known_objects::KnownObject;
 use crate::state::label::{Label, LabelKey};
 use crate::state::offline::{OfflineKeys, StoredResponse};
 use crate::state::placement::Placement;
@@ -142,6 +143,7 @@ pub enum CellKey {
     ApproverCooldown(KeyedHash),
     Call(KeyedHash),
     Trust(KeyedHash),
+    KnownObject(ConnectionId, DistinguishedName),
 }
 
 /// The content of one cell. [`RealmState::restore_cell`] loads it together with its key.
@@ -229,6 +231,7 @@ pub enum StateCell {
     ApproverCooldown(Timestamp),
     Call(Call),
     Trust(JsonDocument<TrustRecord>),
+    KnownObject(JsonDocument<Arc<KnownObject>>),
 }
 
 /// A cell's content does not belong to its key: stored data is damaged.
@@ -303,6 +306,7 @@ impl RealmState {
             .chain(self.objections.keys().copied().map(CellKey::Objection))
             .chain(self.claimed_staff.keys().copied().map(CellKey::ClaimedStaff))
             .chain(self.trust.keys().copied().map(CellKey::Trust))
+            .chain(self.objects.keys().map(|(id, name)| CellKey::KnownObject(*id, name.clone())))
     }
 
     /// The content of one cell; `None` when it was removed.
@@ -403,6 +407,9 @@ impl RealmState {
                 self.claimed_staff.get(user).cloned().map(JsonDocument).map(StateCell::ClaimedStaff)
             }
             CellKey::Trust(user) => self.trust.get(user).cloned().map(JsonDocument).map(StateCell::Trust),
+            CellKey::KnownObject(id, name) => {
+                self.objects.get(&(*id, name.clone())).cloned().map(JsonDocument).map(StateCell::KnownObject)
+            }
             CellKey::Call(user) => self.calls.get(user).cloned().map(StateCell::Call),
             CellKey::Approval(user) => self.approvals.get(user).cloned().map(StateCell::Approval),
             CellKey::ApproverCooldown(user) => {

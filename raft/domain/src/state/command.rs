@@ -21,6 +21,7 @@ use crate::authentication::password_record::LongPassword;
 use crate::authentication::revocation::PasswordDate;
 use crate::authentication::session::{CookieId, SessionId, StoredCookie};
 use crate::config::ConfigChange;
+use crate::directory::DistinguishedName;
 use crate::email::{EmailClaim, EmailDeliveryError, EmailResult};
 use crate::policy::scope::RoleScope;
 use crate::policy::workflow::NotificationEvent;
@@ -33,6 +34,7 @@ use crate::state::controllers::DomainStatus;
 use crate::state::daily_task::{DailyTask, TaskStep};
 use crate::state::id_owner::OwnerRecord;
 use crate::state::instance::NodeRole;
+use crate::state::known_objects::ObjectChange;
 use crate::state::label::{LabelCondition, LabelKey};
 use crate::state::offline::OfflineChange;
 use crate::state::placement::PlacementChange;
@@ -437,6 +439,7 @@ pub enum Action {
     Approval(ApprovalChange),
     Call(KeyedHash, CallStep),
     Trust(KeyedHash, Box<TrustChange>),
+    TrackObject(ConnectionId, DistinguishedName, Box<JsonDocument<ObjectChange>>),
 }
 
 impl Action {
@@ -480,6 +483,7 @@ impl Action {
             self,
             Self::MoveWebhook { .. }
                 | Self::NoteTokenUse(_)
+                | Self::TrackObject(..)
                 | Self::StoreCookie { .. }
                 | Self::RememberBrowser { .. }
                 | Self::TakeBackAttempts { .. }

@@ -101,8 +101,17 @@ pub(crate) async fn verify_password(
         Some(user) => {
             let directory = context.open_directory(user).await?;
             let record = directory.read_user(user).await?;
-            let check = directory.check_password(&record, password).await?;
-            matches!(check, PasswordCheck::Right | PasswordCheck::RightButMustChange)
+            match directory.check_password(&record, password).await {
+                Ok(
+                    PasswordCheck::Right
+                    | PasswordCheck::RightButMustChange
+                    | PasswordCheck::RightButRestricted,
+                ) => true,
+                Ok(PasswordCheck::Wrong | PasswordCheck::Barred(_)) => false,
+                // An unknown name gets no bind, so an error page would show that this one exists.
+                Err(error) if error.is_server_trouble() => false,
+                Err(error) => return Err(error.into()),
+            }
         }
     };
     attempt.commit_result(ports, is_correct).await?;

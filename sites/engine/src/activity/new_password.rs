@@ -39,12 +39,25 @@ pub(super) async fn load_rules(context: &RunContext<'_>) -> Result<UserRules, Ap
     let owner = context.password_owner().await?;
     let record = owner.record.clone();
     let domain = merge_rules(owner.rules.clone(), context.connected_accounts().await?);
-    Ok(UserRules::for_user(context.config(), Some(context.policy()?), &*directory, record, domain).await?)
+    Ok(UserRules::for_user(
+        &context.app.ports,
+        context.config(),
+        Some(context.policy()?),
+        &*directory,
+        record,
+        domain,
+    )
+    .await?)
 }
 
-/// Fails for an account with *User cannot change password*.
+/// Fails for an account with *User cannot change password*, or one that must use a smart card.
 pub(super) async fn check_may_change(context: &RunContext<'_>) -> Result<(), AppError> {
-    if context.password_owner().await?.may_change {
+    let owner = context.password_owner().await?;
+    let level = context.app.ports.consensus.local_state().level();
+    if !context.policy()?.safeguards.allows_password(owner.record.status, level) {
+        return Err(AppError::new(ErrorCode::Forbidden).with_message(MessageKey("smart-card-only")));
+    }
+    if owner.may_change {
         return Ok(());
     }
     Err(AppError::new(ErrorCode::Forbidden).with_message(MessageKey("password-is-managed")))

@@ -10,6 +10,7 @@ use crate::visitor::step_form::{StepButton, StepForm};
 use futures::future::BoxFuture;
 use passquorum_domain::directory::UserRecord;
 use passquorum_domain::policy::workflow::UnlockAccount;
+use passquorum_domain::ports::logon_state::ExpectedState;
 use passquorum_domain::state::ticket::TicketKind;
 use passquorum_domain::types::feature_level::FeatureLevel;
 
@@ -56,8 +57,8 @@ impl ActivityHandler for UnlockAccount {
         Box::pin(async move {
             let user = context.require_user()?.clone();
             let directory = context.open_directory(&user).await?;
-            // Unlock in any case: another domain controller may have a lock that has not replicated to this one.
-            let was_locked = directory.read_user(&user).await?.status.locked;
+            // Unlock in any case: a server that did not answer may have a lock.
+            let was_locked = directory.logon_state(&user, ExpectedState::default()).await?.status.locked;
             let can_report_unchanged =
                 context.app.ports.consensus.local_state().level() >= FeatureLevel::SEVENTH;
             let work = async move { directory.unlock(&user).await };

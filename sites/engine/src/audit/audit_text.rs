@@ -137,6 +137,7 @@ pub fn describe_event(event: &AuditEvent) -> String {
         AuditEvent::SelfTestEnded { ok: false } => {
             "Self-test of the directory failed or was interrupted".to_owned()
         }
+        AuditEvent::ObjectAdopted => "Another group or OU adopted under a configured name".to_owned(),
         AuditEvent::MirrorRebuilt => "Storage container removed, to be rebuilt".to_owned(),
         AuditEvent::OutsideChangeRepaired => "Outside change in the directory repaired".to_owned(),
         AuditEvent::RollbackVoided => "Rollback accepted, unused codes voided".to_owned(),

@@ -1,6 +1,8 @@
 //! Looks up what a configuration names in a domain: its search base, groups, OUs, containers and attributes.
 
 use crate::ports::Ports;
+use crate::users::missing_groups::adopt_command;
+use crate::users::{objects, unique_names};
 use passquorum_domain::config::factors::ProviderParameter;
 use passquorum_domain::config::{DirectoryEndpoint, DomainConnection, NamedObject, RealmConfig};
 use passquorum_domain::directory::DistinguishedName;
@@ -62,8 +64,19 @@ async fn check_names(
 ) -> Result<Vec<String>, DirectoryError> {
     let directory = ports.directories.open(connection.id).await?;
     let alias = &connection.alias;
-    let missing_entries =
-        directory.find_missing(&crate::users::unique_names(entries.iter().map(|entry| &entry.name))).await?;
+    let state = ports.consensus.local_state();
+    let known = state.known_objects(connection.id);
+    let base = state.present_base(connection);
+    let entry_names = unique_names(entries.iter().map(|entry| &entry.name));
+    let missing_entries = objects::find_missing(&known, &*directory, &entry_names).await?;
+    let mut replaced = Vec::new();
+    for name in &entry_names {
+        if let Some(object) = known.get(name)
+            && objects::find_namesake(&*directory, name, object).await?.is_some()
+        {
+            replaced.push(name.clone());
+        }
+    }
     let names: BTreeSet<_> = attributes.iter().map(|(name, _)| name.clone()).collect();
     let unknown = directory.unknown_attributes(&Vec::from_iter(names)).await?;
     let mut unusable_groups = Vec::new();
@@ -71,7 +84,8 @@ async fn check_names(
         let groups: BTreeSet<_> =
             entries.iter().filter(|entry| entry.kind == "group").map(|entry| &entry.name).collect();
         for group in groups {
-            let filter = UserFilter { member_of: Some(group.clone()), ..UserFilter::default() };
+            let filter =
+                UserFilter { member_of: Some(known.present_name(group).clone()), ..UserFilter::default() };
             match directory.list_users(&filter).await {
                 Ok(_) => {}
                 Err(error) if error.reason == DirectoryErrorKind::NotFound => {
@@ -82,6 +96,9 @@ async fn check_names(
         }
     }
     let entry_warnings = entries.into_iter().filter_map(|ReferencedEntry { kind, name, used_by }| {
+        if replaced.contains(&name) {
+            return Some(format!("{name}, which {used_by} uses, stands for an earlier {kind} of that name. To use the present one, run {}.", adopt_command(alias, &name)));
+        }
         if missing_entries.contains(&name) {
             return Some(format!("{alias} has no {kind} {name}, which {used_by} uses."));
         }
@@ -90,7 +107,8 @@ async fn check_names(
                 "{name}, which {used_by} uses, is not a group whose members the access account of {alias} can read. Name a group, such as a groupOfNames, or grant that right."
             ));
         }
-        let is_outside = kind == "OU" && !overlaps_search_base(connection, &name);
+        let ou = known.present_name(&name);
+        let is_outside = kind == "OU" && base.as_ref().is_some_and(|base| !ou.is_within(base) && !base.is_within(ou));
         is_outside.then(|| format!("{name}, which {used_by} uses, is not below the search base of {alias}, so no users are found there."))
     });
     let attribute_warnings = attributes.into_iter().filter(|(name, _)| unknown.contains(name));
@@ -163,13 +181,4 @@ pub fn referenced_attributes(config: &RealmConfig, connection: &DomainConnection
             .for_each(|attribute| add(attribute.name(), format!("the policy {}", policy.name)));
     }
     attributes.into_iter().collect()
-}
-
-fn overlaps_search_base(connection: &DomainConnection, container: &DistinguishedName) -> bool {
-    match &connection.endpoint {
-        DirectoryEndpoint::Ldaps(ldaps) => {
-            container.is_within(&ldaps.base) || ldaps.base.is_within(container)
-        }
-        DirectoryEndpoint::Embedded => true,
-    }
 }

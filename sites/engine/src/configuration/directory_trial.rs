@@ -19,6 +19,9 @@ const NO_ADMINISTRATOR_WARNING: &str = "No administrator with the full role coul
 
 /// The first failure ends the trial, so that a refused bind is not repeated.
 pub(super) async fn warnings(ports: &Ports, current: &RealmConfig, next: &RealmConfig) -> Vec<String> {
+    let state = ports.consensus.local_state();
+    let current = &state.with_present_names(current);
+    let next = &state.with_present_names(next);
     let mut trial = DirectoryTrial { ports, current, next, opened: BTreeMap::new() };
     let mut warnings = Vec::new();
     let result = timeout(TRIAL_TIMEOUT, trial.run(&mut warnings)).await;

@@ -2,12 +2,13 @@
 //! validated first, so that the author sees all problems at once. Then it is committed with a note for the audit.
 
 use super::plan::{ChangePlan, ProblemFormatter};
-use super::{alerts, history, scripts, sealed_passwords};
+use super::{alerts, history, scripts, sealed_passwords, tracking};
 use crate::error::AppError;
 use crate::locale::realm_texts;
 use crate::passwords::breaches;
 use crate::ports::Ports;
 use crate::profiles::former_profiles;
+use futures::FutureExt as _;
 use passquorum_domain::config::{ConfigChange, ConfigProblem, DomainConnection, RealmConfig, undo_change};
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::Actor;
@@ -267,6 +268,7 @@ impl ValidatedEdit {
         match ports.commit_with_detail(actor.clone(), action, detail).await {
             Ok(CommandEffect::Config(revision)) => {
                 alerts::report_change(ports, &actor, &note, &self.current, &self.next).await;
+                tracking::learn_added(ports, &self.current, &self.next).boxed().await;
                 Ok(revision)
             }
             Ok(effect) => Err(AppError::internal(format!("an edit was answered with {effect:?}")).into()),

@@ -1,33 +1,31 @@
-//! Lasting warnings about the configuration and open objections. They are notes, unless a policy has lost all its users.
+//! Lasting warnings about the configuration and open objections. They are notes, unless a group, an OU or all users are missing.
 
 use super::directory_trial;
+use super::tracking::is_bind_refused;
 use crate::ports::Ports;
-use crate::users::{identity, missing_groups, standing, unique_names};
+use crate::users::missing_groups::{self, MissingGroup};
+use crate::users::{identity, standing};
 use futures::future::{join, join_all};
 use passquorum_domain::config::factors::OidcIssuer;
-use passquorum_domain::config::{DomainConnection, RealmConfig};
-use passquorum_domain::directory::DistinguishedName;
+use passquorum_domain::config::{DomainConnection, ObjectPurpose, RealmConfig};
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::safeguards::ApproverKind;
 use passquorum_domain::policy::scope::{RoleScope, UserScope};
-use passquorum_domain::ports::DirectoryError;
 use passquorum_domain::projections::findings::{Finding, FindingCode, Severity};
 use passquorum_domain::types::feature_level::FeatureLevel;
-use passquorum_domain::types::ids::ConnectionId;
-use std::collections::BTreeMap;
 use std::time::Duration;
 use tokio::time::{sleep, timeout};
 
 const DIRECTORY_TIMEOUT: Duration = Duration::from_secs(2);
+const SCOPE_REMEDY: &str =
+    "Correct the names in the policy's scope, or restore the objects and let the access account read them.";
 const BOARD_SOURCE: &str = "notices";
 const REFRESH_INTERVAL: Duration = Duration::from_secs(60);
 
 /// What one directory lacks.
 #[derive(Default)]
 struct MissingObjects {
-    group_notices: Vec<Finding>,
-    /// The groups and OUs that policies include.
-    included: Vec<DistinguishedName>,
+    groups: Vec<MissingGroup>,
     /// Whether its filters leave no enabled user.
     lacks_users: bool,
 }
@@ -49,11 +47,11 @@ pub async fn list(ports: &Ports) -> Vec<Finding> {
             "Run passquorum doctor --check to see which directory is slow.",
         )]
     });
-    let mut missing = BTreeMap::new();
+    let mut missing = Vec::new();
     let mut emptied = Vec::new();
     for (connection, objects) in config.connections.iter().zip(groups) {
-        notices.extend(objects.group_notices);
-        missing.insert(connection.id, objects.included);
+        notices.extend(objects.groups.iter().filter_map(check_group));
+        missing.extend(objects.groups);
         emptied.extend(objects.lacks_users.then_some(connection));
     }
     notices.extend(config.policies.iter().filter_map(|policy| check_filters(policy, &emptied)));
@@ -96,31 +94,16 @@ async fn check_directory(
     config: &RealmConfig,
     connection: &DomainConnection,
 ) -> MissingObjects {
-    // One after the other, so that a refused bind is not repeated.
-    let lookups = async {
-        let groups = missing_groups::find(ports, config, connection).await?;
-        Ok::<_, DirectoryError>((groups, find_missing_included(ports, config, connection).await?))
-    };
-    let result = timeout(DIRECTORY_TIMEOUT, lookups).await;
-    let Ok(Ok((groups, included))) = result else { return MissingObjects::default() };
-    let group_notices: Vec<_> = groups
-        .iter()
-        .map(|group| {
-            Finding::new(FindingCode::MissingGroup, group.describe(), group.remedy()).about(group.subject())
-        })
-        .collect();
-    MissingObjects { group_notices, included, lacks_users: lacks_users(ports, connection).await }
-}
-
-fn is_bind_refused(ports: &Ports, connection: &DomainConnection) -> bool {
-    let findings = ports.consensus.board().list();
-    findings
-        .iter()
-        .any(|finding| finding.code == FindingCode::BindRefused && finding.subject == connection.alias)
+    if is_bind_refused(ports, connection) {
+        return MissingObjects::default();
+    }
+    let result = timeout(DIRECTORY_TIMEOUT, missing_groups::find(ports, config, connection)).await;
+    let Ok(Ok(groups)) = result else { return MissingObjects::default() };
+    MissingObjects { groups, lacks_users: lacks_users(ports, connection).await }
 }
 
 async fn lacks_users(ports: &Ports, connection: &DomainConnection) -> bool {
-    if !directory_trial::has_filter(connection) || is_bind_refused(ports, connection) {
+    if !directory_trial::has_filter(connection) {
         return false;
     }
     let Ok(directory) = ports.directories.open(connection.id).await else { return false };
@@ -150,58 +133,35 @@ fn check_filters(policy: &ManagementPolicy, emptied: &[&DomainConnection]) -> Op
     Some(finding.about(policy.name.as_str()).with_severity(severity))
 }
 
-fn included_names(scope: &UserScope) -> impl Iterator<Item = &DistinguishedName> {
-    scope.allowed_groups.iter().chain(&scope.allowed_ous)
-}
-
-async fn find_missing_included(
-    ports: &Ports,
-    config: &RealmConfig,
-    connection: &DomainConnection,
-) -> Result<Vec<DistinguishedName>, DirectoryError> {
-    let names = included_in(config, connection.id);
-    if names.is_empty() || is_bind_refused(ports, connection) {
-        return Ok(Vec::new());
-    }
-    ports.directories.open(connection.id).await?.find_missing(&names).await
-}
-
-fn included_in(config: &RealmConfig, connection: ConnectionId) -> Vec<DistinguishedName> {
-    let scopes = config.policies.iter().flat_map(|policy| &policy.scope);
-    unique_names(scopes.filter(|scope| scope.connection == connection).flat_map(included_names))
-}
-
-fn check_scope(
-    policy: &ManagementPolicy,
-    missing: &BTreeMap<ConnectionId, Vec<DistinguishedName>>,
-) -> Option<Finding> {
-    let mut lost = Vec::new();
-    let mut severity = Severity::Bad;
-    for scope in &policy.scope {
-        for name in included_names(scope) {
-            if missing.get(&scope.connection).is_some_and(|names| names.contains(name)) {
-                lost.push(name.as_str());
-            } else {
-                severity = Severity::Note;
-            }
-        }
-    }
-    if lost.is_empty() {
+/// The objects of a policy's scope have one finding together.
+fn check_group(group: &MissingGroup) -> Option<Finding> {
+    if matches!(group.purpose, ObjectPurpose::Allowed(_) | ObjectPurpose::Denied(_)) {
         return None;
     }
-    let extent =
-        if severity == Severity::Bad { "serves nobody, because all" } else { "still works, but some" };
-    let message = format!(
-        "The policy {} {extent} of its groups and OUs are missing: {}.",
-        policy.name,
-        lost.join("; ")
-    );
-    let remedy = "Correct the names in the policy's scope, or restore the objects and let the access account read them.";
-    Some(
-        Finding::new(FindingCode::MissingScope, message, remedy)
-            .about(policy.name.as_str())
-            .with_severity(severity),
-    )
+    let finding = Finding::new(FindingCode::MissingGroup, group.describe(), group.remedy());
+    Some(finding.about(group.subject()).with_severity(group.severity()))
+}
+
+fn check_scope(policy: &ManagementPolicy, missing: &[MissingGroup]) -> Option<Finding> {
+    let allowed = ObjectPurpose::Allowed(policy.id);
+    let purposes = [allowed, ObjectPurpose::Denied(policy.id)];
+    let mut lost: Vec<_> = missing.iter().filter(|group| purposes.contains(&group.purpose)).collect();
+    lost.sort_by_key(|group| group.severity());
+    let worst = lost.first()?;
+    let mut severity = worst.severity();
+    let mut sentences: Vec<_> = lost.iter().map(|group| group.describe()).collect();
+    let total: usize =
+        policy.scope.iter().map(|scope| scope.allowed_groups.len() + scope.allowed_ous.len()).sum();
+    let empty = lost.iter().filter(|group| group.purpose == allowed && group.members.unwrap_or(0) == 0);
+    if total == 0 {
+        severity = Severity::Note;
+    } else if empty.count() == total {
+        severity = Severity::Bad;
+        sentences.insert(0, format!("The policy {} serves nobody.", policy.name));
+    }
+    let remedy = if worst.has_namesake { worst.remedy() } else { SCOPE_REMEDY.to_owned() };
+    let finding = Finding::new(FindingCode::MissingScope, sentences.join(" "), remedy);
+    Some(finding.about(policy.name.as_str()).with_severity(severity))
 }
 
 fn describe_objections(count: usize) -> Option<Finding> {

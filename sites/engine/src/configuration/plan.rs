@@ -58,6 +58,7 @@ impl ChangePlan {
             warnings.push(format!("{}. This was already so and does not change.", describe(&problem, next)));
         }
         warnings.extend(directory_trial::warnings(ports, current, next).boxed().await);
+        warnings.extend(super::foreign_members::list_added(ports, current, next).boxed().await);
         warnings.extend(consequences::describe(ports, current, next).boxed().await);
         warnings.extend(former_profiles::attribute_conflicts(ports, current, next).await);
         warnings.extend(scripts::disallowed_commands_warning(ports, current, next));

@@ -3,11 +3,12 @@
 use super::{SystemError, attribute_name, eq_ignore_case, login_by_value, read_values};
 use crate::ports::Ports;
 use crate::users::standing::{self, UserStanding};
-use crate::users::{self, DirectoryMatch, DirectoryMatches};
+use crate::users::{self, DirectoryMatch, DirectoryMatches, objects};
 use passquorum_domain::authentication::secret::Password;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::config::connected_systems::LdapTarget;
 use passquorum_domain::directory::{DistinguishedName, UserRecord, UserRef};
+use passquorum_domain::policy::safeguards::Safeguards;
 use passquorum_domain::ports::{
     Directory, DirectoryError, PasswordCheck, PasswordOwner, ResetOptions, RetrySafety, UserLookup,
 };
@@ -25,7 +26,8 @@ pub(super) struct LdapAccount {
 pub(super) async fn check(ports: &Ports, target: &LdapTarget) -> Result<(), SystemError> {
     let directory = ports.directories.open(target.connection).await?;
     directory.check_connection().await?;
-    reject_missing_groups(&directory.find_missing(&target.excluded_groups).await?)
+    let known = ports.consensus.local_state().known_objects(target.connection);
+    reject_missing_groups(&objects::find_missing(&known, &*directory, &target.excluded_groups).await?)
 }
 
 fn reject_missing_groups(groups: &[DistinguishedName]) -> Result<(), SystemError> {
@@ -50,20 +52,22 @@ pub(super) async fn find_account(
         UserLookup::NotFound => return Err(SystemError::no_account(name, value)),
         UserLookup::Ambiguous => return Err(SystemError::ambiguous(name, value)),
     };
+    let known = ports.consensus.local_state().known_objects(target.connection);
     let (stored, owner, membership, AccountViews { standings, served_as }) = tokio::try_join!(
         read_values(&*directory, &record.user, attribute),
         directory.password_owner(&record.user),
-        directory.read_memberships(&record, &target.excluded_groups, &[]),
+        objects::read_memberships(&known, &*directory, &record, &target.excluded_groups, &[]),
         read_views(ports, config, &record, &directory),
     )?;
     if !stored.iter().any(|stored| eq_ignore_case(stored, value)) {
         return Err(SystemError::no_account(name, value));
     }
     reject_missing_groups(&membership.not_found)?;
+    let allows_password = allows_password(ports, config, &owner.record, served_as.as_ref()).await?;
     let exclusions = [
         (config.user_id(&record.user) == config.user_id(user), "is the user's own account"),
         (owner.record.status.disabled, "is disabled"),
-        (!membership.member_of.is_empty(), "is in an excluded group"),
+        (!membership.restricting().is_empty(), "is in an excluded group"),
         (standings.iter().any(|standing| standing.is_protected()), "is a protected account"),
         (
             standings.iter().any(|standing| standing.is_staff()),
@@ -75,11 +79,29 @@ pub(super) async fn find_account(
             "may be in a group of administrators that is missing",
         ),
         (!owner.may_change, "may not change its password"),
+        (!allows_password, "requires a smart card"),
     ];
     match exclusions.into_iter().find(|(applies, _)| *applies) {
         Some((_, reason)) => Err(SystemError::forbidden(format!("{} {reason}", record.dn))),
         None => Ok(LdapAccount { directory, owner, served_as }),
     }
+}
+
+/// Goes by the policy that serves this account, not by that of the user whose password it would get.
+async fn allows_password(
+    ports: &Ports,
+    config: &RealmConfig,
+    account: &UserRecord,
+    served_as: Option<&UserRef>,
+) -> Result<bool, DirectoryError> {
+    let level = ports.consensus.local_state().level();
+    if Safeguards::default().allows_password(account.status, level) {
+        return Ok(true);
+    }
+    let Some(user) = served_as else { return Ok(false) };
+    let Some(matches) = users::find_by_ref(ports, config, user).await? else { return Ok(false) };
+    let serving = users::find_serving_policy(config, &matches).await?;
+    Ok(serving.is_some_and(|(policy, _)| policy.safeguards.allow_smart_card_passwords))
 }
 
 /// An account as all connections show it.
@@ -98,9 +120,7 @@ async fn read_views(
     let direct_match = DirectoryMatch { record: Box::new(account.clone()), directory: Arc::clone(directory) };
     let mut views = Vec::from_iter(DirectoryMatches::new(ports, std::iter::once(direct_match)));
     for connection in config.user_connections() {
-        if connection.id != account.user.connection
-            && connection.ldaps().is_none_or(|ldaps| account.dn.is_within(&ldaps.base))
-        {
+        if connection.id != account.user.connection && users::is_in_search_base(ports, account, connection) {
             let user = UserRef { connection: connection.id, ..account.user.clone() };
             views.extend(users::find_by_ref(ports, config, &user).await?);
         }

@@ -201,7 +201,7 @@ async fn prepare_reminder(
         Some(selection) => selection.policy.is_none_or(|id| id == policy.id),
         None => rule.is_some(),
     };
-    if !is_covered || is_excluded(rule, matched).await? {
+    if !is_covered || is_excluded(ports, rule, matched).await? {
         return Ok(ReminderOutcome::NotDue);
     }
     let policy_expiry =
@@ -245,14 +245,20 @@ async fn prepare_reminder(
     Ok(ReminderOutcome::Due(TaskEmail { subject: candidate.subject, content, not_after }))
 }
 
-async fn is_excluded(rule: Option<&ReminderRule>, matched: &DirectoryMatch) -> Result<bool, DirectoryError> {
+async fn is_excluded(
+    ports: &Ports,
+    rule: Option<&ReminderRule>,
+    matched: &DirectoryMatch,
+) -> Result<bool, DirectoryError> {
     let Some(rule) = rule else { return Ok(false) };
     let local_groups = rule.except.iter().filter(|group| group.connection == matched.record.user.connection);
     let groups: Vec<DistinguishedName> = local_groups.map(|group| group.group.clone()).collect();
     if groups.is_empty() {
         return Ok(false);
     }
-    let membership = matched.directory.read_memberships(&matched.record, &groups, &[]).await?;
+    let known = ports.consensus.local_state().known_objects(matched.record.user.connection);
+    let membership =
+        users::objects::read_memberships(&known, &*matched.directory, &matched.record, &groups, &[]).await?;
     for group in &membership.not_found {
         tracing::warn!(%group, "a group that is excluded from reminders does not exist");
     }

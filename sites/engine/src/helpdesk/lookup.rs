@@ -152,6 +152,7 @@ async fn load_status(
     let logon = directory.logon_state(&record.user, ExpectedState::default()).await?;
     let mut status = PersonStatus {
         may_change_password: directory.may_change_password(&record.user).await?,
+        may_get_password: policy.safeguards.allows_password(record.status, state.level()),
         may_enforce_change: logon.enforces_change != Some(false),
         obstacles: logon.obstacles,
         verdict: ResetVerdict::evaluate(ports, state, policy, matched, &stored).await?,
@@ -229,7 +230,8 @@ async fn load_status(
         }
         let domain = connected_systems::merge_rules(domain, &status.system_accounts);
         status.rules = Some(
-            UserRules::for_user(config, Some(policy), &**directory, status.record.clone(), domain).await?,
+            UserRules::for_user(ports, config, Some(policy), &**directory, status.record.clone(), domain)
+                .await?,
         );
     }
     Ok(status)

@@ -50,6 +50,8 @@ pub struct PersonStatus {
     pub verdict: ResetVerdict,
     pub password: PasswordDates,
     pub(super) may_change_password: bool,
+    /// False for a smart-card account, unless its policy allows a password.
+    pub(super) may_get_password: bool,
     /// False if the directory is known to ignore a forced change.
     pub(super) may_enforce_change: bool,
     pub(super) obstacles: AccountObstacles,
@@ -285,6 +287,9 @@ impl PersonStatus {
         if !self.policy.helpdesk.permits(task, workflow_id) {
             return forbidden(MessageKey("policy-forbids"));
         }
+        if task == HelpdeskTask::ResetPassword && !self.may_get_password {
+            return forbidden(MessageKey("smart-card-only"));
+        }
         if let Some(reason) = self.disabled_refusal(task) {
             return forbidden(reason).map_err(|error| AppError { is_permanent: true, ..error });
         }
@@ -330,6 +335,21 @@ impl PersonStatus {
     /// Whether the page offers the task: it is allowed and would change something.
     pub fn offers(&self, task: HelpdeskTask) -> bool {
         self.is_effective(task) && self.authorize(task, None).is_ok()
+    }
+
+    /// A controller that the node does not ask may hold a lock, so the unlock has a button although none is seen.
+    pub fn offers_button(&self, task: HelpdeskTask) -> bool {
+        (task == HelpdeskTask::UnlockAccount || self.is_effective(task)) && self.authorize(task, None).is_ok()
+    }
+
+    /// Why the directory may refuse the right password of an active account.
+    pub fn logon_limits(&self) -> Vec<MessageKey> {
+        let limits = [
+            (self.obstacles.has_workstation_limit, MessageKey("account-limit-computers")),
+            (self.obstacles.has_hour_limit, MessageKey("account-limit-hours")),
+            (self.obstacles.is_kerberos_only, MessageKey("account-limit-kerberos")),
+        ];
+        limits.into_iter().filter_map(|(holds, text)| holds.then_some(text)).collect()
     }
 
     pub fn can_force_change(&self) -> bool {

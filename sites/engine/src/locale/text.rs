@@ -281,6 +281,7 @@ pub fn account_problems(status: AccountStatus) -> Vec<MessageKey> {
         (status.disabled, MessageKey("account-disabled")),
         (status.expired, MessageKey("account-expired")),
         (status.must_change_password, MessageKey("account-must-change")),
+        (status.smart_card_required, MessageKey("account-smart-card")),
     ];
     flags.into_iter().filter_map(|(is_set, key)| is_set.then_some(key)).collect()
 }

@@ -2,6 +2,7 @@
 
 use crate::error::AppError;
 use crate::ports::Ports;
+use crate::users::objects;
 use passquorum_domain::directory::{ComputerAccount, ComputerName};
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::Actor;
@@ -88,7 +89,10 @@ fn mirror_connection(state: &RealmState) -> Result<ConnectionId, AppError> {
 pub async fn list_computers(ports: &Ports) -> Result<Vec<ListedComputer>, AppError> {
     let state = ports.current_state().await?;
     let groups = &state.config().ok_or(Rejection::NoRealm)?.general.offline.computers;
-    let found = ports.directories.open(mirror_connection(&state)?).await?.enrolled_computers(groups).await?;
+    let domain = mirror_connection(&state)?;
+    let directory = ports.directories.open(domain).await?;
+    let groups = objects::present_names(&state.known_objects(domain), &*directory, groups).await?;
+    let found = directory.enrolled_computers(&groups).await?;
     let mut computers: Vec<_> =
         found.into_iter().filter_map(|computer| describe_computer(&state, computer)).collect();
     computers.sort_by(|left, right| left.name.cmp(&right.name));

@@ -32,7 +32,7 @@ pub async fn policy_expiries(
     else {
         return Ok(SelectedPolicies { enforced: None, shadow: None });
     };
-    let selected = super::select_policies(config, &**directory, record).await?;
+    let selected = super::select_policies(ports, config, &**directory, record).await?;
     Ok(expiries_under(ports, selected, users::subject(ports, &record.user)?, set_at))
 }
 

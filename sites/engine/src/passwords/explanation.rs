@@ -64,7 +64,7 @@ pub async fn explain(ports: &Ports, name: &LoginName) -> Result<RulesExplanation
         tokio::try_join!(directory.password_rules(&record.user), directory.password_ages(&record.user))?;
     let serving_policy = serving.map(|(policy, _)| policy);
     let rules =
-        UserRules::for_user(&config, serving_policy, &**directory, (**record).clone(), domain.clone())
+        UserRules::for_user(ports, &config, serving_policy, &**directory, (**record).clone(), domain.clone())
             .await?;
 
     let mut remarks = Vec::new();

@@ -78,6 +78,9 @@ pub async fn preview_change(
     group: &DistinguishedName,
 ) -> Result<Option<Vec<PolicyChangeEffect>>, AppError> {
     let _permit = app.sources.reserve_user_count()?;
+    let state = app.ports.consensus.local_state();
+    let current = &state.with_present_names(current);
+    let next = &state.with_present_names(next);
     let mut counts = BTreeMap::<_, u64>::new();
     let mut seen = BTreeSet::new();
     let mut is_found = false;

@@ -7,10 +7,12 @@ use crate::passwords::age::PasswordDates;
 use crate::ports::Ports;
 use crate::users;
 use crate::users::UserMatch;
-use crate::users::missing_groups::{self, GroupPurpose, MissingGroup};
+use crate::users::missing_groups::{self, MissingGroup};
 use crate::users::standing::{self, PolicyDecision, SkipReason, UserStanding};
+use passquorum_domain::config::ObjectPurpose;
 use passquorum_domain::directory::{DistinguishedName, LoginName, UserRecord};
-use passquorum_domain::policy::scope::{RoleScope, ScopeDecision};
+use passquorum_domain::policy::scope::{RoleScope, ScopeDecision, ScopePart};
+use passquorum_domain::state::known_objects::KnownObjects;
 use passquorum_domain::state::outcome::Rejection;
 use passquorum_domain::types::ids::KeyedHash;
 use passquorum_domain::types::ids::PolicyId;
@@ -103,9 +105,19 @@ fn describe_missing(group: &MissingGroup) -> String {
     format!("{} {}", group.describe(), group.remedy())
 }
 
+fn with_present_name(known: &KnownObjects, mut decision: ScopeDecision) -> ScopeDecision {
+    if let ScopeDecision::Allowed(part) | ScopeDecision::Denied(part) | ScopeDecision::Protected(part) =
+        &mut decision
+    {
+        let (ScopePart::Group(name) | ScopePart::Ou(name)) = part;
+        *name = known.present_name(name).clone();
+    }
+    decision
+}
+
 fn describe_decision(decision: &ScopeDecision, serves: bool, missing: &[MissingGroup]) -> String {
     if let ScopeDecision::Protected(part) = decision
-        && let Some(group) = missing.iter().find(|group| group.purpose == GroupPurpose::Protected)
+        && let Some(group) = missing.iter().find(|group| group.purpose == ObjectPurpose::Protected)
     {
         return format!("excluded, although the user is {part}. {}", describe_missing(group));
     }
@@ -120,7 +132,7 @@ fn describe_decision(decision: &ScopeDecision, serves: bool, missing: &[MissingG
         ScopeDecision::Denied(part) => format!("denied: {part}"),
         ScopeDecision::NotNamed => "not in its scope".to_owned(),
         ScopeDecision::Undecided(part) => format!(
-            "undecided: it denies users who are {part}, but the directory has no such entry. Correct it or remove it"
+            "undecided: it depends on who is {part}, but the directory has no such entry. Correct it or remove it"
         ),
     }
 }
@@ -156,6 +168,7 @@ pub async fn explain(ports: &Ports, name: &LoginName) -> Result<PolicyExplanatio
         let connection = config.connection(matched.record.user.connection).ok_or(Rejection::NotFound)?;
         missing.extend(missing_groups::find(ports, config, connection).await?);
     }
+    missing.retain(MissingGroup::hides_standing);
     let claimed = state.claimed_groups(subject, ports.now());
     let standing = Box::new(StandingSummary::new(assessment.standing, claimed, &missing));
     let is_unknown = assessment.standing.is_unknown();
@@ -170,11 +183,12 @@ pub async fn explain(ports: &Ports, name: &LoginName) -> Result<PolicyExplanatio
             if is_first {
                 serving = Some(matched);
             }
+            let known = state.known_objects(matched.record.user.connection);
             ExplainedDecision {
                 id: policy.id,
                 name: policy.name.clone(),
                 why: skip_reason.map_or_else(
-                    || describe_decision(&decision, serves, &missing),
+                    || describe_decision(&with_present_name(&known, decision.clone()), serves, &missing),
                     |reason| describe_skip(reason, is_unknown).to_owned(),
                 ),
                 decision,

@@ -38,6 +38,7 @@ pub enum ResetObstacle {
     NotOffered,
     Disabled,
     PasswordManaged,
+    SmartCard,
     Staff,
     NoNotification,
     Locked,
@@ -52,6 +53,7 @@ impl From<ResetObstacle> for ResetVerdict {
             ResetObstacle::NotOffered => MessageKey("verdict-not-offered"),
             ResetObstacle::Disabled => MessageKey("verdict-disabled"),
             ResetObstacle::PasswordManaged => MessageKey("verdict-password-managed"),
+            ResetObstacle::SmartCard => MessageKey("smart-card-only"),
             ResetObstacle::Staff => MessageKey("verdict-staff"),
             ResetObstacle::NoNotification => MessageKey("verdict-no-notification"),
             ResetObstacle::Locked => MessageKey("verdict-locked"),
@@ -192,6 +194,9 @@ async fn find_account_obstacle(
     let enables_account = workflow.activities.iter().any(|step| matches!(step, Activity::EnableAccount(_)));
     if record.status.disabled && !enables_account {
         return Ok(Some(ResetObstacle::Disabled));
+    }
+    if !policy.safeguards.allows_password(record.status, ports.consensus.local_state().level()) {
+        return Ok(Some(ResetObstacle::SmartCard));
     }
     if !directory.may_change_password(&record.user).await? {
         return Ok(Some(ResetObstacle::PasswordManaged));

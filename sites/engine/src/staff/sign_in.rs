@@ -163,8 +163,12 @@ enum SignInRefusal {
     NoRole,
     /// The password is right, but the role is on the other site.
     OtherSite,
-    /// The password has to be changed first, or the account is disabled or expired.
+    /// The password has to be changed first, or the account is locked, disabled or expired.
     NotUsable,
+    /// The directory forbids this logon, for example at this hour.
+    LogonRestricted,
+    /// No controller could check the password.
+    DirectoryTrouble,
     /// The user is in no emergency group, so the password is not checked.
     SingleSignOnOnly,
     TooManyClaimedGroups,
@@ -232,7 +236,7 @@ async fn lockout_policy(
 /// Whether the account is active and its password need not be changed first.
 fn is_usable(matches: &DirectoryMatches) -> bool {
     let is_unusable = |matched: &DirectoryMatch| {
-        let AccountStatus { disabled, expired, must_change_password, locked: _ } = matched.record.status;
+        let AccountStatus { disabled, expired, must_change_password, .. } = matched.record.status;
         // A lock in the domain does not count: any stranger could cause one by wrong passwords and so end a session.
         disabled || expired || must_change_password
     };

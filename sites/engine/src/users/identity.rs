@@ -121,7 +121,7 @@ async fn read_name(
     let is_in_directory = match connection.ldaps().filter(|ldaps| ldaps.kind.is_windows_domain()) {
         // A global catalog also shows the users of other domains.
         Some(ldaps) => Some(NamingRoot::new(ldaps.kind, &record.dn)) == connection.naming_root(),
-        None => is_in_search_base(&record, connection),
+        None => is_in_search_base(ports, &record, connection),
     };
     Ok(is_in_directory.then(|| format!("{}\\{}", connection.alias, record.account)))
 }

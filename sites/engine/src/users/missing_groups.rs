@@ -1,65 +1,145 @@
-//! The groups that decide users' standing but are not in the directory, for notices and explanations.
+//! The configured groups and OUs that are not in the directory, with the effect and the repair of each.
 
-use super::roles::{is_claimable, site_groups};
-use super::unique_names;
+use super::roles::is_claimable;
+use super::{objects, unique_names};
 use crate::ports::Ports;
-use passquorum_domain::config::{DomainConnection, RealmConfig};
+use passquorum_domain::config::{DomainConnection, NamedObject, ObjectPurpose, RealmConfig};
 use passquorum_domain::directory::DistinguishedName;
+use passquorum_domain::policy::scope::RoleScope;
 use passquorum_domain::ports::DirectoryError;
-use passquorum_domain::state::audit::Site;
-
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum GroupPurpose {
-    Administrators,
-    Operators,
-    Protected,
-}
+use passquorum_domain::projections::findings::Severity;
+use std::collections::BTreeSet;
 
 pub(crate) struct MissingGroup {
-    pub(crate) purpose: GroupPurpose,
+    pub(crate) purpose: ObjectPurpose,
+    /// The number of its last known members.
+    pub(crate) members: Option<usize>,
+    pub(crate) has_namesake: bool,
+    /// Whether it once existed.
+    is_deleted: bool,
+    is_group: bool,
     name: DistinguishedName,
+    field: String,
+    owner: String,
     alias: String,
 }
 
 impl MissingGroup {
-    /// Names the group and the consequence, in whole sentences.
+    /// Names the object, the setting and the consequence, in whole sentences.
     pub(crate) fn describe(&self) -> String {
-        let Self { purpose, name, alias } = self;
-        match purpose {
-            GroupPurpose::Administrators => format!(
-                "The group of administrators {name} is missing from {alias}, so any user there may be an administrator. Operators, their passcodes, links for a first password and policies with administrators of their own refuse all these users."
-            ),
-            GroupPurpose::Operators => format!(
-                "The group of operators {name} is missing from {alias}, so its members lose that role and their protection as staff."
-            ),
-            GroupPurpose::Protected => format!(
-                "The protected group {name} is missing from {alias}, so every account there counts as protected. Operators cannot help them, and policies may exclude them."
-            ),
+        let Self { name, alias, field, owner, .. } = self;
+        let kind = if self.is_group { "group" } else { "OU" };
+        format!("The {kind} {name} of {owner} ({field}) is missing from {alias}. {}", self.effect())
+    }
+
+    fn effect(&self) -> &'static str {
+        use ObjectPurpose as Purpose;
+        match (self.purpose, self.members) {
+            (Purpose::Administrators, None) => {
+                "Any user there may be an administrator. Operators, their passcodes, links for a first password and policies with administrators of their own refuse all these users."
+            }
+            (Purpose::Operators, None) => "Its members lose that role and their protection as staff.",
+            (Purpose::Administrators | Purpose::Operators, Some(_)) => {
+                "Its last known members lose that role, and stay protected as staff."
+            }
+            (Purpose::EmergencySignIn, _) => "Its members lose the emergency sign-in with a password.",
+            (Purpose::ProtectionException, None) => {
+                "The policy no longer serves its protected members, and may count everybody as privileged."
+            }
+            (Purpose::ProtectionException, Some(_)) => "The policy no longer serves its protected members.",
+            (Purpose::ReminderException, _) => "Its members get reminders.",
+            (Purpose::Leavers, _) => "Its members keep their methods.",
+            (Purpose::OfflineComputers, _) => "Its computers get no offline reset.",
+            (Purpose::Claim, _) | (_, Some(0)) => "It had no known members left.",
+            (Purpose::PasswordPolicy, Some(_)) => {
+                "Its last known members keep these rules on the sites, but not on domain controllers."
+            }
+            (_, Some(_)) => "The setting still applies to its last known members.",
+            (Purpose::Allowed(_), None) if self.is_deleted => {
+                "Its members are unknown, so no later policy serves anybody there."
+            }
+            (Purpose::PasswordPolicy, None) if self.is_deleted => {
+                "Its members are unknown, so the sites count everybody as one, and domain controllers nobody."
+            }
+            (Purpose::Allowed(_) | Purpose::PasswordPolicy, None) => {
+                "Its members get the next policy, if there is one."
+            }
+            (Purpose::Denied(_), None) => {
+                "Its members are unknown, so the policy refuses all its users there."
+            }
+            (Purpose::DeniedOperators, None) => "No operator from there can help the policy's users.",
+            (Purpose::Privileged, None) => "Every user there must meet the requirement for privileged users.",
+            (Purpose::Protected, None) => {
+                "Every account there counts as protected. Operators cannot help them, and policies may exclude them."
+            }
+            (Purpose::LeaverException, None) => "No leaver's methods are removed there.",
+            (Purpose::ExcludedAccounts, None) => "The system gets nobody's password.",
         }
     }
 
-    /// Distinguishes its finding from those of other groups and purposes.
+    pub(crate) fn severity(&self) -> Severity {
+        use ObjectPurpose as Purpose;
+        match (self.purpose, self.members) {
+            (Purpose::Administrators, _)
+            | (
+                Purpose::Denied(_)
+                | Purpose::DeniedOperators
+                | Purpose::Protected
+                | Purpose::ExcludedAccounts,
+                None,
+            ) => Severity::Bad,
+            (Purpose::Allowed(_), None) if self.is_deleted => Severity::Bad,
+            _ if self.is_deleted => Severity::Warning,
+            _ => Severity::Note,
+        }
+    }
+
+    /// Whether it leaves open who is staff or protected.
+    pub(crate) fn hides_standing(&self) -> bool {
+        self.members.is_none()
+            && matches!(
+                self.purpose,
+                ObjectPurpose::Administrators | ObjectPurpose::Operators | ObjectPurpose::Protected
+            )
+    }
+
+    /// Distinguishes its finding from those of other objects and settings.
     pub(crate) fn subject(&self) -> String {
-        let purpose = match self.purpose {
-            GroupPurpose::Administrators => "administrators",
-            GroupPurpose::Operators => "operators",
-            GroupPurpose::Protected => "protected",
+        let setting = match self.purpose {
+            ObjectPurpose::Administrators => "administrators",
+            ObjectPurpose::Operators => "operators",
+            ObjectPurpose::Protected => "protected",
+            _ => self.field.as_str(),
         };
-        format!("{}, {purpose}: {}", self.alias, self.name)
+        format!("{}, {setting}: {}", self.alias, self.name)
     }
 
-    pub(crate) fn remedy(&self) -> &'static str {
-        match self.purpose {
-            GroupPurpose::Administrators => {
-                "Restore the group, or correct its name with passquorum access set."
-            }
-            GroupPurpose::Operators => {
-                "Restore the group, or correct its name with passquorum access set or in the policy that names it."
-            }
-            GroupPurpose::Protected => {
-                "Restore the group, or correct its name in the connection's protected groups."
-            }
+    pub(crate) fn remedy(&self) -> String {
+        if self.has_namesake {
+            format!(
+                "Another object has its name. If that one replaces it, run {}.",
+                adopt_command(&self.alias, &self.name)
+            )
+        } else if self.purpose == ObjectPurpose::Administrators {
+            "Restore the group, or name another with passquorum access set.".to_owned()
+        } else {
+            format!("Restore it, or replace or remove it in the settings of {}.", self.owner)
         }
+    }
+}
+
+pub(crate) fn adopt_command(alias: &str, name: &DistinguishedName) -> String {
+    let [alias, name] = [alias, name.as_str()].map(|text| text.replace('\'', r"'\''"));
+    format!("passquorum directory adopt --alias '{alias}' '{name}'")
+}
+
+fn must_exist(config: &RealmConfig, object: &NamedObject<'_>) -> bool {
+    match object.purpose {
+        ObjectPurpose::Claim => false,
+        ObjectPurpose::Administrators | ObjectPurpose::Operators => {
+            !is_claimable(config, &RoleScope { connection: object.connection, group: object.name.clone() })
+        }
+        _ => true,
     }
 }
 
@@ -68,28 +148,41 @@ pub(crate) async fn find(
     config: &RealmConfig,
     connection: &DomainConnection,
 ) -> Result<Vec<MissingGroup>, DirectoryError> {
-    let role_groups = |site| {
-        let mut roles = site_groups(config, site);
-        roles.retain(|role| !is_claimable(config, role));
-        unique_names(roles.iter().filter(|role| role.connection == connection.id).map(|role| &role.group))
-    };
-    let protected = connection.ldaps().map(|ldaps| ldaps.protected_groups.clone()).unwrap_or_default();
+    let mut named = config.named_objects();
+    named.retain(|object| object.connection == connection.id && must_exist(config, object));
+    if named.is_empty() {
+        return Ok(Vec::new());
+    }
+    let names = unique_names(named.iter().map(|object| object.name));
+    let known = ports.consensus.local_state().known_objects(connection.id);
+    let directory = ports.directories.open(connection.id).await?;
+    let missing = objects::find_missing(&known, &*directory, &names).await?;
+    if missing.is_empty() {
+        return Ok(Vec::new());
+    }
+    named.retain(|object| missing.contains(object.name));
+    let present = objects::locate(&known, &*directory, &missing).await?;
     let mut groups = Vec::new();
-    for (purpose, names) in [
-        (GroupPurpose::Administrators, role_groups(Site::Admin)),
-        (GroupPurpose::Operators, role_groups(Site::Helpdesk)),
-        (GroupPurpose::Protected, protected),
-    ] {
-        groups.extend(names.into_iter().map(|name| MissingGroup {
+    for NamedObject { field, owner, name, is_group, purpose, .. } in named {
+        let is_deleted = !present.contains_key(name);
+        let record = known.get(name).filter(|_| is_deleted);
+        let has_namesake = match record {
+            Some(record) => objects::find_namesake(&*directory, name, record).await?.is_some(),
+            None => false,
+        };
+        groups.push(MissingGroup {
             purpose,
-            name,
+            members: record.and_then(|record| record.members.as_ref()).map(BTreeSet::len),
+            has_namesake,
+            is_deleted,
+            is_group,
+            name: name.clone(),
+            field,
+            owner,
             alias: connection.alias.clone(),
-        }));
+        });
     }
-    if !groups.is_empty() {
-        let names = unique_names(groups.iter().map(|group| &group.name));
-        let missing = ports.directories.open(connection.id).await?.find_missing(&names).await?;
-        groups.retain(|group| missing.contains(&group.name));
-    }
+    let mut subjects = BTreeSet::new();
+    groups.retain(|group| subjects.insert(group.subject()));
     Ok(groups)
 }

@@ -1,6 +1,6 @@
 //! The roles of a user, by their groups in the directory or by the groups that an issuer has claimed.
 
-use super::{DirectoryMatch, DirectoryMatches};
+use super::{DirectoryMatch, DirectoryMatches, objects};
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::config::admin_role::AdministratorGroup;
 use passquorum_domain::config::factors::StaffRole;
@@ -116,7 +116,7 @@ async fn find_match_in<'w>(
     matches: &'w DirectoryMatches,
 ) -> Result<Option<&'w DirectoryMatch>, DirectoryError> {
     for matched in matches.iter() {
-        let ScopeMemberships { member_of, unproven, .. } = read_memberships(scopes, matched).await?;
+        let ScopeMemberships { member_of, unproven, .. } = read_memberships(scopes, matches, matched).await?;
         if member_of.iter().any(|group| !unproven.contains(group)) {
             return Ok(Some(matched));
         }
@@ -124,11 +124,11 @@ async fn find_match_in<'w>(
     Ok(None)
 }
 
-/// Whether a user is in one of the denied groups. A denied group that no longer exists keeps everybody out, since its members are unknown.
+/// Whether a user is in one of the denied groups. A denied group that no longer exists keeps everybody out if its members are unknown.
 async fn is_denied(denied: &[RoleScope], matches: &DirectoryMatches) -> Result<bool, DirectoryError> {
     for matched in matches.iter() {
-        let ScopeMemberships { member_of, not_found, .. } = read_memberships(denied, matched).await?;
-        if !member_of.is_empty() || !not_found.is_empty() {
+        let memberships = read_memberships(denied, matches, matched).await?;
+        if !memberships.restricting().is_empty() || !memberships.not_found.is_empty() {
             return Ok(true);
         }
     }
@@ -138,6 +138,7 @@ async fn is_denied(denied: &[RoleScope], matches: &DirectoryMatches) -> Result<b
 /// The groups that a user is in, among those of this connection's domain.
 async fn read_memberships(
     scopes: &[RoleScope],
+    matches: &DirectoryMatches,
     matched: &DirectoryMatch,
 ) -> Result<ScopeMemberships, DirectoryError> {
     let is_same_connection = |scope: &&RoleScope| scope.connection == matched.record.user.connection;
@@ -148,7 +149,9 @@ async fn read_memberships(
     if groups.is_empty() {
         return Ok(ScopeMemberships::default());
     }
-    let memberships = matched.directory.read_memberships(&matched.record, &groups, &[]).await?;
+    let known = matches.state.known_objects(matched.record.user.connection);
+    let memberships =
+        objects::read_memberships(&known, &*matched.directory, &matched.record, &groups, &[]).await?;
     for group in &memberships.not_found {
         tracing::warn!(%group, "a group that a role names does not exist");
     }

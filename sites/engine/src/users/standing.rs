@@ -5,10 +5,11 @@
 
 pub mod claims;
 
+use super::other_domains::ForeignStanding;
 use super::roles::{is_claimable, operators_need_factor, roles_need_factor, site_groups};
-use super::{DirectoryMatch, DirectoryMatches, find_by_ref, unique_names};
+use super::{DirectoryMatch, DirectoryMatches, find_by_ref, objects, unique_names};
 use crate::ports::Ports;
-use passquorum_domain::config::RealmConfig;
+use passquorum_domain::config::{DomainConnection, RealmConfig};
 use passquorum_domain::directory::UserRef;
 use passquorum_domain::planted::{self, PlantedBug};
 use passquorum_domain::policy::ManagementPolicy;
@@ -136,7 +137,7 @@ fn first_allowing_policy<'a, 'c: 'a, 'm: 'a>(
             ScopeDecision::Undecided(part) => {
                 tracing::error!(
                     policy = policy.name, %part,
-                    "the scope of a policy excludes a group or OU that does not exist; correct the scope"
+                    "the scope of a policy names a group or OU that does not exist; correct the scope"
                 );
                 return Err(DirectoryError {
                     dc: matched.record.user.dc.clone(),
@@ -152,7 +153,7 @@ fn first_allowing_policy<'a, 'c: 'a, 'm: 'a>(
     Ok(None)
 }
 
-/// Decides a user's standing and policy, with one request to each connection that shows them.
+/// Decides a user's standing and policy. It asks each connection that shows them, and the other domains.
 pub async fn assess<'c, 'm>(
     config: &'c RealmConfig,
     matches: &'m DirectoryMatches,
@@ -221,6 +222,7 @@ fn skip_for_privileged(
 struct MembershipsByConnection<'m> {
     matches: &'m DirectoryMatches,
     by_connection: Vec<(&'m DirectoryMatch, ScopeMemberships)>,
+    foreign: ForeignStanding,
 }
 
 impl<'m> MembershipsByConnection<'m> {
@@ -240,13 +242,24 @@ impl<'m> MembershipsByConnection<'m> {
             let scopes: Vec<_> = scopes.filter(|scope| scope.connection == connection).collect();
             let connection_groups =
                 role_groups.iter().filter(|scope| scope.connection == connection).map(|scope| &scope.group);
-            let groups =
-                unique_names(scopes.iter().flat_map(|scope| scope.groups()).chain(connection_groups));
+            let ldaps = config.connection(connection).and_then(DomainConnection::ldaps);
+            let protected = ldaps.map(|ldaps| ldaps.protected_groups.as_slice()).unwrap_or_default();
+            let groups = unique_names(
+                scopes.iter().flat_map(|scope| scope.groups()).chain(connection_groups).chain(protected),
+            );
             let ous = unique_names(scopes.iter().flat_map(|scope| scope.ous()));
-            by_connection
-                .push((matched, matched.directory.read_memberships(&matched.record, &groups, &ous).await?));
+            let known = matches.state.known_objects(connection);
+            let mut memberships =
+                objects::read_memberships(&known, &*matched.directory, &matched.record, &groups, &ous)
+                    .await?;
+            let restricting = memberships.restricting();
+            memberships.is_protected |= protected
+                .iter()
+                .any(|group| restricting.contains(group) || memberships.not_found.contains(group));
+            by_connection.push((matched, memberships));
         }
-        Ok(Self { matches, by_connection })
+        let foreign = matches.other_domains.standing(config, &matches.first).await?;
+        Ok(Self { matches, by_connection, foreign })
     }
 
     fn memberships_for(&self, group: &RoleScope) -> Option<&ScopeMemberships> {
@@ -260,7 +273,8 @@ impl<'m> MembershipsByConnection<'m> {
         // By name alone, so that a claim outlives a connection that is created again.
         let is_claimed =
             self.matches.claimed_groups.iter().any(|claimed| claimed.group.is_same(&group.group));
-        self.memberships_for(group).is_some_and(|memberships| memberships.member_of.contains(&group.group))
+        self.memberships_for(group)
+            .is_some_and(|memberships| memberships.restricting().contains(&group.group))
             || (is_claimed && !planted::is_active(PlantedBug::IgnoreClaimedRoles))
     }
 
@@ -280,8 +294,9 @@ impl<'m> MembershipsByConnection<'m> {
             config.administrators.iter().filter(|group| self.contains(&group.members())).collect();
         let is_operator = site_groups(config, Site::Helpdesk).iter().any(|group| self.contains(group));
         UserStanding {
-            is_staff: is_operator || !admin_groups.is_empty(),
-            is_protected: self.by_connection.iter().any(|(_, memberships)| memberships.is_protected),
+            is_staff: is_operator || !admin_groups.is_empty() || self.foreign.is_staff,
+            is_protected: self.foreign.is_protected
+                || self.by_connection.iter().any(|(_, memberships)| memberships.is_protected),
             is_access_account: self.matches.is_access_account(config),
             is_admin_group_missing: site_groups(config, Site::Admin)
                 .iter()

@@ -224,6 +224,7 @@ async fn check_preconditions(
         (status.disabled, "The account is disabled."),
         (status.expired, "The account has expired."),
         (status.must_change_password, "The password must be changed at the next logon, or has expired."),
+        (status.smart_card_required, "The account requires a smart card."),
     ] {
         if applies {
             findings.push((message.to_owned(), false));

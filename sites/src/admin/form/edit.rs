@@ -299,6 +299,7 @@ impl EditForm {
         let page = context.page_layout(self.title.clone())?;
         let is_unsaved = matches!(notice, PageNotice::Unsaved) || !problems.is_empty() || conflict.is_some();
         let problems = self.summarize_problems(problems);
+        super::present_names::add_hints(&context.app.ports.consensus.local_state(), &mut self.sections);
         let may_save = self.restrict_to_rights(&page);
         let menu_path = self.menu_path;
         render_with_status(

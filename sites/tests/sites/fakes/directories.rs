@@ -1,6 +1,6 @@
 //! The connections of the realm, which all lead to one domain in memory.
 
-use super::{CONNECTION, FakeDirectory, SECOND, lock};
+use super::{CONNECTION, FakeDirectory, FakeHost, SECOND, lock};
 use async_trait::async_trait;
 use passquorum_domain::config::{DirectoryEndpoint, DomainConnection};
 use passquorum_domain::directory::{ControllerAddress, DirectoryKind, DistinguishedName};
@@ -18,7 +18,7 @@ impl DirectoryProvider for OneDomain {
         match connection {
             CONNECTION => Ok(self.0.clone()),
             SECOND => Ok(self.1.clone()),
-            _ => Err(FakeDirectory::error("open", DirectoryErrorKind::NotFound, RetrySafety::Pointless)),
+            _ => Err(FakeHost::error("open", DirectoryErrorKind::NotFound, RetrySafety::Pointless)),
         }
     }
 
@@ -34,7 +34,7 @@ impl DirectoryProvider for OneDomain {
     async fn test_connection(&self, connection: &DomainConnection) -> Result<(), DirectoryError> {
         match &connection.endpoint {
             DirectoryEndpoint::Ldaps(ldaps) if ldaps.bind_name == "wrong" => {
-                Err(FakeDirectory::error("bind", DirectoryErrorKind::BindRefused, RetrySafety::Pointless))
+                Err(FakeHost::error("bind", DirectoryErrorKind::BindRefused, RetrySafety::Pointless))
             }
             _ => self.0.check_connection().await,
         }
@@ -42,8 +42,7 @@ impl DirectoryProvider for OneDomain {
 
     /// Knows the domain `corp.example` and the OpenLDAP server `ldap.corp.example`. Each presents only its own certificate.
     async fn discover(&self, name: &ControllerAddress) -> Result<DiscoveredDomain, DirectoryError> {
-        let unreachable =
-            || FakeDirectory::error("discover", DirectoryErrorKind::Unreachable, RetrySafety::Safe);
+        let unreachable = || FakeHost::error("discover", DirectoryErrorKind::Unreachable, RetrySafety::Safe);
         let is_openldap = name.host() == "ldap.corp.example";
         let found = || {
             let chain =

@@ -1,17 +1,20 @@
-//! One domain in memory, which can be told to be down, to lose its answers, or to refuse a password.
+//! Wraps the domain in memory, so that it can be told to be down, to lose its answers, or to refuse a password.
 
 #![expect(clippy::unwrap_used, reason = "a fake that is wrong must stop the test")]
 
-#[path = "directory/port.rs"]
-mod port;
-
 use super::legacy_objects::Legacy;
-use super::{FakeClock, FakeUser, lock};
+use super::realm::dn;
+use super::{FakeClock, lock};
+use async_trait::async_trait;
+use passquorum_ad_sync::memory::{
+    DirectoryEvent, DomainHost, MemoryDirectory, MemoryDomain, MemoryPolicy, MemoryResult, MemoryUser,
+    ReadKind, WriteKind,
+};
 use passquorum_domain::directory::*;
 use passquorum_domain::ports::*;
-use passquorum_domain::types::time::Span;
+use passquorum_domain::types::time::{Span, Timestamp};
 use std::collections::BTreeMap;
-use std::sync::{Arc, Mutex};
+use std::sync::{Arc, Mutex, MutexGuard};
 
 /// What happens to the next call that changes the directory.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -31,15 +34,17 @@ pub(crate) enum Controller {
     Fails(DirectoryErrorKind),
 }
 
-pub(crate) struct FakeDirectory {
-    pub(super) users: Mutex<BTreeMap<[u8; 16], FakeUser>>,
-    pub(super) controller: Mutex<Controller>,
+pub(crate) type FakeUser = MemoryUser;
+pub(crate) type FakeDirectory = MemoryDirectory<FakeHost>;
+
+pub(crate) struct FakeHost {
+    domain: Mutex<MemoryDomain>,
+    controller: Mutex<Controller>,
+    bind_answer: Mutex<Option<Result<PasswordCheck, DirectoryError>>>,
     /// Changing calls that reached the controller, in order.
     pub(crate) changes: Mutex<Vec<&'static str>>,
     /// The domain controllers that visitors' computers have named.
     pub(crate) near: Mutex<Vec<String>>,
-    /// Groups that are gone.
-    lost: Mutex<Vec<DistinguishedName>>,
     /// How many passwords were tried.
     tried: Mutex<usize>,
     /// What is kept for legacy clients.
@@ -55,22 +60,36 @@ pub(crate) struct FakeDirectory {
     /// Whether users may write the attributes that identify them.
     pub(crate) is_self_written: Mutex<bool>,
     pub(crate) unproven_groups: Mutex<Vec<DistinguishedName>>,
-    /// A clock that each of these moves forward by its time limit.
+    /// A clock that each search without an index moves forward by its time limit.
     pub(crate) slow_by: Mutex<Option<Arc<FakeClock>>>,
 }
 
-impl FakeDirectory {
-    pub(super) fn of(users: impl IntoIterator<Item = FakeUser>) -> Self {
-        Self {
-            users: Mutex::new(users.into_iter().map(|user| (user.record.user.guid.0, user)).collect()),
+impl FakeHost {
+    pub(crate) fn of(users: impl IntoIterator<Item = FakeUser>) -> FakeDirectory {
+        let mut domain: MemoryDomain = MemoryDomain::new(MemoryPolicy {
+            history: 24,
+            lockout_window: Span::minutes(30),
+            is_lenient: true,
+            ..MemoryPolicy::default()
+        });
+        domain.profile_attribute = "comment";
+        domain.objects.assumes_objects = true;
+        let mut details = BTreeMap::new();
+        for user in users {
+            let sid = format!("S-1-5-21-1-2-3-{}", user.record.user.guid.0[0]);
+            details.insert((user.record.account.clone(), "objectSid".to_owned()), sid);
+            domain.put_user(user);
+        }
+        MemoryDirectory(Self {
+            domain: Mutex::new(domain),
+            bind_answer: Mutex::default(),
             controller: Mutex::new(Controller::Up),
             changes: Mutex::new(Vec::new()),
             near: Mutex::default(),
-            lost: Mutex::default(),
             tried: Mutex::default(),
             legacy: Arc::default(),
             computers: Mutex::default(),
-            details: Mutex::default(),
+            details: Mutex::new(details),
             scans: Mutex::default(),
             minimum_age: Mutex::default(),
             minimum_length: Mutex::new(10),
@@ -78,12 +97,58 @@ impl FakeDirectory {
             is_self_written: Mutex::default(),
             unproven_groups: Mutex::default(),
             slow_by: Mutex::default(),
-        }
+        })
     }
 
-    /// Removes a group.
-    pub(crate) fn lose(&self, group: &str) {
-        lock(&self.lost).push(DistinguishedName::parse(group).unwrap());
+    /// The domain, with the values that a test has set in the fields above.
+    pub(crate) fn domain(&self) -> MutexGuard<'_, MemoryDomain> {
+        let mut domain = lock(&self.domain);
+        domain.computers.clone_from(&lock(&self.computers));
+        domain.attributes.clone_from(&lock(&self.details));
+        domain.unproven_groups.clone_from(&lock(&self.unproven_groups));
+        domain.min_password_age = *lock(&self.minimum_age);
+        domain.policy.min_length = *lock(&self.minimum_length);
+        domain.is_self_written = *lock(&self.is_self_written);
+        domain
+    }
+
+    /// Hides a group or an OU, which keeps its members.
+    pub(crate) fn lose(&self, name: &str) {
+        self.domain().objects.hidden.push(dn(name));
+    }
+
+    pub(crate) fn find_again(&self) {
+        self.domain().objects.hidden.clear();
+    }
+
+    pub(crate) fn create_group(&self, name: &str) {
+        self.domain().apply(&DirectoryEvent::CreateGroup { dn: dn(name), members: Vec::new() });
+    }
+
+    pub(crate) fn create_ou(&self, name: &str) {
+        self.domain().apply(&DirectoryEvent::CreateOu(dn(name)));
+    }
+
+    pub(crate) fn rename(&self, from: &str, to: &str) {
+        self.domain().apply(&DirectoryEvent::Rename { from: dn(from), to: dn(to) });
+    }
+
+    pub(crate) fn delete(&self, name: &str) {
+        self.domain().apply(&DirectoryEvent::Delete(dn(name)));
+    }
+
+    pub(crate) fn add_lockout(&self, lockout: LockoutPolicy) {
+        self.domain().pso_lockouts.push(lockout);
+    }
+
+    pub(crate) fn set_foreign_members(&self, members: ForeignMembers) {
+        members.by_group.keys().for_each(|group| self.create_group(group.as_str()));
+        self.domain().foreign_members = members;
+    }
+
+    /// Every bind of a user gets this answer, whatever the password.
+    pub(crate) fn answer_binds(&self, answer: Option<Result<PasswordCheck, DirectoryError>>) {
+        *lock(&self.bind_answer) = answer;
     }
 
     /// How many passwords were tried in the domain.
@@ -91,17 +156,12 @@ impl FakeDirectory {
         *lock(&self.tried)
     }
 
-    /// Restores all removed groups.
-    pub(crate) fn find_again(&self) {
-        lock(&self.lost).clear();
-    }
-
     pub(crate) fn add(&self, user: FakeUser) {
-        lock(&self.users).insert(user.record.user.guid.0, user);
+        self.domain().put_user(user);
     }
 
     pub(crate) fn remove(&self, account: &str) {
-        lock(&self.users).retain(|_, user| user.record.account != account);
+        self.domain().users.retain(|user| user.record.account != account);
     }
 
     pub(crate) fn set_controller(&self, controller: Controller) {
@@ -109,15 +169,17 @@ impl FakeDirectory {
     }
 
     pub(crate) fn user(&self, account: &str) -> FakeUser {
-        lock(&self.users).values().find(|user| user.record.account == account).cloned().unwrap()
+        self.domain().user_named(account).cloned().unwrap()
     }
 
     pub(crate) fn edit(&self, account: &str, edit: impl FnOnce(&mut FakeUser)) {
-        let mut users = lock(&self.users);
-        let user = users.values_mut().find(|user| user.record.account == account).unwrap();
+        let mut domain = self.domain();
+        let mut user = domain.user_named(account).cloned().unwrap();
+        domain.remove_user(user.record.user.guid);
         let before = user.profile.clone();
-        edit(user);
+        edit(&mut user);
         user.profile_version += u32::from(user.profile != before);
+        domain.put_user(user);
     }
 
     pub(super) fn error(
@@ -137,17 +199,51 @@ impl FakeDirectory {
             _ => Ok(()),
         }
     }
+}
 
-    fn change(
+/// Time stands still in this domain.
+const NOW: Timestamp = Timestamp(0);
+
+#[async_trait]
+impl DomainHost for FakeHost {
+    type Password = String;
+
+    async fn read<T, F>(
         &self,
         operation: &'static str,
-        user: &UserRef,
-        edit: impl FnOnce(&mut FakeUser) -> Result<(), DirectoryErrorKind>,
-    ) -> Result<(), DirectoryError> {
+        kind: ReadKind,
+        action: F,
+    ) -> Result<T, DirectoryError>
+    where
+        T: Send + 'static,
+        F: FnOnce(&mut MemoryDomain, Timestamp) -> MemoryResult<T> + Send + 'static,
+    {
+        if let ReadKind::Lookup { near: Some(near), .. } = &kind {
+            lock(&self.near).push(near.as_str().to_owned());
+        }
+        self.reach(operation)?;
+        if matches!(kind, ReadKind::Scan) {
+            *lock(&self.scans) += 1;
+            lock(&self.slow_by).iter().for_each(|clock| clock.forward(PersonQuery::SCAN_TIMEOUT));
+        }
+        let mut domain = self.domain();
+        action(&mut domain, NOW).map_err(|reason| Self::error(operation, reason, RetrySafety::Pointless))
+    }
+
+    async fn write<F>(&self, guid: ObjectGuid, kind: WriteKind, action: F) -> Result<(), DirectoryError>
+    where
+        F: FnOnce(&mut MemoryUser, &MemoryPolicy, Timestamp) -> MemoryResult<()> + Send + 'static,
+    {
+        let operation = match kind {
+            WriteKind::Unlock => "unlock",
+            WriteKind::Enable => "enable",
+            WriteKind::MustChange => "must change",
+            other => other.operation(),
+        };
         self.reach(operation)?;
         let refused = |reason| Self::error(operation, reason, RetrySafety::Pointless);
-        let mut users = lock(&self.users);
-        let user = users.get_mut(&user.guid.0).ok_or_else(|| refused(DirectoryErrorKind::NotFound))?;
+        let mut domain = self.domain();
+        let (user, policy) = domain.user_mut(guid).map_err(refused)?;
         let mut controller = lock(&self.controller);
         let reason = match *controller {
             Controller::Remembers => Some(DirectoryErrorKind::PasswordPolicy),
@@ -159,7 +255,7 @@ impl FakeDirectory {
             *controller = Controller::Up;
             return Err(refused(reason));
         }
-        edit(user).map_err(refused)?;
+        action(user, policy, NOW).map_err(refused)?;
         lock(&self.changes).push(operation);
         match *controller {
             Controller::Mute => {
@@ -169,9 +265,8 @@ impl FakeDirectory {
         }
     }
 
-    fn get(&self, operation: &'static str, user: &UserRef) -> Result<FakeUser, DirectoryError> {
-        self.reach(operation)?;
-        let gone = || Self::error(operation, DirectoryErrorKind::NotFound, RetrySafety::Pointless);
-        lock(&self.users).get(&user.guid.0).cloned().ok_or_else(gone)
+    fn answer_bind(&self, check: PasswordCheck) -> Result<PasswordCheck, DirectoryError> {
+        *lock(&self.tried) += 1;
+        lock(&self.bind_answer).clone().unwrap_or(Ok(check))
     }
 }

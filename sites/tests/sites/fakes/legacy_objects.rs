@@ -2,7 +2,7 @@
 
 #![expect(clippy::unwrap_used, reason = "a fake that is wrong must stop the test")]
 
-use super::{FakeDirectory, lock};
+use super::{FakeHost, lock};
 use async_trait::async_trait;
 use passquorum_domain::directory::DistinguishedName;
 use passquorum_domain::ports::connection_point::{ConnectionPoint, ExistingPoint};
@@ -21,7 +21,7 @@ pub(crate) struct Legacy {
 
 impl Legacy {
     fn not_theirs() -> DirectoryError {
-        FakeDirectory::error("write", DirectoryErrorKind::Refused, RetrySafety::Pointless)
+        FakeHost::error("write", DirectoryErrorKind::Refused, RetrySafety::Pointless)
     }
 
     /// Puts a point there, with these keywords.

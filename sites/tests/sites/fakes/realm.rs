@@ -15,7 +15,7 @@ use passquorum_domain::types::ids::{QuestionId, WorkflowId};
 use passquorum_domain::types::time::Span;
 use uuid::Uuid;
 
-fn dn(text: &str) -> DistinguishedName {
+pub(super) fn dn(text: &str) -> DistinguishedName {
     DistinguishedName::parse(text).unwrap()
 }
 
@@ -26,37 +26,13 @@ pub(super) fn user(
     password: &str,
     groups: &[&str],
 ) -> FakeUser {
-    FakeUser {
-        record: UserRecord {
-            user: UserRef {
-                connection: CONNECTION,
-                guid: ObjectGuid([number; 16]),
-                dc: "dc1.example.com".into(),
-            },
-            dn: dn(&format!("CN={display_name},OU=Users,DC=example,DC=com")),
-            account: account.into(),
-            upn: Some(format!("{account}@example.com")),
-            display_name: display_name.into(),
-            email: None,
-            status: AccountStatus::default(),
-            password_set: None,
-        },
-        password: password.into(),
-        groups: groups.iter().map(|group| dn(group)).collect(),
-        profile: None,
-        profile_version: 0,
-        has_former: false,
-        has_note: false,
-        foreign_in: None,
-        created: None,
-        password_expires: None,
-        employee: None,
-        is_restricted: false,
-        is_protected: false,
-        may_change_password: true,
-        edit_logon_state: |_| {},
-        has_logged_on: false,
-    }
+    let reference =
+        UserRef { connection: CONNECTION, guid: ObjectGuid([number; 16]), dc: "dc1.example.com".into() };
+    let name = dn(&format!("CN={display_name},OU=Users,DC=example,DC=com"));
+    let mut user = FakeUser::new(reference, name, account, password.to_owned());
+    user.record.display_name = display_name.into();
+    user.groups = groups.iter().map(|group| dn(group)).collect();
+    user
 }
 
 /// The configuration of the realm.

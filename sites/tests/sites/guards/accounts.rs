@@ -2,7 +2,10 @@
 
 use super::*;
 use crate::fakes::{CONNECTION, config};
+use passquorum_domain::config::attempts::AttemptSettings;
+use passquorum_domain::directory::{DomainLockout, LockoutPolicy, LoginName};
 use passquorum_sites_engine::configuration::save_warnings;
+use passquorum_sites_engine::users::{self, UserMatch};
 
 #[tokio::test]
 async fn turning_kerberos_on_warns_of_offline_guesses() {
@@ -13,5 +16,59 @@ async fn turning_kerberos_on_warns_of_offline_guesses() {
     for (current, is_expected) in [(&config(), true), (&next, false)] {
         let warnings = save_warnings::warnings(&ports, current, &next).await;
         assert_eq!(warnings.concat().contains("32 random characters"), is_expected);
+    }
+}
+
+#[tokio::test]
+async fn only_the_name_page_takes_the_one_enabled_and_served_namesake() {
+    let name = LoginName::parse("shared@example.com").unwrap();
+    for (other, is_disabled, expected) in
+        [("olga", false, Some("alice")), ("bob", true, Some("alice")), ("bob", false, None)]
+    {
+        let world = World::new();
+        for account in ["alice", other] {
+            world.directory.edit(account, |user| user.record.email = Some(name.to_string()));
+        }
+        world.directory.edit(other, |user| user.record.status.disabled = is_disabled);
+        let chosen = match users::find_near(&world.ports(), &config(), &name, None).await.unwrap() {
+            UserMatch::One(matches) => Some(matches.first.record.account.clone()),
+            UserMatch::NotFound | UserMatch::Ambiguous => None,
+        };
+        assert_eq!(chosen.as_deref(), expected, "{other}");
+        assert!(matches!(users::find(&world.ports(), &config(), &name).await.unwrap(), UserMatch::Ambiguous));
+    }
+}
+
+#[tokio::test]
+async fn a_pso_limits_attempts_only_if_it_reaches_a_served_user_or_staff() {
+    for (assigned, expected) in [("olga", 3), ("bob", 1), ("hilda", 1)] {
+        let world = World::raised();
+        let mut general = config().general;
+        general.attempts = AttemptSettings::RECOMMENDED;
+        world.consensus.configure(ConfigChange::SetGeneral(general));
+        world.directory.add_lockout(LockoutPolicy {
+            lockout: DomainLockout::new(2, Some(Span::days(1))),
+            users: Some(vec![world.directory.user(assigned).record.user]),
+        });
+        for account in ["root", "root", "root", "olga"] {
+            sign_in(&mut Browser::new(world.node("n1")), "admin", account, "Guess-1234").await;
+        }
+        assert_eq!(world.directory.passwords_tried(), expected, "{assigned}");
+    }
+}
+
+#[tokio::test]
+async fn a_smart_card_account_gets_a_password_only_if_its_policy_allows_it() {
+    for is_allowed in [false, true] {
+        let world = realm();
+        add_answers(&world, "alice").await;
+        edit_policy(&world, |policy| policy.safeguards.allow_smart_card_passwords = is_allowed);
+        world.directory.edit("alice", |user| user.record.status.smart_card_required = true);
+        let mut browser = Browser::new(world.node("n1"));
+        start(&mut browser, "forgot-password", "alice").await;
+        let page = browser.post(STEP, &ANSWERS).await;
+        assert_eq!(page.html.contains("requires a smart card"), !is_allowed, "{}", page.html);
+        help(&world, "reset", "alice", &[("how", "made")]).await;
+        assert_eq!(world.directory.user("alice").password != "Alice-0ld-Secret", is_allowed);
     }
 }

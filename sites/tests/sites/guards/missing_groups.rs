@@ -109,8 +109,6 @@ async fn notices_and_explanations_name_a_missing_protected_group() {
     world.consensus.configure(ConfigChange::PutConnection(Box::new(connection)));
     edit_policy(&world, |policy| policy.safeguards.exclude_protected = true);
     lose(&world, "Wheel");
-    // The fake directory does not know the connection's settings.
-    world.directory.edit("alice", |user| user.is_protected = true);
     assert!(notices::list(&world.ports()).await.iter().any(|notice| notice.what.contains("CN=Wheel")));
     let why = explain(&world, "alice").await["policies"][0]["why"].to_string();
     assert!(why.contains("CN=Wheel") && !why.contains("Safeguards"), "{why}");

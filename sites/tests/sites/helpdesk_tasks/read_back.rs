@@ -122,13 +122,29 @@ async fn a_disabled_account_gets_no_task_that_cannot_work() {
 }
 
 #[tokio::test]
+async fn operators_see_why_an_active_account_cannot_log_on() {
+    let cases: [Case; 3] = [
+        (|state| state.obstacles.has_workstation_limit = true, "only on certain computers"),
+        (|state| state.obstacles.has_hour_limit = true, "only at certain hours"),
+        (|state| state.obstacles.is_kerberos_only = true, "group Protected Users"),
+    ];
+    let world = World::raised();
+    let mut browser = hilda(&world).await;
+    for (edit, cause) in cases {
+        assert!(!find(&mut browser, "alice").await.html.contains(cause), "{cause}");
+        world.directory.edit("alice", |user| user.edit_logon_state = edit);
+        assert!(find(&mut browser, "alice").await.html.contains(cause), "{cause}");
+    }
+}
+
+#[tokio::test]
 async fn the_offered_tasks_follow_the_directory() {
     let world = World::raised();
     configure(&world, all());
     let mut browser = hilda(&world).await;
     let offers =
         |html: String| ["/force-change", "must change it", "/unlock-account"].map(|text| html.contains(text));
-    assert_eq!(offers(find(&mut browser, "alice").await.html), [true, true, false]);
+    assert_eq!(offers(find(&mut browser, "alice").await.html), [true, true, true]);
     world.directory.edit("alice", |user| {
         user.edit_logon_state = |state| {
             state.enforces_change = Some(false);

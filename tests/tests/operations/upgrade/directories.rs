@@ -1,6 +1,6 @@
 //! Upgrades a realm whose users come from Samba and OpenLDAP.
 
-use super::{Site, reminders};
+use super::{Site, objects, reminders};
 use crate::{LIMIT, TURN};
 use passquorum_tests::rig::command_line;
 use passquorum_tests::rig::https::{self, Trust};
@@ -122,6 +122,7 @@ async fn a_realm_is_upgraded_with_two_directories_and_keeps_all_methods() {
         serve(&site, connection).await;
     }
     require_codes(&site).await;
+    objects::name_an_ou(&site, &server).await;
     let client = https::client(Trust::Anyone).unwrap();
     let mut users = Vec::new();
     for name in ["SAMBA\\alice", "LDAP\\alice"] {
@@ -152,5 +153,6 @@ async fn a_realm_is_upgraded_with_two_directories_and_keeps_all_methods() {
     .unwrap();
     use_codes(&site, &client, 3, &mut users).await;
     reminders::check_results(&site, &mail).await;
+    objects::check_adoption(&site, &server).await;
     tokio::try_join!(site.realm.stop(), domain.stop(), server.stop(), mail.stop()).unwrap();
 }

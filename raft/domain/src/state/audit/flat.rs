@@ -202,6 +202,7 @@ impl AuditEvent {
             Self::JoinTokenRevoked(_) => "join-token.revoke",
             Self::PointRemoved => "mirror.remove-point",
             Self::MirrorRebuilt => "mirror.rebuild",
+            Self::ObjectAdopted => "directory.adopt",
             Self::OutsideChangeRepaired => "mirror.repair",
             Self::RollbackVoided => "realm.rollback",
             Self::SelfTestBegun | Self::SelfTestEnded { .. } => "directory.selftest",

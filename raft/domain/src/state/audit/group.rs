@@ -66,6 +66,7 @@ impl AuditEvent {
             | Self::ApiTokenRevoked(_)
             | Self::PointRemoved
             | Self::MirrorRebuilt
+            | Self::ObjectAdopted
             | Self::OutsideChangeRepaired
             | Self::SelfTestBegun
             | Self::IdOwnersRecorded

@@ -129,6 +129,9 @@ impl RealmState {
             (CellKey::Trust(user), StateCell::Trust(JsonDocument(record))) => {
                 self.trust.insert(user, record);
             }
+            (CellKey::KnownObject(id, name), StateCell::KnownObject(JsonDocument(object))) => {
+                self.objects.insert((id, name), object);
+            }
             (CellKey::Call(user), StateCell::Call(call)) => drop(self.calls.insert(user, call)),
             (CellKey::Approval(user), StateCell::Approval(approval)) => {
                 self.approvals.insert(user, approval);

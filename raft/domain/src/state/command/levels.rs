@@ -72,7 +72,7 @@ impl Action {
             | Self::IssueHelpdeskPasscode(_)
             | Self::VoidAfterRollback { .. }
             | Self::MarkHadFactor(_) => FeatureLevel::NINTH,
-            Self::Trust(..) => FeatureLevel::TENTH,
+            Self::Trust(..) | Self::TrackObject(..) => FeatureLevel::TENTH,
             _ => FeatureLevel::START,
         }
     }

@@ -63,7 +63,7 @@ pub const PUSH_SITES: &[Setting] = &[setting(
 pub const PROTECTED_GROUPS: &[Setting] = &[setting(
     "protected_groups",
     "Protected groups",
-    "DNs of groups whose members are protected accounts, as members of Domain Admins always are. While one of these groups is missing, every account counts as protected.",
+    "DNs of groups whose members are protected accounts, as members of Domain Admins always are. While one of these groups is missing and its members are unknown, every account counts as protected.",
     SettingInput::Lines,
 )];
 

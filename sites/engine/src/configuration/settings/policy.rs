@@ -39,6 +39,12 @@ pub const SAFEGUARD_SETTINGS: &[Setting] = &[
         "These are members of Domain Admins and similar groups, accounts with adminCount 1, and members of the protected groups of the connection.",
         SettingInput::Checkbox,
     ),
+    setting(
+        "allow_smart_card_passwords",
+        "Allow passwords for smart-card accounts",
+        "Otherwise neither users nor operators can set a password for an account that requires a smart card. Such a password never expires, and works for network logons.",
+        SettingInput::Checkbox,
+    ),
 ];
 
 pub const GUESS_LIMIT_SETTINGS: &[Setting] = &[

@@ -293,7 +293,7 @@ async fn plan_for_listed(
         let name = logon_name(connection, &listed.account);
         let check_leaver = async {
             let record = directory.read_user(&listed.user).await?;
-            if is_exempt(&**directory, &record, scope).await? {
+            if is_exempt(&context.ports, &**directory, &record, scope).await? {
                 return Ok(Some(ProfileOutcome::Unchanged));
             }
             let is_served = is_served(&context.ports, config, &record).await?;
@@ -322,9 +322,9 @@ async fn is_served(ports: &Ports, config: &RealmConfig, record: &UserRecord) -> 
     }
 }
 
-/// Whether an exception of the scope applies to a user. Fails if an excepted group or OU does not exist: it may have been renamed, and the
-/// user may be in it.
+/// Whether an exception of the scope applies to a user. Fails if an excepted group or OU is missing and its members are unknown.
 async fn is_exempt(
+    ports: &Ports,
     directory: &dyn Directory,
     record: &UserRecord,
     scope: &UserScope,
@@ -332,8 +332,11 @@ async fn is_exempt(
     if scope.denied_groups.is_empty() && scope.denied_ous.is_empty() {
         return Ok(false);
     }
-    let membership = directory.read_memberships(record, &scope.denied_groups, &scope.denied_ous).await?;
-    match membership.not_found.first().filter(|_| membership.member_of.is_empty()) {
+    let known = ports.consensus.local_state().known_objects(scope.connection);
+    let membership =
+        users::objects::read_memberships(&known, directory, record, &scope.denied_groups, &scope.denied_ous)
+            .await?;
+    match membership.not_found.first().filter(|_| membership.restricting().is_empty()) {
         Some(missing) => {
             tracing::error!(gone = %missing, "a scope excludes a group or OU that does not exist; correct the scope");
             let reason = DirectoryErrorKind::NotFound;
@@ -346,7 +349,7 @@ async fn is_exempt(
                 retry,
             })
         }
-        None => Ok(!membership.member_of.is_empty()),
+        None => Ok(!membership.restricting().is_empty()),
     }
 }
 

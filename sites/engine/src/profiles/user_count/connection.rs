@@ -7,6 +7,7 @@ use crate::profiles::profile_tasks::ProfileTaskError;
 use crate::profiles::reset_ability::{ResetProofs, UserRegistration};
 use crate::profiles::user_methods;
 use crate::users;
+use crate::users::objects::{self, MembershipQuery};
 use crate::users::standing;
 use passquorum_domain::config::{DomainConnection, RealmConfig};
 use passquorum_domain::directory::{DistinguishedName, ObjectGuid};
@@ -15,7 +16,7 @@ use passquorum_domain::policy::scope::{RoleScope, ScopeMemberships, UserScope};
 use passquorum_domain::ports::history::CensusUser;
 use passquorum_domain::ports::{Directory, ProfileFilter, UserFilter};
 use passquorum_domain::types::ids::ConnectionId;
-use std::collections::{BTreeMap, BTreeSet, HashSet};
+use std::collections::{BTreeMap, HashSet};
 use tokio::sync::mpsc;
 
 /// In the order of the policies.
@@ -56,14 +57,21 @@ pub(super) async fn count_connection(
     let local_staff: Vec<_> =
         staff.iter().filter(|role| role.connection == connection.id).map(|role| &role.group).collect();
     let groups = scopes.iter().flat_map(|scope| scope.groups()).chain(local_staff.iter().copied());
-    let groups: BTreeSet<_> = groups.chain(password_scopes().flat_map(|scope| &scope.groups)).collect();
+    let groups = users::unique_names(groups.chain(password_scopes().flat_map(|scope| &scope.groups)));
     let ous = scopes.iter().flat_map(|scope| scope.ous());
-    let ous: BTreeSet<_> = ous.chain(password_scopes().flat_map(|scope| &scope.ous)).collect();
-    let referenced: BTreeSet<_> = groups.union(&ous).copied().collect();
-    let missing = directory.find_missing(&referenced.into_iter().cloned().collect::<Vec<_>>()).await?;
-    record_missing(counts, config, connection.id, &missing);
+    let ous = users::unique_names(ous.chain(password_scopes().flat_map(|scope| &scope.ous)));
+    let known = ports.consensus.local_state().known_objects(connection.id);
+    let mut referenced = [groups.as_slice(), &ous].concat();
+    let present = objects::locate(&known, directory, &referenced).await?;
+    let query = MembershipQuery::new(&known, &present, &groups, &ous);
+    let missing = directory.find_missing(&[query.groups.as_slice(), &query.ous].concat()).await?;
+    referenced.retain(|name| present.get(name).is_none_or(|now| missing.contains(now)));
+    record_missing(counts, config, connection.id, &referenced);
     let mut members: BTreeMap<&DistinguishedName, HashSet<ObjectGuid>> = BTreeMap::new();
-    for group in groups.into_iter().filter(|group| !missing.contains(group)) {
+    for group in &query.groups {
+        if missing.contains(group) {
+            continue;
+        }
         let filter = UserFilter { member_of: Some(group.clone()), ..UserFilter::default() };
         members.insert(group, list_guids(directory, &filter, sender, counts).await?);
     }
@@ -90,13 +98,15 @@ pub(super) async fn count_connection(
         for listed in page {
             let guid = listed.user.guid;
             let user_groups = members.iter().filter(|(_, members)| members.contains(&guid));
-            let user_ous = ous.iter().filter(|ou| listed.dn.is_within(ou));
-            let member_of = user_groups.map(|(group, _)| *group).chain(user_ous.copied()).cloned().collect();
-            let membership =
+            let user_ous = query.ous.iter().filter(|ou| listed.dn.is_within(ou));
+            let member_of = user_groups.map(|(group, _)| *group).chain(user_ous).cloned().collect();
+            let answer =
                 ScopeMemberships { member_of, not_found: missing.clone(), ..ScopeMemberships::default() };
+            let membership = query.interpret(guid, &answer);
+            let restricting = membership.restricting();
             let serves = |scope: &UserScope| scope.connection == connection.id && scope.includes(&membership);
             let subject = users::subject(ports, &listed.user)?;
-            let is_staff = membership.member_of.iter().any(|group| local_staff.contains(&group))
+            let is_staff = restricting.iter().any(|group| local_staff.contains(&group))
                 || state.claimed_groups(subject, now).iter().any(|group| standing::is_among(group, &staff));
             let index =
                 standing::find_policy_index(config, is_staff, |policy| policy.scope.iter().any(serves));
@@ -133,13 +143,7 @@ pub(super) async fn count_connection(
                     unit: listed.dn.parent(),
                     policy: policy.map(|policy| policy.id),
                     registration: status.registration(),
-                    password_expires: age::listed_user_expiry(
-                        ports,
-                        config,
-                        &listed,
-                        subject,
-                        &membership.member_of,
-                    ),
+                    password_expires: age::listed_user_expiry(ports, config, &listed, subject, &restricting),
                     seen: now,
                 });
             }

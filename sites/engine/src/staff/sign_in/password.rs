@@ -25,7 +25,7 @@ use passquorum_domain::authentication::passcode::PasscodeText;
 use passquorum_domain::authentication::secret::Password;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::directory::{LoginName, UserRef};
-use passquorum_domain::ports::{PasswordCheck, random_uuid};
+use passquorum_domain::ports::{BarredReason, PasswordCheck, random_uuid};
 use passquorum_domain::state::audit::Site;
 use passquorum_domain::types::error_code::ErrorCode;
 use zeroize::Zeroizing;
@@ -109,15 +109,25 @@ pub async fn sign_in(
     let attempt = count.await?;
     let refusal = if is_barred {
         Some(SignInRefusal::SingleSignOnOnly)
+    } else if role_match.is_none() && !users::is_served_or_staff(&config, matches).await? {
+        // The limit of attempts ignores this account's PSO, so guesses could lock it in the domain.
+        Some(SignInRefusal::NoRole)
     } else {
-        match directory.check_password(record, password).await? {
-            PasswordCheck::Wrong | PasswordCheck::Barred(_) => Some(SignInRefusal::WrongPassword),
-            PasswordCheck::Right if other_site_match.is_some() && is_usable(matches) => {
+        match directory.check_password(record, password).await {
+            // An unknown name gets no bind, so an error page would show that this one exists.
+            Err(error) if error.is_server_trouble() => Some(SignInRefusal::DirectoryTrouble),
+            Err(error) => return Err(error.into()),
+            Ok(PasswordCheck::Wrong) => Some(SignInRefusal::WrongPassword),
+            Ok(PasswordCheck::RightButRestricted | PasswordCheck::Barred(BarredReason::Restricted)) => {
+                Some(SignInRefusal::LogonRestricted)
+            }
+            Ok(PasswordCheck::Barred(_)) => Some(SignInRefusal::NotUsable),
+            Ok(PasswordCheck::Right) if other_site_match.is_some() && is_usable(matches) => {
                 Some(SignInRefusal::OtherSite)
             }
-            _ if role_match.is_none() => Some(SignInRefusal::NoRole),
-            PasswordCheck::Right if is_usable(matches) => None,
-            PasswordCheck::Right | PasswordCheck::RightButMustChange => Some(SignInRefusal::NotUsable),
+            Ok(_) if role_match.is_none() => Some(SignInRefusal::NoRole),
+            Ok(PasswordCheck::Right) if is_usable(matches) => None,
+            Ok(PasswordCheck::Right | PasswordCheck::RightButMustChange) => Some(SignInRefusal::NotUsable),
         }
     };
     // A right password without a role stays counted: otherwise this form would be an oracle for passwords. A visitor with a role on

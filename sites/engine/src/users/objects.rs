@@ -1,0 +1,163 @@
+//! Asks a directory about configured groups and OUs by their ids. A name without a recorded id means whatever has that name.
+
+use futures::future::join;
+use passquorum_domain::directory::{DistinguishedName, ObjectGuid, UserRecord};
+use passquorum_domain::policy::scope::ScopeMemberships;
+use passquorum_domain::ports::{Directory, DirectoryError};
+use passquorum_domain::state::known_objects::{KnownObject, KnownObjects};
+use std::collections::{BTreeMap, BTreeSet};
+
+/// The present name for each configured one. Deleted objects are left out.
+pub type PresentNames = BTreeMap<DistinguishedName, DistinguishedName>;
+
+pub async fn locate(
+    known: &KnownObjects,
+    directory: &dyn Directory,
+    names: &[DistinguishedName],
+) -> Result<PresentNames, DirectoryError> {
+    locate_at(known, directory, names, None).await
+}
+
+async fn locate_at(
+    known: &KnownObjects,
+    directory: &dyn Directory,
+    names: &[DistinguishedName],
+    dc: Option<&str>,
+) -> Result<PresentNames, DirectoryError> {
+    let ids: Vec<_> = names.iter().filter_map(|name| known.get(name)).map(|object| object.id).collect();
+    let found = if ids.is_empty() { BTreeMap::new() } else { directory.locate_objects(&ids, dc).await? };
+    let mut present = PresentNames::new();
+    for name in names {
+        if let Some(now) = known.get(name).map_or(Some(name), |object| found.get(&object.id)) {
+            present.insert(name.clone(), if now.is_same(name) { name.clone() } else { now.clone() });
+        }
+    }
+    Ok(present)
+}
+
+/// The present names of the objects that were not deleted, for settings that never apply to a namesake.
+pub(crate) async fn present_names(
+    known: &KnownObjects,
+    directory: &dyn Directory,
+    names: &[DistinguishedName],
+) -> Result<Vec<DistinguishedName>, DirectoryError> {
+    let present = locate(known, directory, names).await?;
+    Ok(names.iter().filter_map(|name| present.get(name).cloned()).collect())
+}
+
+/// The configured names whose objects are missing, even if others have these names.
+pub(crate) async fn find_missing(
+    known: &KnownObjects,
+    directory: &dyn Directory,
+    names: &[DistinguishedName],
+) -> Result<Vec<DistinguishedName>, DirectoryError> {
+    let present = locate(known, directory, names).await?;
+    let existing: Vec<_> = present.values().cloned().collect();
+    let missing = directory.find_missing(&existing).await?;
+    Ok(names
+        .iter()
+        .filter(|name| present.get(*name).is_none_or(|now| missing.contains(now)))
+        .cloned()
+        .collect())
+}
+
+/// Another object that has the configured name, or else the last known one.
+pub(crate) async fn find_namesake(
+    directory: &dyn Directory,
+    name: &DistinguishedName,
+    object: &KnownObject,
+) -> Result<Option<KnownObject>, DirectoryError> {
+    let names = [name.clone(), object.name.clone()];
+    let mut ids = directory.read_object_ids(&names).await?;
+    ids.retain(|_, id| *id != object.id);
+    Ok(names.into_iter().find_map(|name| ids.get(&name).copied().map(|id| KnownObject::new(id, name))))
+}
+
+/// Like [`Directory::read_memberships`], for configured names. It checks the ids side by side with the memberships, and asks again only
+/// after a rename that is not recorded yet.
+pub async fn read_memberships(
+    known: &KnownObjects,
+    directory: &dyn Directory,
+    user: &UserRecord,
+    groups: &[DistinguishedName],
+    ous: &[DistinguishedName],
+) -> Result<ScopeMemberships, DirectoryError> {
+    let names = [groups, ous].concat();
+    let recorded = MembershipQuery::new(known, &PresentNames::new(), groups, ous);
+    let (present, answer) = join(
+        locate_at(known, directory, &names, Some(user.user.dc.as_str())),
+        directory.read_memberships(user, &recorded.groups, &recorded.ous),
+    )
+    .await;
+    let mut answer = answer?;
+    let query = MembershipQuery::new(known, &present?, groups, ous);
+    if query.groups != recorded.groups || query.ous != recorded.ous {
+        answer = directory.read_memberships(user, &query.groups, &query.ous).await?;
+    }
+    Ok(query.interpret(user.user.guid, &answer))
+}
+
+/// The names to ask a directory about, and the way back to the configured ones.
+pub(crate) struct MembershipQuery<'k> {
+    pub(crate) groups: Vec<DistinguishedName>,
+    pub(crate) ous: Vec<DistinguishedName>,
+    objects: Vec<QueriedObject<'k>>,
+}
+
+struct QueriedObject<'k> {
+    configured: DistinguishedName,
+    present: Option<DistinguishedName>,
+    record: Option<&'k KnownObject>,
+}
+
+impl<'k> MembershipQuery<'k> {
+    pub(crate) fn new(
+        known: &'k KnownObjects,
+        present: &PresentNames,
+        groups: &[DistinguishedName],
+        ous: &[DistinguishedName],
+    ) -> Self {
+        let mut objects = Vec::new();
+        let [groups, ous] = [groups, ous].map(|names| {
+            let mut asked = BTreeSet::new();
+            for name in names {
+                let record = known.get(name);
+                let present = present.get(name).cloned();
+                asked.insert(name.clone());
+                asked.extend(record.map(|record| record.name.clone()));
+                asked.extend(present.clone());
+                objects.push(QueriedObject { configured: name.clone(), present, record });
+            }
+            Vec::from_iter(asked)
+        });
+        Self { groups, ous, objects }
+    }
+
+    pub(crate) fn interpret(&self, user: ObjectGuid, answer: &ScopeMemberships) -> ScopeMemberships {
+        let mut result =
+            ScopeMemberships { is_protected: answer.is_protected, ..ScopeMemberships::default() };
+        for QueriedObject { configured, present, record } in &self.objects {
+            match (present, record.and_then(|record| record.members.as_ref())) {
+                (Some(name), _) if answer.member_of.contains(name) => {
+                    result.member_of.push(configured.clone());
+                    result.unproven.extend(answer.unproven.contains(name).then(|| configured.clone()));
+                    continue;
+                }
+                (Some(name), _) if !answer.not_found.contains(name) => {}
+                (None, Some(members)) => {
+                    result.former_member_of.extend(members.contains(&user).then(|| configured.clone()))
+                }
+                _ => {
+                    result.not_found.push(configured.clone());
+                    result.lost.extend(present.is_none().then(|| configured.clone()));
+                }
+            }
+            if record.is_some_and(|record| {
+                answer.member_of.contains(configured) || answer.member_of.contains(&record.name)
+            }) {
+                result.in_namesake_of.push(configured.clone());
+            }
+        }
+        result
+    }
+}

@@ -1,0 +1,71 @@
+//! A configured name stands for one group until an administrator adopts another.
+
+use super::realm;
+use super::standing::{config, explain, reset_as_operator};
+use crate::fakes::{CONNECTION, World};
+use crate::sign_in::second_factor::group;
+use http::StatusCode;
+use passquorum_domain::state::audit::{Actor, AuditEvent};
+use passquorum_domain::state::command::Action;
+use passquorum_domain::state::known_objects::{KnownObject, ObjectChange};
+use passquorum_domain::types::document::JsonDocument;
+use passquorum_domain::types::feature_level::FeatureLevel;
+use passquorum_domain::types::finding::Severity;
+use passquorum_sites_engine::configuration::{notices, tracking};
+
+async fn tracked_realm() -> World {
+    let world = realm();
+    world.raise_to(FeatureLevel::TENTH);
+    tracking::refresh(&world.ports()).await;
+    world
+}
+
+fn admin_record(world: &World) -> KnownObject {
+    world.consensus.state().object_record(CONNECTION, &group("PQ Admins").group).unwrap().clone()
+}
+
+#[tokio::test]
+async fn a_deleted_admin_group_protects_its_members_and_stops_no_operator() {
+    let world = tracked_realm().await;
+    world.directory.delete(group("PQ Admins").group.as_str());
+    tracking::refresh(&world.ports()).await;
+    assert_eq!(explain(&world, "root").await["standing"]["staff"], true);
+    assert_eq!(reset_as_operator(&world).await.status, StatusCode::OK);
+    let [notice] = notices::list(&world.ports()).await.try_into().unwrap();
+    assert_eq!(notice.severity, Severity::Bad);
+}
+
+#[tokio::test]
+async fn only_an_adoption_gives_a_name_to_a_new_group() {
+    let world = tracked_realm().await;
+    let ports = world.ports();
+    let name = group("PQ Admins").group;
+    let old = admin_record(&world);
+    world.directory.delete(name.as_str());
+    world.directory.create_group(name.as_str());
+    tracking::refresh(&ports).await;
+    assert_eq!(admin_record(&world).id, old.id);
+    assert!(notices::list(&ports).await[0].remedy.contains("directory adopt"));
+
+    assert_eq!(tracking::adopt(&ports, Actor::Realm, CONNECTION, None).await.unwrap().len(), 1);
+    assert!(notices::list(&ports).await.is_empty());
+    assert!(world.consensus.state().audit().any(|record| record.event == AuditEvent::ObjectAdopted));
+    let late = Action::TrackObject(CONNECTION, name, Box::new(JsonDocument(ObjectChange::Observe(old))));
+    assert!(ports.commit(Actor::Realm, late).await.is_err());
+}
+
+#[tokio::test]
+async fn a_renamed_group_keeps_its_role_unless_its_namesake_is_adopted_by_name() {
+    let world = tracked_realm().await;
+    let ports = world.ports();
+    let name = group("PQ Admins").group;
+    let before = config(&world);
+    world.directory.rename(name.as_str(), group("Renamed").group.as_str());
+    world.directory.create_group(name.as_str());
+    tracking::refresh(&ports).await;
+    assert_eq!(config(&world), before);
+    assert_eq!(admin_record(&world).name, group("Renamed").group);
+    assert!(tracking::adopt(&ports, Actor::Realm, CONNECTION, None).await.unwrap().is_empty());
+    tracking::adopt(&ports, Actor::Realm, CONNECTION, Some(&name)).await.unwrap();
+    assert_eq!(explain(&world, "root").await["standing"]["staff"], false);
+}
