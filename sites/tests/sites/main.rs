@@ -18,6 +18,7 @@ mod dashboard;
 mod delivery;
 mod described;
 mod designer;
+mod directory_events;
 mod directory_kinds;
 mod enumeration;
 mod factor_settings;

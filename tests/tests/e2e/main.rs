@@ -24,6 +24,7 @@ mod connected_systems;
 mod controllers;
 mod demo;
 mod designer;
+mod directory_events;
 mod factors;
 mod first_password;
 mod helpdesk;
