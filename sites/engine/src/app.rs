@@ -2,6 +2,7 @@
 
 pub mod discovery_cache;
 mod domain_lockouts;
+mod provider_failures;
 pub mod script_runs;
 pub mod search_index;
 pub mod server_health;
@@ -18,6 +19,7 @@ use passquorum_domain::config::RealmConfig;
 use passquorum_domain::types::language::Language;
 use passquorum_factors::oauth::AccessTokenCache;
 use passquorum_reports::DayCounter;
+use provider_failures::ProviderFailures;
 use script_runs::ScriptRuns;
 use search_index::SearchIndexCache;
 use server_health::ServerHealth;
@@ -45,6 +47,7 @@ pub struct AppInner {
     pub search_indexes: SearchIndexCache,
     pub domain_lockouts: DomainLockouts,
     pub(crate) visitor_addresses: VisitorAddresses,
+    pub(crate) provider_failures: ProviderFailures,
     /// The languages under the configuration that was last asked for.
     locales: Arc<Mutex<(Weak<RealmConfig>, Locales)>>,
     /// Held while this node takes a census for a page.
@@ -76,6 +79,7 @@ impl App {
             provider_tokens: AccessTokenCache::default(),
             day_counter: Arc::default(),
             visitor_addresses: VisitorAddresses::default(),
+            provider_failures: ProviderFailures::default(),
             script_runs,
             radius_health,
             search_indexes,

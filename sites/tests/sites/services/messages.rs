@@ -84,6 +84,23 @@ async fn code_from_a_failed_message_is_rejected() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn failed_messages_raise_a_finding_until_one_is_sent() {
+    use passquorum_domain::projections::findings::FindingCode;
+    let (world, played) = world("provider:sms");
+    let node = world.node("n1");
+    for (status, is_reported) in [(Some(402), false), (Some(402), false), (Some(402), true), (None, false)] {
+        played.script().broken = status;
+        world.clock.forward(Span::days(1));
+        let mut browser = Browser::new(node.clone());
+        start(&mut browser, "forgot-password", "alice").await;
+        browser.post(STEP, &SEND).await;
+        played::pass(Span::seconds(30)).await;
+        let findings = world.ports().consensus.board().list();
+        assert_eq!(findings.iter().any(|finding| finding.code == FindingCode::ProviderFailing), is_reported);
+    }
+}
+
+#[tokio::test(start_paused = true)]
 async fn a_number_is_registered_by_its_code_and_then_comes_before_that_of_the_directory() {
     let (world, played) = world("provider:sms");
     let password = Activity::AuthenticateWithPassword(PasswordAuthentication {});

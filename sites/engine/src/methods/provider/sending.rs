@@ -70,6 +70,7 @@ impl ProviderMethod<'_> {
         // An administrator's own message has no translations.
         let texts = if self.0.message.is_empty() { &claim.texts } else { &claim.app.texts_in(None) };
         let language = voice_language(texts.language());
+        let (ports, failures) = (claim.app.ports.clone(), claim.app.provider_failures.clone());
         let work = async move {
             let mut recipient = lookup.resolve().await.map_err(directory_cause)?;
             if let Ok(ProviderRecipient { values, .. }) = &mut recipient {
@@ -77,6 +78,7 @@ impl ProviderMethod<'_> {
                 let result = client
                     .start(values, code.as_ref().map_or("", EmailCodeText::expose), &default_message)
                     .await;
+                failures.record(&ports, &client.provider.name, result.is_ok());
                 values.reference = result.map_err(|error| provider_cause(&client, &error))?;
             }
             Ok(SendRecord { provider: client.provider.name, recipient, attempt })
@@ -185,12 +187,11 @@ pub(crate) async fn send_text(
         language: voice_language(texts.language()),
         ..ProviderVariables::default()
     };
+    let (ports, failures) = (app.ports.clone(), app.provider_failures.clone());
     let work = async move {
-        client
-            .start(&values, &secret, &texts.format(&message))
-            .await
-            .map(drop)
-            .map_err(|error| provider_cause(&client, &error))
+        let result = client.start(&values, &secret, &texts.format(&message)).await;
+        failures.record(&ports, &client.provider.name, result.is_ok());
+        result.map(drop).map_err(|error| provider_cause(&client, &error))
     };
     exchanges.start(id, ExchangeKind::MessageAfterProof, work).await?;
     exchanges.wait_for_result(id, ProviderMethod(&provider).result_timeout()).await
