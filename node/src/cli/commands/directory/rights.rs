@@ -72,6 +72,12 @@ fn render(report: &RightsReport, kind: DirectoryKind) -> String {
             escape_controls(example.as_str())
         ));
     }
+    let is_missing_for_some = checks.iter().any(|check| {
+        check.right == AccessRight::ResetPassword && check.example.is_some() && check.lacking < *users
+    });
+    if kind.is_windows_domain() && is_missing_for_some {
+        out.push_str("  note     only some users cannot be reset. If they or their OU have inheritance disabled, no grant above them helps: enable it under Security > Advanced.\n");
+    }
     for warning in warnings {
         out.push_str(&format!("  warning  {}\n", escape_controls(warning)));
     }
