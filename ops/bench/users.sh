@@ -3,6 +3,7 @@
 #
 #   ops/bench/users.sh [--quick] [--markdown]     needs 10 GB of memory and 20 GB of disk; --quick: 5,000 users only
 #   SIZES='5000 50000' ops/bench/users.sh         other sizes
+#   ONLY=invitations ops/bench/users.sh           only the daily tasks and the records of users who have not registered
 #
 # Each user has an app, a passkey, recovery codes and 24 earlier passwords, from node/fill-users. The directory is a stand-in
 # that answers at once.
@@ -10,7 +11,7 @@
 source "$(dirname "${BASH_SOURCE[0]}")/common.sh"
 source "$root/ops/bench/nodes.sh"
 need openssl oathtool
-ops/bench/programs.sh fill-users >/dev/null
+[[ ${ONLY:-} == invitations ]] || ops/bench/programs.sh fill-users >/dev/null
 
 sizes=${SIZES:-5000 500000}
 [[ -z $quick ]] || sizes=5000
@@ -65,7 +66,7 @@ set_up() {
     pq mail set --server 127.0.0.1:24625 --security none --sender bench@corp.example.test </dev/null
     pq config export "$work/config.json"
     jq '(.connections[] | select(.alias == "CORP") | .id) as $connection
-        | (.policies[] | select(.name == "Crowd")) |= (.enforcement = { password_expiry: { days: [7] } }
+        | (.policies[] | select(.name == "Crowd")) |= (.enforcement = { password_expiry: { days: [7] } } | .safeguards.registration_days = 30
             | (.workflows[] | select(.kind == "forgot-password") | .activities[0]) = { AuthenticateWithFactor: { factor: "app" } })
         | .general.passwords.policies = [{ id: "00000000-0000-4000-8000-000000000001", name: "History", mode: "on",
             scope: [{ connection: $connection }], rules: [{ rule: { History: { remembered: 24 } } }, { rule: { Age: { most_days: 365 } } }] }]
@@ -80,7 +81,7 @@ fill() { # first, last
     timed fill_ms "$bin/fill-users" "$work/realm/node-3" "$1" "$2"
     start_node 3
     settle
-    note resident_mb "$(for pid in "${our_pid[@]}"; do rss_mb "$pid"; done | sort -n | tail -1)"
+    note resident_mb "$(resident_mb)"
 }
 
 measure_resets() { # first user
@@ -91,13 +92,29 @@ measure_resets() { # first user
 }
 
 has_run() { pq tasks show --json | jq -e --arg task "$1" 'all(.tasks[] | select(.task == $task); (.asked | not) and .run.ended_at != null)'; }
+time_task() { # task, prefix of the figure
+    pq tasks run "$1" >/dev/null
+    until has_run "$1" >/dev/null; do sleep 1; done
+    note "${2:-}${1//-/_}_ms" "$(pq tasks show --json | jq --arg task "$1" '[.tasks[] | select(.task == $task) | .run | .ended_at - .begun_at] | max')"
+}
+resident_mb() { for pid in "${our_pid[@]}"; do rss_mb "$pid"; done | sort -n | tail -1; }
+
+# The first run stores a record for every user, and the second finds nothing to do.
+measure_invitations() {
+    local task
+    start_directory "$size"
+    for task in statistics password-expiry password-age; do time_task $task; done
+    settle
+    note without_records_mb "$(resident_mb)"
+    time_task registration first_
+    time_task registration
+    settle
+    note with_records_mb "$(resident_mb)"
+}
+
 measure_tasks() {
     local task
-    for task in statistics password-expiry password-age; do
-        pq tasks run $task >/dev/null
-        until has_run $task >/dev/null; do sleep 1; done
-        note "${task//-/_}_ms" "$(pq tasks show --json | jq --arg task $task '[.tasks[] | select(.task == $task) | .run | .ended_at - .begun_at] | max')"
-    done
+    for task in statistics password-expiry password-age registration; do time_task $task; done
     pq tasks show --json | jq -e --argjson size "$size" '.statistics.policies[] | select(.name == "Crowd") | .can_reset == $size' >/dev/null
 }
 
@@ -191,6 +208,11 @@ set_up >&2
 filled=0
 for size in $sizes; do
     figures=$(jq -nc --argjson size "$size" '{measure: "users", users: $size}')
+    if [[ ${ONLY:-} == invitations ]]; then
+        measure_invitations
+        row <<<"$figures"
+        continue
+    fi
     fill $((filled + 1)) "$size"
     measure_resets $((filled + 1))
     filled=$size

@@ -311,6 +311,7 @@ fn base_config() -> impl Strategy<Value = RealmConfig> {
                     policy.first_password.address = "https://pw.example.com".parse().ok();
                     policy.safeguards = Safeguards {
                         registration_inside_only: true,
+                        registration_days: Some(30),
                         registration_until: Date::try_from("2027-02-28".to_owned()).ok(),
                         inside_only_tasks: policy.workflows.iter().map(|workflow| workflow.kind).collect(),
                         outside_methods: Some(2),

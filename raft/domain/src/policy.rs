@@ -98,9 +98,15 @@ impl ManagementPolicy {
         self.enabled_activities().flat_map(Activity::factors).chain(listed).chain(callers)
     }
 
+    /// Whether it invites its users, or gives each a registration period.
+    #[must_use]
+    pub fn tracks_registration(&self) -> bool {
+        self.enforcement.registration.is_some() || self.safeguards.registration_days.is_some()
+    }
+
     /// The lowest feature level that allows this policy.
     pub(crate) fn required_level(&self) -> FeatureLevel {
-        if self.safeguards.allow_smart_card_passwords {
+        if self.safeguards.allow_smart_card_passwords || self.safeguards.registration_days.is_some() {
             return FeatureLevel::TENTH;
         }
         if self.safeguards.needs_ninth_level() || !self.email.is_default() {

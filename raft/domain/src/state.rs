@@ -18,6 +18,7 @@ pub mod daily_task;
 pub mod drill;
 pub mod id_owner;
 pub mod instance;
+pub mod invitation;
 pub mod known_objects;
 pub mod label;
 pub mod offline;
@@ -191,6 +192,8 @@ pub struct RealmState {
     pub(crate) objects: OrdMap<(ConnectionId, DistinguishedName), Arc<known_objects::KnownObject>>,
     /// The users who once had a factor.
     pub(crate) had_factor: imbl::OrdSet<KeyedHash>,
+    /// By subject.
+    pub(crate) invitations: OrdMap<KeyedHash, invitation::Invitation>,
     /// By the user whom the tasks are for.
     pub(crate) approvals: OrdMap<KeyedHash, approval::Approval>,
     /// Until when each user whose account the helpdesk has changed approves nothing.

@@ -135,6 +135,7 @@ fn tasks() -> Vec<Action> {
         users: 9,
         registered: 4,
         can_reset: None,
+        inside_only: None,
         must_update: 1,
         locked: 2,
     };

@@ -18,6 +18,7 @@ pub mod notices;
 mod password_warnings;
 pub mod plan;
 pub mod portable;
+mod registration_notices;
 pub mod safeguards;
 pub mod save_warnings;
 mod scope_warnings;

@@ -5,6 +5,8 @@
 //! them is queued, so a user who has registered in the meantime gets none. If a domain does not answer, only its own tasks wait, and
 //! their runs show the reason.
 
+mod invitation_text;
+mod invitations;
 mod leavers;
 mod overview;
 mod password_age;
@@ -14,7 +16,7 @@ mod reports;
 mod statistics;
 
 pub use overview::{PolicyView, RunView, TaskOverview, request_run};
-pub use report_reminders::{ReminderRefusal, remind_users, reminder_task};
+pub use report_reminders::{ReminderOptions, ReminderRefusal, remind_users, reminder_task};
 
 use crate::error::AppError;
 use crate::offline::management;
@@ -30,11 +32,13 @@ use passquorum_domain::state::command::Action;
 use passquorum_domain::state::daily_task::{
     DailyTask, TaskAdvance, TaskCount, TaskPlan, TaskRecord, TaskRun, TaskStep,
 };
+use passquorum_domain::state::invitation::Invitation;
 use passquorum_domain::types::document::JsonDocument;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::{ConnectionId, KeyedHash};
-use reminders::{CandidateList, ReminderCandidate, ReminderOutcome};
+use reminders::{CandidateList, ReminderOutcome, UserWork};
+use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::sync::{Mutex, watch};
@@ -61,6 +65,8 @@ pub struct DailyTasks {
     /// How long a task writes to users before it reads everything again and lets other tasks run.
     pub time_slice: Duration,
     email_backlog: Mutex<bulk_task::EmailBacklog>,
+    /// The list of each unfinished run of invitations, with its number. A census costs too much to repeat for each time slice.
+    invitation_lists: Mutex<BTreeMap<ConnectionId, (u64, Arc<CandidateList>)>>,
 }
 
 impl DailyTasks {
@@ -71,6 +77,7 @@ impl DailyTasks {
             reads,
             time_slice: Duration::from_secs(60),
             email_backlog: Mutex::default(),
+            invitation_lists: Mutex::default(),
         }
     }
 
@@ -149,6 +156,7 @@ impl DailyTasks {
 
     async fn advance_due_tasks(&self, filter: impl Fn(&DailyTask) -> bool) {
         if !self.is_leader() || self.ports.consensus.local_state().due_tasks(self.ports.now()).is_empty() {
+            self.invitation_lists.lock().await.clear();
             return;
         }
         let Ok(read) = self.reads.read_as_leader().await else { return };
@@ -209,7 +217,7 @@ impl DailyTasks {
         }
         self.commit(task, TaskStep::Begin(JsonDocument(plan.clone()))).await?;
         tracing::info!(task = task.name(), run = plan.number, "started a daily task");
-        Ok(Some(TaskRun::new(plan, now)))
+        Ok(Some(read.state.new_run(task, plan, now)))
     }
 
     async fn commit(&self, task: DailyTask, step: TaskStep) -> Result<(), AppError> {
@@ -255,17 +263,38 @@ impl LeaderRun<'_> {
         self.commit(TaskStep::End { run: self.run, counted: counts, statistics: None }).await
     }
 
+    async fn list_candidates(
+        &self,
+        connection: ConnectionId,
+        run: &TaskRun,
+    ) -> Result<Arc<CandidateList>, AppError> {
+        let DailyTasks { ports, invitation_lists, .. } = self.tasks;
+        if !run.records_invitations() {
+            return Ok(Arc::new(reminders::list_candidates(ports, self.task, connection, run).await?));
+        }
+        let kept = invitation_lists.lock().await.remove(&connection);
+        let list = match kept.filter(|(number, _)| *number == self.run) {
+            Some((_, list)) => list,
+            None => Arc::new(invitations::list_candidates(ports, connection, run).await?),
+        };
+        invitation_lists.lock().await.insert(connection, (self.run, Arc::clone(&list)));
+        Ok(list)
+    }
+
     /// Continues from the place of the run until all due users are handled or the spell is over.
     async fn send_reminders(&self, connection: ConnectionId, run: &TaskRun) -> Result<(), AppError> {
         let ports = &self.tasks.ports;
-        let CandidateList { candidates, too_new } =
-            reminders::list_candidates(ports, self.task, connection, run).await?;
+        let list = self.list_candidates(connection, run).await?;
+        let too_new = list.too_new;
         if too_new > 0 && run.too_new.is_none() && ports.has_level(FeatureLevel::NINTH) {
             self.commit(TaskStep::Skip { run: self.run, too_new }).await?;
         }
-        let outcomes = candidates.into_iter().map(|candidate: ReminderCandidate| async move {
-            let outcome = reminders::check_user(ports, self.task, connection, run, &candidate).await;
-            (candidate.subject, outcome)
+        let done = list.candidates.partition_point(|work| Some(work.subject()) <= run.cursor);
+        let remaining =
+            (done..list.candidates.len()).filter_map(move |index: usize| list.candidates.get(index).copied());
+        let outcomes = remaining.map(|work: UserWork| async move {
+            let outcome = reminders::check_user(ports, self.task, connection, run, work).await;
+            (work.subject(), outcome)
         });
         let mut outcomes = stream::iter(outcomes).buffered(CONCURRENT_USERS);
         let started_at = Instant::now();
@@ -281,9 +310,9 @@ impl LeaderRun<'_> {
             }
         }
         let counts = batch.counts;
-        let has_emails = !batch.emails.is_empty();
-        let counts = if has_emails { TaskCount::default() } else { counts };
-        if has_emails && !self.commit_batch(batch, started_at).await? {
+        let has_changes = !batch.emails.is_empty() || !batch.invitations.is_empty();
+        let counts = if has_changes { TaskCount::default() } else { counts };
+        if has_changes && !self.commit_batch(batch, started_at).await? {
             return Ok(());
         }
         self.commit(TaskStep::End { run: self.run, counted: counts, statistics: None }).await
@@ -295,7 +324,9 @@ impl LeaderRun<'_> {
 
     /// Commits a step once the outbox has room for it. Returns false if the spell or the leadership ended first.
     async fn commit_batch(&self, batch: UserBatch, started_at: Instant) -> Result<bool, AppError> {
-        let UserBatch { run, from, to: Some(to), counts, emails, .. } = batch else { return Ok(true) };
+        let UserBatch { run, from, to: Some(to), counts, emails, invitations, .. } = batch else {
+            return Ok(true);
+        };
         let has_room = || self.tasks.ports.consensus.local_state().has_room_for_task_emails(emails.len());
         while !has_room() {
             if self.is_slice_over(started_at) || !self.tasks.is_leader_in(self.term) {
@@ -306,8 +337,13 @@ impl LeaderRun<'_> {
         if !self.tasks.is_leader_in(self.term) {
             return Ok(false);
         }
-        self.commit(TaskStep::Advance(Box::new(TaskAdvance { run, from, to, counted: counts, emails })))
-            .await?;
+        let advance = Box::new(TaskAdvance { run, from, to, counted: counts, emails });
+        let step = if invitations.is_empty() {
+            TaskStep::Advance(advance)
+        } else {
+            TaskStep::Invite(advance, invitations)
+        };
+        self.commit(step).await?;
         Ok(true)
     }
 }
@@ -320,25 +356,43 @@ struct UserBatch {
     processed: usize,
     counts: TaskCount,
     emails: Vec<passquorum_domain::state::daily_task::TaskEmail>,
+    invitations: Vec<(KeyedHash, Invitation)>,
 }
 
 impl UserBatch {
     fn new(run: u64, from: Option<KeyedHash>) -> Self {
-        Self { run, from, to: None, processed: 0, counts: TaskCount::default(), emails: Vec::new() }
+        Self {
+            run,
+            from,
+            to: None,
+            processed: 0,
+            counts: TaskCount::default(),
+            emails: Vec::new(),
+            invitations: Vec::new(),
+        }
     }
 
     fn record(&mut self, subject: KeyedHash, outcome: ReminderOutcome) {
         self.to = Some(subject);
         self.processed += 1;
-        match outcome {
-            ReminderOutcome::NotDue => {}
-            ReminderOutcome::NoAddress => self.counts.without_address += 1,
-            ReminderOutcome::Failed => self.counts.failed += 1,
-            ReminderOutcome::Due(email) => {
+        let invitation = match outcome {
+            ReminderOutcome::NotDue => None,
+            ReminderOutcome::Skipped(invitation) => invitation,
+            ReminderOutcome::NoAddress(invitation) => {
+                self.counts.without_address += 1;
+                invitation
+            }
+            ReminderOutcome::Failed => {
+                self.counts.failed += 1;
+                None
+            }
+            ReminderOutcome::Due(email, invitation) => {
                 self.counts.people += 1;
                 self.emails.push(email);
+                invitation
             }
-        }
+        };
+        self.invitations.extend(invitation.map(|invitation| (subject, invitation)));
     }
 
     fn is_full(&self) -> bool {

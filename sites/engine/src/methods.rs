@@ -10,6 +10,7 @@
 
 mod app;
 pub mod calls;
+pub(crate) mod choice;
 mod claim;
 pub mod credential_changes;
 pub mod credential_emails;

@@ -66,19 +66,33 @@ pub struct EmailRecipient<'a> {
     pub language: Option<&'a Language>,
 }
 
+/// What an invitation or reminder says.
+#[derive(Clone, Copy)]
+pub struct ReminderText {
+    pub template: EmailTemplate,
+    /// When the password expires, or the registration period ends.
+    pub expires: Option<Timestamp>,
+    /// The parameter that adapts the text to this user.
+    pub variant: Option<EmailParameter>,
+}
+
 /// Writes and seals an invitation or reminder with this id.
 pub fn compose_reminder(
     ports: &Ports,
     settings: &EmailSettings,
     recipient: EmailRecipient<'_>,
     id: EmailId,
-    template: EmailTemplate,
-    expires: Option<Timestamp>,
+    ReminderText { template, expires, variant }: ReminderText,
 ) -> Result<Sealed, AppError> {
     let EmailRecipient { record, policy, address, language } = recipient;
-    let values = expires
-        .into_iter()
-        .fold(user_parameters(ports, record, ""), |values, at| values.with_time(EmailParameter::Expires, at));
+    let time = if template == EmailTemplate::PasswordExpiry {
+        EmailParameter::Expires
+    } else {
+        EmailParameter::Deadline
+    };
+    let values =
+        expires.into_iter().fold(user_parameters(ports, record, ""), |values, at| values.with_time(time, at));
+    let values = variant.into_iter().fold(values, |values, variant| values.with(variant, ""));
     let draft = EmailDraft { template, policy: Some(policy), language, values: &values };
     seal_email_with_id(id, ports, settings, address, draft)
 }

@@ -11,6 +11,7 @@ pub mod logon_names;
 pub mod objectors;
 pub mod profile_store;
 pub mod profile_tasks;
+pub(crate) mod question_pool;
 pub mod reset_ability;
 pub mod reset_verdict;
 pub mod stored_answers;

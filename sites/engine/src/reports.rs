@@ -9,7 +9,6 @@ use crate::staff::sign_in;
 use crate::users;
 use outside_resets::OutsideResets;
 use passquorum_domain::config::{RealmConfig, ReportKind};
-use passquorum_domain::policy::safeguards::Location;
 use passquorum_domain::ports::{ProfileFilter, UserFilter};
 use passquorum_domain::state::audit::{Actor, AuditEvent};
 use passquorum_domain::types::ids::KeyedHash;
@@ -39,9 +38,7 @@ pub async fn build_report(
     };
     let state = ports.consensus.local_state();
     let keys = |user| sign_in::counter_keys(ports, user);
-    let policies: Vec<_> =
-        config.policies.iter().map(|policy| policy.at_location(Location::Outside)).collect();
-    let outside = OutsideResets::new(config, &policies);
+    let outside = OutsideResets::new(config);
     let check: OutsideResetCheck<'_> =
         &|policy, subject, has_answers| outside.allows(&state, policy, subject, has_answers);
     let sources = ReportSources {

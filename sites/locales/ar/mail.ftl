@@ -267,6 +267,33 @@ registration-reminder =
 
     { $organisation }
 
+registration-passcode-subject = سجّل في الخدمة الذاتية
+registration-passcode =
+    مرحبًا { $user_name }،
+
+    لتسجيل حسابك { $account } تحتاج إلى رمز وصول مؤقت. اطلب رمز وصول مؤقتًا من مكتب المساعدة؛ أما المسؤولون وموظفو مكتب المساعدة فيطلبونه من أحد المسؤولين.
+
+    افتح هذا العنوان واختر «لديّ رمز وصول مؤقت»:
+
+    { $site }
+
+    { $organisation }
+
+registration-incomplete-subject = سجّل في الخدمة الذاتية
+registration-incomplete =
+    مرحبًا { $user_name }،
+
+    يحتاج حسابك { $account } إلى طريقة أخرى، وإلا فقد لا تتمكن من إعادة تعيين كلمة المرور إذا نسيتها.
+
+    يستغرق ذلك بضع دقائق. افتح هذا العنوان واختر «إعداد استرداد كلمة المرور»:
+
+    { $site }
+
+    { $organisation }
+
+registration-deadline = سجّل قبل { $deadline }. بعد ذلك ستحتاج إلى رمز وصول مؤقت من مكتب المساعدة.
+registration-location = يمكنك التسجيل بكلمة المرور داخل شبكة مؤسستك فقط. وخارجها تحتاج إلى رمز وصول مؤقت من مكتب المساعدة.
+
 update-invitation-subject = يرجى تحديث أسئلة الأمان الخاصة بك
 update-invitation =
     مرحبًا { $user_name }،

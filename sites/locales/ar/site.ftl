@@ -698,6 +698,7 @@ verdict-unreadable = لا يمكنه إعادة التعيين: تتعذّر ق�
 verdict-methods-blocked = لا يمكنه إعادة التعيين في متصفح جديد: الطرق مقفلة أو موقوفة بعد محاولات خاطئة
 verdict-others-blocked = { $verdict }. الطرق الأخرى مقفلة أو موقوفة
 verdict-missing = { $verdict }. عدد الطرق الناقصة: { $count }، من بين: { $methods }
+verdict-missing-outside = { $verdict }. ومن خارجها يلزم { $count } أخرى مما يلي: { $methods }
 verdict-too-few = لا يمكنه إعادة التعيين: الطرق المسجّلة لا تكفي لهذا النهج
 passcode-fits = باستخدام رمز الوصول المؤقت يمكن للمستخدم التسجيل واستعادة الوصول إلى حسابه.
 fact-password-set = آخر تعيين لكلمة المرور

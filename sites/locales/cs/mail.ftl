@@ -267,6 +267,33 @@ registration-reminder =
 
     { $organisation }
 
+registration-passcode-subject = Zaregistrujte se do samoobsluhy
+registration-passcode =
+    Dobrý den, { $user_name },
+
+    K registraci účtu { $account } potřebujete dočasný přístupový kód. Požádejte helpdesk o dočasný přístupový kód; pracovníci správy a helpdesku o něj žádají správce.
+
+    Otevřete tuto adresu a zvolte „Mám dočasný přístupový kód“:
+
+    { $site }
+
+    { $organisation }
+
+registration-incomplete-subject = Zaregistrujte se do samoobsluhy
+registration-incomplete =
+    Dobrý den, { $user_name },
+
+    Váš účet { $account } potřebuje další metodu, jinak možná nebudete moci obnovit zapomenuté heslo.
+
+    Zabere to několik minut. Otevřete tuto adresu a zvolte „Nastavit obnovení hesla“:
+
+    { $site }
+
+    { $organisation }
+
+registration-deadline = Zaregistrujte se do { $deadline }. Poté budete potřebovat dočasný přístupový kód od helpdesku.
+registration-location = Heslem se můžete zaregistrovat jen v síti své organizace. Jinde potřebujete dočasný přístupový kód od helpdesku.
+
 update-invitation-subject = Aktualizujte si bezpečnostní otázky
 update-invitation =
     Dobrý den, { $user_name },

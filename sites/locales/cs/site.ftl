@@ -626,6 +626,7 @@ verdict-unreadable = Nemůže resetovat: profil v adresáři nelze přečíst
 verdict-methods-blocked = Nemůže resetovat v novém prohlížeči: metody jsou po chybných pokusech uzamčeny nebo vypnuty
 verdict-others-blocked = { $verdict }. Ostatní metody jsou uzamčeny nebo vypnuty
 verdict-missing = { $verdict }. Chybí ještě { $count } z těchto: { $methods }
+verdict-missing-outside = { $verdict }. Mimo ni je potřeba ještě { $count } z těchto: { $methods }
 verdict-too-few = Nemůže resetovat: zaregistrované metody pro tuto zásadu nestačí
 passcode-fits = S dočasným přístupovým kódem se uživatel může zaregistrovat a znovu získat přístup k účtu.
 fact-password-set = Poslední nastavení hesla

@@ -267,6 +267,33 @@ registration-reminder =
 
     { $organisation }
 
+registration-passcode-subject = Registrer dig til selvbetjening
+registration-passcode =
+    Hej { $user_name }
+
+    Du skal bruge en supportkode for at registrere din konto { $account }. Bed helpdesk om en supportkode. Administratorer og operatører skal spørge en administrator.
+
+    Åbn denne adresse, og vælg ”Jeg har en supportkode”:
+
+    { $site }
+
+    { $organisation }
+
+registration-incomplete-subject = Registrer dig til selvbetjening
+registration-incomplete =
+    Hej { $user_name }
+
+    Din konto { $account } skal have en metode mere, ellers kan du måske ikke nulstille en glemt adgangskode.
+
+    Det tager et par minutter. Åbn denne adresse, og vælg ”Konfigurer gendannelse af adgangskode”:
+
+    { $site }
+
+    { $organisation }
+
+registration-deadline = Registrer dig senest { $deadline }. Derefter skal du bruge en supportkode fra helpdesk.
+registration-location = Du kan kun registrere dig med din adgangskode på din organisations netværk. Andre steder skal du bruge en supportkode fra helpdesk.
+
 update-invitation-subject = Opdater dine sikkerhedsspørgsmål
 update-invitation =
     Hej { $user_name }

@@ -267,6 +267,33 @@ registration-reminder =
 
     { $organisation }
 
+registration-passcode-subject = Registrieren Sie sich für den Self-Service
+registration-passcode =
+    Guten Tag { $user_name },
+
+    Um Ihr Konto { $account } zu registrieren, benötigen Sie einen Passcode. Bitten Sie den Helpdesk um einen Passcode. Administratoren und Helpdesk-Mitarbeiter wenden sich an einen Administrator.
+
+    Öffnen Sie diese Adresse und wählen Sie „Ich habe einen Passcode“:
+
+    { $site }
+
+    { $organisation }
+
+registration-incomplete-subject = Registrieren Sie sich für den Self-Service
+registration-incomplete =
+    Guten Tag { $user_name },
+
+    Ihr Konto { $account } benötigt eine weitere Methode. Sonst können Sie ein vergessenes Kennwort möglicherweise nicht zurücksetzen.
+
+    Die Registrierung dauert wenige Minuten. Öffnen Sie diese Adresse und wählen Sie „Wiederherstellung des Kennworts einrichten“:
+
+    { $site }
+
+    { $organisation }
+
+registration-deadline = Registrieren Sie sich bis { $deadline }. Danach benötigen Sie einen Passcode vom Helpdesk.
+registration-location = Mit Ihrem Kennwort können Sie sich nur im Netzwerk Ihrer Organisation registrieren. Außerhalb benötigen Sie einen Passcode vom Helpdesk.
+
 update-invitation-subject = Bitte aktualisieren Sie Ihre Sicherheitsfragen
 update-invitation =
     Guten Tag { $user_name },

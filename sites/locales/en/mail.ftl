@@ -269,6 +269,33 @@ registration-reminder =
 
     { $organisation }
 
+registration-passcode-subject = Register for self-service
+registration-passcode =
+    Hello { $user_name },
+
+    To register your account { $account } for self-service, you need a passcode. Ask the helpdesk for one. Administrators and operators ask an administrator.
+
+    Open this address and choose "I have a passcode":
+
+    { $site }
+
+    { $organisation }
+
+registration-incomplete-subject = Register for self-service
+registration-incomplete =
+    Hello { $user_name },
+
+    Your account { $account } needs another method, or you may be unable to reset a forgotten password.
+
+    It takes a few minutes. Open this address and choose "Set up password recovery":
+
+    { $site }
+
+    { $organisation }
+
+registration-deadline = Register by { $deadline }. After that you need a passcode from the helpdesk.
+registration-location = You can register with your password only in your organisation's network. Elsewhere you need a passcode from the helpdesk.
+
 update-invitation-subject = Please update your security questions
 update-invitation =
     Hello { $user_name },

@@ -267,6 +267,33 @@ registration-reminder =
 
     { $organisation }
 
+registration-passcode-subject = Regístrese en el autoservicio
+registration-passcode =
+    Hola, { $user_name }:
+
+    Para registrar su cuenta { $account } necesita un código de acceso temporal. Pida un código de acceso temporal al soporte técnico; el personal de administración o de soporte debe pedirlo a un administrador.
+
+    Abra esta dirección y elija «Tengo un código de acceso temporal»:
+
+    { $site }
+
+    { $organisation }
+
+registration-incomplete-subject = Regístrese en el autoservicio
+registration-incomplete =
+    Hola, { $user_name }:
+
+    Su cuenta { $account } necesita otro método; de lo contrario, quizá no pueda restablecer una contraseña olvidada.
+
+    Le llevará unos minutos. Abra esta dirección y elija «Configurar la recuperación de contraseña»:
+
+    { $site }
+
+    { $organisation }
+
+registration-deadline = Regístrese antes del { $deadline }. Después necesitará un código de acceso temporal del soporte técnico.
+registration-location = Solo puede registrarse con su contraseña en la red de su organización. Fuera de ella necesita un código de acceso temporal del soporte técnico.
+
 update-invitation-subject = Actualice sus preguntas de seguridad
 update-invitation =
     Hola, { $user_name }:

@@ -586,6 +586,7 @@ verdict-unreadable = El usuario no puede restablecer: no se puede leer el perfil
 verdict-methods-blocked = El usuario no puede restablecer en un navegador nuevo: hay métodos bloqueados o desactivados tras intentos fallidos
 verdict-others-blocked = { $verdict }. Otros métodos están bloqueados o desactivados
 verdict-missing = { $verdict }. Necesita { $count } más de estos: { $methods }
+verdict-missing-outside = { $verdict }. Desde fuera necesita { $count } más de estos: { $methods }
 verdict-too-few = El usuario no puede restablecer: los métodos registrados no bastan para esta directiva
 passcode-fits = Con un código de acceso temporal, el usuario puede registrarse y recuperar el acceso a la cuenta.
 fact-password-set = Último cambio de contraseña

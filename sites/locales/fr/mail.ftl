@@ -267,6 +267,33 @@ registration-reminder =
 
     { $organisation }
 
+registration-passcode-subject = Inscrivez-vous au libre-service
+registration-passcode =
+    Bonjour { $user_name },
+
+    Pour inscrire votre compte { $account }, il vous faut un code d’accès temporaire. Demandez un code d’accès temporaire à l’assistance ; le personnel d’administration ou d’assistance s’adresse à un administrateur.
+
+    Ouvrez cette adresse et choisissez « J’ai un code d’accès temporaire » :
+
+    { $site }
+
+    { $organisation }
+
+registration-incomplete-subject = Inscrivez-vous au libre-service
+registration-incomplete =
+    Bonjour { $user_name },
+
+    Votre compte { $account } a besoin d’une méthode supplémentaire, sinon vous risquez de ne pas pouvoir réinitialiser un mot de passe oublié.
+
+    Cela prend quelques minutes. Ouvrez cette adresse et choisissez « Configurer la récupération du mot de passe » :
+
+    { $site }
+
+    { $organisation }
+
+registration-deadline = Inscrivez-vous avant le { $deadline }. Ensuite, il vous faudra un code d’accès temporaire fourni par l’assistance.
+registration-location = Vous ne pouvez vous inscrire avec votre mot de passe que sur le réseau de votre organisation. Ailleurs, il vous faut un code d’accès temporaire fourni par l’assistance.
+
 update-invitation-subject = Veuillez mettre à jour vos questions de sécurité
 update-invitation =
     Bonjour { $user_name },

@@ -588,6 +588,7 @@ verdict-unreadable = Ne peut pas réinitialiser : le profil dans l’annuaire e
 verdict-methods-blocked = Ne peut pas réinitialiser dans un nouveau navigateur : des méthodes sont verrouillées ou désactivées après des tentatives incorrectes
 verdict-others-blocked = { $verdict }. D’autres méthodes sont verrouillées ou désactivées
 verdict-missing = { $verdict }. Il en faut encore { $count } parmi celles-ci : { $methods }
+verdict-missing-outside = { $verdict }. Depuis l’extérieur, il en faut encore { $count } parmi : { $methods }
 verdict-too-few = Ne peut pas réinitialiser : les méthodes enregistrées ne suffisent pas pour cette stratégie
 passcode-fits = Avec un code d’accès temporaire, l’utilisateur peut s’inscrire et retrouver l’accès à son compte.
 fact-password-set = Dernière définition du mot de passe

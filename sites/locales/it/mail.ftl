@@ -267,6 +267,33 @@ registration-reminder =
 
     { $organisation }
 
+registration-passcode-subject = Si registri al self-service
+registration-passcode =
+    Gentile { $user_name },
+
+    Per registrare il suo account { $account } le serve un codice di accesso temporaneo. Chieda un codice di accesso temporaneo all’help desk; il personale di amministrazione o dell’help desk deve chiederlo a un amministratore.
+
+    Apra questo indirizzo e scelga «Ho un codice di accesso temporaneo»:
+
+    { $site }
+
+    { $organisation }
+
+registration-incomplete-subject = Si registri al self-service
+registration-incomplete =
+    Gentile { $user_name },
+
+    Il suo account { $account } richiede un altro metodo, altrimenti potrebbe non riuscire a reimpostare una password dimenticata.
+
+    Bastano pochi minuti. Apra questo indirizzo e scelga «Configura il recupero della password»:
+
+    { $site }
+
+    { $organisation }
+
+registration-deadline = Si registri entro il { $deadline }. In seguito le servirà un codice di accesso temporaneo dell’help desk.
+registration-location = Può registrarsi con la password solo nella rete della sua organizzazione. Altrove le serve un codice di accesso temporaneo dell’help desk.
+
 update-invitation-subject = Aggiorni le sue domande di sicurezza
 update-invitation =
     Gentile { $user_name },

@@ -589,6 +589,7 @@ verdict-unreadable = L’utente non può reimpostare: il profilo nella directory
 verdict-methods-blocked = L’utente non può reimpostare in un nuovo browser: i metodi sono bloccati o disattivati dopo tentativi errati
 verdict-others-blocked = { $verdict }. Altri metodi sono bloccati o disattivati
 verdict-missing = { $verdict }. Il criterio ne richiede ancora { $count } tra questi: { $methods }
+verdict-missing-outside = { $verdict }. Dall’esterno ne richiede ancora { $count } tra questi: { $methods }
 verdict-too-few = L’utente non può reimpostare: i metodi registrati non bastano per questo criterio
 passcode-fits = Con un codice di accesso temporaneo l’utente può registrarsi e rientrare nell’account.
 fact-password-set = Ultima impostazione della password

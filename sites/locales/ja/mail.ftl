@@ -267,6 +267,33 @@ registration-reminder =
 
     { $organisation }
 
+registration-passcode-subject = セルフサービスにご登録ください
+registration-passcode =
+    { $user_name } 様
+
+    アカウント { $account } の登録にはパスコードが必要です。ヘルプデスクにパスコードの発行を依頼してください。スタッフの方は管理者に依頼してください。
+
+    次のアドレスを開き、「パスコードを持っている」を選択してください:
+
+    { $site }
+
+    { $organisation }
+
+registration-incomplete-subject = セルフサービスにご登録ください
+registration-incomplete =
+    { $user_name } 様
+
+    アカウント { $account } には認証方法の追加が必要です。追加しないと、パスワードを忘れたときにリセットできない場合があります。
+
+    数分で完了します。次のアドレスを開き、「パスワード回復の設定」を選択してください:
+
+    { $site }
+
+    { $organisation }
+
+registration-deadline = 登録期限は { $deadline } です。期限後は、ヘルプデスクが発行するパスコードが必要です。
+registration-location = パスワードによる登録は、組織のネットワーク内でのみ行えます。それ以外の場所では、ヘルプデスクが発行するパスコードが必要です。
+
 update-invitation-subject = セキュリティの質問を更新してください
 update-invitation =
     { $user_name } 様

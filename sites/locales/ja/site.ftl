@@ -505,6 +505,7 @@ verdict-unreadable = リセット不可: ディレクトリ内のプロファイ
 verdict-methods-blocked = 新しいブラウザーではリセット不可: 試行の失敗により、認証方法がロックされているかオフになっています
 verdict-others-blocked = { $verdict }。他の認証方法はロックされているかオフになっています
 verdict-missing = { $verdict }。次のうち、あと { $count } 種類が必要です: { $methods }
+verdict-missing-outside = { $verdict }。外部からは次のうちあと { $count } 個が必要です: { $methods }
 verdict-too-few = リセット不可: 登録済みの認証方法では、このポリシーの要件に足りません
 passcode-fits = パスコードがあれば、ユーザーは登録を行い、アカウントを再び使えるようになります。
 fact-password-set = パスワードの最終設定日時

@@ -267,6 +267,33 @@ registration-reminder =
 
     { $organisation }
 
+registration-passcode-subject = 셀프 서비스에 등록하세요
+registration-passcode =
+    { $user_name } 님, 안녕하세요.
+
+    { $account } 계정을 등록하려면 임시 액세스 코드가 필요합니다. 헬프데스크에 임시 액세스 코드를 요청하세요. 운영 담당자는 관리자에게 요청하세요.
+
+    다음 주소를 열고 “임시 액세스 코드가 있습니다”를 선택하세요.
+
+    { $site }
+
+    { $organisation }
+
+registration-incomplete-subject = 셀프 서비스에 등록하세요
+registration-incomplete =
+    { $user_name } 님, 안녕하세요.
+
+    { $account } 계정에 인증 방법을 추가해야 합니다. 추가하지 않으면 잊어버린 암호를 재설정하지 못할 수 있습니다.
+
+    몇 분이면 됩니다. 다음 주소를 열고 “암호 복구 설정”을 선택하세요.
+
+    { $site }
+
+    { $organisation }
+
+registration-deadline = 등록 기한은 { $deadline }입니다. 그 후에는 헬프데스크에서 발급한 임시 액세스 코드가 필요합니다.
+registration-location = 암호를 사용한 등록은 조직 네트워크에서만 가능합니다. 그 밖의 장소에서는 헬프데스크에서 발급한 임시 액세스 코드가 필요합니다.
+
 update-invitation-subject = 보안 질문을 업데이트해 주세요
 update-invitation =
     { $user_name } 님, 안녕하세요.

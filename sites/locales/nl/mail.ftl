@@ -267,6 +267,33 @@ registration-reminder =
 
     { $organisation }
 
+registration-passcode-subject = Registreer u voor de selfservice
+registration-passcode =
+    Beste { $user_name },
+
+    Om uw account { $account } te registreren, hebt u een toegangscode nodig. Vraag de helpdesk om een toegangscode; beheerders en helpdeskmedewerkers vragen die aan een beheerder.
+
+    Open dit adres en kies ‘Ik heb een toegangscode’:
+
+    { $site }
+
+    { $organisation }
+
+registration-incomplete-subject = Registreer u voor de selfservice
+registration-incomplete =
+    Beste { $user_name },
+
+    Uw account { $account } heeft nog een methode nodig, anders kunt u een vergeten wachtwoord mogelijk niet opnieuw instellen.
+
+    Dit duurt enkele minuten. Open dit adres en kies ‘Wachtwoordherstel instellen’:
+
+    { $site }
+
+    { $organisation }
+
+registration-deadline = Registreer u uiterlijk { $deadline }. Daarna hebt u een toegangscode van de helpdesk nodig.
+registration-location = U kunt zich alleen in het netwerk van uw organisatie met uw wachtwoord registreren. Daarbuiten hebt u een toegangscode van de helpdesk nodig.
+
 update-invitation-subject = Werk uw beveiligingsvragen bij
 update-invitation =
     Beste { $user_name },

@@ -267,6 +267,33 @@ registration-reminder =
 
     { $organisation }
 
+registration-passcode-subject = Zarejestruj się w samoobsłudze
+registration-passcode =
+    Dzień dobry, { $user_name },
+
+    Aby zarejestrować konto { $account }, potrzebny jest tymczasowy kod dostępu. Poproś pomoc techniczną o tymczasowy kod dostępu; administratorzy i operatorzy proszą o niego administratora.
+
+    Otwórz ten adres i wybierz „Mam tymczasowy kod dostępu”:
+
+    { $site }
+
+    { $organisation }
+
+registration-incomplete-subject = Zarejestruj się w samoobsłudze
+registration-incomplete =
+    Dzień dobry, { $user_name },
+
+    Twoje konto { $account } wymaga jeszcze jednej metody. Bez niej zresetowanie zapomnianego hasła może być niemożliwe.
+
+    Zajmie to kilka minut. Otwórz ten adres i wybierz „Skonfiguruj odzyskiwanie hasła”:
+
+    { $site }
+
+    { $organisation }
+
+registration-deadline = Zarejestruj się do { $deadline }. Później potrzebny będzie tymczasowy kod dostępu od pomocy technicznej.
+registration-location = Za pomocą hasła możesz zarejestrować się tylko w sieci swojej organizacji. Poza nią potrzebny jest tymczasowy kod dostępu od pomocy technicznej.
+
 update-invitation-subject = Zaktualizuj pytania zabezpieczające
 update-invitation =
     Dzień dobry, { $user_name },

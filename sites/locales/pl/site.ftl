@@ -624,6 +624,7 @@ verdict-unreadable = Nie może zresetować: nie można odczytać profilu w katal
 verdict-methods-blocked = Nie może zresetować w nowej przeglądarce: metody są zablokowane lub wyłączone po błędnych próbach
 verdict-others-blocked = { $verdict }. Inne metody są zablokowane lub wyłączone
 verdict-missing = { $verdict }. Brakuje jeszcze { $count } z następujących: { $methods }
+verdict-missing-outside = { $verdict }. Spoza niej potrzeba jeszcze { $count } z tych: { $methods }
 verdict-too-few = Nie może zresetować: zarejestrowane metody nie wystarczają dla tych zasad
 passcode-fits = Dzięki tymczasowemu kodowi dostępu użytkownik może się zarejestrować i odzyskać dostęp do konta.
 fact-password-set = Ostatnie ustawienie hasła

@@ -267,6 +267,33 @@ registration-reminder =
 
     { $organisation }
 
+registration-passcode-subject = Cadastre-se no autoatendimento
+registration-passcode =
+    Olá, { $user_name },
+
+    Para cadastrar sua conta { $account }, você precisa de um código de acesso temporário. Peça um código de acesso temporário ao suporte técnico; quem é da equipe de administração ou suporte deve pedir a um administrador.
+
+    Abra este endereço e escolha “Tenho um código de acesso temporário”:
+
+    { $site }
+
+    { $organisation }
+
+registration-incomplete-subject = Cadastre-se no autoatendimento
+registration-incomplete =
+    Olá, { $user_name },
+
+    Sua conta { $account } precisa de mais um método; sem ele, talvez você não consiga redefinir uma senha esquecida.
+
+    Leva poucos minutos. Abra este endereço e escolha “Configurar a recuperação de senha”:
+
+    { $site }
+
+    { $organisation }
+
+registration-deadline = Cadastre-se até { $deadline }. Depois disso, você precisará de um código de acesso temporário do suporte técnico.
+registration-location = Você só pode se cadastrar com sua senha na rede da sua organização. Fora dela, você precisa de um código de acesso temporário do suporte técnico.
+
 update-invitation-subject = Atualize suas perguntas de segurança
 update-invitation =
     Olá, { $user_name },

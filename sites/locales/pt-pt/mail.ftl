@@ -267,6 +267,33 @@ registration-reminder =
 
     { $organisation }
 
+registration-passcode-subject = Registe-se no self-service
+registration-passcode =
+    Olá, { $user_name },
+
+    Para registar a sua conta { $account }, precisa de um código de acesso temporário. Peça um código de acesso temporário ao suporte técnico; o pessoal de administração e suporte deve pedi-lo a um administrador.
+
+    Abra este endereço e escolha «Tenho um código de acesso temporário»:
+
+    { $site }
+
+    { $organisation }
+
+registration-incomplete-subject = Registe-se no self-service
+registration-incomplete =
+    Olá, { $user_name },
+
+    A sua conta { $account } precisa de mais um método; sem ele, poderá não conseguir repor uma palavra-passe esquecida.
+
+    Demora poucos minutos. Abra este endereço e escolha «Configurar a recuperação da palavra-passe»:
+
+    { $site }
+
+    { $organisation }
+
+registration-deadline = Registe-se até { $deadline }. Depois disso, precisará de um código de acesso temporário do suporte técnico.
+registration-location = Só pode registar-se com a sua palavra-passe na rede da sua organização. Fora dela, precisa de um código de acesso temporário do suporte técnico.
+
 update-invitation-subject = Atualize as suas perguntas de segurança
 update-invitation =
     Olá, { $user_name },

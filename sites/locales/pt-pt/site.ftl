@@ -588,6 +588,7 @@ verdict-unreadable = O utilizador não pode repor: não é possível ler o perfi
 verdict-methods-blocked = O utilizador não pode repor num novo browser: há métodos bloqueados ou desativados após tentativas incorretas
 verdict-others-blocked = { $verdict }. Outros métodos estão bloqueados ou desativados
 verdict-missing = { $verdict }. A política exige mais { $count } destes: { $methods }
+verdict-missing-outside = { $verdict }. Fora dela, precisa de mais { $count } destes: { $methods }
 verdict-too-few = O utilizador não pode repor: os métodos registados não são suficientes para esta política
 passcode-fits = Com um código de acesso temporário, o utilizador pode registar-se e recuperar o acesso à conta.
 fact-password-set = Última definição da palavra-passe

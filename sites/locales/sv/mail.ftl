@@ -267,6 +267,33 @@ registration-reminder =
 
     { $organisation }
 
+registration-passcode-subject = Registrera dig för självbetjäning
+registration-passcode =
+    Hej { $user_name }!
+
+    Du behöver en supportkod för att registrera ditt konto { $account }. Be supporten om en supportkod. Administratörer och operatörer vänder sig till en administratör.
+
+    Öppna den här adressen och välj ”Jag har en supportkod”:
+
+    { $site }
+
+    { $organisation }
+
+registration-incomplete-subject = Registrera dig för självbetjäning
+registration-incomplete =
+    Hej { $user_name }!
+
+    Ditt konto { $account } behöver en metod till, annars kanske du inte kan återställa ett glömt lösenord.
+
+    Det tar några minuter. Öppna den här adressen och välj ”Konfigurera återställning av lösenord”:
+
+    { $site }
+
+    { $organisation }
+
+registration-deadline = Registrera dig senast { $deadline }. Därefter behöver du en supportkod från supporten.
+registration-location = Du kan bara registrera dig med ditt lösenord i din organisations nätverk. På andra platser behöver du en supportkod från supporten.
+
 update-invitation-subject = Uppdatera dina säkerhetsfrågor
 update-invitation =
     Hej { $user_name }!

@@ -545,6 +545,7 @@ verdict-unreadable = Kan inte återställa: profilen i katalogtjänsten kan inte
 verdict-methods-blocked = Kan inte återställa i en ny webbläsare: metoder är låsta eller avstängda efter felaktiga försök
 verdict-others-blocked = { $verdict }. Andra metoder är låsta eller avstängda
 verdict-missing = { $verdict }. Det krävs ytterligare { $count } av dessa: { $methods }
+verdict-missing-outside = { $verdict }. Utifrån krävs { $count } till av dessa: { $methods }
 verdict-too-few = Kan inte återställa: de registrerade metoderna räcker inte för den här principen
 passcode-fits = Med en supportkod kan användaren registrera sig och komma in på kontot igen.
 fact-password-set = Lösenordet angavs senast

@@ -267,6 +267,33 @@ registration-reminder =
 
     { $organisation }
 
+registration-passcode-subject = 请注册自助服务
+registration-passcode =
+    { $user_name }，您好：
+
+    注册 { $account } 需要临时访问码。请向服务台索取临时访问码；工作人员请向管理员索取。
+
+    请打开以下地址并选择“我有临时访问码”：
+
+    { $site }
+
+    { $organisation }
+
+registration-incomplete-subject = 请注册自助服务
+registration-incomplete =
+    { $user_name }，您好：
+
+    您需要为 { $account } 再添加一种验证方式，否则忘记密码时可能无法重置。
+
+    只需几分钟。请打开以下地址并选择“设置密码找回方式”：
+
+    { $site }
+
+    { $organisation }
+
+registration-deadline = 请在 { $deadline } 之前注册。此后需要服务台提供的临时访问码。
+registration-location = 您只能在组织的网络内使用密码注册。在其他地方需要服务台提供的临时访问码。
+
 update-invitation-subject = 请更新您的安全问题
 update-invitation =
     { $user_name }，您好：

@@ -267,6 +267,33 @@ registration-reminder =
 
     { $organisation }
 
+registration-passcode-subject = 請註冊自助服務
+registration-passcode =
+    { $user_name } 您好：
+
+    註冊帳戶 { $account } 需要臨時存取碼。請向服務台索取臨時存取碼；工作人員請向系統管理員索取。
+
+    請開啟下列網址並選擇「我有臨時存取碼」：
+
+    { $site }
+
+    { $organisation }
+
+registration-incomplete-subject = 請註冊自助服務
+registration-incomplete =
+    { $user_name } 您好：
+
+    您的帳戶 { $account } 需要再新增一種驗證方法，否則忘記密碼時可能無法重設。
+
+    只需幾分鐘。請開啟下列網址並選擇「設定密碼復原方式」：
+
+    { $site }
+
+    { $organisation }
+
+registration-deadline = 請在 { $deadline } 之前註冊。之後需要服務台提供的臨時存取碼。
+registration-location = 您只能在組織的網路內使用密碼註冊。在其他地方需要服務台提供的臨時存取碼。
+
 update-invitation-subject = 請更新您的安全性問題
 update-invitation =
     { $user_name } 您好：

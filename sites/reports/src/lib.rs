@@ -66,7 +66,7 @@ pub async fn build_report(
     match query.kind {
         ReportKind::Policies => users::count_by_policy(&user_list, &mut table),
         ReportKind::ServedUsers => users::list_served(&user_list, &mut table),
-        ReportKind::MustRegister => users::list_must_register(&user_list, &mut table),
+        ReportKind::MustRegister => users::list_must_register(&user_list, state, &mut table),
         ReportKind::ExpiringPasswords => users::list_expiring_passwords(&user_list, &mut table),
         ReportKind::UserMethods => users::list_methods(
             &user_list,

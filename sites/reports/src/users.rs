@@ -8,6 +8,7 @@ use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::workflow::WorkflowKind;
 use passquorum_domain::ports::history::{CensusRegistration, CensusUser};
 use passquorum_domain::state::RealmState;
+use passquorum_domain::state::invitation::Invitation;
 use passquorum_domain::types::ids::KeyedHash;
 use passquorum_domain::types::ids::PolicyId;
 use std::collections::{BTreeMap, HashSet};
@@ -21,6 +22,7 @@ fn user_row(user_list: &UserList<'_>, user: &CensusUser) -> Vec<ReportCell> {
         (_, CensusRegistration::Outdated) => "Must update",
         (_, CensusRegistration::Current) => "Registered",
         (_, CensusRegistration::Disabled) => "Disabled",
+        (_, CensusRegistration::InsideOnly) => "Must add a method to reset from outside",
     };
     vec![
         user_list.name_cell(user.subject),
@@ -33,10 +35,15 @@ fn user_row(user_list: &UserList<'_>, user: &CensusUser) -> Vec<ReportCell> {
 pub(crate) fn count_by_policy(user_list: &UserList<'_>, table: &mut ReportData) {
     table.add_columns(&["Policy", "Users", "Registered", "Must update", "Must register"]);
     let mut counts: BTreeMap<(PolicyId, CensusRegistration), u64> = BTreeMap::new();
-    for key in
+    for (policy, registration) in
         user_list.current_users().into_iter().filter_map(|user| Some((user.policy?, user.registration)))
     {
-        *counts.entry(key).or_default() += 1;
+        let column = if registration == CensusRegistration::InsideOnly {
+            CensusRegistration::Outdated
+        } else {
+            registration
+        };
+        *counts.entry((policy, column)).or_default() += 1;
     }
     let is_selected = |policy: &&ManagementPolicy| user_list.query.policy.is_none_or(|id| id == policy.id);
     table.extend_rows(user_list.config.policies.iter().filter(is_selected), |policy| {
@@ -53,12 +60,22 @@ pub(crate) fn list_served(user_list: &UserList<'_>, table: &mut ReportData) {
     table.extend_rows(user_list.current_users(), |user| user_row(user_list, user));
 }
 
-pub(crate) fn list_must_register(user_list: &UserList<'_>, table: &mut ReportData) {
+pub(crate) fn list_must_register(user_list: &UserList<'_>, state: &RealmState, table: &mut ReportData) {
     table.add_columns(&USER_COLUMNS);
+    table.add_columns(&["Invitation", "Registration deadline"]);
     let must_register =
         |user: &&CensusUser| user.policy.is_some() && user.registration != CensusRegistration::Current;
     table.extend_rows(user_list.current_users().into_iter().filter(must_register), |user| {
-        user_row(user_list, user)
+        let invitation = state.invitation(user.subject).map(Invitation::describe);
+        let deadline = user
+            .policy
+            .and_then(|id| user_list.config.policy(id))
+            .and_then(|policy| state.registration_deadline(&policy.safeguards, user.subject))
+            .filter(|_| !state.ever_had_factor(user.subject))
+            .map(String::from);
+        let mut row = user_row(user_list, user);
+        row.extend([invitation, deadline].map(|text| ReportCell::text(text.as_deref().unwrap_or(""))));
+        row
     });
 }
 
@@ -139,6 +156,7 @@ fn reset_location_cell(
     }
     ReportCell::text(match (policy, has_questions) {
         (None, _) => "No",
+        _ if user.registration == CensusRegistration::InsideOnly => "Only inside",
         (_, None) => "Unknown",
         (Some(policy), Some(has)) if can_reset_outside(policy.id, user.subject, has) => "Anywhere",
         _ => "Only inside",

@@ -56,6 +56,14 @@ impl ReportPage {
         daily_tasks::reminder_task(self.form.kind).is_some() && self.page.can_post(REMIND_PATH)
     }
 
+    fn invites(&self) -> bool {
+        self.form.kind == ReportKind::MustRegister
+    }
+
+    fn has_registration_period(&self) -> bool {
+        self.config.policies.iter().any(|policy| policy.safeguards.registration_days.is_some())
+    }
+
     fn has_period(&self) -> bool {
         self.form.kind.direction().is_some()
     }
@@ -191,8 +199,12 @@ pub(super) async fn submit_reminders(
     let config = context.config().await?;
     let parameters = form_data.text("url").and_then(|url| url.split_once('?')).map_or("", |(_, rest)| rest);
     let form = ReportForm::parse(&FormData::parse(parameters.as_bytes())?)?;
+    let options = daily_tasks::ReminderOptions {
+        only_held: form_data.text("only_held").is_some(),
+        restart_period: form_data.text("restart_period").is_some(),
+    };
     let result = match form.to_query(&context, &config) {
-        Ok(query) => daily_tasks::remind_users(&context.app.ports, &context.staff.actor(), &query)
+        Ok(query) => daily_tasks::remind_users(&context.app.ports, &context.staff.actor(), &query, options)
             .await?
             .map_err(|refusal| FilterError { field: "report", message: refusal.message.to_owned() }),
         Err(error) => Err(error),

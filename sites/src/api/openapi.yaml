@@ -3128,6 +3128,7 @@ components:
         separate_counters: {type: boolean, title: 'Strangers cannot lock users out', description: 'Their guesses stop neither passkeys, recovery codes and passcodes, nor a browser in which the user has succeeded before.'}
         max_failures: {type: [integer, 'null'], title: 'Turn a method off after this many failures in a row', description: '10 to 1000. It stays off until the user has used a passcode, except in their known browsers.'}
         registration_inside_only: {type: boolean, title: 'The password registers a first method only inside', description: 'Outside, a user who never had a strong method needs a passcode.'}
+        registration_days: {type: [integer, 'null'], title: 'Registration period in days', description: '1 to 365, from the first invitation of each user, or until then from the day on which they had to register. After it the password registers no first method.'}
         registration_until: {type: [string, 'null'], title: 'The password registers a first method until', description: 'A date such as 2027-03-31, in UTC. After it a user who never had a strong method needs a passcode or a link for a first password.'}
         outside_methods: {type: [integer, 'null'], title: 'Methods that a reset or unlock needs outside', description: '2 or more. A passkey alone is enough if it is enough inside.'}
         inside_only_tasks: {type: array, items: {enum: [forgot-password, unlock-account, manage-passwords, register, manage-profile, use-passcode, notifications, custom]}, title: 'Workflows that are closed outside'}
@@ -4609,6 +4610,7 @@ components:
         users: {type: integer}
         registered: {type: integer}
         can_reset: {type: integer, description: Able to pass the policy's Forgot My Password.}
+        inside_only: {type: integer, description: Registered users who need another method to reset from outside.}
         must_update: {type: integer, description: Registered by what the policy asked before.}
         locked: {type: integer, description: Locked out by wrong answers.}
         gone: {type: array, minItems: 1, items: {$ref: '#/components/schemas/Name'}, description: Groups and OUs that the policy names and its domains do not have.}
@@ -4708,6 +4710,8 @@ components:
         words: {type: [string, 'null'], description: Words that the column Detail must all contain. Refused if the report has no such column or masks names.}
         name: {type: [string, 'null'], description: One user or operator.}
         file: {enum: [csv, xlsx, null], description: A file instead of JSON.}
+        only_held: {type: boolean, description: For remindUsers with must-register. Selects only users whose invitation is held. Needs feature level 10.}
+        restart_period: {type: boolean, description: For remindUsers with must-register. Restarts the registration period of these users. Needs feature level 10 and no mail server.}
     ReportTable:
       type: object
       additionalProperties: false
@@ -4744,6 +4748,7 @@ components:
       required: [can_reset, text]
       properties:
         can_reset: {type: boolean, description: Whether the user can reset their own password now. Scripts in a workflow are not considered.}
+        can_reset_outside: {type: boolean, description: The same from outside. Equal to `can_reset` in a realm where nobody is outside.}
         obstacle: {enum: [no-policy, not-offered, disabled, password-managed, smart-card, staff, no-notification, locked, not-registered, too-few-methods]}
         text: {type: string}
     Decided:

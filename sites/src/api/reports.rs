@@ -37,6 +37,10 @@ struct ReportRequest {
     words: Option<String>,
     name: Option<String>,
     file: Option<FileFormat>,
+    #[serde(default)]
+    only_held: bool,
+    #[serde(default)]
+    restart_period: bool,
 }
 
 impl ReportRequest {
@@ -85,6 +89,10 @@ pub(super) async fn run_report(
     body: RawBody,
 ) -> Result<Response, ApiError> {
     let request: ReportRequest = body.json()?;
+    if request.only_held || request.restart_period {
+        let field = if request.only_held { "only_held" } else { "restart_period" };
+        return Err(ApiError::bad_input(field, "this belongs to /api/v1/reports/remind; leave it out"));
+    }
     let file = request.file;
     let ports = &app.ports;
     let config = ports.current_config().await?;
@@ -139,7 +147,9 @@ pub(super) async fn remind_users(
     let config = ports.current_config().await?;
     let mut query = request.to_query(ports, &config).await?;
     query.person = request.find_person(ports, &config).await?;
-    daily_tasks::remind_users(ports, &caller.actor, &query)
+    let options =
+        daily_tasks::ReminderOptions { only_held: request.only_held, restart_period: request.restart_period };
+    daily_tasks::remind_users(ports, &caller.actor, &query, options)
         .await?
         .map_err(|refusal| ApiError::new(refusal.code, refusal.message))?;
     Ok(StatusCode::ACCEPTED)

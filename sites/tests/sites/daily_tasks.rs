@@ -3,6 +3,7 @@
 #![expect(clippy::unwrap_used, clippy::indexing_slicing, reason = "what a test reads must be there")]
 
 mod credentials;
+mod invitations;
 mod password_age;
 mod report_reminders;
 
@@ -173,11 +174,7 @@ async fn outages_and_clock_jumps_neither_skip_nor_repeat_invitations() {
         world.clock.forward(DAY);
         finish(&world, &tasks).await;
     }
-    assert_eq!(
-        (reminded, send_all(&world)),
-        (0, 0),
-        "the reminder was due with the invitation, which says more"
-    );
+    assert_eq!((reminded, send_all(&world)), (1, 0), "the reminder counts from the late invitation");
 }
 
 #[tokio::test]

@@ -2,6 +2,7 @@
 
 #![expect(clippy::unwrap_used, reason = "what a test reads must be there")]
 
+mod ability;
 mod alerts;
 pub(crate) mod first_password;
 mod guesses;

@@ -133,7 +133,7 @@ async fn each_report_names_the_users_that_it_is_about() {
     assert_eq!(report("policies").await, [["Everyone", "3", "2", "0", "1"]]);
     assert_eq!(
         report("must-register").await,
-        [["EXAMPLE\\root", "Everyone", "Must register", "OU=Users,DC=example,DC=com"]]
+        [["EXAMPLE\\root", "Everyone", "Must register", "OU=Users,DC=example,DC=com", "", ""]]
     );
     assert_eq!(report("served-users").await[3][..3], ["EXAMPLE\\olga", "", "No policy serves the user"]);
     let registered: Vec<_> = report("registrations").await.into_iter().map(|row| row[1].clone()).collect();

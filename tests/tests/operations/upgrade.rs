@@ -9,6 +9,7 @@ mod objects;
 mod reminders;
 mod settings;
 mod smart_cards;
+mod statistics;
 
 use crate::{LIMIT, TURN, ca_file};
 use passquorum_tests::rig::cluster::{self, Cluster};
@@ -295,6 +296,7 @@ async fn a_realm_is_upgraded_under_load_and_a_node_can_go_back_until_the_level_r
     } else {
         assert!(obstacles.is_empty(), "{status}");
     }
+    statistics::check_count(&site, via, false).await;
     commands::check_manual_backups(&site, &[via, back]).await;
     commands::check_zone_stays(&site, via, back).await;
     site.change(back, &new).await;
@@ -321,6 +323,7 @@ async fn a_realm_is_upgraded_under_load_and_a_node_can_go_back_until_the_level_r
     assert_eq!(raised, (2..=new_level).map(|level| json!({ "LevelRaised": level })).collect::<Vec<_>>());
 
     if new_level > OLD_LEVEL {
+        statistics::check_count(&site, via, true).await;
         keeps_the_old_program_out(&mut site, back).await;
     } else {
         site.change(back, &old).await;

@@ -11,11 +11,12 @@ use passquorum_domain::types::time::Timestamp;
 use std::time::SystemTime;
 use tokio_postgres::Client;
 
-const REGISTRATION_STATES: [CensusRegistration; 4] = [
+const REGISTRATION_STATES: [CensusRegistration; 5] = [
     CensusRegistration::Missing,
     CensusRegistration::Outdated,
     CensusRegistration::Current,
     CensusRegistration::Disabled,
+    CensusRegistration::InsideOnly,
 ];
 
 fn registration_name(registration: CensusRegistration) -> &'static str {
@@ -24,6 +25,7 @@ fn registration_name(registration: CensusRegistration) -> &'static str {
         CensusRegistration::Outdated => "outdated",
         CensusRegistration::Current => "current",
         CensusRegistration::Disabled => "disabled",
+        CensusRegistration::InsideOnly => "inside-only",
     }
 }
 

@@ -127,7 +127,8 @@ pub(super) async fn count_users(UsersArgs { output, names }: &UsersArgs) -> Resu
             .iter()
             .map(|policy| {
                 json!({ "id": policy.id, "name": policy.name, "users": policy.users, "registered": policy.registered,
-                    "can_reset": policy.can_reset, "must_update": policy.must_update, "locked": policy.locked, "gone": policy.gone })
+                    "can_reset": policy.can_reset, "inside_only": policy.inside_only,
+                    "must_update": policy.must_update, "locked": policy.locked, "gone": policy.gone })
             })
             .collect();
         let line = json!({
@@ -150,6 +151,12 @@ pub(super) async fn count_users(UsersArgs { output, names }: &UsersArgs) -> Resu
             print_line(&format!(
                 "{name}: {users} users, {registered} registered, {must_update} must update, {locked} locked"
             ))?;
+            if policy.inside_only > 0 {
+                print_line(&format!(
+                    "{name}: {} must add a method to reset from outside",
+                    policy.inside_only
+                ))?;
+            }
         }
         let UserCount { users, unserved, .. } = &counts;
         print_line(&format!("{users} users in all, {unserved} of them served by no policy"))?;

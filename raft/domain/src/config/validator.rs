@@ -179,6 +179,12 @@ impl ConfigValidator {
         }
         self.check_lockout(&format!("{path}.lockout"), &policy.lockout);
         self.check_max_failures(&format!("{path}.safeguards.max_failures"), policy.safeguards.max_failures);
+        if policy.safeguards.registration_days.is_some_and(|days| !(1..=365).contains(&days)) {
+            self.add_error(
+                format!("{path}.safeguards.registration_days"),
+                range_error(1, 365, LimitUnit::Days),
+            );
+        }
         self.check_qa_policy(&format!("{path}.qa"), &policy.qa);
         self.check_legacy_rules(&format!("{path}.password_rules"), &policy.password_rules);
         self.check_helpdesk(&format!("{path}.helpdesk"), policy);

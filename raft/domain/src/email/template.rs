@@ -132,6 +132,14 @@ named! {
         OnlyAlerted = "only_alerted",
         /// Present if an unlock clears an objection. It selects another text.
         ObjectionCleared = "objection_cleared",
+        /// Present if an invited user can register only with a passcode. It selects another text.
+        NeedsPasscode = "needs_passcode",
+        /// Present if an invited user has a method already. It selects another text.
+        HasMethod = "has_method",
+        /// Present if an invited user's password registers only inside. It adds a paragraph.
+        InsideOnly = "inside_only",
+        /// Until when an invited user's password registers. It adds a paragraph.
+        Deadline = "deadline",
     }
 }
 
@@ -246,7 +254,7 @@ impl EmailParameters {
 
     #[must_use]
     pub fn contains(&self, parameter: EmailParameter) -> bool {
-        self.0.contains_key(&parameter)
+        self.0.contains_key(&parameter) || self.1.iter().any(|(other, _)| *other == parameter)
     }
 
     /// Whether the reason is that the task may or may not have taken effect.

@@ -31,6 +31,9 @@ pub struct Safeguards {
     /// The last day on which the password registers a first method.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub registration_until: Option<Date>,
+    /// For how many days of a user's own registration period it does so.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub registration_days: Option<u16>,
     /// The tasks that are closed outside.
     #[serde(skip_serializing_if = "BTreeSet::is_empty")]
     pub inside_only_tasks: BTreeSet<WorkflowKind>,
@@ -82,7 +85,7 @@ fn deserialize_delay<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Optio
 }
 
 impl Safeguards {
-    /// Whether the password is enough for a user who never had a factor to register.
+    /// Whether the password is enough for a user who never had a factor to register, while their own period lasts.
     #[must_use]
     pub fn allows_first_registration(&self, location: Location, now: Timestamp) -> bool {
         (location == Location::Inside || !self.registration_inside_only)

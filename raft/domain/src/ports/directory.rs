@@ -91,6 +91,8 @@ pub struct UserFilter {
     pub with_disabled_flag: bool,
     /// Whether to read the values in which operators search.
     pub with_search_values: bool,
+    /// Further attributes for [`ListedUser::search_values`].
+    pub attributes: BTreeSet<&'static str>,
 }
 
 impl UserFilter {
@@ -102,6 +104,7 @@ impl UserFilter {
             .chain(PersonQuery::PHONE_ATTRIBUTES)
             .chain([PersonQuery::ALIAS_ATTRIBUTE])
             .filter(|_| self.with_search_values)
+            .chain(self.attributes.iter().copied())
             .collect()
     }
 }

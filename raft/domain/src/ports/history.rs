@@ -80,6 +80,8 @@ pub enum CensusRegistration {
     Current,
     /// The account is disabled. Stored only from feature level 9, since older programs cannot read it.
     Disabled,
+    /// The user needs another method for a reset from outside. Stored only from feature level 10.
+    InsideOnly,
 }
 
 /// Why the history cannot be used now. The text is for administrators and names no secret.

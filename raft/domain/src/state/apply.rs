@@ -18,6 +18,7 @@ mod epoch;
 mod exchange;
 mod grant;
 mod id_owner;
+mod invitation;
 mod keys;
 mod known_objects;
 mod label;

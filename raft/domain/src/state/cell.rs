@@ -31,6 +31,7 @@ use crate::state::config_history::StoredRevision;
 use crate::state::controllers::DomainStatus;
 use crate::state::daily_task::{DailyTask, TaskRecord, UserStatistics};
 use crate::state::instance::{Instance, KeyWrap};
+use crate::state::invitation::Invitation;
 use crate::state::known_objects::KnownObject;
 use crate::state::label::{Label, LabelKey};
 use crate::state::offline::{OfflineKeys, StoredResponse};
@@ -144,6 +145,7 @@ pub enum CellKey {
     Call(KeyedHash),
     Trust(KeyedHash),
     KnownObject(ConnectionId, DistinguishedName),
+    Invitation(KeyedHash),
 }
 
 /// The content of one cell. [`RealmState::restore_cell`] loads it together with its key.
@@ -232,6 +234,7 @@ pub enum StateCell {
     Call(Call),
     Trust(JsonDocument<TrustRecord>),
     KnownObject(JsonDocument<Arc<KnownObject>>),
+    Invitation(Invitation),
 }
 
 /// A cell's content does not belong to its key: stored data is damaged.
@@ -415,6 +418,7 @@ impl RealmState {
             CellKey::ApproverCooldown(user) => {
                 self.approver_cooldowns.get(user).copied().map(StateCell::ApproverCooldown)
             }
+            CellKey::Invitation(user) => self.invitations.get(user).copied().map(StateCell::Invitation),
             CellKey::HadFactor(user) => self.had_factor.contains(user).then_some(StateCell::HadFactor),
             CellKey::Placement(id) => {
                 self.placements.get(id).cloned().map(JsonDocument).map(StateCell::Placement)

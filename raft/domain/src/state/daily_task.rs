@@ -1,15 +1,15 @@
 //! Tasks that the leader runs for many users, daily or on chosen days: their kinds, what a run covers, and its
 //! progress.
 //!
-//! Invariants: when a user is due for an email follows from the directory and the rule alone. The runs of a task
-//! follow one another without a gap, and each covers the time from the end of the last run to its own end. So a
-//! missed day is made up for, and the state remembers nothing about single users. Within a run users are processed
-//! in the order of their keyed hashes. The command that advances a run past some users also queues their emails, so
-//! it does no harm if another node believes that it leads. What the state holds for a task does not grow with the
-//! number of users.
+//! Invariants: the runs of a task follow one another without a gap, and each covers the time from the end of the last
+//! run to its own end. So a missed day is made up for. Within a run users are processed in the order of their keyed
+//! hashes. The command that advances a run past some users also queues their emails and records their invitations, so
+//! it does no harm if another node believes that it leads.
 
+mod registration;
 mod selection;
 
+pub use registration::Invitee;
 pub use selection::ReminderSelection;
 
 use crate::authentication::credential::CredentialKind;
@@ -19,6 +19,7 @@ use crate::policy::ManagementPolicy;
 use crate::policy::enforcement::ReminderRule;
 use crate::policy::password_policy::PasswordPolicy;
 use crate::policy::profile::RequirementsDigest;
+use crate::state::invitation::Invitation;
 use crate::types::document::JsonDocument;
 use crate::types::ids::{ConnectionId, EmailId, KeyedHash, PolicyId};
 use crate::types::sealed::Sealed;
@@ -93,14 +94,14 @@ impl DailyTask {
         let mut tasks = vec![Self::Statistics];
         tasks.extend((!config.general.reports.mailed.is_empty()).then_some(Self::Reports));
         for connection in config.user_connections().map(|connection| connection.id) {
-            let serves = |predicate: fn(&crate::policy::enforcement::EnforcementRules) -> bool| {
-                let policies = config.policies.iter().filter(|policy| predicate(&policy.enforcement));
+            let serves = |predicate: fn(&ManagementPolicy) -> bool| {
+                let policies = config.policies.iter().filter(|policy| predicate(policy));
                 policies.flat_map(|policy| &policy.scope).any(|scope| scope.connection == connection)
             };
-            if serves(|rules| rules.registration.is_some()) {
+            if serves(ManagementPolicy::tracks_registration) {
                 tasks.push(Self::Registration(connection));
             }
-            if serves(|rules| rules.password_expiry.is_some()) {
+            if serves(|policy| policy.enforcement.password_expiry.is_some()) {
                 tasks.push(Self::PasswordExpiry(connection));
             }
             if config.general.leavers.iter().any(|scope| scope.connection == connection) {
@@ -169,6 +170,9 @@ pub struct TaskRun {
     /// How many accounts were younger than [`TaskPlan::MIN_ACCOUNT_AGE`], if any.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub too_new: Option<u64>,
+    /// The start of the first run that recorded invitations. Runs below feature level 10 compute them from dates.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub records_since: Option<Timestamp>,
 }
 
 impl TaskRun {
@@ -183,6 +187,7 @@ impl TaskRun {
             ended_at: None,
             selection: None,
             too_new: None,
+            records_since: None,
         }
     }
 }
@@ -365,6 +370,8 @@ pub enum TaskStep {
     Remind(JsonDocument<ReminderSelection>),
     /// The run leaves this many new accounts to a later one.
     Skip { run: u64, too_new: u64 },
+    /// An advance that also stores these users' invitations.
+    Invite(Box<TaskAdvance>, Vec<(KeyedHash, Invitation)>),
 }
 
 /// How a run advances.
@@ -457,6 +464,9 @@ pub struct PolicyStatistics {
     /// Of all whom it serves, users who can pass its reset, from feature level 8 on.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub can_reset: Option<u64>,
+    /// Of these, users who need another method outside, from feature level 10 on.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub inside_only: Option<u64>,
     /// Of these, users whose profile no longer satisfies the policy.
     pub must_update: u64,
     /// Users who are locked out of self-service, of all whom it serves.

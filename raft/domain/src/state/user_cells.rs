@@ -14,6 +14,7 @@ impl CellKey {
                 | Self::KnownBrowsers(_)
                 | Self::IdOwner(_)
                 | Self::HadFactor(_)
+                | Self::Invitation(_)
         )
     }
 }
@@ -21,13 +22,14 @@ impl CellKey {
 impl RealmState {
     /// The keys of the users' cells, kind by kind. The encoded keys of each kind are in ascending order.
     #[must_use]
-    pub fn user_cell_keys(&self) -> [Box<dyn Iterator<Item = CellKey> + Send + '_>; 5] {
+    pub fn user_cell_keys(&self) -> [Box<dyn Iterator<Item = CellKey> + Send + '_>; 6] {
         [
             Box::new(self.credentials.keys().map(|(subject, id)| CellKey::Credential(*subject, *id))),
             Box::new(self.password_records.keys().copied().map(CellKey::PasswordRecord)),
             Box::new(self.known_browsers.keys().copied().map(CellKey::KnownBrowsers)),
             Box::new(self.id_owners.keys().copied().map(CellKey::IdOwner)),
             Box::new(self.had_factor.iter().copied().map(CellKey::HadFactor)),
+            Box::new(self.invitations.keys().copied().map(CellKey::Invitation)),
         ]
     }
 
@@ -41,6 +43,7 @@ impl RealmState {
             known_browsers: self.known_browsers.clone(),
             id_owners: self.id_owners.clone(),
             had_factor: self.had_factor.clone(),
+            invitations: self.invitations.clone(),
             ..Self::default()
         }
     }
@@ -53,6 +56,7 @@ impl RealmState {
             CellKey::KnownBrowsers(subject) => drop(self.known_browsers.remove(subject)),
             CellKey::IdOwner(key) => drop(self.id_owners.remove(key)),
             CellKey::HadFactor(subject) => drop(self.had_factor.remove(subject)),
+            CellKey::Invitation(subject) => drop(self.invitations.remove(subject)),
             _ => {}
         }
     }

@@ -93,6 +93,8 @@ finding_codes! {
     MissingGroup, "missing-group", Note, "Some users may not be served, and some staff may lack their role.";
     MissingScope, "missing-scope", Note, "The users of these groups and OUs may not be served.";
     SharedId, "shared-id", Note, "Users with equal ids cannot use their methods.";
+    RegistrationDeadline, "registration-deadline", Note, "After that date, users need a passcode to register.";
+    InvitationsHeld, "invitations-held", Note, "These users may not know that they have to register.";
     OneVisitorAddress, "one-visitor-address", Note, "Visitors may get the rules of the wrong location.";
     StaffUnprotected, "staff-unprotected", Note, "Ordinary users notice nothing.";
     OpenObjection, "open-objection", Note, "These users cannot use their suspended methods.";

@@ -7,6 +7,7 @@ use crate::error::AppError;
 use crate::error::field_errors::FieldErrors;
 use crate::locale::{MessageKey, Texts, text};
 use crate::profiles::profile_store::{self, StoredProfile};
+use crate::profiles::question_pool::{QuestionPool, asks_category};
 use crate::run::{RunContext, StepResult, count_attempt, task_changed_error};
 use crate::users::decoy;
 use crate::visitor::FormData;
@@ -15,10 +16,8 @@ use futures::future::BoxFuture;
 use passquorum_domain::authentication::grant::MethodId;
 use passquorum_domain::authentication::method_attempt::GuessableMethod;
 use passquorum_domain::authentication::secret::SecurityAnswer;
-use passquorum_domain::policy::qa::{AnswerHash, HashCost, HashError, ProfileEntry, QaPolicy, QaProfile};
-use passquorum_domain::policy::workflow::{
-    QuestionAuthentication, QuestionCategory, QuestionSelection, TooFewQuestions,
-};
+use passquorum_domain::policy::qa::{AnswerHash, HashCost, HashError, QaPolicy, QaProfile};
+use passquorum_domain::policy::workflow::{QuestionAuthentication, QuestionCategory, QuestionSelection};
 use passquorum_domain::ports::{DirectoryError, RetrySafety};
 use passquorum_domain::state::audit::{Actor, AuditEvent};
 use passquorum_domain::state::command::Action;
@@ -188,52 +187,32 @@ fn select_questions(
 ) -> Result<SelectedQuestions, AppError> {
     let qa = &context.policy()?.qa;
     let language = context.language();
+    let pool = profile.and_then(|profile| QuestionPool::find(qa, settings, profile));
     let limit = match &settings.selection {
         QuestionSelection::These(ids) => {
             let texts = ids.iter().map(|id| Some(qa.question(*id)?.localize(language).to_owned()));
             let texts = texts.collect::<Option<Vec<_>>>().ok_or_else(task_changed_error)?;
-            // As below: at least one of the answers must be hidden from operators.
-            let indices = |profile: &QaProfile| {
-                let indices = ids.iter().map(|id| profile.index_of(*id)).collect::<Option<Vec<_>>>();
-                indices.filter(|all| all.iter().any(|index| may_prove(qa, profile, *index)))
-            };
-            return Ok(SelectedQuestions { texts, indices: profile.and_then(indices) });
+            return Ok(SelectedQuestions { texts, indices: pool.map(|pool| pool.indices) });
         }
         QuestionSelection::All => None,
         QuestionSelection::Random(count) => Some(*count as usize),
     };
-    let is_allowed = |category: Option<QuestionCategory>| {
-        settings.from.is_empty() || category.is_some_and(|category| settings.from.contains(&category))
-    };
-    let (proving, operator_visible): (Vec<_>, Vec<_>) = profile
-        .into_iter()
-        .flat_map(|profile| profile.entries.iter().enumerate())
-        .filter(|(_, entry)| is_allowed(qa.category_of(&entry.question.origin)))
-        .partition(|(_, entry)| qa.is_for_self_service(entry));
-    let is_enough = limit.is_none_or(|limit| proving.len() >= limit);
-    if !proving.is_empty() && (is_enough || settings.too_few == TooFewQuestions::AskAll) {
-        let limit = limit.filter(|_| is_enough);
-        // Answers that operators could see prove nothing alone. A step that asks all questions still includes them:
-        // otherwise a few answers would be enough. It leaves out those that the policy no longer lists, since they may
-        // have been for the helpdesk only.
-        let is_listed = |entry: &ProfileEntry| qa.category_of(&entry.question.origin).is_some();
-        let extra = operator_visible.into_iter().filter(|(_, entry)| limit.is_none() && is_listed(entry));
-        let text = |entry: &ProfileEntry| qa.question_text(&entry.question, language).to_owned();
-        let candidates = proving.into_iter().chain(extra).map(|(index, entry)| (index, text(entry)));
-        let mut candidates: Vec<_> = candidates.collect();
-        candidates.sort_unstable_by_key(|(index, _)| *index);
-        let drawn = draw_questions(context, limit, candidates)?;
+    if let Some((profile, pool)) = profile.zip(pool) {
+        let candidates = pool.indices.into_iter().filter_map(|index| {
+            let entry = profile.entries.get(index)?;
+            Some((index, qa.question_text(&entry.question, language).to_owned()))
+        });
+        let drawn = draw_questions(context, pool.limit, candidates.collect())?;
         let (indices, texts) = drawn.into_iter().unzip();
         return Ok(SelectedQuestions { texts, indices: Some(indices) });
     }
     let decoys = decoy::questions(&context.app.ports, qa, context.subject(), language)?;
-    let decoys = decoys.into_iter().filter(|(category, _)| is_allowed(Some(*category))).map(|(_, text)| text);
+    let decoys = decoys
+        .into_iter()
+        .filter(|(category, _)| asks_category(settings, Some(*category)))
+        .map(|(_, text)| text);
     let drawn = draw_questions(context, limit, decoys.enumerate().collect())?;
     Ok(SelectedQuestions { texts: drawn.into_iter().map(|(_, text)| text).collect(), indices: None })
-}
-
-fn may_prove(qa: &QaPolicy, profile: &QaProfile, index: usize) -> bool {
-    profile.entries.get(index).is_some_and(|entry| qa.is_for_self_service(entry))
 }
 
 fn parse_answers(form: &FormData, problems: &mut FieldErrors) -> Vec<SecurityAnswer> {

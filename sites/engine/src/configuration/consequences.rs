@@ -2,15 +2,12 @@
 //! shorter, and which translations no longer fit.
 
 use super::attack_paths::review::moves_users;
+use super::safeguards::lost_resets::LostResets;
 use crate::locale::Locales;
 use crate::ports::Ports;
-use crate::profiles::reset_ability::ResetProofs;
-use crate::profiles::user_count;
-use futures::future::join;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::password_rules::PasswordRule;
-use passquorum_domain::policy::workflow::WorkflowKind;
 use serde_json::{Map, Value};
 use std::time::Duration;
 
@@ -21,7 +18,12 @@ const TRANSLATED_FIELDS: [&str; 5] = ["name", "description", "text", "label", "i
 
 /// The consequences, in whole sentences.
 pub async fn describe(ports: &Ports, current: &RealmConfig, next: &RealmConfig) -> Vec<String> {
-    let mut warnings = Vec::from_iter(describe_lost_resets(ports, current, next).await);
+    // The directory of a changed connection cannot be opened before the change is saved.
+    let mut warnings = if current.connections == next.connections {
+        LostResets::find_within(COUNT_TIMEOUT, ports, current, next).await.summarize(next)
+    } else {
+        Vec::new()
+    };
     for before in &current.policies {
         warnings.extend(next.policies.iter().filter_map(|after| {
             describe_shorter_passwords(before, after)
@@ -33,38 +35,6 @@ pub async fn describe(ports: &Ports, current: &RealmConfig, next: &RealmConfig) 
         collect_outdated_translations(&before, &after, &mut warnings);
     }
     warnings
-}
-
-/// Counts the users under both versions, if the change can shut any out.
-async fn describe_lost_resets(ports: &Ports, current: &RealmConfig, next: &RealmConfig) -> Option<String> {
-    let is_unchanged = |(before, after): (&ManagementPolicy, &ManagementPolicy)| {
-        let [had_reset, has_reset] =
-            [before, after].map(|policy| policy.workflow(WorkflowKind::ForgotPassword).is_some());
-        (&before.scope, &before.safeguards, had_reset) == (&after.scope, &after.safeguards, has_reset)
-            && ResetProofs::new(current, before).has_same_steps(&ResetProofs::new(next, after))
-    };
-    let all_unchanged = current.policies.len() <= next.policies.len()
-        && current.policies.iter().zip(&next.policies).all(is_unchanged);
-    // The directory of a changed connection cannot be opened before the change is saved.
-    if all_unchanged || current.connections != next.connections {
-        return None;
-    }
-    let count = |config| user_count::count_able_to_reset(COUNT_TIMEOUT, ports, config);
-    let (Some(before), Some(after)) = join(count(current), count(next)).await else {
-        return Some(
-            "The directory did not list its users in time, so it is not known whether any lose their reset."
-                .to_owned(),
-        );
-    };
-    let lost = before.checked_sub(after).filter(|lost| *lost > 0)?;
-    let users = if lost == 1 { "user" } else { "users" };
-    let is_migrating = next
-        .policies
-        .iter()
-        .filter_map(|policy| policy.methods.as_ref())
-        .any(|list| list.questions_until.is_some());
-    let condition = if is_migrating { ", once questions have stopped working" } else { "" };
-    Some(format!("{lost} fewer {users} can reset their password with what they have registered{condition}."))
 }
 
 /// The form turns invitations on by itself when a policy stops offering questions.

@@ -58,6 +58,7 @@ pub async fn list(ports: &Ports) -> Vec<Finding> {
     notices.extend(config.policies.iter().filter_map(|policy| check_scope(policy, &missing)));
     notices.extend(check_config(ports, config));
     notices.extend(config.policies.iter().filter_map(|policy| check_approvers(ports, config, policy)));
+    notices.extend(super::registration_notices::list(&state, config, ports.now()));
     notices.extend(describe_objections(state.open_objections(ports.now()).count()));
     ports.consensus.board().set(BOARD_SOURCE, notices.clone());
     notices

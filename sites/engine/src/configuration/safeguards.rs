@@ -22,7 +22,7 @@ pub const CHANGE_NOTE: &str = "Turn on recommended safeguards";
 /// The safeguard that replaces security questions.
 pub const NO_QUESTIONS: &str = "no-questions";
 /// How long users have to register.
-const GRACE_PERIOD: Span = Span::days(30);
+const GRACE_DAYS: u16 = 30;
 
 #[derive(Clone, Copy)]
 pub struct Safeguard {
@@ -43,6 +43,7 @@ enum SafeguardEdit {
 struct PolicyDefaults {
     has_passkeys: bool,
     deadline: Date,
+    level: FeatureLevel,
 }
 
 #[derive(Clone, Copy)]
@@ -95,13 +96,14 @@ impl Safeguard {
     }
 
     /// Checks no prerequisite. Dates and limits that are set stay.
-    pub fn turn_on(self, config: &mut RealmConfig, now: Timestamp) {
+    pub fn turn_on(self, config: &mut RealmConfig, now: Timestamp, level: FeatureLevel) {
         match self.edit {
             SafeguardEdit::Realm(edit) => edit(&mut config.general),
             SafeguardEdit::EachPolicy(edit) => {
                 let defaults = PolicyDefaults {
                     has_passkeys: super::default_policy::has_passkeys(&config.general.factors),
-                    deadline: Date::from_timestamp(now.plus(GRACE_PERIOD)),
+                    deadline: Date::from_timestamp(now.plus(Span::days(GRACE_DAYS.into()))),
+                    level,
                 };
                 config.policies.iter_mut().for_each(|policy| edit(policy, defaults));
             }
@@ -111,7 +113,7 @@ impl Safeguard {
     #[must_use]
     pub fn is_on(self, config: &RealmConfig) -> bool {
         let mut next = config.clone();
-        self.turn_on(&mut next, Timestamp(0));
+        self.turn_on(&mut next, Timestamp(0), FeatureLevel::CURRENT);
         next == *config && !self.lacks_policy(config)
     }
 
@@ -128,7 +130,7 @@ impl Safeguard {
             .collect();
         needs.extend(self.lacks_policy(config).then(|| "Add a policy.".to_owned()));
         let mut next = config.clone();
-        self.turn_on(&mut next, context.now);
+        self.turn_on(&mut next, context.now, context.level);
         let change = ConfigChange::Replace(Box::new(next.clone()));
         if Action::change_config(config.revision, change.clone()).required_level() > context.level {
             needs.push("Finish the upgrade: passquorum upgrade finalise.".to_owned());

@@ -79,6 +79,8 @@ pub struct PolicyView {
     pub users: u64,
     pub registered: u64,
     pub can_reset: u64,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub inside_only: Option<u64>,
     pub must_update: u64,
     pub locked: u64,
 }
@@ -129,6 +131,7 @@ impl TaskOverview {
                         users,
                         registered,
                         can_reset: policy_stats.ready_users(),
+                        inside_only: policy_stats.inside_only,
                         must_update,
                         locked,
                     })
@@ -154,6 +157,9 @@ fn explain_run(kind: TaskKind, run: &TaskRun) -> Option<String> {
         _ if run.counted.failed > 0 => "Some users could not be processed. Run passquorum doctor --check.",
         _ if run.counted.without_address > 0 => {
             "The users who were due have no email address in the directory."
+        }
+        _ if run.restarts_periods() => {
+            "No email was sent. The report of users who must register shows their deadlines."
         }
         _ if run.selection.is_some() => {
             "The users of the report no longer need this email, are excluded from it or have turned it off."

@@ -3,12 +3,12 @@
 //! The list of a domain only shows by its dates which users may be due. Each of them is then looked up as on the Self-Service site: which
 //! policy serves them, whether a group excludes them, and what their profile lacks.
 
+use super::invitation_text::RegistrationNeed;
 use crate::error::AppError;
+use crate::notify::ReminderText;
 use crate::passwords::age;
 use crate::ports::Ports;
-use crate::profiles::profile_store::{self, RegisteredProfile, StoredProfile};
-use crate::profiles::reset_ability::{ResetProofs, UserRegistration};
-use crate::profiles::user_methods;
+use crate::profiles::profile_store;
 use crate::users::DirectoryMatch;
 use crate::users::standing::{self, ServingPolicy};
 use crate::{notify, users};
@@ -18,37 +18,70 @@ use passquorum_domain::email::{EmailTemplate, QueuedEmail};
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::enforcement::ReminderRule;
 use passquorum_domain::ports::{DirectoryError, DirectoryErrorKind, UserFilter};
-use passquorum_domain::state::daily_task::{DailyTask, ProfileGap, ProfileNoticeKind, TaskEmail, TaskRun};
+use passquorum_domain::state::daily_task::{
+    DailyTask, Invitee, ProfileGap, ProfileNoticeKind, TaskEmail, TaskRun,
+};
+use passquorum_domain::state::invitation::{Invitation, InvitationStatus};
 use passquorum_domain::types::ids::{ConnectionId, KeyedHash};
 use passquorum_domain::types::time::Timestamp;
 
 const NEVER: Timestamp = Timestamp(u64::MAX);
 
 /// A user who may be due for an email.
+#[derive(Clone, Copy)]
 pub(super) struct ReminderCandidate {
     pub(super) subject: KeyedHash,
-    guid: ObjectGuid,
+    pub(super) guid: ObjectGuid,
     /// When the account was created, or when the domain lets the password expire.
-    at: Timestamp,
+    pub(super) at: Timestamp,
     /// Whether a password policy can let the password expire too.
-    can_age: bool,
+    pub(super) can_age: bool,
+}
+
+/// What a run does for one user.
+#[derive(Clone, Copy)]
+pub(super) enum UserWork {
+    Check(ReminderCandidate),
+    /// Stores this record without a lookup.
+    Record(KeyedHash, Invitation),
+}
+
+impl UserWork {
+    pub(super) fn subject(&self) -> KeyedHash {
+        match self {
+            Self::Check(candidate) => candidate.subject,
+            Self::Record(subject, _) => *subject,
+        }
+    }
 }
 
 pub(super) struct CandidateList {
-    pub(super) candidates: Vec<ReminderCandidate>,
+    /// In the order in which a run handles them.
+    pub(super) candidates: Vec<UserWork>,
     /// The accounts that are left to a later run.
     pub(super) too_new: u64,
 }
 
-/// The result of looking at one user.
+impl CandidateList {
+    pub(super) fn new(mut candidates: Vec<UserWork>, too_new: u64) -> Self {
+        candidates.sort_unstable_by_key(UserWork::subject);
+        // A user who is moved while the list is read may be in it twice.
+        candidates.dedup_by_key(|work| work.subject());
+        Self { candidates, too_new }
+    }
+}
+
+/// The result of looking at one user, with the invitation to record.
 pub(super) enum ReminderOutcome {
-    /// The user is not due.
+    /// The task does not apply to the user.
     NotDue,
+    /// It applies, but the user gets no email now.
+    Skipped(Option<Invitation>),
     /// The user is due, but has no email address.
-    NoAddress,
+    NoAddress(Option<Invitation>),
     /// The directory gave no usable answer about this user.
     Failed,
-    Due(TaskEmail),
+    Due(TaskEmail, Option<Invitation>),
 }
 
 fn reminder_rule(task: DailyTask, policy: &ManagementPolicy) -> Option<&ReminderRule> {
@@ -61,7 +94,7 @@ fn reminder_rule(task: DailyTask, policy: &ManagementPolicy) -> Option<&Reminder
     }
 }
 
-/// Returns the users behind the run's place who may be due, in the order in which a run handles them.
+/// Returns the users behind the run's place who may be due by their dates.
 pub(super) async fn list_candidates(
     ports: &Ports,
     task: DailyTask,
@@ -88,19 +121,16 @@ pub(super) async fn list_candidates(
             let is_selected =
                 run.selection.as_ref().is_none_or(|selection| selection.may_include(subject, &dn));
             if is_selected && Some(subject) > run.cursor {
-                candidates.push(ReminderCandidate {
+                candidates.push(UserWork::Check(ReminderCandidate {
                     subject,
                     guid: user.guid,
                     at: at.unwrap_or(NEVER),
                     can_age: password_set.is_some(),
-                });
+                }));
             }
         }
     }
-    candidates.sort_unstable_by_key(|candidate| candidate.subject);
-    // A user who is moved while the list is read may be in it twice.
-    candidates.dedup_by_key(|candidate| candidate.subject);
-    Ok(CandidateList { candidates, too_new })
+    Ok(CandidateList::new(candidates, too_new))
 }
 
 /// Whether any policy could send an email now to a user with this date.
@@ -127,12 +157,25 @@ pub(super) async fn check_user(
     task: DailyTask,
     connection: ConnectionId,
     run: &TaskRun,
-    candidate: &ReminderCandidate,
+    work: UserWork,
 ) -> Result<ReminderOutcome, AppError> {
-    match prepare_reminder(ports, task, connection, run, candidate).await {
+    let candidate = match work {
+        UserWork::Check(candidate) => candidate,
+        UserWork::Record(_, invitation) => return Ok(ReminderOutcome::Skipped(Some(invitation))),
+    };
+    match prepare_reminder(ports, task, connection, run, &candidate).await {
+        // Without a record, every run would look the user up again.
+        Ok(ReminderOutcome::NotDue) if run.records_invitations() => {
+            let stored = ports.consensus.local_state().invitation(candidate.subject);
+            Ok(ReminderOutcome::Skipped(Some(Invitation::next(
+                stored,
+                InvitationStatus::NotNeeded,
+                ports.now(),
+            ))))
+        }
         Ok(outcome) => Ok(outcome),
         Err(ReminderError::User(error)) => {
-            tracing::warn!(user = %candidate.guid, %error, "cannot check whether a user needs a reminder");
+            tracing::warn!(user = %candidate.guid, %error, cause = error.cause.as_deref(), "cannot check whether a user needs a reminder");
             Ok(ReminderOutcome::Failed)
         }
         Err(ReminderError::Fatal(error)) => Err(error),
@@ -142,7 +185,7 @@ pub(super) async fn check_user(
 /// Why a user could not be checked.
 enum ReminderError {
     /// Only this user is affected.
-    User(DirectoryError),
+    User(AppError),
     /// Every other user would fail in the same way now.
     Fatal(AppError),
 }
@@ -157,7 +200,7 @@ impl From<DirectoryError> for ReminderError {
             | DirectoryErrorKind::ObjectClassViolation
             | DirectoryErrorKind::Refused
             | DirectoryErrorKind::SizeLimit
-            | DirectoryErrorKind::TooLarge => Self::User(error),
+            | DirectoryErrorKind::TooLarge => Self::User(error.into()),
             _ => Self::Fatal(error.into()),
         }
     }
@@ -177,7 +220,7 @@ async fn prepare_reminder(
     candidate: &ReminderCandidate,
 ) -> Result<ReminderOutcome, ReminderError> {
     let Some(config) = ports.local_config() else { return Ok(ReminderOutcome::NotDue) };
-    let Some(settings) = &config.general.email else { return Ok(ReminderOutcome::NotDue) };
+    let Some(settings) = &config.general.email else { return Ok(ReminderOutcome::Skipped(None)) };
     let user = UserRef { connection, guid: candidate.guid, dc: String::new() };
     let Some(matches) = users::find_by_ref(ports, &config, &user).await? else {
         return Ok(ReminderOutcome::NotDue);
@@ -193,7 +236,10 @@ async fn prepare_reminder(
     let record = &matched.record;
     let status = matched.record.status;
     // A user whom the policy serves through another connection is handled in that connection's run.
-    if record.user.connection != connection || status.disabled || status.expired {
+    if record.user.connection != connection {
+        return Ok(ReminderOutcome::Skipped(None));
+    }
+    if status.disabled || status.expired {
         return Ok(ReminderOutcome::NotDue);
     }
     let rule = reminder_rule(task, policy);
@@ -204,45 +250,60 @@ async fn prepare_reminder(
     if !is_covered || is_excluded(ports, rule, matched).await? {
         return Ok(ReminderOutcome::NotDue);
     }
-    let policy_expiry =
-        if candidate.can_age { age::policy_expiries(ports, &config, matched).await?.enforced } else { None };
-    let policy_expiry = match policy_expiry {
-        Some(_) if !matched.directory.may_change_password(&matched.record.user).await? => None,
-        end => end,
+    let subject = candidate.subject;
+    let now = ports.now();
+    let is_subscribed = notify::receives_reminders(ports, policy, subject);
+    let (text, if_sent, if_unreachable) = if matches!(task, DailyTask::Registration(_)) {
+        let profile = profile_store::read(ports, &*matched.directory, &record.user).await?;
+        let staff_factors = assessment.standing.second_factors(&config);
+        // The directory has just answered, so a failure is likely to concern only this user.
+        let need = RegistrationNeed::read(ports, &config, policy, matched, subject, &profile, staff_factors)
+            .await
+            .map_err(ReminderError::User)?;
+        let Some(need) = need else { return Ok(ReminderOutcome::NotDue) };
+        let stored = ports.consensus.local_state().invitation(subject);
+        let invitee = Invitee { subject, policy, gap: need.gap, created: candidate.at, stored };
+        let Some(kind) = run.registration_notice(invitee) else { return Ok(ReminderOutcome::Skipped(None)) };
+        let [if_sent, if_unreachable] = [true, false].map(|is_sent| {
+            run.records_invitations().then(|| next_invitation(run, stored, kind, is_sent, now))
+        });
+        let deadline = Invitation::deadline(if_sent, &policy.safeguards);
+        (need.choose_text(policy, kind, deadline, now), if_sent, if_unreachable)
+    } else {
+        let policy_expiry = if candidate.can_age {
+            age::policy_expiries(ports, &config, matched).await?.enforced
+        } else {
+            None
+        };
+        let policy_expiry = match policy_expiry {
+            Some(_) if !matched.directory.may_change_password(&matched.record.user).await? => None,
+            end => end,
+        };
+        let expires_at = candidate.at.min(policy_expiry.unwrap_or(NEVER));
+        let is_due = match &run.selection {
+            Some(selection) => selection.expires.contains(&expires_at),
+            None => rule.is_some_and(|rule| run.plan.is_expiry_reminder_due(rule, expires_at)),
+        };
+        let text = ReminderText {
+            template: EmailTemplate::PasswordExpiry,
+            expires: Some(expires_at),
+            variant: None,
+        };
+        ((is_due && expires_at > now).then_some(text), None, None)
     };
-    let expires_at = candidate.at.min(policy_expiry.unwrap_or(NEVER));
-    let is_expiry_due = || match &run.selection {
-        Some(selection) => selection.expires.contains(&expires_at),
-        None => rule.is_some_and(|rule| run.plan.is_expiry_reminder_due(rule, expires_at)),
+    let Some(text) = text.filter(|_| is_subscribed) else {
+        return Ok(ReminderOutcome::Skipped(if_unreachable));
     };
-    let template = match task {
-        DailyTask::PasswordExpiry(_) if expires_at > ports.now() && is_expiry_due() => {
-            Some(EmailTemplate::PasswordExpiry)
-        }
-        DailyTask::Registration(_) => {
-            let is_staff = assessment.standing.is_staff();
-            choose_registration_template(ports, run, policy, rule, matched, candidate, is_staff).await?
-        }
-        DailyTask::PasswordExpiry(_)
-        | DailyTask::Statistics
-        | DailyTask::Leavers(_)
-        | DailyTask::PasswordAge(_)
-        | DailyTask::Reports => None,
+    let Some(to) = notify::email_address(record) else {
+        return Ok(ReminderOutcome::NoAddress(if_unreachable));
     };
-    let Some(template) = template else { return Ok(ReminderOutcome::NotDue) };
-    if !notify::receives_reminders(ports, policy, candidate.subject) {
-        return Ok(ReminderOutcome::NotDue);
-    }
-    let Some(to) = notify::email_address(record) else { return Ok(ReminderOutcome::NoAddress) };
-    let expires = (template == EmailTemplate::PasswordExpiry).then_some(expires_at);
-    let id = task.email_id(run.plan.number, candidate.subject);
+    let id = task.email_id(run.plan.number, subject);
     let language = notify::preferred_language(ports, matched, Some(policy)).await?;
     let recipient =
         notify::EmailRecipient { record, policy: policy.id, address: to, language: language.as_ref() };
-    let content = notify::compose_reminder(ports, settings, recipient, id, template, expires)?;
-    let latest = ports.now().plus(QueuedEmail::MAX_LIFETIME);
-    let not_after = expires.map_or(latest, |expires| expires.min(latest));
-    Ok(ReminderOutcome::Due(TaskEmail { subject: candidate.subject, content, not_after }))
+    let content = notify::compose_reminder(ports, settings, recipient, id, text)?;
+    let not_after = now.plus(QueuedEmail::MAX_LIFETIME).min(text.expires.unwrap_or(NEVER));
+    Ok(ReminderOutcome::Due(TaskEmail { subject, content, not_after }, if_sent))
 }
 
 async fn is_excluded(
@@ -265,57 +326,17 @@ async fn is_excluded(
     Ok(!membership.member_of.is_empty())
 }
 
-/// Chooses the invitation or reminder for a user, if they still have to register or update and the time has come.
-async fn choose_registration_template(
-    ports: &Ports,
+/// The record of a user who is due for this kind of email, and gets it or not.
+fn next_invitation(
     run: &TaskRun,
-    policy: &ManagementPolicy,
-    rule: Option<&ReminderRule>,
-    matched: &DirectoryMatch,
-    candidate: &ReminderCandidate,
-    is_staff: bool,
-) -> Result<Option<EmailTemplate>, DirectoryError> {
-    let user = &matched.record.user;
-    let stored = profile_store::read(ports, &*matched.directory, user).await?;
-    let state = ports.consensus.local_state();
-    let subject = candidate.subject;
-    let has_enough = user_methods::has_enough_methods(policy, &state, subject, stored.has_private_address());
-    let has_answers = matches!(&stored, StoredProfile::Profile(registered) if registered.has_questions());
-    let user = UserRegistration { subject, is_registered: has_answers || has_enough, has_answers };
-    let can_reset = state.config().is_none_or(|config| {
-        ResetProofs::new(config, policy).with_staff_needs(is_staff).is_satisfied_by(&state, user)
-    });
-    let gap = match stored {
-        _ if !can_reset => ProfileGap::Missing,
-        _ if has_enough => return Ok(None),
-        StoredProfile::Profile(RegisteredProfile { profile, requirements })
-            if has_answers && user_methods::are_answers_sufficient(policy, &state, subject) =>
-        {
-            if policy.qa.is_satisfied_by(&profile, requirements) {
-                return Ok(None);
-            }
-            ProfileGap::Outdated
-        }
-        StoredProfile::Profile(_)
-        | StoredProfile::Empty
-        | StoredProfile::Rewritten(_)
-        | StoredProfile::Foreign => ProfileGap::Missing,
-    };
-    // A change of the list of methods invites again.
-    let schedule_gap = if policy.methods.is_some() { ProfileGap::Outdated } else { gap };
-    let invited_at =
-        run.plan.rounds.get(&policy.id).map(|round| round.invites_at(schedule_gap, candidate.at));
-    let notice_kind = if run.selection.is_none() {
-        rule.zip(invited_at).and_then(|(rule, at)| run.plan.due_notice(rule, at))
-    } else if invited_at.is_some_and(|at| at <= run.plan.until) {
-        Some(ProfileNoticeKind::Reminder)
-    } else {
-        Some(ProfileNoticeKind::Invitation)
-    };
-    Ok(notice_kind.map(|notice_kind| match (gap, notice_kind) {
-        (ProfileGap::Missing, ProfileNoticeKind::Invitation) => EmailTemplate::RegistrationInvitation,
-        (ProfileGap::Missing, ProfileNoticeKind::Reminder) => EmailTemplate::RegistrationReminder,
-        (ProfileGap::Outdated, ProfileNoticeKind::Invitation) => EmailTemplate::UpdateInvitation,
-        (ProfileGap::Outdated, ProfileNoticeKind::Reminder) => EmailTemplate::UpdateReminder,
-    }))
+    stored: Option<Invitation>,
+    kind: ProfileNoticeKind,
+    is_sent: bool,
+    now: Timestamp,
+) -> Invitation {
+    let status = if is_sent { InvitationStatus::Sent } else { InvitationStatus::Unreachable };
+    let next = stored
+        .filter(|stored| kind == ProfileNoticeKind::Reminder && stored.status == status)
+        .unwrap_or_else(|| Invitation::next(stored, status, now));
+    if run.restarts_periods() { Invitation { period_start: now, ..next } } else { next }
 }

@@ -2,7 +2,7 @@
 
 use crate::error::AppError;
 use crate::ports::Ports;
-use passquorum_domain::config::ReportKind;
+use passquorum_domain::config::{RealmConfig, ReportKind};
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::Action;
 use passquorum_domain::state::daily_task::{DailyTask, ReminderSelection, TaskRecord, TaskStep};
@@ -13,6 +13,13 @@ use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::ConnectionId;
 use passquorum_reports::{Calendar, ReportQuery};
 use std::collections::BTreeSet;
+
+/// Only for the report of users who must register.
+#[derive(Clone, Copy, Default)]
+pub struct ReminderOptions {
+    pub only_held: bool,
+    pub restart_period: bool,
+}
 
 pub struct ReminderRefusal {
     pub code: ErrorCode,
@@ -34,6 +41,7 @@ pub async fn remind_users(
     ports: &Ports,
     actor: &Actor,
     query: &ReportQuery,
+    options: ReminderOptions,
 ) -> Result<Result<(), ReminderRefusal>, AppError> {
     let refuse = |code, message| Ok(Err(ReminderRefusal { code, message }));
     let state = ports.current_state().await?;
@@ -50,7 +58,26 @@ pub async fn remind_users(
             "This needs feature level 9. Run passquorum upgrade finalise first.",
         );
     }
-    if config.general.email.is_none() {
+    let ReminderOptions { only_held, restart_period } = options;
+    if (only_held || restart_period) && query.kind != ReportKind::MustRegister {
+        return refuse(
+            ErrorCode::BadInput,
+            "Use only_held and restart_period with the report must-register.",
+        );
+    }
+    if (only_held || restart_period) && state.level() < FeatureLevel::TENTH {
+        return refuse(
+            ErrorCode::UpgradeUnfinished,
+            "This needs feature level 10. Run passquorum upgrade finalise first.",
+        );
+    }
+    if restart_period && config.policies.iter().all(|policy| policy.safeguards.registration_days.is_none()) {
+        return refuse(
+            ErrorCode::BadInput,
+            "No policy has a registration period. Set registration_days, or change the date registration_until.",
+        );
+    }
+    if config.general.email.is_none() && !restart_period {
         return refuse(ErrorCode::BadInput, "There is no mail server. Add one under Connections, Email.");
     }
     let tasks: BTreeSet<DailyTask> = config
@@ -75,10 +102,25 @@ pub async fn remind_users(
         ou: query.ou.clone(),
         user: query.person,
         expires: Calendar::from_config(config).bounds(query.period),
+        only_held,
+        restart_period,
     };
     for task in tasks {
         let step = TaskStep::Remind(JsonDocument(selection.clone()));
-        ports.commit(actor.clone(), Action::DailyTask { task, step }).await?;
+        let detail =
+            restart_period.then(|| ports.seal_detail(&describe_restart(config, &selection))).transpose()?;
+        ports.commit_with_detail(actor.clone(), Action::DailyTask { task, step }, detail).await?;
     }
     Ok(Ok(()))
+}
+
+fn describe_restart(config: &RealmConfig, selection: &ReminderSelection) -> String {
+    let mut parts = vec!["registration period restarted".to_owned()];
+    parts.extend(
+        selection.policy.and_then(|id| config.policy(id)).map(|policy| format!("policy {}", policy.name)),
+    );
+    parts.extend(selection.ou.as_ref().map(ToString::to_string));
+    parts.extend(selection.user.map(|user| format!("user {user}")));
+    parts.extend(selection.only_held.then(|| "held invitations only".to_owned()));
+    parts.join(", ")
 }

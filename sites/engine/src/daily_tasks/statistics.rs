@@ -36,13 +36,16 @@ pub(super) async fn count_users(ports: &Ports) -> Result<UserStatistics, AppErro
     }
     let with_questions = policies.iter().map(|policy| policy.with_profile).sum();
     let to_statistics =
-        |PolicyCount { id, users, registered, can_reset, must_update, locked, .. }| PolicyStatistics {
-            policy: id,
-            users,
-            registered,
-            can_reset: ports.has_level(FeatureLevel::EIGHTH).then_some(can_reset),
-            must_update,
-            locked,
+        |PolicyCount { id, users, registered, can_reset, inside_only, must_update, locked, .. }| {
+            PolicyStatistics {
+                policy: id,
+                users,
+                registered,
+                can_reset: ports.has_level(FeatureLevel::EIGHTH).then_some(can_reset),
+                inside_only: ports.has_level(FeatureLevel::TENTH).then_some(inside_only),
+                must_update,
+                locked,
+            }
         };
     let is_skipped =
         |connection: &&DomainConnection| left_out.iter().any(|skipped| skipped.domain == connection.alias);

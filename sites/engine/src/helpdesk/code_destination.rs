@@ -3,7 +3,7 @@
 use super::person_status::PersonStatus;
 use crate::locale::{Message, MessageKey};
 use crate::notify;
-use crate::profiles::reset_ability::ResetProofs;
+use crate::profiles::reset_ability::ResetRules;
 use passquorum_domain::policy::workflow::CodeAddress;
 
 impl PersonStatus {
@@ -20,6 +20,6 @@ impl PersonStatus {
                 _ => MessageKey("private-address").into(),
             }
         };
-        ResetProofs::new(&self.config, &self.policy).code_addresses().into_iter().map(describe).collect()
+        ResetRules::new(&self.config, &self.policy).code_addresses().into_iter().map(describe).collect()
     }
 }

@@ -18,7 +18,7 @@ use crate::notify;
 use crate::passwords::UserRules;
 use crate::passwords::age::PasswordDates;
 use crate::profiles::profile_store::StoredProfile;
-use crate::profiles::reset_ability::{ResetProofs, UserRegistration};
+use crate::profiles::reset_ability::ResetRules;
 use crate::profiles::reset_verdict::ResetVerdict;
 use crate::profiles::{profile_store, user_methods};
 use crate::staff::sign_in;
@@ -145,9 +145,9 @@ async fn load_status(
         (false, true) => PersonRegistration::OtherMethods,
         (false, false) => PersonRegistration::NotRegistered,
     };
-    let has_answers = matches!(&stored, StoredProfile::Profile(registered) if registered.has_questions());
-    let registrant =
-        UserRegistration { subject, is_registered: has_answers || has_other_methods, has_answers };
+    let reset_rules = ResetRules::new(config, policy);
+    let proofs = reset_rules.read_proofs(ports, state, record, &stored).await?;
+    let can_reset = reset_rules.counts_as_registered(&proofs, stored.has_answers() || has_other_methods);
     let objection = ObjectionStatus::read(state, subject, &stored, passcode.is_some(), now);
     let logon = directory.logon_state(&record.user, ExpectedState::default()).await?;
     let mut status = PersonStatus {
@@ -164,9 +164,7 @@ async fn load_status(
         name: logon_name(config, record),
         guid: record.user.guid.to_string(),
         registration,
-        can_reset: ResetProofs::new(config, policy)
-            .with_staff_needs(standing.is_staff())
-            .is_satisfied_by(state, registrant),
+        can_reset,
         can_enforce_update: policy.registers_questions()
             && matches!(
                 &stored,

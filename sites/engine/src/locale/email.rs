@@ -27,17 +27,29 @@ fn subject_and_body(text: &EmailText) -> (String, String) {
     (text.subject.clone(), text.body.clone())
 }
 
-fn append_objection_link(body: &str, language: &Language) -> String {
+fn built_in_paragraph(key: &str, language: &Language) -> String {
     let mut languages = language.fallback_chain().chain([Language::english()]);
-    let lead = languages.find_map(|language| {
-        BUILT_IN_CATALOGUES.text(language.as_str(), "objection-link").map(str::to_owned)
-    });
-    format!(
-        "{}\n\n{}\n{{{}}}\n",
-        body.trim_end(),
-        lead.unwrap_or_default(),
-        EmailParameter::ObjectionLink.name()
-    )
+    languages
+        .find_map(|language| BUILT_IN_CATALOGUES.text(language.as_str(), key).map(str::to_owned))
+        .unwrap_or_default()
+}
+
+fn append_objection_link(body: &str, language: &Language) -> String {
+    let lead = built_in_paragraph("objection-link", language);
+    format!("{}\n\n{lead}\n{{{}}}\n", body.trim_end(), EmailParameter::ObjectionLink.name())
+}
+
+/// Says until when and where the password registers, also below an administrator's text.
+fn append_registration_limits(mut body: String, language: &Language, values: &EmailParameters) -> String {
+    for (parameter, key) in [
+        (EmailParameter::Deadline, "registration-deadline"),
+        (EmailParameter::InsideOnly, "registration-location"),
+    ] {
+        if values.contains(parameter) {
+            body = format!("{}\n\n{}\n", body.trim_end(), built_in_paragraph(key, language));
+        }
+    }
+    body
 }
 
 /// Why the built-in email is sent instead of this one.
@@ -133,6 +145,8 @@ pub fn render_email(
         EmailTemplate::LockLifted if values.contains(EmailParameter::ObjectionCleared) => {
             Some("report-cleared")
         }
+        _ if values.contains(EmailParameter::NeedsPasscode) => Some("registration-passcode"),
+        _ if values.contains(EmailParameter::HasMethod) => Some("registration-incomplete"),
         _ => None,
     };
     let name = replacement.unwrap_or(template.name());
@@ -148,6 +162,7 @@ pub fn render_email(
         Some((custom.or_else(offered)?, language))
     });
     let ((subject, body), language) = found.unwrap_or_default();
+    let body = append_registration_limits(body, &language, values);
     let has_link = template.allows_objection() && values.contains(EmailParameter::ObjectionLink);
     let body = if has_link { append_objection_link(&body, &language) } else { body };
     let texts = Locales::built_in().for_realm(general).texts(&language);

@@ -1,11 +1,12 @@
 //! Whether a user has a factor: the one answer for the guard, the registration, the move from questions, verdicts and reports.
 
-use super::{FactorOwner, credential_kind, credentials, method_for};
+use super::{FactorOwner, credential_kind, credentials, method_for, provider};
 use crate::error::AppError;
 use passquorum_domain::config::factors::FactorSettings;
+use passquorum_domain::directory::ListedUser;
 use passquorum_domain::planted::{self, PlantedBug};
 use passquorum_domain::policy::ManagementPolicy;
-use passquorum_domain::policy::workflow::Factor;
+use passquorum_domain::policy::workflow::{Factor, UserAttribute};
 use passquorum_domain::state::RealmState;
 use passquorum_domain::types::ids::KeyedHash;
 
@@ -44,13 +45,40 @@ impl FactorStatus {
                 factors.push(factor);
             }
         }
-        Ok(if !factors.is_empty() {
+        Ok(Self::from_factors(state, owner.subject, factors))
+    }
+
+    /// The same for counts, which cannot ask the directory about each user. `reaches` answers in its place.
+    pub(crate) fn from_state(
+        state: &RealmState,
+        settings: &FactorSettings,
+        policy: &ManagementPolicy,
+        subject: KeyedHash,
+        reaches: impl Fn(&Factor) -> bool,
+    ) -> Self {
+        let mut factors = Vec::new();
+        for factor in settings.available_factors() {
+            let is_stored = credential_kind(&factor, settings)
+                .is_some_and(|kind| credentials::has_usable(state, subject, kind));
+            if is_stored
+                || (reaches(&factor)
+                    && policy.factors().any(|accepted| *accepted == factor)
+                    && !super::is_suspended(state, subject, &factor, settings))
+            {
+                factors.push(factor);
+            }
+        }
+        Self::from_factors(state, subject, factors)
+    }
+
+    fn from_factors(state: &RealmState, subject: KeyedHash, factors: Vec<Factor>) -> Self {
+        if !factors.is_empty() {
             Self::Available(factors)
-        } else if state.ever_had_factor(owner.subject) {
+        } else if state.ever_had_factor(subject) {
             Self::Lost
         } else {
             Self::NeverHad
-        })
+        }
     }
 
     /// What may remain once the user's credentials are removed.
@@ -68,7 +96,7 @@ impl FactorStatus {
     }
 }
 
-/// The estimate for counts, which cannot ask the directory about each user: everybody holds a factor that users do not register.
+/// Whether the user has nothing left to register for this factor.
 pub(crate) fn is_presumed_available(
     state: &RealmState,
     settings: &FactorSettings,
@@ -79,13 +107,32 @@ pub(crate) fn is_presumed_available(
         && !super::is_suspended(state, subject, factor, settings)
 }
 
-/// The estimate of [`FactorStatus::Available`] for counts.
-pub(crate) fn is_any_presumed_available(
-    state: &RealmState,
-    settings: &FactorSettings,
-    subject: KeyedHash,
-    policy: &ManagementPolicy,
-) -> bool {
-    state.usable_credentials(subject).next().is_some()
-        || policy.factors().any(|factor| is_presumed_available(state, settings, subject, factor))
+/// The attributes by which an outside factor finds a user.
+pub(crate) fn attributes(factor: &Factor, settings: &FactorSettings) -> Vec<UserAttribute> {
+    match factor {
+        Factor::App | Factor::Passkey | Factor::RecoveryCode => Vec::new(),
+        Factor::Radius => settings.radius.iter().map(|radius| radius.user_attribute).collect(),
+        Factor::Identity(name) => Vec::from_iter(
+            settings.issuer(name).and_then(|issuer| issuer.attribute.parse::<UserAttribute>().ok()),
+        ),
+        Factor::Provider(name) => settings
+            .provider(name)
+            .into_iter()
+            .flat_map(|config| config.phone_attributes.iter().copied().chain([config.user_attribute]))
+            .collect(),
+    }
+}
+
+/// Whether an outside factor can prove a user who was listed with its [`attributes`].
+pub(crate) fn reaches_listed_user(factor: &Factor, settings: &FactorSettings, listed: &ListedUser) -> bool {
+    let mut values = attributes(factor, settings)
+        .into_iter()
+        .map(|attribute| Some((attribute, vec![listed.search_values.get(attribute.name())?.clone()])));
+    match factor {
+        Factor::App | Factor::Passkey | Factor::RecoveryCode => false,
+        Factor::Radius | Factor::Identity(_) => values.all(|value| value.is_some()),
+        Factor::Provider(name) => settings.provider(name).is_some_and(|config| {
+            provider::build_recipient(config, None, &values.flatten().collect()).is_ok()
+        }),
+    }
 }

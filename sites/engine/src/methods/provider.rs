@@ -7,7 +7,7 @@ mod recipient;
 mod sending;
 mod verification;
 
-pub(super) use recipient::ProviderRecipient;
+pub(super) use recipient::{ProviderRecipient, build_recipient};
 pub(super) use sending::SendRecord;
 pub(crate) use sending::{TextMessage, send_text};
 

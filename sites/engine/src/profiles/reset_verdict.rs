@@ -2,12 +2,12 @@
 
 use super::blocked_methods::BlockedMethods;
 use super::profile_store::StoredProfile;
-use super::reset_ability::{MissingMethods, ResetProofs, UserRegistration};
+use super::reset_ability::{MissingMethods, ResetAccess, ResetRules};
 use super::user_methods;
 use crate::error::AppError;
 use crate::locale::{Message, MessageKey};
+use crate::methods::credentials;
 use crate::methods::factor_status::FactorStatus;
-use crate::methods::{FactorOwner, credentials};
 use crate::ports::Ports;
 use crate::users::DirectoryMatch;
 use crate::{notify, users};
@@ -18,7 +18,7 @@ use passquorum_domain::config::RealmConfig;
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::methods::ListedMethod;
 use passquorum_domain::policy::safeguards::Location;
-use passquorum_domain::policy::workflow::{Activity, CodeAddress, Factor, Workflow, WorkflowKind};
+use passquorum_domain::policy::workflow::{Activity, Factor, Workflow, WorkflowKind};
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::outcome::Rejection;
 use serde::Serialize;
@@ -26,6 +26,7 @@ use serde::Serialize;
 #[derive(Debug, Clone, Serialize)]
 pub struct ResetVerdict {
     pub can_reset: bool,
+    pub can_reset_outside: bool,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub obstacle: Option<ResetObstacle>,
     pub text: Message,
@@ -60,7 +61,7 @@ impl From<ResetObstacle> for ResetVerdict {
             ResetObstacle::NotRegistered => MessageKey("verdict-not-registered"),
             ResetObstacle::TooFewMethods => MessageKey("verdict-too-few"),
         };
-        Self { can_reset: false, obstacle: Some(obstacle), text: text.into() }
+        Self { can_reset: false, can_reset_outside: false, obstacle: Some(obstacle), text: text.into() }
     }
 }
 
@@ -91,69 +92,57 @@ impl ResetVerdict {
             return Ok(ResetObstacle::Locked.into());
         }
         let blocked = BlockedMethods::read(state, policy, subject, now);
-        let is_blocked = |method: &ListedMethod| blocked.contains(method);
-
         let suspended = state.suspended_methods(subject);
         let has_answers = stored.has_answers() && !suspended.contains(&MethodId::Answers);
         let is_registered = has_answers || user_methods::has_usable_credential(state, subject);
-        let receives_email = |to| {
-            let is_private = to != CodeAddress::Directory && stored.has_private_address();
-            has_address(matched, stored, to)
-                && !suspended.contains(&if is_private {
-                    MethodId::PrivateAddress
-                } else {
-                    MethodId::WorkAddress
-                })
-        };
-        let owner = FactorOwner { ports, user: Some(&record.user), subject };
-        let factors = FactorStatus::read(owner, state, &config.general.factors, policy, &[]).await?;
+        let rules = ResetRules::at_time(config, policy, now);
+        let mut proofs = rules.read_proofs(ports, state, record, stored).await?;
+        let factors = proofs.factors.clone();
         let needs_passcode = factors == FactorStatus::Lost;
         let obstacle =
             if is_registered { ResetObstacle::TooFewMethods } else { ResetObstacle::NotRegistered };
-        let registration = UserRegistration { subject, is_registered, has_answers };
         let is_too_late = factors == FactorStatus::NeverHad
-            && !policy.safeguards.allows_first_registration(Location::Inside, now);
-        let mut works_outside = policy.is_open(reset_workflow, Location::Outside);
-        if policy.requires_more(Location::Outside) {
-            let outside = policy.at_location(Location::Outside);
-            let proofs = ResetProofs::at_time(config, &outside, now)
-                .for_user(ports, &record.user, factors.clone())
-                .await?;
-            works_outside &= proofs.usable_methods(state, registration, receives_email, is_blocked).is_ok();
-        }
-        let proofs = ResetProofs::at_time(config, policy, now).for_user(ports, &record.user, factors).await?;
-        Ok(match proofs.usable_methods(state, registration, receives_email, |_| false) {
-            Ok(registered) => {
-                let Ok(methods) = proofs.usable_methods(state, registration, receives_email, is_blocked)
-                else {
+            && !state.allows_first_registration(&policy.safeguards, subject, Location::Inside, now);
+        Ok(match rules.access(Location::Inside, &proofs) {
+            ResetAccess::Ready(registered) => {
+                proofs.blocked.extend(registered.iter().filter(|method| blocked.contains(method)).cloned());
+                let ability = rules.ability(state, &proofs);
+                let ResetAccess::Ready(methods) = ability.inside else {
                     let text = blocked.append_end(MessageKey("verdict-methods-blocked").into());
                     return Ok(Self { text, ..Self::from(ResetObstacle::Locked) });
                 };
                 let mut text = describe_methods(config, &methods);
-                if !works_outside && has_outside_visitors(state, config) {
+                let can_reset_outside = ability.outside.is_ready();
+                if !can_reset_outside {
                     text = MessageKey("verdict-inside-only").with("verdict", text);
                 }
                 if methods != registered {
                     text = blocked.append_end(MessageKey("verdict-others-blocked").with("verdict", text));
+                } else if let Some(missing) = ability.outside.missing() {
+                    text = append_missing(config, MessageKey("verdict-missing-outside"), text, missing);
                 }
-                Self { can_reset: true, obstacle: None, text }
+                Self { can_reset: true, can_reset_outside, obstacle: None, text }
             }
-            Err(_) if !suspended.is_empty() => {
+            _ if !suspended.is_empty() => {
                 Self { text: MessageKey("verdict-suspended").into(), ..Self::from(obstacle) }
             }
-            Err(_) if needs_passcode => {
+            _ if needs_passcode => {
                 Self { text: MessageKey("verdict-needs-passcode").into(), ..Self::from(obstacle) }
             }
-            Err(_) if matches!(stored, StoredProfile::Foreign) && policy.uses_questions() => {
+            _ if matches!(stored, StoredProfile::Foreign) && policy.uses_questions() => {
                 Self { text: MessageKey("verdict-unreadable").into(), ..Self::from(obstacle) }
             }
-            Err(_) if is_too_late => {
+            _ if is_too_late => {
                 Self { text: MessageKey("verdict-registration-ended").into(), ..Self::from(obstacle) }
             }
-            Err(missing) if is_registered => {
-                Self { text: describe_missing(config, &missing), ..Self::from(obstacle) }
+            ResetAccess::Missing(missing) if is_registered => {
+                let verdict = MessageKey("verdict-too-few").into();
+                Self {
+                    text: append_missing(config, MessageKey("verdict-missing"), verdict, &missing),
+                    ..Self::from(obstacle)
+                }
             }
-            Err(_) => obstacle.into(),
+            _ => obstacle.into(),
         })
     }
 }
@@ -171,16 +160,11 @@ pub(super) async fn may_reset_without_credentials(
     if find_account_obstacle(ports, config, policy, workflow, matched, stored).await?.is_some() {
         return Ok(false);
     }
-    let user = &matched.record.user;
-    let subject = users::subject(ports, user)?;
-    let owner = FactorOwner { ports, user: Some(user), subject };
-    let settings = &config.general.factors;
-    let factors =
-        FactorStatus::read(owner, state, settings, policy, &[]).await?.without_credentials(settings);
-    let proofs = ResetProofs::at_time(config, policy, ports.now()).for_user(ports, user, factors).await?;
-    let has_answers = matches!(stored, StoredProfile::Profile(registered) if registered.has_questions());
-    let registration = UserRegistration { subject, is_registered: has_answers, has_answers };
-    Ok(proofs.usable_methods(state, registration, |to| has_address(matched, stored, to), |_| false).is_ok())
+    let rules = ResetRules::at_time(config, policy, ports.now());
+    let mut proofs = rules.read_proofs(ports, state, &matched.record, stored).await?;
+    proofs.factors = proofs.factors.without_credentials(&config.general.factors);
+    proofs.suspended.clear();
+    Ok(rules.access(Location::Inside, &proofs).is_ready())
 }
 
 async fn find_account_obstacle(
@@ -208,22 +192,16 @@ async fn find_account_obstacle(
         .then_some(ResetObstacle::NoNotification))
 }
 
-fn has_address(matched: &DirectoryMatch, stored: &StoredProfile, to: CodeAddress) -> bool {
-    (to != CodeAddress::Private && notify::email_address(&matched.record).is_some())
-        || (to != CodeAddress::Directory && stored.has_private_address())
-}
-
-/// Without inside networks, only the visitors of a DMZ node are outside.
-fn has_outside_visitors(state: &RealmState, config: &RealmConfig) -> bool {
-    !config.general.inside_networks.is_empty()
-        || state.instances().any(|node| node.is_active() && !node.role.holds_keys())
-}
-
 fn join(names: impl Iterator<Item = Message>) -> Option<Message> {
     names.reduce(|list, next| MessageKey("list-of").with("list", list).with("next", next))
 }
 
-fn describe_missing(config: &RealmConfig, missing: &MissingMethods) -> Message {
+fn append_missing(
+    config: &RealmConfig,
+    key: MessageKey,
+    verdict: Message,
+    missing: &MissingMethods,
+) -> Message {
     // Some languages inflect the "with-" texts, so those do not fit here.
     let title = |method: &ListedMethod| -> Message {
         match method {
@@ -237,9 +215,8 @@ fn describe_missing(config: &RealmConfig, missing: &MissingMethods) -> Message {
             ListedMethod::Factor(external) => config.general.factors.label(external).into(),
         }
     };
-    let verdict = Message::from(MessageKey("verdict-too-few"));
     let Some(list) = join(missing.suitable.iter().map(title)) else { return verdict };
-    MessageKey("verdict-missing").with("verdict", verdict).with("count", missing.count).with("methods", list)
+    key.with("verdict", verdict).with("count", missing.count).with("methods", list)
 }
 
 fn describe_methods(config: &RealmConfig, methods: &[ListedMethod]) -> Message {

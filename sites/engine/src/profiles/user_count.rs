@@ -13,12 +13,12 @@ use crate::profiles::profile_tasks::ProfileTaskError;
 use connection::count_connection;
 use futures::future::join;
 use passquorum_domain::config::{DomainConnection, RealmConfig};
-use passquorum_domain::directory::{DistinguishedName, UserId};
+use passquorum_domain::directory::{DistinguishedName, UserId, UserRef};
 use passquorum_domain::policy::ManagementPolicy;
-use passquorum_domain::policy::workflow::WorkflowKind;
 use passquorum_domain::ports::history::{CensusRegistration, CensusUser};
+use passquorum_domain::state::outcome::Rejection;
 use passquorum_domain::types::feature_level::FeatureLevel;
-use passquorum_domain::types::ids::{ConnectionId, PolicyId};
+use passquorum_domain::types::ids::{ConnectionId, KeyedHash, PolicyId};
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::time::Duration;
@@ -45,6 +45,9 @@ pub struct UserCount {
     /// The same for disabled accounts, which are not counted.
     #[serde(skip)]
     disabled_users: Vec<CensusUser>,
+    /// The users since the last report, for a plan.
+    #[serde(skip)]
+    abilities: Vec<(KeyedHash, ListedAbility)>,
     /// Whether the count is finished.
     pub done: bool,
 }
@@ -59,6 +62,9 @@ pub struct PolicyCount {
     pub registered: u64,
     /// Those of them who can pass the policy's reset. Pages and reports call only these registered.
     pub can_reset: u64,
+    /// Of these, users who need another method for a reset from outside.
+    #[serde(default)]
+    pub inside_only: u64,
     /// Those of them with a profile and no factor. Only the Admin site shows it.
     #[serde(skip)]
     pub profile_only: u64,
@@ -97,12 +103,34 @@ pub enum UserListMode {
     /// Those who have to register or update.
     Pending,
     All,
+    /// All enabled users, with where they can reset.
+    Abilities,
+}
+
+/// Where one user can reset under a configuration.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct ListedAbility {
+    pub(crate) user: UserRef,
+    pub(crate) name: String,
+    pub(crate) inside: bool,
+    /// By the rules for outside, even if nobody is outside yet.
+    pub(crate) outside: bool,
+    /// Whether the policy requires an email about a reset, and none can be sent.
+    pub(crate) lacks_notice: bool,
+    pub(crate) excludes_protected: bool,
+}
+
+#[derive(Default)]
+pub(crate) struct AbilityList {
+    pub(crate) users: BTreeMap<KeyedHash, ListedAbility>,
+    pub(crate) is_complete: bool,
 }
 
 #[derive(Clone, Copy)]
 struct UserStatus {
     registered: bool,
     can_reset: bool,
+    inside_only: bool,
     profile_only: bool,
     has_profile: bool,
     must_update: bool,
@@ -113,16 +141,17 @@ impl UserStatus {
     fn required_action(self) -> Option<RequiredAction> {
         match self {
             Self { can_reset: false, .. } => Some(RequiredAction::Register),
-            Self { must_update: true, .. } => Some(RequiredAction::Update),
+            Self { must_update: true, .. } | Self { inside_only: true, .. } => Some(RequiredAction::Update),
             _ => None,
         }
     }
 
-    fn registration(self) -> CensusRegistration {
-        match self.required_action() {
-            Some(RequiredAction::Register) => CensusRegistration::Missing,
-            Some(RequiredAction::Update) => CensusRegistration::Outdated,
-            None => CensusRegistration::Current,
+    fn registration(self, level: FeatureLevel) -> CensusRegistration {
+        match self {
+            Self { can_reset: false, .. } => CensusRegistration::Missing,
+            Self { inside_only: true, .. } if level >= FeatureLevel::TENTH => CensusRegistration::InsideOnly,
+            Self { must_update: true, .. } => CensusRegistration::Outdated,
+            _ => CensusRegistration::Current,
         }
     }
 }
@@ -155,21 +184,16 @@ pub async fn count_with_timeout(
     }
 }
 
-/// How many users can reset their password under a configuration. None if not all could be counted in time.
-pub async fn count_able_to_reset(limit: Duration, ports: &Ports, config: &RealmConfig) -> Option<u64> {
-    let mut last = None;
-    timeout(
-        limit,
-        count_with_callback(ports, config, None, UserListMode::None, |counts| last = Some(counts)),
-    )
-    .await
-    .ok()?
-    .ok()?;
-    let offers_reset = |counts: &&PolicyCount| {
-        config.policy(counts.id).is_some_and(|policy| policy.workflow(WorkflowKind::ForgotPassword).is_some())
-    };
-    let count = last.filter(|count| count.done && count.left_out.is_empty())?;
-    Some(count.policies.iter().filter(offers_reset).map(|counts| counts.can_reset).sum())
+/// Returns the users whom the directories list within the time limit.
+pub(crate) async fn list_abilities(limit: Duration, ports: &Ports, config: &RealmConfig) -> AbilityList {
+    let mut list = AbilityList::default();
+    let count = count_with_callback(ports, config, None, UserListMode::Abilities, |counts| {
+        list.is_complete = counts.done && counts.left_out.is_empty();
+        list.users.extend(counts.abilities);
+    });
+    let result = timeout(limit, Box::pin(count)).await;
+    list.is_complete &= matches!(result, Ok(Ok(())));
+    list
 }
 
 /// Counts the users of all policies, however long that takes. Also returns each user of the domains that answered to the end.
@@ -203,6 +227,33 @@ pub async fn take_census(
     Ok((counts, users))
 }
 
+/// Passes each user of one connection to `on_user`, disabled ones too, and keeps none. Fails if the list breaks off.
+pub async fn for_each_user(
+    ports: &Ports,
+    config: &RealmConfig,
+    connection: ConnectionId,
+    mut on_user: impl FnMut(CensusUser),
+) -> Result<(), AppError> {
+    let connection = config.connection(connection).ok_or(Rejection::NotFound)?;
+    let (sender, mut receiver) = mpsc::channel::<UserCount>(1);
+    let work = async move {
+        let (mut counts, mut tally) = (UserCount::new(config), CountedUserMap(None));
+        count_connection(&mut counts, &mut tally, ports, config, connection, UserListMode::All, &sender).await
+    };
+    let listen = async {
+        while let Some(counts) = receiver.recv().await {
+            counts.census_users.into_iter().for_each(&mut on_user);
+            for user in counts.disabled_users {
+                on_user(CensusUser { registration: CensusRegistration::Disabled, ..user });
+            }
+        }
+    };
+    match join(work, listen).await {
+        (Err(ProfileTaskError::Failed(error)), ()) => Err(error),
+        _ => Ok(()),
+    }
+}
+
 /// Counts, and passes each report to `on_progress`.
 async fn count_with_callback(
     ports: &Ports,
@@ -232,32 +283,7 @@ pub async fn count_users(
     list_mode: UserListMode,
     sender: &mpsc::Sender<UserCount>,
 ) -> Result<(), ProfileTaskError> {
-    let blank = |policy: &ManagementPolicy| PolicyCount {
-        id: policy.id,
-        name: policy.name.clone(),
-        users: 0,
-        registered: 0,
-        can_reset: 0,
-        profile_only: 0,
-        with_profile: 0,
-        must_update: 0,
-        locked: 0,
-        gone: BTreeSet::new(),
-    };
-    let policies = config.policies.iter().map(blank).collect();
-    let left_out = Vec::new();
-    let people = Vec::new();
-    let census_users = Vec::new();
-    let mut counts = UserCount {
-        users: 0,
-        unserved: 0,
-        policies,
-        left_out,
-        people,
-        census_users,
-        disabled_users: Vec::new(),
-        done: false,
-    };
+    let mut counts = UserCount::new(config);
     let is_selected = |policy: &&ManagementPolicy| policy_id.is_none_or(|policy_id| policy.id == policy_id);
     let referenced = scope_connections(config.policies.iter());
     let selected = scope_connections(config.policies.iter().filter(is_selected));
@@ -347,6 +373,37 @@ impl CountedUserMap {
 }
 
 impl UserCount {
+    fn new(config: &RealmConfig) -> Self {
+        let blank = |policy: &ManagementPolicy| PolicyCount {
+            id: policy.id,
+            name: policy.name.clone(),
+            users: 0,
+            registered: 0,
+            can_reset: 0,
+            inside_only: 0,
+            profile_only: 0,
+            with_profile: 0,
+            must_update: 0,
+            locked: 0,
+            gone: BTreeSet::new(),
+        };
+        let policies = config.policies.iter().map(blank).collect();
+        let left_out = Vec::new();
+        let people = Vec::new();
+        let census_users = Vec::new();
+        Self {
+            users: 0,
+            unserved: 0,
+            policies,
+            left_out,
+            people,
+            census_users,
+            disabled_users: Vec::new(),
+            abilities: Vec::new(),
+            done: false,
+        }
+    }
+
     fn adjust(&mut self, index: Option<usize>, status: UserStatus, apply: impl Fn(&mut u64, u64)) {
         apply(&mut self.users, 1);
         match index {
@@ -355,6 +412,7 @@ impl UserCount {
                     apply(&mut policy.users, 1);
                     apply(&mut policy.registered, u64::from(status.registered));
                     apply(&mut policy.can_reset, u64::from(status.can_reset));
+                    apply(&mut policy.inside_only, u64::from(status.inside_only));
                     apply(&mut policy.profile_only, u64::from(status.profile_only));
                     apply(&mut policy.with_profile, u64::from(status.has_profile));
                     apply(&mut policy.must_update, u64::from(status.must_update));

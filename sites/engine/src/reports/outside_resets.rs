@@ -1,40 +1,31 @@
 //! Which of the users who can reset their password can also do so from outside.
 
-use crate::profiles::reset_ability::{ResetProofs, UserRegistration};
+use crate::profiles::reset_ability::ResetRules;
 use passquorum_domain::config::RealmConfig;
-use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::safeguards::Location;
 use passquorum_domain::policy::workflow::WorkflowKind;
 use passquorum_domain::state::RealmState;
 use passquorum_domain::types::ids::{KeyedHash, PolicyId};
-use std::borrow::Cow;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
-pub(super) struct OutsideResets<'c> {
-    closed: BTreeSet<PolicyId>,
-    stricter: BTreeMap<PolicyId, ResetProofs<'c>>,
-}
+/// The rules of the policies that limit resets from outside.
+pub(super) struct OutsideResets<'c>(BTreeMap<PolicyId, ResetRules<'c>>);
 
 impl<'c> OutsideResets<'c> {
-    /// `policies` have the lists of methods that hold outside.
-    pub(super) fn new(config: &'c RealmConfig, policies: &'c [Cow<'c, ManagementPolicy>]) -> Self {
-        let mut closed = BTreeSet::new();
-        let mut stricter = BTreeMap::new();
-        for policy in policies {
-            let Some(reset) = policy.workflow(WorkflowKind::ForgotPassword) else { continue };
-            if !policy.is_open(reset, Location::Outside) {
-                closed.insert(policy.id);
-            } else if policy.requires_more(Location::Outside) {
-                stricter.insert(policy.id, ResetProofs::new(config, policy));
-            }
-        }
-        Self { closed, stricter }
+    pub(super) fn new(config: &'c RealmConfig) -> Self {
+        let limited = config.policies.iter().filter(|policy| {
+            policy.workflow(WorkflowKind::ForgotPassword).is_some_and(|reset| {
+                !policy.is_open(reset, Location::Outside) || policy.requires_more(Location::Outside)
+            })
+        });
+        Self(limited.map(|policy| (policy.id, ResetRules::new(config, policy))).collect())
     }
 
     pub(super) fn is_limited(&self) -> bool {
-        !self.closed.is_empty() || !self.stricter.is_empty()
+        !self.0.is_empty()
     }
 
+    /// Judges by the credentials. The census marks the users whom their attributes or groups rule out.
     pub(super) fn allows(
         &self,
         state: &RealmState,
@@ -42,8 +33,9 @@ impl<'c> OutsideResets<'c> {
         subject: KeyedHash,
         has_answers: bool,
     ) -> bool {
-        let user = UserRegistration { subject, is_registered: true, has_answers };
-        !self.closed.contains(&policy)
-            && self.stricter.get(&policy).is_none_or(|proofs| proofs.is_satisfied_by(state, user))
+        self.0.get(&policy).is_none_or(|rules| {
+            let proofs = rules.presumed_proofs(state, subject, has_answers);
+            rules.access(Location::Outside, &proofs).is_ready()
+        })
     }
 }

@@ -31,8 +31,14 @@ impl RunContext<'_> {
         Ok(asks_too_little.then_some(MessageKey("task-moved-outside")))
     }
 
+    fn allows_first_registration(&self, location: Location) -> Result<bool, AppError> {
+        let ports = &self.app.ports;
+        let state = ports.consensus.local_state();
+        Ok(state.allows_first_registration(&self.policy()?.safeguards, self.subject(), location, ports.now()))
+    }
+
     pub(super) fn may_register_first(&self) -> Result<bool, AppError> {
-        Ok(self.policy()?.safeguards.allows_first_registration(self.location, self.app.ports.now())
+        Ok(self.allows_first_registration(self.location)?
             || self.run_config.has_completed(self.progress, Activity::resists_stolen_password))
     }
 
@@ -50,8 +56,7 @@ impl RunContext<'_> {
         mut page: StepForm,
     ) -> Result<StepForm, AppError> {
         if self.is_first_registration_refused().await? {
-            let safeguards = &self.policy()?.safeguards;
-            let reason = if safeguards.allows_first_registration(Location::Inside, self.app.ports.now()) {
+            let reason = if self.allows_first_registration(Location::Inside)? {
                 self.texts().text("registration-inside-only")
             } else {
                 self.texts().text("registration-ended")

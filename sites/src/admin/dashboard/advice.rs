@@ -38,6 +38,15 @@ pub(super) fn collect(state: &RealmState, config: &RealmConfig, now: Timestamp) 
             );
         }
     }
+    let policies = state.statistics().into_iter().flat_map(|stats| &stats.policies);
+    let inside_only: u64 = policies.filter_map(|stats| stats.inside_only).sum();
+    if inside_only > 0 {
+        add(
+            format!("Registered users who need another method to reset from outside: {inside_only}."),
+            "See who they are",
+            "/admin/reports/show?report=must-register",
+        );
+    }
     let off_count = safeguards::count_off(config);
     if off_count > 0 {
         add(format!("Recommended safeguards that are off: {off_count}."), "Review them", "/admin/safeguards");

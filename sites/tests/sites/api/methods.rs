@@ -154,7 +154,7 @@ async fn the_report_leaves_out_users_with_an_outside_factor() {
 }
 
 #[tokio::test]
-async fn the_count_presumes_an_accepted_outside_factor() {
+async fn the_count_presumes_a_token_for_each_user_with_its_attribute() {
     let api = realm().await;
     play(&api.world);
     api.world.set_steps(vec![proof("radius"), reset()]);

@@ -38,7 +38,7 @@ async fn a_report_invites_a_new_user_of_one_ou_without_a_rule() {
 }
 
 #[tokio::test]
-async fn a_report_does_not_use_up_scheduled_invitations() {
+async fn the_schedule_does_not_repeat_an_invitation_from_a_report() {
     let world = world(inviting(&[]));
     world.clock.forward(DAY);
     assert_eq!(run_tasks(&world).await, ["alice@corp.example"]);
@@ -47,7 +47,7 @@ async fn a_report_does_not_use_up_scheduled_invitations() {
     remind(&world, "must-register").await;
     assert_eq!(run_tasks(&world).await, ["alice@corp.example", "new@corp.example"]);
     world.clock.forward(DAY);
-    assert_eq!(run_tasks(&world).await, ["new@corp.example"]);
+    assert!(run_tasks(&world).await.is_empty());
 }
 
 #[tokio::test]

@@ -1,4 +1,4 @@
-//! The steps of daily tasks that need feature level 9, during and after an upgrade.
+//! The steps of daily tasks that need feature level 9 or 10, during and after an upgrade.
 
 use super::Site;
 use super::settings::{export, write_changed};
@@ -52,6 +52,12 @@ async fn run_invitations(site: &Site, node: u64) -> Value {
     wait_for_run(site, node, last).await
 }
 
+/// The column *Invitation* of the report of users who must register.
+async fn read_invitations(site: &Site, node: u64) -> Vec<String> {
+    let report = site.json(node, &["reports", "show", "must-register", "--json"]).await;
+    report["rows"].as_array().unwrap().iter().map(|row| row[4].as_str().unwrap().to_owned()).collect()
+}
+
 /// Invites the users of a report on the Admin site.
 async fn invite_now(site: &Site, node: u64) {
     let base = &site.realm.node(node).unwrap().health;
@@ -74,6 +80,12 @@ pub(super) async fn check_run_in_mixed_realm(site: &Site, new_node: u64, old_nod
     assert!(run["note"].to_string().contains("too new"), "{run}");
     let previous = run["number"].as_u64().unwrap() - 1;
     assert_eq!(wait_for_run(site, old_node, previous).await["ended_at"], run["ended_at"]);
+
+    assert!(read_invitations(site, new_node).await.iter().all(String::is_empty));
+    let period = vec![("/policies/0/safeguards/registration_days", json!(30))];
+    let file = write_changed(site, export(site, new_node).await, period);
+    let refusal = site.refusal(&site.new, new_node, &["config", "import", &file]).await;
+    assert!(refusal.contains("upgrade finalise"), "{refusal}");
 }
 
 pub(super) async fn check_results(site: &Site, server: &SmtpServer) {
@@ -83,11 +95,13 @@ pub(super) async fn check_results(site: &Site, server: &SmtpServer) {
     let mut config = export(site, 1).await;
     for policy in config["policies"].as_array_mut().unwrap() {
         policy["mail"] = json!({ "sender": POLICY_SENDER });
+        policy["safeguards"]["registration_days"] = json!(30);
     }
     let file = write_changed(site, config, Vec::new());
     site.run_cli(&site.new, 1, &["config", "import", &file]).await.unwrap();
     invite_now(site, 2).await;
     wait_for_run(site, 3, run["number"].as_u64().unwrap()).await;
+    assert!(read_invitations(site, 3).await.iter().any(|status| status.starts_with("Sent on ")));
     wait::until("an invitation has the policy's sender", LIMIT, || async {
         let emails = server.emails().ok()?;
         let mut senders = emails.iter().filter_map(|email| header(email, "From"));

@@ -10,6 +10,7 @@ use crate::state::daily_task::{
 use crate::state::outcome::{CommandEffect, CommandOutcome, Rejection};
 use crate::state::{CellKey, RealmState};
 use crate::types::document::JsonDocument;
+use crate::types::feature_level::FeatureLevel;
 use crate::types::ids::KeyedHash;
 use crate::types::time::Timestamp;
 use std::collections::BTreeSet;
@@ -34,8 +35,17 @@ impl RealmState {
         self.tasks.iter().map(|(task, record)| (*task, record))
     }
 
+    /// The run that would follow the task's last one.
+    #[must_use]
+    pub fn new_run(&self, task: DailyTask, plan: TaskPlan, at: Timestamp) -> TaskRun {
+        let has_records = matches!(task, DailyTask::Registration(_)) && self.level >= FeatureLevel::TENTH;
+        let earlier = self.task(task).and_then(|record| record.run.as_ref()?.records_since);
+        let records_since = earlier.or(has_records.then_some(plan.after));
+        TaskRun { records_since, ..TaskRun::new(plan, at) }
+    }
+
     /// The tasks that need work now. Without a mail server no emails are written, and what becomes due in the
-    /// meantime waits.
+    /// meantime waits. Registration periods start all the same.
     #[must_use]
     pub fn due_tasks(&self, now: Timestamp) -> BTreeSet<DailyTask> {
         let Some(config) = self.config.as_ref() else {
@@ -47,7 +57,12 @@ impl RealmState {
         let running = self.tasks().filter(|(_, record)| record.active_run().is_some()).map(|(task, _)| task);
         let scheduled =
             DailyTask::for_config(config).into_iter().filter(|task| self.is_due(*task, config, now));
-        let can_run = |task: &DailyTask| !task.sends_email() || config.general.email.is_some();
+        let has_periods = config.policies.iter().any(|policy| policy.safeguards.registration_days.is_some());
+        let can_run = |task: &DailyTask| {
+            !task.sends_email()
+                || config.general.email.is_some()
+                || (has_periods && matches!(task, DailyTask::Registration(_)))
+        };
         running.filter(has_connection).chain(scheduled).filter(can_run).collect()
     }
 
@@ -96,6 +111,11 @@ impl ApplyContext<'_> {
             TaskStep::Request => self.request_run(task),
             TaskStep::Begin(JsonDocument(plan)) => self.begin_run(task, plan),
             TaskStep::Advance(advance) => self.advance_run(task, *advance),
+            TaskStep::Invite(advance, invitations) => {
+                self.advance_run(task, *advance)?;
+                self.store_invitations(invitations);
+                Ok(CommandEffect::Done)
+            }
             TaskStep::Hold { run, code } => {
                 let mut task_run = self.active_run(task, run)?;
                 task_run.last_error = Some(code);
@@ -130,7 +150,8 @@ impl ApplyContext<'_> {
             return Err(CONDITION_FAILED);
         }
         self.remove_orphaned_tasks();
-        self.put_task(task, TaskRecord { requested_at: None, run: Some(TaskRun::new(plan, self.at)) });
+        let run = self.state.new_run(task, plan, self.at);
+        self.put_task(task, TaskRecord { requested_at: None, run: Some(run) });
         Ok(CommandEffect::Done)
     }
 
@@ -142,7 +163,8 @@ impl ApplyContext<'_> {
         }
         let last = last.map(|last| last.plan.clone()).unwrap_or_default();
         let plan = TaskPlan { number: last.number.saturating_add(1), after: last.until, ..last };
-        self.put_run(task, TaskRun { selection: Some(selection), ..TaskRun::new(plan, self.at) });
+        let run = self.state.new_run(task, plan, self.at);
+        self.put_run(task, TaskRun { selection: Some(selection), ..run });
         self.audit(AuditEvent::DailyTaskAsked(task), None);
         Ok(CommandEffect::Done)
     }

@@ -139,6 +139,9 @@ impl RealmState {
             (CellKey::ApproverCooldown(user), StateCell::ApproverCooldown(end)) => {
                 self.approver_cooldowns.insert(user, end);
             }
+            (CellKey::Invitation(user), StateCell::Invitation(invitation)) => {
+                self.invitations.insert(user, invitation);
+            }
             (CellKey::HadFactor(user), StateCell::HadFactor) => drop(self.had_factor.insert(user)),
             (CellKey::Placement(id), StateCell::Placement(JsonDocument(placement))) => {
                 self.placements.insert(id, placement);

@@ -23,6 +23,12 @@ impl Action {
             Self::SetSiteUrl { url, .. } => url.required_level(),
             Self::MoveWebhook { step, .. } => step.required_level(),
             Self::BulkTask { step, .. } => step.required_level(),
+            Self::DailyTask { step: TaskStep::Invite(..), .. } => FeatureLevel::TENTH,
+            Self::DailyTask { step: TaskStep::Remind(JsonDocument(selection)), .. }
+                if selection.only_held || selection.restart_period =>
+            {
+                FeatureLevel::TENTH
+            }
             Self::DailyTask { step: TaskStep::Remind(_) | TaskStep::Skip { .. }, .. } => FeatureLevel::NINTH,
             Self::CreateApiToken(token) => {
                 token.scopes.iter().map(|scope| scope.required_level()).fold(FeatureLevel::START, Ord::max)

@@ -15,6 +15,12 @@ pub struct ReminderSelection {
     pub user: Option<KeyedHash>,
     /// When the password expires. Invitations ignore it.
     pub expires: Range<Timestamp>,
+    /// Only users whose invitation is held.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub only_held: bool,
+    /// Whether the registration period of the selected users starts again.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub restart_period: bool,
 }
 
 impl ReminderSelection {

@@ -3,13 +3,11 @@
 
 use crate::activity::handler;
 use crate::error::AppError;
+use crate::methods::choice::ChoiceRules;
 use crate::methods::factor_status::FactorStatus;
 use crate::run::RunContext;
 use crate::users::standing;
-use passquorum_domain::config::factors::MessageChannel;
-use passquorum_domain::policy::workflow::{
-    AuthenticationMethod, AuthenticationMethods, Factor, MethodStrength,
-};
+use passquorum_domain::policy::workflow::{AuthenticationMethod, AuthenticationMethods};
 
 /// A method with its place among the offered ones.
 pub(super) type OfferedMethod<'m> = (u8, &'m AuthenticationMethod);
@@ -44,21 +42,18 @@ impl<'m> RemainingMethods<'m> {
             methods,
         )
         .await?;
-        let requirement = privileged.unwrap_or(methods.needs);
+        let rules = ChoiceRules {
+            choice: methods,
+            settings: &context.config().general.factors,
+            is_privileged: privileged.is_some(),
+            ever_had_factor: methods.questions_fade && ever_had_factor(context).await?,
+        };
         let mut eligible = with_indices(&methods.offered);
-        if methods.questions_fade && ever_had_factor(context).await? {
-            eligible.retain(|(_, method)| !matches!(method, AuthenticationMethod::Questions(_)));
-        }
+        eligible.retain(|(_, method)| rules.accepts(method));
         let (passed, others): (Vec<_>, Vec<_>) =
             eligible.into_iter().partition(|(index, _)| passed & method_bit(*index) != 0);
-        let suffices = |(_, method): &OfferedMethod<'_>| {
-            methods.questions_suffice
-                && privileged.is_none()
-                && matches!(method, AuthenticationMethod::Questions(_))
-        };
-        let missing_with = |extra: &[OfferedMethod<'_>]| match passed.iter().chain(extra).any(suffices) {
-            true => 0,
-            false => requirement.missing_count(&strengths(context, passed.iter().chain(extra))),
+        let missing_with = |extra: &[OfferedMethod<'m>]| {
+            rules.missing_count(passed.iter().chain(extra).map(|(_, method)| *method))
         };
         let missing = missing_with(&[]);
         if missing == 0 {
@@ -76,22 +71,6 @@ impl<'m> RemainingMethods<'m> {
         usable.retain(|offer| missing_with(&[*offer]) < missing);
         Ok(Self::OneOf(usable))
     }
-}
-
-/// The strengths of methods. Text messages and calls count once, since they reach the same telephone.
-fn strengths<'o, 'm: 'o>(
-    context: &RunContext<'_>,
-    offers: impl Iterator<Item = &'o OfferedMethod<'m>>,
-) -> Vec<MethodStrength> {
-    let factors = &context.config().general.factors;
-    let is_by_phone = |method: &&AuthenticationMethod| match method.factor() {
-        Some(Factor::Provider(name)) => {
-            factors.provider(name).is_none_or(|provider| provider.channel != MessageChannel::Push)
-        }
-        _ => false,
-    };
-    let (by_phone, others): (Vec<_>, Vec<_>) = offers.map(|(_, method)| *method).partition(is_by_phone);
-    by_phone.into_iter().take(1).chain(others).map(AuthenticationMethod::strength).collect()
 }
 
 async fn ever_had_factor(context: &RunContext<'_>) -> Result<bool, AppError> {

@@ -114,7 +114,7 @@ classify! {
         modelled: exclude_protected, protected_groups, require_notification, registration_inside_only,
             registration_until, inside_only_tasks, outside_methods, verify_by_number, approvers,
             send_passcodes;
-        worst_case: passcode_delay, objection_link, limit_links, allow_smart_card_passwords;
+        worst_case: registration_days, passcode_delay, objection_link, limit_links, allow_smart_card_passwords;
         guessing: separate_counters, max_failures;
     }
     policy::first_password::FirstPasswordSettings {

@@ -6,7 +6,9 @@ use passquorum_domain::config::RealmConfig;
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::methods::ListedMethod;
 use passquorum_domain::policy::workflow::Factor;
+use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::time::Timestamp;
+use passquorum_domain::types::utc::Date;
 
 /// Rules by location are not among them: they leave a way open inside.
 const SAFEGUARD_NAMES: [&str; 4] =
@@ -59,9 +61,13 @@ impl Remedy {
     pub(super) fn apply(self, config: &RealmConfig, now: Timestamp) -> RealmConfig {
         let mut next = config.clone();
         if let Self::Safeguard(safeguard) = self {
-            safeguard.turn_on(&mut next, now);
+            safeguard.turn_on(&mut next, now, FeatureLevel::CURRENT);
         }
         for policy in &mut next.policies {
+            // The analysis knows no single user, so a date stands for the end of their period.
+            if policy.safeguards.registration_days.is_some() {
+                policy.safeguards.registration_until = Some(Date::from_timestamp(now));
+            }
             self.edit_policy(policy);
         }
         next

@@ -1,6 +1,6 @@
 //! The list of recommended safeguards, with the settings of each.
 
-use super::{NO_QUESTIONS, PolicyDefaults, Prerequisite, Safeguard, SafeguardEdit};
+use super::{GRACE_DAYS, NO_QUESTIONS, PolicyDefaults, Prerequisite, Safeguard, SafeguardEdit};
 use crate::configuration::default_policy;
 use passquorum_domain::authentication::method_attempt::GuessRules;
 use passquorum_domain::config::attempts::AttemptSettings;
@@ -12,6 +12,7 @@ use passquorum_domain::policy::safeguards::ApproverKind;
 use passquorum_domain::policy::workflow::{
     Factor, MethodStrength, PrivilegedRequirement, ProofRequirement, WorkflowKind,
 };
+use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::time::Span;
 
 pub(super) const SEND_PASSCODES: &str = "send-passcodes";
@@ -63,10 +64,14 @@ pub(super) const SAFEGUARDS: [Safeguard; 18] = [
     Safeguard {
         name: "registration-deadline",
         title: "A deadline for registering by password",
-        effect: "After 30 days a first registration takes a passcode or a link for a first password, also for new employees.",
+        effect: "Each user has 30 days from their invitation. Then a first registration takes a passcode or a link for a first password. Below feature level 10, one date applies to everybody.",
         prerequisites: &[Prerequisite::Factors, Prerequisite::Passcodes],
         edit: SafeguardEdit::EachPolicy(|policy, defaults| {
-            policy.safeguards.registration_until.get_or_insert(defaults.deadline);
+            if defaults.level < FeatureLevel::TENTH {
+                policy.safeguards.registration_until.get_or_insert(defaults.deadline);
+            } else if policy.safeguards.registration_until.is_none() {
+                policy.safeguards.registration_days.get_or_insert(GRACE_DAYS);
+            }
         }),
     },
     Safeguard {

@@ -1,28 +1,23 @@
-//! Names the users who can reset their password today, and could not with more safeguards.
+//! Names the users who can reset their password today, and could not after a change.
 
 use crate::error::AppError;
 use crate::ports::Ports;
+use crate::profiles::reset_ability::{ResetRules, has_outside_visitors};
 use crate::profiles::user_count;
 use crate::users::{self, standing};
+use futures::future::join;
 use passquorum_domain::config::RealmConfig;
-use passquorum_domain::directory::{ListedUser, UserRef};
-use passquorum_domain::email::EmailAddress;
-use passquorum_domain::policy::safeguards::{Location, Safeguards};
-use passquorum_domain::policy::workflow::WorkflowKind;
-use passquorum_domain::ports::UserFilter;
-use passquorum_domain::ports::history::{CensusRegistration, CensusUser};
-use passquorum_domain::types::ids::KeyedHash;
+use passquorum_domain::directory::UserRef;
 use serde::{Deserialize, Serialize};
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::time::Duration;
-use tokio::time::timeout;
+use tokio::time::{Instant, timeout_at};
 
 const DIRECTORY_TIMEOUT: Duration = Duration::from_secs(20);
 const MAX_SHOWN_NAMES: usize = 50;
+const MAX_EXAMPLES: usize = 3;
 const INCOMPLETE_WARNING: &str =
     "A directory did not list all its users in time, so more users may lose their reset than are named here.";
-
-type UsersBySubject = BTreeMap<KeyedHash, CensusUser>;
 
 /// Logon names by reason.
 #[derive(Debug, Default, Serialize, Deserialize)]
@@ -37,12 +32,85 @@ pub struct LostResets {
 
 impl LostResets {
     pub async fn find(ports: &Ports, current: &RealmConfig, next: &RealmConfig) -> Self {
-        let mut lost = Self::default();
-        if current.policies != next.policies {
-            let result = timeout(DIRECTORY_TIMEOUT, Box::pin(lost.compare(ports, current, next))).await;
-            lost.incomplete |= !matches!(result, Ok(Ok(())));
+        Self::find_within(DIRECTORY_TIMEOUT, ports, current, next).await
+    }
+
+    /// Compares user by user, so that those who gain a reset hide none who lose it.
+    pub(crate) async fn find_within(
+        limit: Duration,
+        ports: &Ports,
+        current: &RealmConfig,
+        next: &RealmConfig,
+    ) -> Self {
+        let state = ports.consensus.local_state();
+        let starts_outside_rules = !has_outside_visitors(&state, current)
+            && has_outside_visitors(&state, next)
+            && next.policies.iter().any(|policy| policy.safeguards.has_location_rules());
+        if !starts_outside_rules && keeps_resets(current, next) {
+            return Self::default();
+        }
+        let deadline = Instant::now() + limit;
+        let (before, after) = join(
+            user_count::list_abilities(limit, ports, current),
+            user_count::list_abilities(limit, ports, next),
+        )
+        .await;
+        let mut lost = Self { incomplete: !(before.is_complete && after.is_complete), ..Self::default() };
+        let mut maybe_protected = Vec::new();
+        for (subject, old) in before.users {
+            if !old.inside || old.lacks_notice {
+                continue;
+            }
+            let Some(new) = after.users.get(&subject) else {
+                // A complete list omits the domains that no policy serves.
+                lost.too_few_methods.extend(after.is_complete.then_some(old.name));
+                continue;
+            };
+            if !new.inside {
+                lost.too_few_methods.insert(old.name.clone());
+            } else if !new.outside && (old.outside || starts_outside_rules) {
+                lost.inside_only.insert(old.name.clone());
+            }
+            if new.lacks_notice {
+                lost.no_address.insert(old.name.clone());
+            }
+            if new.excludes_protected && !old.excludes_protected {
+                maybe_protected.push(old);
+            }
+        }
+        // Last, because it takes requests for each user and so may not finish.
+        for listed in maybe_protected {
+            let Ok(Ok(excluded)) =
+                timeout_at(deadline, Box::pin(is_excluded(ports, next, &listed.user))).await
+            else {
+                lost.incomplete = true;
+                break;
+            };
+            lost.protected.extend(excluded.then_some(listed.name));
         }
         lost
+    }
+
+    /// The numbers with a few examples, in whole sentences.
+    pub(crate) fn summarize(&self, next: &RealmConfig) -> Vec<String> {
+        let is_migrating = next
+            .policies
+            .iter()
+            .filter_map(|policy| policy.methods.as_ref())
+            .any(|list| list.questions_until.is_some());
+        let condition = if is_migrating { ", once questions have stopped working" } else { "" };
+        let too_few = format!("their password with what they have registered{condition}");
+        let reasons = [
+            (&self.too_few_methods, too_few.as_str()),
+            (&self.inside_only, "from outside"),
+            (&self.no_address, "because the required email cannot be sent"),
+            (&self.protected, "because protected accounts are excluded"),
+        ];
+        let sentences = reasons.into_iter().filter(|(names, _)| !names.is_empty()).map(|(names, reason)| {
+            let users = if names.len() == 1 { "user" } else { "users" };
+            format!("{} fewer {users} can reset {reason}: {}.", names.len(), list_names(names, MAX_EXAMPLES))
+        });
+        sentences.chain(self.incomplete.then(|| INCOMPLETE_WARNING.to_owned())).collect()
     }
 
     /// In whole sentences.
@@ -54,121 +122,31 @@ impl LostResets {
             (&self.no_address, "can no longer reset, because the directory has no email address for them"),
             (&self.protected, "can no longer reset, because their accounts are protected"),
         ];
-        let sentences = reasons.into_iter().filter(|(names, _)| !names.is_empty()).map(|(names, reason)| {
-            let shown: Vec<_> = names.iter().take(MAX_SHOWN_NAMES).map(String::as_str).collect();
-            let rest = match names.len() - shown.len() {
-                0 => String::new(),
-                count => format!(" and {count} more"),
-            };
-            format!("These users {reason}: {}{rest}.", shown.join(", "))
-        });
+        let sentences = reasons
+            .into_iter()
+            .filter(|(names, _)| !names.is_empty())
+            .map(|(names, reason)| format!("These users {reason}: {}.", list_names(names, MAX_SHOWN_NAMES)));
         sentences.chain(self.incomplete.then(|| INCOMPLETE_WARNING.to_owned())).collect()
     }
+}
 
-    async fn compare(
-        &mut self,
-        ports: &Ports,
-        current: &RealmConfig,
-        next: &RealmConfig,
-    ) -> Result<(), AppError> {
-        let before = self.list_able_users(ports, current).await?;
-        let after = self.list_able_users(ports, next).await?;
-        let lost = before.values().filter(|user| !after.contains_key(&user.subject));
-        self.too_few_methods = lost.map(|user| user.name.clone()).collect();
-
-        let needs_more =
-            |user: &CensusUser| is_raised(current, next, user, |safeguards| safeguards.outside_methods);
-        if after.values().any(needs_more) {
-            let outside = self.list_able_users(ports, &with_outside_needs(next)).await?;
-            let lost = after.values().filter(|user| needs_more(user) && !outside.contains_key(&user.subject));
-            self.inside_only = lost.map(|user| user.name.clone()).collect();
-        }
-        self.check_accounts(ports, current, next, &before).await
-    }
-
-    async fn list_able_users(
-        &mut self,
-        ports: &Ports,
-        config: &RealmConfig,
-    ) -> Result<UsersBySubject, AppError> {
-        let (count, users) = user_count::take_census(ports, config).await?;
-        self.incomplete |= !count.left_out.is_empty();
-        let can_reset = |user: &CensusUser| {
-            let reset = user.policy.and_then(|id| config.policy(id)?.workflow(WorkflowKind::ForgotPassword));
-            reset.is_some() && user.registration != CensusRegistration::Missing
-        };
-        Ok(users.into_iter().filter(can_reset).map(|user| (user.subject, user)).collect())
-    }
-
-    /// Checks what a census does not show.
-    async fn check_accounts(
-        &mut self,
-        ports: &Ports,
-        current: &RealmConfig,
-        next: &RealmConfig,
-        able_users: &UsersBySubject,
-    ) -> Result<(), AppError> {
-        let filter =
-            UserFilter { with_search_values: true, with_disabled_flag: true, ..UserFilter::default() };
-        let connections: BTreeSet<_> = able_users.values().map(|user| user.connection).collect();
-        let mut maybe_protected = Vec::new();
-        for connection in connections {
-            let directory = ports.directories.open(connection).await?;
-            let mut pages = directory.list_users(&filter).await?;
-            while let Some(page) = pages.next_page().await? {
-                for listed in page {
-                    let Some(user) = able_users.get(&users::subject(ports, &listed.user)?) else { continue };
-                    if listed.is_disabled {
-                        self.too_few_methods.remove(&user.name);
-                        self.inside_only.remove(&user.name);
-                        continue;
-                    }
-                    if is_raised(current, next, user, |safeguards| safeguards.require_notification)
-                        && !has_address(&listed)
-                    {
-                        self.no_address.insert(user.name.clone());
-                    }
-                    if is_raised(current, next, user, |safeguards| safeguards.exclude_protected) {
-                        maybe_protected.push((listed.user, user.name.clone()));
-                    }
-                }
-            }
-        }
-        // Last, because it takes requests for each user and so may not finish.
-        for (user, name) in maybe_protected {
-            if is_excluded(ports, next, &user).await? {
-                self.protected.insert(name);
-            }
-        }
-        Ok(())
+fn list_names(names: &BTreeSet<String>, limit: usize) -> String {
+    let shown = names.iter().take(limit).map(String::as_str).collect::<Vec<_>>().join(", ");
+    match names.len().saturating_sub(limit) {
+        0 => shown,
+        count => format!("{shown} and {count} more"),
     }
 }
 
-/// Whether the change raises a setting of this user's policy.
-fn is_raised<T: Ord>(
-    current: &RealmConfig,
-    next: &RealmConfig,
-    user: &CensusUser,
-    setting: fn(&Safeguards) -> T,
-) -> bool {
-    let read = |config: &RealmConfig| Some(setting(&config.policy(user.policy?)?.safeguards));
-    read(current) < read(next)
-}
-
-/// A census counts with what a reset needs inside.
-fn with_outside_needs(config: &RealmConfig) -> RealmConfig {
-    let mut outside = config.clone();
-    for policy in &mut outside.policies {
-        *policy = policy.at_location(Location::Outside).into_owned();
-    }
-    outside
-}
-
-fn has_address(user: &ListedUser) -> bool {
-    let address = user.search_values.get("mail");
-    address.is_some_and(|address| {
-        passquorum_text::strip_invisible(address).trim().parse::<EmailAddress>().is_ok()
-    })
+/// Whether the configurations alone show that nobody loses a reset.
+fn keeps_resets(current: &RealmConfig, next: &RealmConfig) -> bool {
+    current.policies.len() <= next.policies.len()
+        && current.policies.iter().zip(&next.policies).all(|(before, after)| {
+            before.scope == after.scope
+                && before.safeguards.exclude_protected == after.safeguards.exclude_protected
+                && current.is_delegated(before.id) == next.is_delegated(after.id)
+                && ResetRules::new(current, before).is_equivalent(&ResetRules::new(next, after))
+        })
 }
 
 async fn is_excluded(ports: &Ports, config: &RealmConfig, user: &UserRef) -> Result<bool, AppError> {

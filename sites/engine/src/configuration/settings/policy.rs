@@ -70,6 +70,12 @@ pub const LOCATION_SETTINGS: &[Setting] = &[
         SettingInput::Checkbox,
     ),
     setting(
+        "registration_days",
+        "Registration period in days",
+        "1 to 365, from the first invitation of each user, or until then from the day on which they had to register. After it the password registers no first method.",
+        SettingInput::OptionalNumber,
+    ),
+    setting(
         "registration_until",
         "The password registers a first method until",
         "A date such as 2027-03-31, in UTC. After it a user who never had a strong method needs a passcode or a link for a first password.",

@@ -66,45 +66,50 @@ impl RecipientLookup {
                     .extend(name.as_str().parse::<UserAttribute>().ok().map(|attribute| (attribute, texts)));
             }
         }
-        Ok(self.build_recipient(&values))
+        Ok(build_recipient(provider, self.number_override.as_ref(), &values))
     }
+}
 
-    fn build_recipient(
-        &self,
-        values: &BTreeMap<UserAttribute, Vec<String>>,
-    ) -> Result<ProviderRecipient, String> {
-        let provider = &self.provider;
-        let mut recipient = ProviderRecipient::default();
-        if provider.uses(ProviderParameter::Account) {
-            let account = values
-                .get(&provider.user_attribute)
-                .and_then(|texts| texts.first())
-                .filter(|value| (1..=256).contains(&value.len()));
-            let missing = || format!("the user has no usable {}", provider.user_attribute);
-            recipient.values.account.clone_from(account.ok_or_else(missing)?);
-        }
-        if provider.uses(ProviderParameter::To) {
-            let number = self.select_number(values)?;
-            recipient.values.to = number.format(provider.number_format);
-            number.extension().clone_into(&mut recipient.values.extension);
-            (recipient.number, recipient.masked) = (Some(number.canonical()), Some(number.masked()));
-            recipient.credential = self.number_override.as_ref().and_then(|(credential, _)| *credential);
-        }
-        Ok(recipient)
+pub(crate) fn build_recipient(
+    provider: &MessageProvider,
+    number_override: Option<&(Option<CredentialId>, String)>,
+    values: &BTreeMap<UserAttribute, Vec<String>>,
+) -> Result<ProviderRecipient, String> {
+    let mut recipient = ProviderRecipient::default();
+    if provider.uses(ProviderParameter::Account) {
+        let account = values
+            .get(&provider.user_attribute)
+            .and_then(|texts| texts.first())
+            .filter(|value| (1..=256).contains(&value.len()));
+        let missing = || format!("the user has no usable {}", provider.user_attribute);
+        recipient.values.account.clone_from(account.ok_or_else(missing)?);
     }
-
-    fn select_number(&self, values: &BTreeMap<UserAttribute, Vec<String>>) -> Result<PhoneNumber, String> {
-        if let Some((_, text)) = &self.number_override {
-            return PhoneNumber::from_canonical(text, &self.provider).map_err(|error| error.to_string());
-        }
-        let mut cause = "the user has no phone number".to_owned();
-        for attribute in &self.provider.phone_attributes {
-            match values.get(attribute).and_then(|texts| PhoneNumber::first_usable(texts, &self.provider)) {
-                Some(Ok(number)) => return Ok(number),
-                Some(Err(error)) => cause = format!("the user's {attribute} cannot be used: {error}"),
-                None => {}
+    if provider.uses(ProviderParameter::To) {
+        let number = match number_override {
+            Some((_, text)) => {
+                PhoneNumber::from_canonical(text, provider).map_err(|error| error.to_string())?
             }
-        }
-        Err(cause)
+            None => select_number(provider, values)?,
+        };
+        recipient.values.to = number.format(provider.number_format);
+        number.extension().clone_into(&mut recipient.values.extension);
+        (recipient.number, recipient.masked) = (Some(number.canonical()), Some(number.masked()));
+        recipient.credential = number_override.and_then(|(credential, _)| *credential);
     }
+    Ok(recipient)
+}
+
+fn select_number(
+    provider: &MessageProvider,
+    values: &BTreeMap<UserAttribute, Vec<String>>,
+) -> Result<PhoneNumber, String> {
+    let mut cause = "the user has no phone number".to_owned();
+    for attribute in &provider.phone_attributes {
+        match values.get(attribute).and_then(|texts| PhoneNumber::first_usable(texts, provider)) {
+            Some(Ok(number)) => return Ok(number),
+            Some(Err(error)) => cause = format!("the user's {attribute} cannot be used: {error}"),
+            None => {}
+        }
+    }
+    Err(cause)
 }

@@ -1,17 +1,18 @@
 //! Counts the users of one domain connection.
 
-use super::{CountedUserMap, PendingUser, UserCount, UserListMode, UserStatus, send_count};
+use super::{CountedUserMap, ListedAbility, PendingUser, UserCount, UserListMode, UserStatus, send_count};
 use crate::passwords::age;
 use crate::ports::Ports;
 use crate::profiles::profile_tasks::ProfileTaskError;
-use crate::profiles::reset_ability::{ResetProofs, UserRegistration};
+use crate::profiles::reset_ability::{ResetRules, UserProofs};
 use crate::profiles::user_methods;
 use crate::users;
 use crate::users::objects::{self, MembershipQuery};
 use crate::users::standing;
 use passquorum_domain::config::{DomainConnection, RealmConfig};
-use passquorum_domain::directory::{DistinguishedName, ObjectGuid};
+use passquorum_domain::directory::{DistinguishedName, ObjectGuid, UserRef};
 use passquorum_domain::policy::profile::RequirementsDigest;
+use passquorum_domain::policy::safeguards::Location;
 use passquorum_domain::policy::scope::{RoleScope, ScopeMemberships, UserScope};
 use passquorum_domain::ports::history::CensusUser;
 use passquorum_domain::ports::{Directory, ProfileFilter, UserFilter};
@@ -19,16 +20,10 @@ use passquorum_domain::types::ids::ConnectionId;
 use std::collections::{BTreeMap, HashSet};
 use tokio::sync::mpsc;
 
-/// In the order of the policies.
-fn reset_proofs(config: &RealmConfig, is_staff: bool) -> Vec<ResetProofs<'_>> {
-    config.policies.iter().map(|policy| ResetProofs::new(config, policy).with_staff_needs(is_staff)).collect()
-}
-
 /// Each group costs a search, so there are none unless a policy treats staff differently.
 fn relevant_staff_groups(config: &RealmConfig) -> Vec<RoleScope> {
     let differs = config.policies.iter().any(|policy| {
-        let for_staff = ResetProofs::new(config, policy).with_staff_needs(true);
-        config.is_delegated(policy.id) || !ResetProofs::new(config, policy).has_same_steps(&for_staff)
+        config.is_delegated(policy.id) || !ResetRules::new(config, policy).privileged_groups().is_empty()
     });
     if differs { standing::staff_groups(config) } else { Vec::new() }
 }
@@ -51,12 +46,14 @@ pub(super) async fn count_connection(
         list_mode == UserListMode::All && age::possible_expiries(config, ports.now()).next().is_some();
     let password_scopes =
         || config.password_scopes(connection.id).filter(|_| has_ages).map(|(_, scope)| scope);
-    let proofs = reset_proofs(config, false);
-    let staff_proofs = reset_proofs(config, true);
+    let rules: Vec<_> = config.policies.iter().map(|policy| ResetRules::new(config, policy)).collect();
+    let mut privileged: Vec<_> = rules.iter().flat_map(ResetRules::privileged_groups).collect();
+    privileged.retain(|role| role.connection == connection.id);
     let staff = relevant_staff_groups(config);
     let local_staff: Vec<_> =
         staff.iter().filter(|role| role.connection == connection.id).map(|role| &role.group).collect();
     let groups = scopes.iter().flat_map(|scope| scope.groups()).chain(local_staff.iter().copied());
+    let groups = groups.chain(privileged.iter().map(|role| &role.group));
     let groups = users::unique_names(groups.chain(password_scopes().flat_map(|scope| &scope.groups)));
     let ous = scopes.iter().flat_map(|scope| scope.ous());
     let ous = users::unique_names(ous.chain(password_scopes().flat_map(|scope| &scope.ous)));
@@ -92,7 +89,8 @@ pub(super) async fn count_connection(
     let now = ports.now();
 
     let with_expiry = list_mode == UserListMode::All;
-    let filter = UserFilter { with_expiry, with_disabled_flag: true, ..UserFilter::default() };
+    let attributes = rules.iter().flat_map(ResetRules::attributes).collect();
+    let filter = UserFilter { with_expiry, with_disabled_flag: true, attributes, ..UserFilter::default() };
     let mut pages = directory.list_users(&filter).await?;
     while let Some(page) = pages.next_page().await? {
         for listed in page {
@@ -118,14 +116,24 @@ pub(super) async fn count_connection(
             let answers_count =
                 policy.is_none_or(|policy| user_methods::are_answers_sufficient(policy, &state, subject));
             let is_registered = (has_profile && answers_count) || has_enough;
-            let user = UserRegistration { subject, is_registered, has_answers: has_profile };
-            let reset = index.and_then(|index| if is_staff { &staff_proofs } else { &proofs }.get(index));
+            let reset = index.and_then(|index| rules.get(index)).map(|rules| {
+                // As in a run, a missing group with unknown members restricts everybody.
+                let is_member = |role: &RoleScope| {
+                    role.connection == connection.id
+                        && (restricting.contains(&role.group) || membership.not_found.contains(&role.group))
+                };
+                (rules, rules.listed_proofs(&state, &listed, subject, has_profile, is_staff, is_member))
+            });
+            let reset = reset.as_ref();
+            let can_reset = reset
+                .map_or(is_registered, |(rules, proofs)| rules.counts_as_registered(proofs, is_registered));
             let status = UserStatus {
                 registered: is_registered,
-                can_reset: reset.map_or(is_registered, |proofs| proofs.is_satisfied_by(&state, user)),
+                can_reset,
+                inside_only: can_reset
+                    && reset.is_some_and(|(rules, proofs)| rules.ability(&state, proofs).missing().is_some()),
                 has_profile,
-                profile_only: has_profile
-                    && reset.is_some_and(|proofs| !proofs.presumes_factor(&state, subject)),
+                profile_only: has_profile && reset.is_some_and(|(_, proofs)| !proofs.has_factor()),
                 must_update: !has_enough
                     && answers_count
                     && index.and_then(outdated_for).is_some_and(|outdated| outdated.contains(&guid)),
@@ -142,10 +150,13 @@ pub(super) async fn count_connection(
                     name: name(),
                     unit: listed.dn.parent(),
                     policy: policy.map(|policy| policy.id),
-                    registration: status.registration(),
+                    registration: status.registration(state.level()),
                     password_expires: age::listed_user_expiry(ports, config, &listed, subject, &restricting),
                     seen: now,
                 });
+            }
+            if list_mode == UserListMode::Abilities && is_counted {
+                counts.abilities.push((subject, to_ability(listed.user.clone(), name(), reset)));
             }
             if list_mode == UserListMode::Pending
                 && is_counted
@@ -160,9 +171,27 @@ pub(super) async fn count_connection(
     Ok(())
 }
 
+fn to_ability(
+    user: UserRef,
+    name: String,
+    reset: Option<&(&ResetRules<'_>, UserProofs<'_>)>,
+) -> ListedAbility {
+    let [inside, outside] = [Location::Inside, Location::Outside]
+        .map(|location| reset.is_some_and(|(rules, proofs)| rules.access(location, proofs).is_ready()));
+    ListedAbility {
+        user,
+        name,
+        inside,
+        outside,
+        lacks_notice: reset.is_some_and(|(rules, proofs)| rules.lacks_notice(proofs.has_address())),
+        excludes_protected: reset.is_some_and(|(rules, _)| rules.policy.safeguards.exclude_protected),
+    }
+}
+
 async fn send_page(sender: &mpsc::Sender<UserCount>, counts: &mut UserCount) -> Result<(), ProfileTaskError> {
     send_count(sender, counts).await?;
     counts.people.clear();
+    counts.abilities.clear();
     counts.census_users.clear();
     counts.disabled_users.clear();
     Ok(())

@@ -1,0 +1,67 @@
+//! The record of a user who has had to register: whether they were invited, and when their registration period began.
+//!
+//! Invariant: once an invitation was sent, only an administrator moves the period. So the record outlasts the need for it.
+
+use crate::policy::safeguards::Safeguards;
+use crate::types::time::{Span, Timestamp};
+use crate::types::utc::Date;
+use serde::{Deserialize, Serialize};
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Invitation {
+    pub status: InvitationStatus,
+    pub period_start: Timestamp,
+    /// When the latest invitation was queued. Reminders count from it.
+    pub sent_at: Option<Timestamp>,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub enum InvitationStatus {
+    /// Invitations are off, exclude the user, or lack a mail server.
+    NotInvited,
+    /// It was due before invitations were recorded, so the user may have been missed.
+    Held,
+    Sent,
+    /// The user has no address, has turned reminders off, or has no way to register.
+    Unreachable,
+    /// The census lists the user as pending, but a lookup found that they need no invitation.
+    NotNeeded,
+    /// The user has registered, or was disabled. A later need gets a new invitation.
+    Closed,
+}
+
+impl Invitation {
+    /// The record after a change of status. The period starts with the record, and again when a first invitation is due or sent.
+    #[must_use]
+    pub fn next(stored: Option<Self>, status: InvitationStatus, now: Timestamp) -> Self {
+        use InvitationStatus::{Held, NotInvited, Sent, Unreachable};
+        let last = stored.unwrap_or(Self { status, period_start: now, sent_at: None });
+        let starts_period = last.sent_at.is_none()
+            && matches!((last.status, status), (_, Sent) | (NotInvited | Held, Unreachable));
+        Self {
+            status,
+            period_start: if starts_period { now } else { last.period_start },
+            sent_at: if status == Sent { Some(now) } else { last.sent_at },
+        }
+    }
+
+    /// The last day on which the password registers a user's first method.
+    #[must_use]
+    pub fn deadline(stored: Option<Self>, safeguards: &Safeguards) -> Option<Date> {
+        let period_end = stored
+            .zip(safeguards.registration_days)
+            .map(|(stored, days)| Date::from_timestamp(stored.period_start.plus(Span::days(days.into()))));
+        period_end.into_iter().chain(safeguards.registration_until).min_by_key(|day| day.start())
+    }
+
+    /// The status in words for administrators.
+    #[must_use]
+    pub fn describe(self) -> String {
+        match (self.status, self.sent_at) {
+            (InvitationStatus::Sent, Some(at)) => format!("Sent on {}", Date::from_timestamp(at)),
+            (InvitationStatus::Held, _) => "Held".to_owned(),
+            (InvitationStatus::Unreachable, _) => "Unreachable".to_owned(),
+            _ => "Not invited".to_owned(),
+        }
+    }
+}

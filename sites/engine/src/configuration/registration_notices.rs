@@ -1,0 +1,45 @@
+//! Notices about users who may be kept from registering: a policy's last day, and held invitations.
+
+use passquorum_domain::config::RealmConfig;
+use passquorum_domain::policy::ManagementPolicy;
+use passquorum_domain::projections::findings::{Finding, FindingCode};
+use passquorum_domain::state::RealmState;
+use passquorum_domain::types::time::{Span, Timestamp};
+
+const WARNING_PERIOD: Span = Span::days(14);
+const HELD_NOTICE_PERIOD: Span = Span::days(90);
+
+pub(super) fn list(state: &RealmState, config: &RealmConfig, now: Timestamp) -> Vec<Finding> {
+    config
+        .policies
+        .iter()
+        .filter_map(|policy| check_deadline(policy, now))
+        .chain(check_held(state, now))
+        .collect()
+}
+
+fn check_deadline(policy: &ManagementPolicy, now: Timestamp) -> Option<Finding> {
+    let last = policy.safeguards.registration_until.filter(|last| last.is_past(now.plus(WARNING_PERIOD)))?;
+    let verb = if last.is_past(now) { "ended" } else { "ends" };
+    let message = format!(
+        "In the policy {}, registration with the password {verb} on {last}, also for new employees.",
+        policy.name
+    );
+    let remedy = "To give each user their own period, set Registration period in days (registration_days) and remove the date (registration_until).";
+    Some(
+        Finding::new(FindingCode::RegistrationDeadline, message, remedy)
+            .about(format!("policy {}", policy.name)),
+    )
+}
+
+/// It ends by itself, since nobody can release the invitation of a deleted account.
+fn check_held(state: &RealmState, now: Timestamp) -> Option<Finding> {
+    let count = state.count_held_invitations(now.minus(HELD_NOTICE_PERIOD));
+    (count > 0).then(|| {
+        Finding::new(
+            FindingCode::InvitationsHeld,
+            format!("Some unregistered users may not have been invited before the upgrade. Invitations held: {count}."),
+            "Open the report Users who must register or update, and invite the users whose invitation is held.",
+        )
+    })
+}

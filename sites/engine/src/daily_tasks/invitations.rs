@@ -1,0 +1,173 @@
+//! Compares a census with the recorded invitations, so that a run looks up only the users who are due.
+
+use super::reminders::{CandidateList, ReminderCandidate, UserWork};
+use crate::error::AppError;
+use crate::ports::Ports;
+use crate::profiles::user_count;
+use crate::users;
+use crate::users::objects;
+use passquorum_domain::config::RealmConfig;
+use passquorum_domain::directory::{ListedUser, ObjectGuid};
+use passquorum_domain::ports::history::{CensusRegistration, CensusUser};
+use passquorum_domain::ports::{Directory, UserFilter};
+use passquorum_domain::state::daily_task::{Invitee, ProfileGap, TaskRun};
+use passquorum_domain::state::invitation::{Invitation, InvitationStatus};
+use passquorum_domain::types::ids::{ConnectionId, KeyedHash, PolicyId};
+use passquorum_domain::types::time::Timestamp;
+use std::collections::{BTreeMap, BTreeSet};
+
+#[derive(Default)]
+struct InvitationCensus {
+    pending: BTreeMap<KeyedHash, (PolicyId, ProfileGap)>,
+    /// The users with an open record who have registered or were disabled.
+    finished: BTreeSet<KeyedHash>,
+}
+
+pub(super) async fn list_candidates(
+    ports: &Ports,
+    connection: ConnectionId,
+    run: &TaskRun,
+) -> Result<CandidateList, AppError> {
+    let config = ports.current_config().await?;
+    let InvitationCensus { pending, finished } = take_census(ports, &config, connection).await?;
+    let state = ports.consensus.local_state();
+    let now = ports.now();
+    let mut candidates = Vec::new();
+    for subject in finished {
+        let closed = Invitation::next(state.invitation(subject), InvitationStatus::Closed, now);
+        candidates.push(UserWork::Record(subject, closed));
+    }
+    if pending.is_empty() {
+        return Ok(CandidateList::new(candidates, 0));
+    }
+    let directory = ports.directories.open(connection).await?;
+    let excluded = list_excluded(ports, &config, connection, &*directory).await?;
+    let mut too_new = 0;
+    let mut pages = directory.list_users(&UserFilter::default()).await?;
+    while let Some(page) = pages.next_page().await? {
+        for ListedUser { user, dn, created, .. } in page {
+            // An account without a creation date counts as old.
+            let created = created.unwrap_or_default();
+            if run.selection.is_none() && created > run.plan.until {
+                too_new += 1;
+                continue;
+            }
+            let subject = users::subject(ports, &user)?;
+            let Some(&(id, gap)) = pending.get(&subject) else { continue };
+            let is_selected = run.selection.as_ref().is_none_or(|selection| {
+                selection.may_include(subject, &dn) && selection.policy.is_none_or(|selected| selected == id)
+            });
+            let Some(policy) = config.policy(id).filter(|_| is_selected) else { continue };
+            let invitee = Invitee { subject, policy, gap, created, stored: state.invitation(subject) };
+            let may_email = config.general.email.is_some() && !excluded.contains(&(id, user.guid));
+            if may_email && run.registration_notice(invitee).is_some() {
+                candidates.push(UserWork::Check(ReminderCandidate {
+                    subject,
+                    guid: user.guid,
+                    at: created,
+                    can_age: false,
+                }));
+            } else if let Some(invitation) = record_without_email(run, invitee, may_email, now) {
+                candidates.push(UserWork::Record(subject, invitation));
+            }
+        }
+    }
+    Ok(CandidateList::new(candidates, too_new))
+}
+
+fn record_without_email(
+    run: &TaskRun,
+    user: Invitee<'_>,
+    may_email: bool,
+    now: Timestamp,
+) -> Option<Invitation> {
+    if let Some(stored) = user.stored {
+        let restarts = run.restarts_periods() && run.registration_notice(user).is_some();
+        return restarts.then_some(Invitation { period_start: now, ..stored });
+    }
+    if may_email && run.is_held(user) {
+        return Some(Invitation::next(None, InvitationStatus::Held, now));
+    }
+    // Otherwise, turning invitations off would keep registration open for ever.
+    user.policy
+        .safeguards
+        .registration_days
+        .map(|_| Invitation::next(None, InvitationStatus::NotInvited, now))
+}
+
+fn registration_gap(user: &CensusUser) -> Option<ProfileGap> {
+    match user.registration {
+        CensusRegistration::Missing | CensusRegistration::InsideOnly => Some(ProfileGap::Missing),
+        CensusRegistration::Outdated => Some(ProfileGap::Outdated),
+        CensusRegistration::Current | CensusRegistration::Disabled => None,
+    }
+}
+
+async fn take_census(
+    ports: &Ports,
+    config: &RealmConfig,
+    connection: ConnectionId,
+) -> Result<InvitationCensus, AppError> {
+    let state = ports.consensus.local_state();
+    let mut census = InvitationCensus::default();
+    let on_user = |user: CensusUser| {
+        let gap = registration_gap(&user);
+        if let Some(need) = user.policy.zip(gap) {
+            census.pending.insert(user.subject, need);
+        } else if gap.is_none()
+            && state.invitation(user.subject).is_some_and(|stored| stored.status != InvitationStatus::Closed)
+        {
+            census.finished.insert(user.subject);
+        }
+    };
+    user_count::for_each_user(ports, config, connection, on_user).await?;
+    // The run of another connection would invite such a user again each day.
+    for other in &config.connections {
+        let overlaps = other.id != connection
+            && config.connection(connection).is_some_and(|own| own.may_share_users(other));
+        if overlaps && !census.finished.is_empty() {
+            let keep_open = |user: CensusUser| {
+                if user.policy.is_some() && registration_gap(&user).is_some() {
+                    census.finished.remove(&user.subject);
+                }
+            };
+            user_count::for_each_user(ports, config, other.id, keep_open).await?;
+        }
+    }
+    Ok(census)
+}
+
+/// The users whom each policy excludes from its invitations.
+async fn list_excluded(
+    ports: &Ports,
+    config: &RealmConfig,
+    connection: ConnectionId,
+    directory: &dyn Directory,
+) -> Result<BTreeSet<(PolicyId, ObjectGuid)>, AppError> {
+    let state = ports.consensus.local_state();
+    let known = state.known_objects(connection);
+    let mut excluded = BTreeSet::new();
+    for policy in &config.policies {
+        let Some(rule) = &policy.enforcement.registration else { continue };
+        let groups: Vec<_> = rule
+            .except
+            .iter()
+            .filter(|group| group.connection == connection)
+            .map(|group| group.group.clone())
+            .collect();
+        if groups.is_empty() {
+            continue;
+        }
+        let mut groups = objects::present_names(&known, directory, &groups).await?;
+        let missing = directory.find_missing(&groups).await?;
+        groups.retain(|group| !missing.contains(group));
+        for group in groups {
+            let filter = UserFilter { member_of: Some(group), ..UserFilter::default() };
+            let mut pages = directory.list_users(&filter).await?;
+            while let Some(page) = pages.next_page().await? {
+                excluded.extend(page.into_iter().map(|listed| (policy.id, listed.user.guid)));
+            }
+        }
+    }
+    Ok(excluded)
+}

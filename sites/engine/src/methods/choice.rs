@@ -1,0 +1,45 @@
+//! What a choice of methods demands of one user. Runs enforce these rules, and verdicts and counts predict with them.
+
+use passquorum_domain::config::factors::{FactorSettings, MessageChannel};
+use passquorum_domain::policy::workflow::{AuthenticationMethod, AuthenticationMethods, Factor};
+
+pub(crate) struct ChoiceRules<'a> {
+    pub(crate) choice: &'a AuthenticationMethods,
+    pub(crate) settings: &'a FactorSettings,
+    pub(crate) is_privileged: bool,
+    pub(crate) ever_had_factor: bool,
+}
+
+impl ChoiceRules<'_> {
+    pub(crate) fn accepts(&self, method: &AuthenticationMethod) -> bool {
+        !(self.choice.questions_fade
+            && self.ever_had_factor
+            && matches!(method, AuthenticationMethod::Questions(_)))
+    }
+
+    /// How many more methods the user needs after these accepted ones.
+    pub(crate) fn missing_count<'m>(&self, passed: impl Iterator<Item = &'m AuthenticationMethod>) -> usize {
+        let privileged = self.choice.privileged.as_ref().filter(|_| self.is_privileged);
+        let questions_suffice = self.choice.questions_suffice && privileged.is_none();
+        let mut strengths = Vec::new();
+        let mut has_used_phone = false;
+        for method in passed {
+            if questions_suffice && matches!(method, AuthenticationMethod::Questions(_)) {
+                return 0;
+            }
+            // Text messages and calls count once, since they reach the same telephone.
+            let uses_phone = self.uses_phone(method);
+            if !(uses_phone && has_used_phone) {
+                strengths.push(method.strength());
+            }
+            has_used_phone |= uses_phone;
+        }
+        let needs = self.choice.needs;
+        privileged.map_or(needs, |privileged| needs.combine(privileged.needs)).missing_count(&strengths)
+    }
+
+    fn uses_phone(&self, method: &AuthenticationMethod) -> bool {
+        let Some(Factor::Provider(name)) = method.factor() else { return false };
+        self.settings.provider(name).is_none_or(|provider| provider.channel != MessageChannel::Push)
+    }
+}

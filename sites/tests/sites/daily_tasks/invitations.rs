@@ -1,0 +1,156 @@
+//! Each user's own invitation and registration period.
+
+use super::{DAY, enforce, finish, hire, inviting, leader, send_all, world};
+use crate::browser::{Browser, STEP, register, start};
+use crate::fakes::World;
+use crate::helpdesk_tasks::by_method::{edit_policy, subject};
+use crate::helpdesk_tasks::levels::raise_to;
+use crate::notify::{configure_email, letters};
+use crate::staff::administrator;
+use passquorum_domain::email::NoticeRecipients;
+use passquorum_domain::policy::enforcement::EnforcementRules;
+use passquorum_domain::policy::workflow::Workflow;
+use passquorum_domain::ports::Clock as _;
+use passquorum_domain::projections::findings::FindingCode;
+use passquorum_domain::state::invitation::InvitationStatus;
+use passquorum_domain::types::ids::WorkflowId;
+use passquorum_domain::types::time::Span;
+use passquorum_domain::types::utc::Date;
+use passquorum_sites_engine::configuration::notices;
+use uuid::Uuid;
+
+const REPORT: &str = "/admin/reports/show?report=must-register";
+const PASSWORD: &str = "Alice-0ld-Secret";
+
+/// Runs the due tasks, and returns the texts of their emails.
+async fn run_tasks(world: &World) -> Vec<String> {
+    let (tasks, _leads) = leader(world, 1);
+    finish(world, &tasks).await;
+    let texts = letters(world).into_iter().map(|email| email.text).collect();
+    send_all(world);
+    texts
+}
+
+/// Returns the number of emails on each day.
+async fn pass_days(world: &World, days: usize) -> Vec<usize> {
+    let mut counts = Vec::new();
+    for _ in 0..days {
+        world.clock.forward(DAY);
+        counts.push(run_tasks(world).await.len());
+    }
+    counts
+}
+
+async fn invite_with(world: &World, option: &str) -> Vec<String> {
+    let mut root = administrator(world).await;
+    assert!(root.get(REPORT).await.html.contains(option));
+    root.post("/admin/reports/remind", &[("url", REPORT), (option, "yes")]).await;
+    run_tasks(world).await
+}
+
+fn status(world: &World, account: &str) -> InvitationStatus {
+    world.consensus.state().invitation(subject(world, account)).unwrap().status
+}
+
+async fn has_notice(world: &World, code: FindingCode) -> bool {
+    notices::list(&world.ports()).await.iter().any(|notice| notice.code == code)
+}
+
+fn set_period(world: &World, days: u16) {
+    let mut numbers = 900..;
+    edit_policy(world, |policy| {
+        policy.workflows = Workflow::defaults(|| WorkflowId(Uuid::from_u128(numbers.next().unwrap())));
+        policy.safeguards.registration_days = Some(days);
+    });
+}
+
+async fn is_too_late(world: &World) -> bool {
+    let mut browser = Browser::new(world.node("n1"));
+    start(&mut browser, "register", "alice").await;
+    browser.post(STEP, &[("password", PASSWORD)]).await.html.contains("your password has ended")
+}
+
+#[tokio::test]
+async fn an_old_account_is_invited_and_reminded_from_the_day_of_its_need() {
+    let world = world(inviting(&[2]));
+    world.directory.edit("alice", |user| user.record.status.disabled = true);
+    assert_eq!(pass_days(&world, 4).await, [0; 4]);
+    world.directory.edit("alice", |user| user.record.status.disabled = false);
+    assert_eq!(pass_days(&world, 4).await, [1, 0, 1, 0]);
+
+    register(&world.node("n1"), "alice", PASSWORD).await;
+    pass_days(&world, 1).await;
+    world.directory.edit("alice", |user| user.profile = None);
+    assert_eq!(pass_days(&world, 4).await, [1, 0, 1, 0], "a new need gets a new invitation");
+}
+
+#[tokio::test]
+async fn an_unreachable_user_is_listed_and_invited_within_a_week_of_getting_a_mailbox() {
+    let world = world(inviting(&[]));
+    pass_days(&world, 1).await;
+    assert!(administrator(&world).await.get(REPORT).await.html.contains("Unreachable"));
+    world.directory.edit("bob", |user| user.record.email = Some("bob@corp.example".into()));
+    assert_eq!(pass_days(&world, 7).await.iter().sum::<usize>(), 1);
+    assert_eq!(status(&world, "bob"), InvitationStatus::Sent);
+}
+
+#[tokio::test]
+async fn an_upgrade_holds_earlier_invitations_until_an_administrator_releases_them() {
+    let world = World::new();
+    raise_to(&world, 9);
+    configure_email(&world, NoticeRecipients::default());
+    enforce(&world, inviting(&[]));
+    assert_eq!(pass_days(&world, 2).await, [1, 0]);
+    assert_eq!(world.consensus.state().invitation(subject(&world, "alice")), None);
+    raise_to(&world, 10);
+    hire(&world, ["new".to_owned()]);
+    assert_eq!(pass_days(&world, 2).await, [1, 0]);
+    assert_eq!(status(&world, "alice"), InvitationStatus::Held);
+    assert!(has_notice(&world, FindingCode::InvitationsHeld).await);
+    assert_eq!(invite_with(&world, "only_held").await.len(), 1);
+    assert_eq!(status(&world, "alice"), InvitationStatus::Sent);
+    assert!(!has_notice(&world, FindingCode::InvitationsHeld).await);
+}
+
+#[tokio::test]
+async fn the_period_counts_from_the_first_invitation_and_only_an_administrator_restarts_it() {
+    let world = world(EnforcementRules::default());
+    set_period(&world, 2);
+    pass_days(&world, 4).await;
+    assert!(is_too_late(&world).await, "it also ends without invitations");
+    enforce(&world, inviting(&[]));
+    assert_eq!(pass_days(&world, 3).await, [1, 0, 0]);
+    assert!(!is_too_late(&world).await);
+
+    world.directory.edit("alice", |user| user.record.status.disabled = true);
+    pass_days(&world, 1).await;
+    world.directory.edit("alice", |user| user.record.status.disabled = false);
+    world.clock.forward(DAY);
+    let text = run_tasks(&world).await.concat();
+    assert!(text.contains("I have a passcode") && !text.contains("Set up password recovery"), "{text}");
+    assert!(is_too_late(&world).await);
+
+    assert!(invite_with(&world, "restart_period").await.concat().contains("Register by "));
+    assert!(!is_too_late(&world).await);
+}
+
+#[tokio::test]
+async fn a_period_ends_and_restarts_without_a_mail_server() {
+    let world = World::raised();
+    set_period(&world, 1);
+    pass_days(&world, 3).await;
+    assert!(is_too_late(&world).await);
+    invite_with(&world, "restart_period").await;
+    assert!(!is_too_late(&world).await);
+}
+
+#[tokio::test]
+async fn a_fixed_deadline_has_a_notice_before_and_after_its_date() {
+    let world = World::raised();
+    let last = Date::from_timestamp(world.clock.now().plus(Span::days(20)));
+    edit_policy(&world, |policy| policy.safeguards.registration_until = Some(last));
+    for is_expected in [false, true, true] {
+        assert_eq!(has_notice(&world, FindingCode::RegistrationDeadline).await, is_expected);
+        world.clock.forward(Span::days(15));
+    }
+}
