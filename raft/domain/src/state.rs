@@ -156,6 +156,8 @@ pub struct RealmState {
     /// What users have registered besides their profiles, by subject. A change during a snapshot copies its neighbours in the map,
     /// so users' values are shared.
     pub(crate) credentials: OrdMap<(KeyedHash, CredentialId), Arc<Credential>>,
+    /// The former passkey domains, each with its end, oldest first.
+    pub(crate) passkey_domains: Arc<Vec<(String, Timestamp)>>,
     /// Recent exchanges, by subject.
     pub(crate) exchanges: OrdMap<(KeyedHash, ExchangeId), Exchange>,
     /// What password policies need to know about earlier passwords, by subject.

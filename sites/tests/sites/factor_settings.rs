@@ -9,7 +9,7 @@ use crate::staff::{administrator, fields_of, location, send, set};
 use http::StatusCode;
 use passquorum_domain::authentication::credential::{Credential, CredentialKind};
 use passquorum_domain::config::factors::{FactorSettings, ProviderTemplate};
-use passquorum_domain::config::{ConnectionUse, RealmConfig};
+use passquorum_domain::config::{ConfigChange, ConnectionUse, RealmConfig};
 use passquorum_domain::policy::workflow::Activity;
 use passquorum_domain::ports::Vault;
 use passquorum_domain::state::audit::{AuditEvent, Site};
@@ -192,6 +192,13 @@ async fn an_administrator_is_warned_before_they_lock_themselves_out() {
     assert!(!preview(&mut browser, STAFF, &strict).await.contains("lock you out"));
     let page = preview(&mut browser, SITES, &[("passkey_domain", "corp.example")]).await;
     assert!(page.contains("passkeys stop working. Registered: 1."), "{page}");
+
+    for (domain, usable) in [(Some("corp.example"), 0), (None, 1)] {
+        let mut general = config(&world).general.clone();
+        general.factors.passkey_domain = domain.map(str::to_owned);
+        world.consensus.configure(ConfigChange::SetGeneral(general));
+        assert_eq!(world.consensus.state().usable_credentials(subject).count(), usable, "{domain:?}");
+    }
 }
 
 fn forgot() -> String {

@@ -111,6 +111,7 @@ fn section_name(key: &CellKey) -> &'static str {
         CellKey::ClaimedStaff(_) => "staff by claim",
         CellKey::HadFactor(_) => "former factors",
         CellKey::Invitation(_) => "invitations",
+        CellKey::PasskeyDomains => "former passkey domains",
         CellKey::Cookie(_) => "stored cookies",
         CellKey::FailingOpen(_) => "RADIUS servers that fail open",
         CellKey::JoinTokenRecord(_) | CellKey::ApiTokenRecord(_) => "uses of tokens",

@@ -29,6 +29,7 @@ mod node;
 mod objection;
 mod offline;
 mod passcode;
+mod passkey_domain;
 mod password;
 mod person;
 mod placement;

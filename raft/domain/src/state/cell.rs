@@ -146,6 +146,7 @@ pub enum CellKey {
     Trust(KeyedHash),
     KnownObject(ConnectionId, DistinguishedName),
     Invitation(KeyedHash),
+    PasskeyDomains,
 }
 
 /// The content of one cell. [`RealmState::restore_cell`] loads it together with its key.
@@ -235,6 +236,7 @@ pub enum StateCell {
     Trust(JsonDocument<TrustRecord>),
     KnownObject(JsonDocument<Arc<KnownObject>>),
     Invitation(Invitation),
+    PasskeyDomains(Vec<(String, Timestamp)>),
 }
 
 /// A cell's content does not belong to its key: stored data is damaged.
@@ -265,6 +267,7 @@ impl RealmState {
             self.backups.as_ref().map(|_| CellKey::Backups),
             self.default_owner.map(|_| CellKey::DefaultOwner),
             self.naming_roots.first().map(|_| CellKey::NamingRoots),
+            self.passkey_domains.first().map(|_| CellKey::PasskeyDomains),
         ];
         single
             .into_iter()
@@ -419,6 +422,9 @@ impl RealmState {
                 self.approver_cooldowns.get(user).copied().map(StateCell::ApproverCooldown)
             }
             CellKey::Invitation(user) => self.invitations.get(user).copied().map(StateCell::Invitation),
+            CellKey::PasskeyDomains => {
+                self.passkey_domains.first().map(|_| StateCell::PasskeyDomains(self.passkey_domains.to_vec()))
+            }
             CellKey::HadFactor(user) => self.had_factor.contains(user).then_some(StateCell::HadFactor),
             CellKey::Placement(id) => {
                 self.placements.get(id).cloned().map(JsonDocument).map(StateCell::Placement)

@@ -30,11 +30,14 @@ impl RealmState {
         self.credentials.range((subject, first)..=(subject, last)).map(|(_, credential)| &**credential)
     }
 
-    /// Those that are neither used up nor suspended.
+    /// Those that are not used up, void or suspended.
     pub fn usable_credentials(&self, subject: KeyedHash) -> impl Iterator<Item = &Credential> {
         let suspended = self.suspended_methods(subject);
-        self.credentials(subject)
-            .filter(move |credential| credential.is_usable() && !suspended.contains(&(*credential).into()))
+        self.credentials(subject).filter(move |credential| {
+            credential.is_usable()
+                && !self.is_void_passkey(credential)
+                && !suspended.contains(&(*credential).into())
+        })
     }
 
     /// Whether a user has or had a credential, or has passed an outside factor. Below feature level 9 there is no mark, so a removal

@@ -142,6 +142,9 @@ impl RealmState {
             (CellKey::Invitation(user), StateCell::Invitation(invitation)) => {
                 self.invitations.insert(user, invitation);
             }
+            (CellKey::PasskeyDomains, StateCell::PasskeyDomains(domains)) => {
+                self.passkey_domains = Arc::new(domains);
+            }
             (CellKey::HadFactor(user), StateCell::HadFactor) => drop(self.had_factor.insert(user)),
             (CellKey::Placement(id), StateCell::Placement(JsonDocument(placement))) => {
                 self.placements.insert(id, placement);
