@@ -89,6 +89,15 @@ impl TotpKey {
         self.verify_with_drifts(input, now, (-MAX_DRIFT_STEPS..=MAX_DRIFT_STEPS).filter(is_near))
     }
 
+    /// Finds two consecutive codes within [`MAX_DRIFT_STEPS`], and returns the later one (RFC 6238, section 6).
+    #[must_use]
+    pub fn verify_code_pair(&self, input: &str, now: Timestamp) -> Option<TotpMatch> {
+        let (earlier, later) = input.split_at_checked(CODE_DIGITS.into())?;
+        let found = self.verify_first_code(later, now)?;
+        let expected = self.code(found.step.checked_sub(1)?);
+        bool::from(expected.as_bytes().ct_eq(earlier.as_bytes())).then_some(found)
+    }
+
     fn verify_with_drifts(
         &self,
         input: &str,

@@ -843,6 +843,7 @@ reset-needs-notification = Toto heslo zde nelze resetovat, protože nelze odesla
 happened-service-failed = Služba, která tuto metodu zajišťuje, vrátila neplatnou odpověď. Zkuste to znovu, nebo použijte jinou metodu.
 app-title = Zadejte kód z aplikace
 app-lead = Otevřete ověřovací aplikaci, kterou máte zaregistrovanou. Každý kód lze použít jednou.
+app-two-codes = Pokud je správný kód odmítnut, hodiny zařízení možná nejdou přesně. Zadejte aktuální kód, počkejte na další a zadejte ho do stejného pole.
 app-code = Kód z aplikace
 new-app-title = Přidejte ověřovací aplikaci
 new-app-lead = Naskenujte tento QR kód ověřovací aplikací, nebo do ní zadejte klíč. Pak zadejte kód, který aplikace zobrazí.

@@ -754,6 +754,7 @@ reset-needs-notification = Adgangskoden kan ikke nulstilles her, fordi der ikke 
 happened-service-failed = Tjenesten bag denne metode gav et ugyldigt svar. Prøv igen, eller brug en anden metode.
 app-title = Angiv koden fra din app
 app-lead = Åbn den godkendelsesapp, du har registreret. Hver kode virker én gang.
+app-two-codes = Hvis en korrekt kode afvises, går enhedens ur måske forkert. Skriv den aktuelle kode, vent på den næste, og skriv den i samme felt.
 app-code = Kode fra appen
 new-app-title = Tilføj en godkendelsesapp
 new-app-lead = Scan denne QR-kode med en godkendelsesapp, eller angiv nøglen i appen. Angiv derefter den kode, appen viser.

@@ -816,6 +816,7 @@ reset-needs-notification = Dieses Kennwort kann hier nicht zurückgesetzt werden
 happened-service-failed = Der Dienst für diese Methode hat eine ungültige Antwort geliefert. Versuchen Sie es erneut oder verwenden Sie eine andere Methode.
 app-title = Geben Sie den Code aus Ihrer App ein
 app-lead = Öffnen Sie die Authenticator-App, die Sie registriert haben. Jeder Code gilt nur einmal.
+app-two-codes = Wird ein richtiger Code abgelehnt, geht die Uhr Ihres Geräts vielleicht falsch. Geben Sie den aktuellen Code ein, warten Sie auf den nächsten und geben Sie ihn in dasselbe Feld ein.
 app-code = Code aus der App
 new-app-title = Authenticator-App hinzufügen
 new-app-lead = Scannen Sie diesen QR-Code mit einer Authenticator-App oder geben Sie dort den Schlüssel ein. Geben Sie dann den Code ein, den die App anzeigt.

@@ -795,6 +795,7 @@ reset-needs-notification = This password cannot be reset here, because no email 
 happened-service-failed = The service behind this method returned an invalid response. Try again, or use another method.
 app-title = Enter the code from your app
 app-lead = Open the authenticator app that you have registered. Each code works once.
+app-two-codes = If a correct code is refused, your device's clock may be off. Type the current code, wait for the next one, and type it into the same field.
 app-code = Code from the app
 new-app-title = Add an authenticator app
 new-app-lead = Scan this QR code with an authenticator app, or enter the key in it. Then enter the code that the app shows.

@@ -799,6 +799,7 @@ reset-needs-notification = Esta contraseña no se puede restablecer aquí porque
 happened-service-failed = El servicio del que depende este método ha devuelto una respuesta no válida. Vuelva a intentarlo o use otro método.
 app-title = Escriba el código de su aplicación
 app-lead = Abra la aplicación de autenticación que registró. Cada código sirve una sola vez.
+app-two-codes = Si se rechaza un código correcto, puede que el reloj de su dispositivo esté desajustado. Escriba el código actual, espere al siguiente y escríbalo en el mismo campo.
 app-code = Código de la aplicación
 new-app-title = Agregue una aplicación de autenticación
 new-app-lead = Escanee este código QR con una aplicación de autenticación o escriba en ella la clave. Después, escriba el código que muestre la aplicación.

@@ -801,6 +801,7 @@ reset-needs-notification = Ce mot de passe ne peut pas être réinitialisé ici,
 happened-service-failed = Le service utilisé par cette méthode a renvoyé une réponse non valide. Réessayez ou utilisez une autre méthode.
 app-title = Saisissez le code de votre application
 app-lead = Ouvrez l’application d’authentification que vous avez enregistrée. Chaque code ne sert qu’une fois.
+app-two-codes = Si un code correct est refusé, l’horloge de votre appareil est peut-être décalée. Saisissez le code actuel, attendez le suivant et saisissez-le dans le même champ.
 app-code = Code de l’application
 new-app-title = Ajoutez une application d’authentification
 new-app-lead = Scannez ce code QR avec une application d’authentification, ou saisissez-y la clé. Saisissez ensuite le code affiché par l’application.

@@ -803,6 +803,7 @@ reset-needs-notification = Questa password non può essere reimpostata qui, perc
 happened-service-failed = Il servizio su cui si basa questo metodo ha restituito una risposta non valida. Riprovi o usi un altro metodo.
 app-title = Inserisca il codice della sua app
 app-lead = Apra l’app di autenticazione che ha registrato. Ogni codice vale una sola volta.
+app-two-codes = Se un codice corretto viene rifiutato, l’orologio del dispositivo potrebbe essere impreciso. Digiti il codice attuale, attenda il successivo e lo digiti nello stesso campo.
 app-code = Codice dell’app
 new-app-title = Aggiunga un’app di autenticazione
 new-app-lead = Scansioni questo codice QR con un’app di autenticazione, oppure inserisca la chiave nell’app. Poi inserisca il codice mostrato dall’app.

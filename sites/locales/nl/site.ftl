@@ -808,6 +808,7 @@ reset-needs-notification = Dit wachtwoord kan hier niet opnieuw worden ingesteld
 happened-service-failed = De service achter deze methode heeft een ongeldig antwoord gegeven. Probeer het opnieuw of gebruik een andere methode.
 app-title = Voer de code uit uw app in
 app-lead = Open de authenticator-app die u hebt geregistreerd. Elke code werkt één keer.
+app-two-codes = Als een juiste code wordt geweigerd, loopt de klok van uw apparaat mogelijk verkeerd. Typ de huidige code, wacht op de volgende en typ die in hetzelfde veld.
 app-code = Code uit de app
 new-app-title = Voeg een authenticator-app toe
 new-app-lead = Scan deze QR-code met een authenticator-app of voer de sleutel in de app in. Voer daarna de code in die de app weergeeft.

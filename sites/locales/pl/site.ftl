@@ -841,6 +841,7 @@ reset-needs-notification = Tego hasła nie można tu zresetować, ponieważ nie 
 happened-service-failed = Usługa obsługująca tę metodę zwróciła nieprawidłową odpowiedź. Spróbuj ponownie lub użyj innej metody.
 app-title = Wprowadź kod z aplikacji
 app-lead = Otwórz zarejestrowaną aplikację uwierzytelniającą. Każdy kod działa jeden raz.
+app-two-codes = Jeśli poprawny kod jest odrzucany, zegar urządzenia może być niedokładny. Wpisz bieżący kod, poczekaj na następny i wpisz go w tym samym polu.
 app-code = Kod z aplikacji
 new-app-title = Dodaj aplikację uwierzytelniającą
 new-app-lead = Zeskanuj ten kod QR aplikacją uwierzytelniającą lub wprowadź w niej klucz. Następnie wprowadź kod wyświetlony przez aplikację.

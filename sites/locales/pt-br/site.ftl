@@ -797,6 +797,7 @@ reset-needs-notification = Esta senha não pode ser redefinida aqui, porque não
 happened-service-failed = O serviço usado por este método retornou uma resposta inválida. Tente novamente ou use outro método.
 app-title = Digite o código do aplicativo
 app-lead = Abra o aplicativo autenticador que você cadastrou. Cada código funciona uma única vez.
+app-two-codes = Se um código correto for recusado, o relógio do dispositivo pode estar errado. Digite o código atual, aguarde o próximo e digite-o no mesmo campo.
 app-code = Código do aplicativo
 new-app-title = Adicione um aplicativo autenticador
 new-app-lead = Escaneie este código QR com um aplicativo autenticador ou digite a chave nele. Depois, digite o código que o aplicativo mostrar.

@@ -798,6 +798,7 @@ reset-needs-notification = Esta palavra-passe não pode ser reposta aqui, porque
 happened-service-failed = O serviço em que este método se baseia devolveu uma resposta inválida. Tente novamente ou utilize outro método.
 app-title = Introduza o código da sua aplicação
 app-lead = Abra a aplicação de autenticação que registou. Cada código só funciona uma vez.
+app-two-codes = Se um código correto for recusado, o relógio do dispositivo pode estar errado. Introduza o código atual, aguarde pelo seguinte e introduza-o no mesmo campo.
 app-code = Código da aplicação
 new-app-title = Adicione uma aplicação de autenticação
 new-app-lead = Leia este código QR com uma aplicação de autenticação ou introduza nela a chave. Em seguida, introduza o código que a aplicação apresentar.

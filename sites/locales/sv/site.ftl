@@ -752,6 +752,7 @@ reset-needs-notification = Lösenordet kan inte återställas här eftersom inge
 happened-service-failed = Tjänsten bakom den här metoden gav ett ogiltigt svar. Försök igen eller använd en annan metod.
 app-title = Ange koden från din app
 app-lead = Öppna autentiseringsappen som du har registrerat. Varje kod fungerar en gång.
+app-two-codes = Om en korrekt kod nekas kan enhetens klocka gå fel. Skriv den aktuella koden, vänta på nästa och skriv den i samma fält.
 app-code = Kod från appen
 new-app-title = Lägg till en autentiseringsapp
 new-app-lead = Skanna QR-koden med en autentiseringsapp eller ange den hemliga nyckeln i appen. Ange sedan koden som appen visar.

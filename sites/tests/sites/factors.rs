@@ -315,3 +315,17 @@ async fn a_visitor_registers_and_proves_factors_through_a_node_that_holds_no_key
         PASSED
     );
 }
+
+#[tokio::test]
+async fn two_consecutive_codes_resynchronise_a_drifted_app() {
+    let (world, mut alice) = asking(Factor::App).await;
+    let key = add_app(&world, &mut alice, 0).await;
+    let pair = |first, second| format!("{} {}", code(&world, &key, first), code(&world, &key, second));
+    let page = forgot(&world, "alice").await.0.post(STEP, &[("code", &code(&world, &key, 3))]).await;
+    assert!(page.html.contains("wait for the next one"), "{}", page.html);
+    assert!(!lets_in(&world, &pair(3, 5)).await);
+    assert!(!lets_in(&world, &pair(10, 11)).await);
+    assert!(lets_in(&world, &pair(3, 4)).await);
+    assert!(!lets_in(&world, &pair(3, 4)).await);
+    assert!(lets_in(&world, &code(&world, &key, 5)).await);
+}

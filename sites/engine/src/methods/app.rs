@@ -14,6 +14,7 @@ use async_trait::async_trait;
 use passquorum_domain::authentication::credential::{Credential, CredentialKind, CredentialUse};
 use passquorum_domain::authentication::email_code::EmailCodeText;
 use passquorum_domain::state::RealmState;
+use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_factors::totp::{self, TotpMatch};
 
 const CODE_FIELD: &str = "code";
@@ -40,7 +41,12 @@ impl FactorMethod for AppMethod {
 #[async_trait]
 impl MethodDialogue for AppMethod {
     async fn build_form(&self, claim: &IdentityClaim<'_>) -> Result<StepForm, AppError> {
-        Ok(self.preview(&claim.texts))
+        let mut form = self.preview(&claim.texts);
+        // Programs of feature level 9 take only one code.
+        if claim.position.tries > 0 && claim.app.ports.has_level(FeatureLevel::TENTH) {
+            form.notes.push(Paragraph::muted([claim.texts.text("app-two-codes")]));
+        }
+        Ok(form)
     }
 
     async fn handle_form(
@@ -48,12 +54,14 @@ impl MethodDialogue for AppMethod {
         claim: &IdentityClaim<'_>,
         form: &FormData,
     ) -> Result<MethodOutcome, AppError> {
-        let Some(code) = parse_code(form) else {
+        let Some(code) = parse_codes(form, 1).or_else(|| parse_codes(form, 2)) else {
             return Ok(MethodOutcome::rejected(CODE_FIELD, text::malformed_code(totp::CODE_DIGITS)));
         };
         let now = claim.app.ports.now();
         let match_code = |(credential, key): (&Credential, totp::TotpKey)| {
-            let TotpMatch { step, drift } = key.verify_code(code.expose(), now, credential.drift)?;
+            let TotpMatch { step, drift } = key
+                .verify_code(code.expose(), now, credential.drift)
+                .or_else(|| key.verify_code_pair(code.expose(), now))?;
             Some((credential.id, CredentialUse::TimeStep { step, drift }))
         };
         let find = |state: &RealmState| {
@@ -113,7 +121,7 @@ impl MethodDialogue for AppRegistration {
         claim: &IdentityClaim<'_>,
         form: &FormData,
     ) -> Result<MethodOutcome, AppError> {
-        let Some(code) = parse_code(form) else {
+        let Some(code) = parse_codes(form, 1) else {
             return Ok(MethodOutcome::rejected(CODE_FIELD, text::malformed_code(totp::CODE_DIGITS)));
         };
         // This is no attempt: the page shows the key.
@@ -136,6 +144,6 @@ fn code_field(texts: &Texts) -> StepField {
     StepField::text_input(CODE_FIELD, texts.text("app-code"), TextInputKind::Code).with_length(None, 32)
 }
 
-fn parse_code(form: &FormData) -> Option<EmailCodeText> {
-    EmailCodeText::parse(form.text(CODE_FIELD).unwrap_or(""), totp::CODE_DIGITS)
+fn parse_codes(form: &FormData, count: u8) -> Option<EmailCodeText> {
+    EmailCodeText::parse(form.text(CODE_FIELD).unwrap_or(""), totp::CODE_DIGITS.saturating_mul(count))
 }
