@@ -1,12 +1,12 @@
 // Drives Chromium for ops/bench/phone.sh, and prints a row for each visit of the page for a new password.
 //
-//   node ops/bench/phone.mjs SITE USER PAUSE_SECONDS CHROMIUM [OPTION...]
+//   node ops/bench/phone.mjs SITE USER PASSWORD PAUSE_SECONDS CHROMIUM [OPTION...]
 
 import { spawn } from "node:child_process";
 import { EventEmitter, once } from "node:events";
 import { setTimeout as sleep } from "node:timers/promises";
 
-const [site, user, pause, program, ...options] = process.argv.slice(2);
+const [site, user, password, pause, program, ...options] = process.argv.slice(2);
 // Chromium's sandbox does not start as root.
 const flags = ["--no-sandbox", "--disable-background-networking", "--no-proxy-server", "--remote-debugging-pipe"];
 const chromium = spawn(program, [...flags, ...options], { stdio: ["ignore", "ignore", "ignore", "pipe", "pipe"] });
@@ -87,8 +87,10 @@ await send("Page.enable");
 await send("Network.enable");
 
 await open(`${site}/self-service/start/change-password`);
-await type("#name", user);
-await Promise.all([next("Page.loadEventFired"), evaluate("document.activeElement.form.requestSubmit()")]);
+for (const [field, value] of [["#name", user], ["#password", password]]) {
+  await type(field, value);
+  await Promise.all([next("Page.loadEventFired"), evaluate("document.activeElement.form.requestSubmit()")]);
+}
 const page = await evaluate("location.href");
 await open("about:blank");
 await send("Network.clearBrowserCache");

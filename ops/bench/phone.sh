@@ -16,6 +16,6 @@ site=$(endpoint 1)
 # Chromium caches nothing from a site whose certificate it only tolerates, so it is told to trust this key.
 key=$(openssl s_client -connect "${site#https://}" </dev/null 2>/dev/null | openssl x509 -pubkey -noout |
   openssl pkey -pubin -outform der | openssl dgst -sha256 -binary | base64)
-node ops/bench/phone.mjs "$site" "$(demo '.accounts[0].user')" "$pause" \
+node ops/bench/phone.mjs "$site" "$(demo '.accounts[0].user')" "$(demo '.accounts[0].password')" "$pause" \
   "$chromium" --user-data-dir="$work/chromium" --ignore-certificate-errors-spki-list="$key" | row
 print_markdown

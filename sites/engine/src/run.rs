@@ -426,6 +426,11 @@ impl<'a> RunContext<'a> {
         !self.is_authenticated() && self.progress.activity_state.passed_methods == 0
     }
 
+    /// Whether the visitor reads our pages, and not those of a program.
+    pub(crate) fn is_in_browser(&self) -> bool {
+        self.browser.is_some()
+    }
+
     /// The texts in the language of the page.
     pub fn texts(&self) -> Texts {
         self.app.texts_in(self.language())

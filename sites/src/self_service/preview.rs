@@ -87,6 +87,7 @@ pub(crate) fn render_page(
             progress,
             action: String::new(),
             user_name: run.user_name,
+            names_account: false,
             marker: run.marker,
             form,
             fallbacks: proof

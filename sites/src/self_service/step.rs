@@ -10,6 +10,7 @@ use askama::Template;
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
 use http::{HeaderValue, header};
+use passquorum_domain::config::PersonalData;
 use passquorum_domain::policy::workflow::WorkflowKind;
 use passquorum_domain::state::audit::Site;
 use passquorum_domain::types::error_code::ErrorCode;
@@ -33,6 +34,8 @@ pub(super) struct StepPage {
     pub(super) action: String,
     /// The name of the user on the page.
     pub(super) user_name: String,
+    /// Whether the form tells password managers that name. A masked one would be saved as the account.
+    pub(super) names_account: bool,
     /// The id of the step in its form.
     pub(super) marker: String,
     pub(super) form: StepForm,
@@ -219,10 +222,26 @@ fn render_step(
             };
             callback.rewrite_issuer_link(&context.app, request, &mut form);
             let CallbackTarget { action, marker } = callback;
+            let names_account = form.has_password()
+                && context
+                    .app
+                    .ports
+                    .local_config()
+                    .is_some_and(|config| config.general.personal_data == PersonalData::Shown);
             let status = view::form_status(&problems);
             view::render_with_status(
                 status,
-                &StepPage { page, progress, action, user_name, marker, form, problems, fallbacks },
+                &StepPage {
+                    page,
+                    progress,
+                    action,
+                    user_name,
+                    names_account,
+                    marker,
+                    form,
+                    problems,
+                    fallbacks,
+                },
             )
         }
         PageContent::End(end) => {

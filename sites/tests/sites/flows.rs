@@ -91,6 +91,23 @@ async fn manage_my_passwords_asks_for_the_old_and_the_new_one_on_one_page() {
 }
 
 #[tokio::test]
+async fn a_change_lists_the_domains_rules_after_the_current_password() {
+    let world = World::raised();
+    let mut browser = Browser::new(world.node("n1"));
+    start(&mut browser, "change-password", "alice").await;
+    let refused = browser.post(STEP, &[("password", "Not-It-At-All-1")]).await.html;
+    assert!(refused.contains("4 attempts left") && !refused.contains("class=\"rules\""), "{refused}");
+    let page = browser.post(STEP, &[("password", "Alice-0ld-Secret")]).await.html;
+    assert!(page.contains("uppercase"), "{page}");
+    for page in [refused, page] {
+        assert!(page.contains("autocomplete=\"username\" value=\"alice\""), "{page}");
+    }
+    assert_eq!(browser.post(STEP, &NEW).await.status, StatusCode::UNPROCESSABLE_ENTITY);
+    browser.post(STEP, &[("current", "Alice-0ld-Secret"), NEW[0], NEW[1]]).await;
+    assert_eq!(world.directory.user("alice").password, "Correct-Horse-7");
+}
+
+#[tokio::test]
 async fn manage_my_profile_shows_the_questions_but_never_the_answers() {
     let world = World::new();
     let node = world.node("n1");

@@ -54,6 +54,7 @@ pub(crate) async fn change(world: &World, name: &str, new: &str) -> Page {
     let mut browser = Browser::new(world.node("n1"));
     start(&mut browser, "change-password", name).await;
     let current = world.directory.user(name).password;
+    browser.post(STEP, &[("password", &current)]).await;
     browser.post(STEP, &[("current", &current), ("new", new), ("confirm", new)]).await
 }
 
@@ -95,13 +96,13 @@ async fn before_a_proof_no_page_and_no_refusal_shows_which_policy_a_name_has() {
         let mut browser = Browser::new(world.node("n1"));
         let page = start(&mut browser, "change-password", name).await;
         assert!(
-            page.html.contains("At least 17 characters") && page.html.contains("may have other rules"),
+            page.heading() == "Enter your password" && !page.html.contains("At least"),
             "{name}: {}",
             page.html
         );
         let page = browser.post(STEP, &[("current", "wrong"), ("new", "short"), ("confirm", "short")]).await;
         assert!(
-            page.html.contains("id=\"current-wrong\"") && !page.html.contains("Use at least"),
+            page.html.contains("attempts left") && !page.html.contains("Use at least"),
             "{name}: {}",
             page.html
         );

@@ -78,6 +78,9 @@ async fn a_newcomer_resets_a_password_in_the_demo_while_its_leader_is_killed() {
     cluster.restart(first).await.unwrap();
     let returned = cluster.node(first).unwrap().health.clone();
     start_task(&browser, &returned, "change-password", "alice").await;
+    browser.wait_for_text("Enter your password").await.unwrap();
+    browser.fill("Password", NEW).await.unwrap();
+    browser.submit().await.unwrap();
     browser.wait_for_text("Choose a new password").await.unwrap();
     browser.fill("Current password", NEW).await.unwrap();
     choose_password(&browser, NEWER).await;

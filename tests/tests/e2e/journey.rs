@@ -117,6 +117,9 @@ async fn a_person_registers_forgets_resets_changes_and_unlocks_while_the_leader_
     world.realm.cluster.restart(leader).await.unwrap();
 
     start_task(&browser, &site, "change-password", "CORP\\alice").await;
+    browser.wait_for_text("Enter your password").await.unwrap();
+    browser.fill("Password", FORGOTTEN).await.unwrap();
+    browser.submit().await.unwrap();
     browser.wait_for_text("Choose a new password").await.unwrap();
     browser.fill("Current password", FORGOTTEN).await.unwrap();
     choose_password(&browser, CHANGED).await;

@@ -1,7 +1,8 @@
 //! *Change password*: the current password and the new one on one page. The current one proves who the user is. It
 //! counts as an attempt and is never carried from page to page.
 //!
-//! Until the user has proved who they are, the page shows only rules that are the same for every name.
+//! Until the user has proved who they are, the page shows only rules that are the same for every name. So browsers first get a
+//! page with only the current password.
 
 use super::check_password::{self, PasswordCheckOutcome};
 use super::{ActivityHandler, PreviewContext, hooks, new_password};
@@ -9,13 +10,14 @@ use crate::error::AppError;
 use crate::error::field_errors::FieldErrors;
 use crate::locale::{MessageKey, Texts, text};
 use crate::passwords::UserRules;
-use crate::run::{RunContext, StepResult, prepare_change, proof_basis};
+use crate::run::{ActivityState, RunContext, StepResult, prepare_change, proof_basis};
 use crate::visitor::FormData;
 use crate::visitor::step_form::StepForm;
 use futures::future::BoxFuture;
 use passquorum_domain::directory::UserRecord;
-use passquorum_domain::policy::workflow::ChangePassword;
+use passquorum_domain::policy::workflow::{ChangePassword, PasswordAuthentication};
 use passquorum_domain::state::ticket::TicketKind;
+use passquorum_domain::types::feature_level::FeatureLevel;
 
 impl ActivityHandler for ChangePassword {
     fn label(&self) -> &'static str {
@@ -44,7 +46,13 @@ impl ActivityHandler for ChangePassword {
         _: Option<&'a FormData>,
         texts: &'a Texts,
     ) -> BoxFuture<'a, Result<StepForm, AppError>> {
-        Box::pin(async move { new_password::show(context, true, &page_rules(context).await?, texts).await })
+        Box::pin(async move {
+            let rules = page_rules(context).await?;
+            if verifies_first(context) {
+                return Ok(check_password::build_form(texts));
+            }
+            new_password::show(context, true, &rules, texts).await
+        })
     }
 
     fn example(&self, context: &PreviewContext<'_>) -> Option<StepForm> {
@@ -57,6 +65,9 @@ impl ActivityHandler for ChangePassword {
         form: &'a FormData,
     ) -> BoxFuture<'a, Result<StepResult, AppError>> {
         Box::pin(async move {
+            if verifies_first(context) && form.text("current").is_none() {
+                return verify_user(context, form).await;
+            }
             let mut problems = FieldErrors::default();
             let current = problems.check("current", form.password("current"));
             let new = new_password::parse(form, &mut problems);
@@ -108,14 +119,27 @@ impl ActivityHandler for ChangePassword {
     }
 }
 
+/// Whether the page asks only for the current password. Programs of feature level 9 cannot take that form.
+fn verifies_first(context: &RunContext<'_>) -> bool {
+    context.is_anonymous() && context.is_in_browser() && context.app.ports.has_level(FeatureLevel::TENTH)
+}
+
+async fn verify_user(context: &RunContext<'_>, form: &FormData) -> Result<StepResult, AppError> {
+    let authentication = PasswordAuthentication {};
+    let result = authentication.submit(context, form).await?;
+    if !result.is_passed() {
+        return Ok(result);
+    }
+    new_password::check_may_change(context).await?;
+    Ok(StepResult::stay(ActivityState { passed_methods: 1, ..context.progress.activity_state.restarted() }))
+}
+
 /// The rules that the page may show.
 pub(super) async fn page_rules(context: &RunContext<'_>) -> Result<UserRules, AppError> {
-    let rules = match context.user().filter(|_| {
-        context.is_authenticated()
-            && (new_password::has_password_policies(context) || context.delivers_password())
-    }) {
-        Some(_) => new_password::load_rules(context).await?,
-        None => UserRules::for_anonymous(context.config(), context.policy()?),
+    let rules = if context.is_anonymous() {
+        UserRules::for_anonymous(context.config(), context.policy()?)
+    } else {
+        new_password::load_rules(context).await?
     };
     rules.ensure_breach_list(context.app).await?;
     Ok(rules)

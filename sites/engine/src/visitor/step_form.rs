@@ -104,6 +104,15 @@ impl StepForm {
         self.fields().any(|field| self.recommended_on(&field.name).is_some())
     }
 
+    pub fn has_password(&self) -> bool {
+        self.fields().any(|field| {
+            matches!(
+                field.input,
+                InputKind::Text { kind: TextInputKind::Password | TextInputKind::NewPassword, .. }
+            )
+        })
+    }
+
     /// Whether a link leads on, so that no button submits the fields.
     pub fn has_link(&self) -> bool {
         self.fields().any(|field| matches!(field.input, InputKind::Link))

@@ -221,8 +221,10 @@ async fn each_step_response_matches_its_page() {
     }
     assert_eq!(pair.take(&new).await["end"]["outcome"], "done");
 
-    let worlds = [World::raised(), World::raised()];
-    pair.seen.append(&mut Pair::begin(worlds, "change-password").await.seen);
+    // Only browsers get a page before this step.
+    let change = Program::of(World::raised()).begin("change-password", "alice").await.turn();
+    assert_eq!(texts(&change["step"]["fields"], &["name"]), ["current", "new", "confirm"]);
+    pair.seen.insert(change["step"]["kind"].as_str().unwrap().to_owned());
     let check = [
         Activity::Captcha(Captcha { difficulty: 8, pause: Span(5_000) }),
         Activity::AuthenticateWithPasscode(PasscodeAuthentication {}),
