@@ -1,7 +1,7 @@
 //! The Self-Service site: a visitor chooses a task, enters their user name, and takes the steps.
 //!
 //! `GET /self-service/` lists the tasks; `/self-service/start/{task}` asks for the user name; `/self-service/step` shows and takes
-//! every step, according to the progress cookie; any other page ends the run. Two more [`EntryPoint`]s offer the same pages for the small
+//! every step, according to the progress cookie. Two more [`EntryPoint`]s offer the same pages for the small
 //! window of a logon screen.
 //!
 //! The pages are the same on every node. The port [`SelfService`] carries out their requests: by the engine on a node with the realm

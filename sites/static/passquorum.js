@@ -76,6 +76,34 @@ for (const form of document.querySelectorAll("form[method=post]:not([data-file])
   addEventListener("pageshow", () => { sent = false; });
 }
 
+// Warns two minutes before a task times out. Asking for more time keeps what the user has typed.
+function watchTimeLeft(warning) {
+  const due = Date.now() + (warning.dataset.minutes - 2) * 60000;
+  // A phone suspends timers while the user is in another app.
+  const timer = setInterval(() => { warning.hidden = Date.now() < due; }, 1000);
+  warning.querySelector("button")?.addEventListener("click", async () => {
+    const form = document.querySelector("main form");
+    const body = new URLSearchParams({ csrf: form.querySelector("[name=csrf]").value, step: "extend" });
+    const response = await fetch(form.getAttribute("action"), { method: "POST", body });
+    const renewed = new DOMParser().parseFromString(await response.text(), "text/html").getElementById(warning.id);
+    if (renewed) {
+      clearInterval(timer);
+      warning.replaceWith(renewed);
+      watchTimeLeft(renewed);
+    } else if (response.status < 500) {
+      location.reload();
+    }
+  });
+}
+for (const warning of document.querySelectorAll("#time-left")) watchTimeLeft(warning);
+
+// All steps have one address, so Back to the choice of methods would show the chosen method again.
+if (document.querySelector("input[type=radio][name=method]")) {
+  history.replaceState("choice", "");
+} else if (history.state === "choice" && performance.getEntriesByType("navigation")[0]?.toJSON().type === "back_forward") {
+  document.querySelector("button[name=other]")?.click();
+}
+
 // A ticket number goes with the operator's next action, also if it was not saved.
 const ticket = document.querySelector(".user-page #ticket");
 if (ticket) document.addEventListener("formdata", (event) => event.formData.has("guid") && event.formData.set("ticket", ticket.value));

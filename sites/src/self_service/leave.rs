@@ -1,5 +1,5 @@
-//! Ends a run when its visitor leaves it, for every copy of its cookie. A visitor leaves a run by opening any page that is not one of
-//! its steps: *Cancel* and *Go to the start page* lead to such pages, and so do the logon screen and a new task.
+//! Ends a run when its visitor leaves it, for every copy of its cookie. A visitor leaves a run by *Cancel* or by starting
+//! another task. At a logon screen any other page ends it too: there are no tabs, and the next person may have opened the window.
 //!
 //! Another site cannot end a visitor's run: the browser does not send the run's cookie with requests from other sites.
 
@@ -20,6 +20,8 @@ use tokio::time::timeout;
 /// it goes on.
 const END_TIMEOUT: Duration = Duration::from_secs(5);
 
+const CANCEL_PARAM: &str = "cancel";
+
 pub(super) async fn end_run_middleware(
     State(context): State<SiteContext>,
     request_context: RequestContext,
@@ -27,6 +29,12 @@ pub(super) async fn end_run_middleware(
     next: Next,
 ) -> Response {
     let Some(run) = cookies::sealed_run(&request_context.cookies) else { return next.run(request).await };
+    let is_cancelled =
+        request.uri().query().unwrap_or_default().split('&').any(|param| param == CANCEL_PARAM)
+            && !request_context.tab.is_replaced(&request_context.cookies);
+    if !is_cancelled && request.method().is_safe() && !context.entry_point.is_logon_screen() {
+        return next.run(request).await;
+    }
     if is_prefetch(request.headers()) {
         // The browser repeats the request when the visitor really opens the page.
         return StatusCode::SERVICE_UNAVAILABLE.into_response();
@@ -45,6 +53,15 @@ fn is_prefetch(headers: &HeaderMap) -> bool {
 }
 
 impl SiteContext {
+    /// The link that ends the task of this window and leads to the start page.
+    pub(super) fn cancel_url(&self, request_context: &RequestContext) -> String {
+        let home = self.entry_point.home_path();
+        if self.entry_point.is_logon_screen() {
+            return home.to_owned();
+        }
+        request_context.tab.append_to(format!("{home}?{CANCEL_PARAM}"))
+    }
+
     async fn end_run(&self, request_context: &RequestContext, run: SealedRun) {
         // Before feature level 7 the realm cannot remember it, and a voter of feature level 6 does not know this request.
         if self.app.ports.consensus.local_state().level() < FeatureLevel::SEVENTH {

@@ -48,7 +48,7 @@ async fn reset(personal_data: PersonalData) -> Vec<String> {
     let page_texts =
         |line: &&str| line.contains("class=\"for\"") || line.contains("I am") || line.contains("no-words");
     let lines = pages.iter().flat_map(|page| page.html.lines().filter(page_texts).map(str::trim));
-    let start_again = " <a href=\"/self-service/\">Not you?</a>";
+    let start_again = " <a href=\"/self-service/?cancel\">Not you?</a>";
     assert_eq!(pages.iter().filter(|page| page.html.contains(start_again)).count(), 1, "only the proof page");
     lines.map(|line| line.replace(start_again, "")).collect()
 }

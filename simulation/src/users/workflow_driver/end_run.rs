@@ -33,7 +33,7 @@ impl WorkflowDriver {
             let Some(Ok(_)) = command_client::send(&people.stage, &mut self.browser.rng, revoke).await else {
                 return;
             };
-        } else if !self.opens_start_page(subject).await {
+        } else if !self.cancels(subject).await {
             *in_doubt = true;
             return;
         }
@@ -46,9 +46,9 @@ impl WorkflowDriver {
     }
 
     /// Returns whether the cluster has confirmed that this ended a run of the user.
-    async fn opens_start_page(&mut self, subject: KeyedHash) -> bool {
+    async fn cancels(&mut self, subject: KeyedHash) -> bool {
         let before = self.people.ledger.facts().len();
-        self.browser.get("/self-service/").await;
+        self.browser.get("/self-service/?cancel").await;
         self.people.ledger.facts().iter().skip(before).any(|fact| *fact == Fact::RunEnded(subject))
     }
 }

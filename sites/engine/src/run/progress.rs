@@ -249,12 +249,21 @@ impl RunProgress {
 
     /// Opens the progress from a browser. Fails if it belongs to another browser, is damaged or has expired.
     pub fn open(ports: &Ports, browser: BrowserId, run: &SealedRun) -> Result<Self, AppError> {
+        Self::open_with_deadline(ports, browser, run).map(|(progress, _)| progress)
+    }
+
+    /// The same, with the latest time for the next step.
+    pub(crate) fn open_with_deadline(
+        ports: &Ports,
+        browser: BrowserId,
+        run: &SealedRun,
+    ) -> Result<(Self, Timestamp), AppError> {
         let expired = || AppError::new(ErrorCode::SessionExpired);
         let (until, progress): (_, Self) =
             SealedCookie::Progress.open_ignoring_expiry(ports, browser, &run.0).ok_or_else(expired)?;
         let now = ports.now();
         if now < until {
-            Ok(progress)
+            Ok((progress, until))
         } else if now < progress.expires {
             Err(expired().with_message(IDLE_TIMEOUT_MESSAGE))
         } else {

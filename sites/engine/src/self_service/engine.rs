@@ -1,15 +1,11 @@
 //! Carries out the requests of the Self-Service site on a node with the realm key.
 
+mod page;
 mod start;
 
 use super::call;
-use super::outcome::RetryForm;
-use super::run_page::{PageContent, ProofKind};
 use super::tasks::{CONTROLLER_FIELD, DOMAIN_FIELD, LANGUAGE_FIELD, PAGE_LANGUAGE_FIELD, RequestedTask};
-use super::{
-    CurrentStep, RunSummary, SearchOutcome, SelfService, StepState, SubmitResponse, confirmation, search,
-    steps, systems,
-};
+use super::{CurrentStep, SearchOutcome, SelfService, SubmitResponse, search, steps, systems};
 use crate::app::App;
 use crate::approvals::{self, MANAGER_TASK};
 use crate::error::AppError;
@@ -17,24 +13,24 @@ use crate::error::field_errors::{FieldErrors, RejectedForm};
 use crate::first_password;
 use crate::locale::Texts;
 use crate::methods::calls::NUMBER_FIELD;
-use crate::offline::spelling::SpelledResponse;
 use crate::ports::request_state;
-use crate::run::{self, NextStep, RunConfig, RunContext, RunOutcome, RunProgress, RunSubject};
+use crate::run::{self, NextStep, RunConfig, RunContext, RunOutcome, RunProgress};
 use crate::visitor::session::{SealedCookie, SealedRun, store};
 use crate::visitor::{FormData, Visitor, csrf};
 use crate::{activity, offline, request_log};
 use async_trait::async_trait;
-use passquorum_domain::config::PersonalData;
 use passquorum_domain::directory::ClientController;
 use passquorum_domain::policy::workflow::{Activity, WorkflowKind};
-use passquorum_domain::ports::Consistency;
 use passquorum_domain::state::RealmState;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::language::Language;
-use passquorum_offline::code::ResponseCode;
+use passquorum_domain::types::time::Timestamp;
 use start::{RequestedUser, begin_run, begin_run_from_link};
 use std::sync::Arc;
+
+/// The marker of the form that asks for more time. It names no step, so older programs ignore the form.
+const EXTEND_MARKER: &str = "extend";
 
 #[derive(Clone)]
 pub struct Engine(pub App);
@@ -77,8 +73,8 @@ impl SelfService for Engine {
     ) -> Result<Box<CurrentStep>, AppError> {
         let texts = self.texts_in(Some(&language));
         let work = Box::pin(async {
-            let progress = self.open_run(visitor, &run).await?;
-            self.build_step(visitor, &progress, Some(language), None).await
+            let (progress, deadline) = self.open_run(visitor, &run).await?;
+            self.build_step(visitor, &progress, deadline, Some(language), None).await
         });
         let work = Box::pin(request_state::scope(work));
         request_log::step(visitor.request_id(), "show", work).await.map_err(|error| error.localize(&texts))
@@ -117,7 +113,7 @@ impl SelfService for Engine {
 
     async fn end_run(&self, visitor: &Visitor, run: SealedRun) -> Result<(), AppError> {
         // A run that cannot be read has expired already.
-        let Ok(progress) = self.open_run(visitor, &run).await else { return Ok(()) };
+        let Ok((progress, _)) = self.open_run(visitor, &run).await else { return Ok(()) };
         let work = Box::pin(run::end(&self.0, &progress));
         request_log::step(visitor.request_id(), "leave", work)
             .await
@@ -143,9 +139,13 @@ impl Engine {
         csrf::check(&self.0.ports, visitor.browser(), form.text(csrf::TOKEN_FIELD))
     }
 
-    async fn open_run(&self, visitor: &Visitor, run: &SealedRun) -> Result<RunProgress, AppError> {
+    async fn open_run(
+        &self,
+        visitor: &Visitor,
+        run: &SealedRun,
+    ) -> Result<(RunProgress, Timestamp), AppError> {
         let sealed = store::fetch(&self.0.ports, &run.0).await?.map(SealedRun);
-        RunProgress::open(&self.0.ports, visitor.browser(), sealed.as_ref().unwrap_or(run))
+        RunProgress::open_with_deadline(&self.0.ports, visitor.browser(), sealed.as_ref().unwrap_or(run))
     }
 
     /// Seals the run for the browser until the next step.
@@ -224,118 +224,6 @@ impl Engine {
         state.map_err(|error| RunConfig::reword_read_error(&self.0, progress, error))
     }
 
-    /// The cookie says how a run ended, and its last page decides nothing. That page asks the cluster only for what it shows.
-    async fn read_page_state(
-        &self,
-        progress: &RunProgress,
-    ) -> Result<(Arc<RealmState>, Consistency), AppError> {
-        let local = self.0.ports.consensus.local_state();
-        let has_workflow = progress
-            .plan
-            .zip(local.config())
-            .is_some_and(|(plan, config)| plan.revision.0 <= config.revision.0);
-        let shows_results = progress.delivered.is_some() || progress.offline.is_some();
-        if progress.outcome.is_some() && has_workflow && !shows_results {
-            return Ok((local, Consistency::Local));
-        }
-        match self.read_state(progress).await {
-            Ok(state) => Ok((state, Consistency::Linearizable)),
-            Err(_) if progress.outcome.is_some() => Ok((local, Consistency::Local)),
-            Err(error) => Err(error),
-        }
-    }
-
-    async fn build_step(
-        &self,
-        visitor: &Visitor,
-        progress: &RunProgress,
-        language: Option<Language>,
-        form: Option<&FormData>,
-    ) -> Result<Box<CurrentStep>, AppError> {
-        let (state, consistency) = self.read_page_state(progress).await?;
-        let run_config = RunConfig::from_state(&self.0, &state, progress, language)?;
-        let texts = self.texts_in(run_config.language());
-        let step = match progress.outcome {
-            Some(outcome) => StepState::Ended(outcome),
-            None => {
-                run_config.check_not_locked(progress)?;
-                let rejected = progress.activity_state.rejected_form.as_ref();
-                let last_input = rejected.map(|rejected| FormData::from(rejected.entered.clone()));
-                let render = steps::show(
-                    &self.0,
-                    &run_config,
-                    progress,
-                    visitor,
-                    form.or(last_input.as_ref()),
-                    &texts,
-                );
-                let view = self.with_timing_guard(&run_config, progress, render).await;
-                let view = view.map_err(|error| run_config.reword_error(progress, error))?;
-                StepState::Open { view, csrf: self.derive_csrf_token(visitor)? }
-            }
-        };
-        let user_name = display_name(&self.0, &run_config, progress).await;
-        let current = CurrentStep { run: RunSummary::new(progress, &run_config, user_name), step };
-        if !self.0.ports.has_level(FeatureLevel::SEVENTH) {
-            return Ok(Box::new(current));
-        }
-        let run = RunSummary { activities: Vec::new(), ..current.run.clone() };
-        let rejected = progress
-            .activity_state
-            .rejected_form
-            .as_ref()
-            .map(|rejected| rejected.problems.clone())
-            .unwrap_or_default();
-        let mut page = current.into_page(&texts)?;
-        match &mut page.content {
-            PageContent::Step { problems, proof, .. } => {
-                let is_confirming =
-                    matches!(progress.activity_state.nested_dialogue, Some(run::NestedDialogue::Confirm(_)));
-                (*problems, *proof) = (rejected, proof.or(is_confirming.then_some(ProofKind::Other)));
-            }
-            PageContent::End(end) if progress.consent == Some(run::ConsentPurpose::Approval) => {
-                super::approval::describe_decision(progress, &texts, end);
-            }
-            PageContent::End(end)
-                if progress.consent == Some(run::ConsentPurpose::Call)
-                    && progress.outcome == Some(RunOutcome::Needless) =>
-            {
-                call::describe_decline(&texts, end);
-            }
-            PageContent::End(end) => {
-                end.response = self
-                    .offline_response(progress)
-                    .await?
-                    .map(|response| SpelledResponse::new(response, &texts));
-                let context = RunContext::new(&self.0, &run_config, progress, visitor);
-                confirmation::add_account_state(&context, run_config.activities(), end).await;
-                if systems::add_results(&context, &state, consistency, end)? {
-                    end.retry = Some(RetryForm {
-                        form: systems::retry_form(&texts).into(),
-                        csrf: self.derive_csrf_token(visitor)?,
-                        problems: rejected,
-                    });
-                }
-            }
-        }
-        // A node that does not know the activity can draw this.
-        let step = StepState::Localized(serde_json::to_string(&page).map_err(AppError::internal)?);
-        Ok(Box::new(CurrentStep { run, step }))
-    }
-
-    /// The response for the user's computer. The last page shows it.
-    async fn offline_response(&self, progress: &RunProgress) -> Result<Option<ResponseCode>, AppError> {
-        if progress.outcome.is_none() || progress.offline.is_none() {
-            return Ok(None);
-        }
-        let ports = &self.0.ports;
-        offline::stored_response(
-            ports,
-            &*self.read_state(progress).await?,
-            progress.offline_response_key(ports)?,
-        )
-    }
-
     async fn process_step(
         &self,
         visitor: &Visitor,
@@ -344,7 +232,7 @@ impl Engine {
         form: &FormData,
     ) -> Result<SubmitResponse, AppError> {
         self.check_csrf(visitor, form)?;
-        let mut progress = self.open_run(visitor, run).await?;
+        let (mut progress, _) = self.open_run(visitor, run).await?;
         // An email has the language of the page that caused it.
         progress.language = parse_language(form, LANGUAGE_FIELD).or(progress.language);
         // These errors belong to the form before.
@@ -355,6 +243,14 @@ impl Engine {
             return Err(AppError::new(ErrorCode::SessionExpired));
         }
         let marker = form.text("step").unwrap_or("");
+        if marker == EXTEND_MARKER {
+            let run_config = RunConfig::load(&self.0, progress, None).await?;
+            // Only a verified user has an idle timeout.
+            if !run_config.is_authenticated(progress) {
+                return Ok(SubmitResponse::Stale);
+            }
+            return Ok(SubmitResponse::Continue(self.seal_run(visitor, Some(&run_config), progress).await?));
+        }
         if progress.is_foreign_marker(marker) {
             return Err(run::replaced_error());
         }
@@ -411,10 +307,11 @@ impl Engine {
                 }
                 // Even if the step cannot be shown again, the browser must learn that a ticket was used.
                 let run = self.seal_run(visitor, Some(&run_config), &updated).await?;
+                let deadline = run_config.idle_deadline(&updated, self.0.ports.now());
                 SubmitResponse::Retry {
                     run,
                     problems,
-                    step: self.build_step(visitor, &updated, language, Some(form)).await,
+                    step: self.build_step(visitor, &updated, deadline, language, Some(form)).await,
                 }
             }
             NextStep::Fail(error) => {
@@ -442,26 +339,6 @@ impl Engine {
             step.await
         }
     }
-}
-
-/// The name of the user on the pages of a run. Before a proof it depends only on the typed name, so that an unknown name looks like
-/// any other.
-async fn display_name(app: &App, run_config: &RunConfig, progress: &RunProgress) -> String {
-    let personal_data = run_config.config().general.personal_data;
-    let login_name = personal_data.account_name(&progress.login_name).into_owned();
-    let RunSubject::User { user, .. } = &progress.subject else { return login_name };
-    if personal_data != PersonalData::DisplayName
-        || progress.outcome.is_some()
-        || !run_config.is_authenticated(progress)
-    {
-        return login_name;
-    }
-    let record = match app.ports.directories.open(user.connection).await {
-        Ok(directory) => directory.read_user(user).await,
-        Err(error) => Err(error),
-    };
-    // If the domain does not answer, the typed name is good enough.
-    record.map_or(login_name, |record| record.display_name)
 }
 
 fn log_activity(current: Option<&Activity>, next: Result<&NextStep, &AppError>) {

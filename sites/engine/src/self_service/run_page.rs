@@ -17,6 +17,17 @@ pub struct RunPage {
     pub bar: Vec<ProgressSegment>,
     #[serde(rename = "at")]
     pub content: PageContent,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub time_left: Option<TimeLeft>,
+}
+
+/// How long the user may stay on a page.
+#[derive(Serialize, Deserialize)]
+pub struct TimeLeft {
+    /// Rounded, so that the page does not show how long the search for a name took.
+    pub minutes: u64,
+    /// Whether the page's idle timeout comes before the end of the whole task.
+    pub can_extend: bool,
 }
 
 #[derive(Serialize, Deserialize)]
@@ -85,6 +96,7 @@ impl CurrentStep {
         Ok(match step {
             StepState::Localized(page) => serde_json::from_str(&page).map_err(AppError::internal)?,
             StepState::Open { view, csrf } => RunPage {
+                time_left: None,
                 bar: progress_bar(&run.activities, run.position.saturating_add(1).min(end), texts),
                 content: PageContent::Step {
                     form: activity::build_form(view, texts),
@@ -94,6 +106,7 @@ impl CurrentStep {
                 },
             },
             StepState::Ended(outcome) => RunPage {
+                time_left: None,
                 bar: progress_bar(&run.activities, end, texts),
                 content: PageContent::End(EndPage::new(&run, outcome, texts)),
             },

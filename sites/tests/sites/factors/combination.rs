@@ -147,7 +147,7 @@ async fn leaving_after_the_first_of_two_proofs_ends_every_copy_of_the_run() {
     let world = world(AuthenticationMethods { needs: TWO, ..all() }).await;
     let (mut browser, _) = by_questions(&world, "alice").await;
     let mut copy = browser.clone();
-    browser.get("/self-service/").await;
+    browser.get("/self-service/?cancel").await;
     assert!(copy.get(STEP).await.html.contains("PQ-SESSION-EXPIRED"));
 }
 

@@ -12,7 +12,7 @@ use passquorum_domain::state::audit::{AuditEvent, Site};
 use passquorum_domain::types::time::Span;
 
 const PASSED: &str = "Choose a new password";
-const ENDED: &str = "It was cancelled, or another page of this site was opened";
+const ENDED: &str = "It was cancelled, or another task was started";
 const LEFT_ALONE: &str = "You did not continue for some minutes";
 
 /// A realm where alice has questions.
@@ -47,13 +47,9 @@ fn ends(world: &World) -> usize {
 
 #[tokio::test]
 async fn abandoned_task_ends_on_every_site_and_node() {
-    for (entrance, entry_point) in [
-        ("/self-service/", "/self-service/"),
-        ("/", "/self-service/"),
-        ("/logon/", "/logon/"),
-        ("/PMUser/", "/logon-old/"),
-        ("/self-service/start/register", "/self-service/"),
-    ] {
+    for (entrance, entry_point) in
+        [("/self-service/?cancel", "/self-service/"), ("/logon/", "/logon/"), ("/PMUser/", "/logon-old/")]
+    {
         for through_the_perimeter in [false, true] {
             let world = world(World::raised()).await;
             let inside = world.node("n1");
@@ -79,7 +75,7 @@ async fn a_profile_that_was_left_open_is_closed_too() {
     let page = browser.post(STEP, &[("password", "Alice-0ld-Secret")]).await;
     assert_eq!(page.heading(), "Choose your security questions");
     let mut copy = browser.clone();
-    browser.get("/self-service/").await;
+    browser.get("/self-service/?cancel").await;
     is_over(&mut browser, STEP, ENDED).await;
     is_over(&mut copy, STEP, ENDED).await;
 }
@@ -91,7 +87,7 @@ async fn leaving_an_unauthenticated_task_needs_no_command() {
     start(&mut browser, "forgot-password", "alice").await;
     let mut copy = browser.clone();
     let before = world.consensus.state().totals().clone();
-    browser.get("/self-service/").await;
+    browser.get("/self-service/?cancel").await;
     assert_eq!(*world.consensus.state().totals(), before);
     is_over(&mut browser, STEP, ENDED).await;
     assert_eq!(
@@ -128,7 +124,7 @@ async fn before_the_upgrade_is_finished_a_copy_is_good_until_it_was_left_alone()
     let world = world(World::new()).await;
     let mut browser = proved(world.dmz_router(Wire::to(&world)), "/self-service/").await;
     let mut copy = browser.clone();
-    browser.get("/self-service/").await;
+    browser.get("/self-service/?cancel").await;
     is_over(&mut browser, STEP, ENDED).await;
     assert_eq!(copy.get(STEP).await.heading(), PASSED);
     world.clock.forward(Span::minutes(5));
@@ -140,7 +136,7 @@ async fn a_page_that_a_browser_asks_for_ahead_of_need_ends_nothing() {
     let world = world(World::raised()).await;
     let mut browser = proved(world.node("n1"), "/self-service/").await;
     for (name, value) in [("sec-purpose", "prefetch;prerender"), ("purpose", "prefetch")] {
-        let request = browser.request("GET", "/self-service/").header(name, value);
+        let request = browser.request("GET", "/self-service/?cancel").header(name, value);
         let page = browser.send(request.body(Body::empty()).unwrap()).await;
         assert_eq!(page.status, StatusCode::SERVICE_UNAVAILABLE);
     }
@@ -152,7 +148,37 @@ async fn the_start_page_comes_and_takes_the_task_away_where_nothing_can_be_commi
     let world = world(World::raised()).await;
     let mut browser = proved(world.node("n1"), "/self-service/").await;
     world.consensus.set_quorum(Quorum::Lost);
-    assert_eq!(browser.get("/self-service/").await.status, StatusCode::OK);
+    assert_eq!(browser.get("/self-service/?cancel").await.status, StatusCode::OK);
     world.consensus.set_quorum(Quorum::Whole);
     is_over(&mut browser, STEP, ENDED).await;
+}
+
+#[tokio::test]
+async fn a_second_tab_ends_a_task_only_by_starting_another() {
+    let world = world(World::raised()).await;
+    let mut browser = proved(world.node("n1"), "/self-service/").await;
+    for path in ["/", "/self-service/start/register", "/self-service/?cancel&task=replaced"] {
+        browser.get(path).await;
+        assert_eq!(browser.get(STEP).await.heading(), PASSED, "{path}");
+    }
+    let mut copy = browser.clone();
+    start(&mut browser, "register", "bob").await;
+    is_over(&mut copy, STEP, ENDED).await;
+}
+
+#[tokio::test]
+async fn a_user_gets_more_time_until_the_session_timeout() {
+    let world = world(World::raised()).await;
+    let mut browser = proved(world.dmz_router(Wire::to(&world)), "/self-service/").await;
+    for (minutes, can_extend) in [(5, true), (5, true), (3, false)] {
+        world.clock.forward(Span::minutes(4));
+        assert!(browser.get(STEP).await.html.contains("data-minutes=\"1\""));
+        browser.step = "extend".to_owned();
+        let page = browser.post(STEP, &[]).await.html;
+        assert!(page.contains(&format!("data-minutes=\"{minutes}\"")), "{page}");
+        assert_eq!(page.contains("I need more time"), can_extend);
+    }
+    world.clock.forward(Span::minutes(3));
+    browser.step = "extend".to_owned();
+    is_over(&mut browser, STEP, "PQ-SESSION-EXPIRED").await;
 }

@@ -274,7 +274,7 @@ async fn a_verification_ends_with_the_run_a_revocation_or_the_setting() {
         let mut caller = confirm(&world, &key, &number).await;
         assert!(is_verified(&mut operator, "alice").await);
         match cause {
-            "run" => drop(caller.get("/self-service/").await),
+            "run" => drop(caller.get("/self-service/?cancel").await),
             "revocation" => assert!(world.consensus.apply(revocation()).is_ok()),
             _ => edit_policy(&world, |policy| policy.safeguards.verify_by_number = false),
         }

@@ -188,7 +188,7 @@ async fn sign_out(scene: &Scene, person: Person, grant: &mut Grant) {
             Session::open(scene, person, session.entrance).await.sign_out(scene).await;
         }
         Some(session) => session.sign_out(scene).await,
-        None => drop(scene.open_methods(person).await.get("/self-service/").await),
+        None => drop(scene.open_methods(person).await.get("/self-service/?cancel").await),
     }
 }
 

@@ -1,0 +1,159 @@
+//! Builds the page of a run's present step, or its last page.
+
+use super::Engine;
+use crate::app::App;
+use crate::error::AppError;
+use crate::offline;
+use crate::offline::spelling::SpelledResponse;
+use crate::run::{self, RunConfig, RunContext, RunOutcome, RunProgress, RunSubject};
+use crate::self_service::outcome::RetryForm;
+use crate::self_service::run_page::{PageContent, ProofKind, TimeLeft};
+use crate::self_service::{CurrentStep, RunSummary, StepState, approval, call, confirmation, steps, systems};
+use crate::visitor::{FormData, Visitor};
+use passquorum_domain::config::PersonalData;
+use passquorum_domain::ports::Consistency;
+use passquorum_domain::state::RealmState;
+use passquorum_domain::types::feature_level::FeatureLevel;
+use passquorum_domain::types::language::Language;
+use passquorum_domain::types::time::Timestamp;
+use passquorum_offline::code::ResponseCode;
+use std::sync::Arc;
+
+impl Engine {
+    /// The cookie says how a run ended, and its last page decides nothing. That page asks the cluster only for what it shows.
+    async fn read_page_state(
+        &self,
+        progress: &RunProgress,
+    ) -> Result<(Arc<RealmState>, Consistency), AppError> {
+        let local = self.0.ports.consensus.local_state();
+        let has_workflow = progress
+            .plan
+            .zip(local.config())
+            .is_some_and(|(plan, config)| plan.revision.0 <= config.revision.0);
+        let shows_results = progress.delivered.is_some() || progress.offline.is_some();
+        if progress.outcome.is_some() && has_workflow && !shows_results {
+            return Ok((local, Consistency::Local));
+        }
+        match self.read_state(progress).await {
+            Ok(state) => Ok((state, Consistency::Linearizable)),
+            Err(_) if progress.outcome.is_some() => Ok((local, Consistency::Local)),
+            Err(error) => Err(error),
+        }
+    }
+
+    pub(super) async fn build_step(
+        &self,
+        visitor: &Visitor,
+        progress: &RunProgress,
+        deadline: Timestamp,
+        language: Option<Language>,
+        form: Option<&FormData>,
+    ) -> Result<Box<CurrentStep>, AppError> {
+        let (state, consistency) = self.read_page_state(progress).await?;
+        let run_config = RunConfig::from_state(&self.0, &state, progress, language)?;
+        let texts = self.texts_in(run_config.language());
+        let step = match progress.outcome {
+            Some(outcome) => StepState::Ended(outcome),
+            None => {
+                run_config.check_not_locked(progress)?;
+                let rejected = progress.activity_state.rejected_form.as_ref();
+                let last_input = rejected.map(|rejected| FormData::from(rejected.entered.clone()));
+                let render = steps::show(
+                    &self.0,
+                    &run_config,
+                    progress,
+                    visitor,
+                    form.or(last_input.as_ref()),
+                    &texts,
+                );
+                let view = self.with_timing_guard(&run_config, progress, render).await;
+                let view = view.map_err(|error| run_config.reword_error(progress, error))?;
+                StepState::Open { view, csrf: self.derive_csrf_token(visitor)? }
+            }
+        };
+        let user_name = display_name(&self.0, &run_config, progress).await;
+        let current = CurrentStep { run: RunSummary::new(progress, &run_config, user_name), step };
+        if !self.0.ports.has_level(FeatureLevel::SEVENTH) {
+            return Ok(Box::new(current));
+        }
+        let run = RunSummary { activities: Vec::new(), ..current.run.clone() };
+        let rejected = progress
+            .activity_state
+            .rejected_form
+            .as_ref()
+            .map(|rejected| rejected.problems.clone())
+            .unwrap_or_default();
+        let mut page = current.into_page(&texts)?;
+        page.time_left = self.0.ports.has_level(FeatureLevel::TENTH).then(|| TimeLeft {
+            minutes: deadline.since(self.0.ports.now()).0.saturating_add(30_000) / 60_000,
+            can_extend: deadline < progress.expires,
+        });
+        match &mut page.content {
+            PageContent::Step { problems, proof, .. } => {
+                let is_confirming =
+                    matches!(progress.activity_state.nested_dialogue, Some(run::NestedDialogue::Confirm(_)));
+                (*problems, *proof) = (rejected, proof.or(is_confirming.then_some(ProofKind::Other)));
+            }
+            PageContent::End(end) if progress.consent == Some(run::ConsentPurpose::Approval) => {
+                approval::describe_decision(progress, &texts, end);
+            }
+            PageContent::End(end)
+                if progress.consent == Some(run::ConsentPurpose::Call)
+                    && progress.outcome == Some(RunOutcome::Needless) =>
+            {
+                call::describe_decline(&texts, end);
+            }
+            PageContent::End(end) => {
+                end.response = self
+                    .offline_response(progress)
+                    .await?
+                    .map(|response| SpelledResponse::new(response, &texts));
+                let context = RunContext::new(&self.0, &run_config, progress, visitor);
+                confirmation::add_account_state(&context, run_config.activities(), end).await;
+                if systems::add_results(&context, &state, consistency, end)? {
+                    end.retry = Some(RetryForm {
+                        form: systems::retry_form(&texts).into(),
+                        csrf: self.derive_csrf_token(visitor)?,
+                        problems: rejected,
+                    });
+                }
+            }
+        }
+        // A node that does not know the activity can draw this.
+        let step = StepState::Localized(serde_json::to_string(&page).map_err(AppError::internal)?);
+        Ok(Box::new(CurrentStep { run, step }))
+    }
+
+    /// The response for the user's computer. The last page shows it.
+    async fn offline_response(&self, progress: &RunProgress) -> Result<Option<ResponseCode>, AppError> {
+        if progress.outcome.is_none() || progress.offline.is_none() {
+            return Ok(None);
+        }
+        let ports = &self.0.ports;
+        offline::stored_response(
+            ports,
+            &*self.read_state(progress).await?,
+            progress.offline_response_key(ports)?,
+        )
+    }
+}
+
+/// The name of the user on the pages of a run. Before a proof it depends only on the typed name, so that an unknown name looks like
+/// any other.
+async fn display_name(app: &App, run_config: &RunConfig, progress: &RunProgress) -> String {
+    let personal_data = run_config.config().general.personal_data;
+    let login_name = personal_data.account_name(&progress.login_name).into_owned();
+    let RunSubject::User { user, .. } = &progress.subject else { return login_name };
+    if personal_data != PersonalData::DisplayName
+        || progress.outcome.is_some()
+        || !run_config.is_authenticated(progress)
+    {
+        return login_name;
+    }
+    let record = match app.ports.directories.open(user.connection).await {
+        Ok(directory) => directory.read_user(user).await,
+        Err(error) => Err(error),
+    };
+    // If the domain does not answer, the typed name is good enough.
+    record.map_or(login_name, |record| record.display_name)
+}
