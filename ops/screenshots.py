@@ -179,7 +179,7 @@ def capture_tour(browser: Browser, tour: dict[str, Any]) -> None:
     code = browser.script('return document.querySelector(".app-code").textContent')
     browser.open("/self-service/start/forgot-password")
     browser.fill("Your user name", "alice")
-    browser.submit("I need help")
+    browser.submit("I have none of these")
     browser.click('//label[contains(., "app")]')
     browser.submit("Enter the code from your app")
     browser.fill("Code from the app", code)

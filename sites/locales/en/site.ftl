@@ -121,6 +121,8 @@ method-password = Type my current password
 method-mail-code = Get a code by email
 choose-another-way = Choose another method
 stuck = I need help
+methods-have-none = I have none of these
+stuck-no-method = If you have never registered a method, or have lost yours, contact the helpdesk.
 stuck-helpdesk = Your helpdesk can help you get back into your account.
 mail-code-title = Get a code by email
 # An email address follows this text and the next but two, or one of the "code-to-" texts.
@@ -788,6 +790,7 @@ methods-needed-or-passkey = You need a passkey, or { $count } other methods, one
 methods-another-title = Choose another method
 methods-another-lead = That was correct. This task needs one more of your methods.
 task-inside-only = This task is available only in your organisation's network. Try again from there, or contact the helpdesk.
+task-inside-for-some = Some accounts cannot use this task outside your organisation's network. If it fails, try again in that network, or contact the helpdesk.
 task-moved-outside = Outside your organisation's network this task needs more methods. Start it again.
 methods-too-few-outside = You have not registered enough methods to do this outside your organisation's network. Try again in that network, or contact the helpdesk.
 registration-inside-only = You can register with your password only in your organisation's network.

@@ -38,6 +38,8 @@ struct HomePage {
     page: PageLayout,
     tiles: Vec<(Icon, TaskLink)>,
     other_tasks: Vec<TaskLink>,
+    /// The tasks that nobody can use from where the visitor is.
+    closed_tasks: Vec<String>,
 }
 
 /// The title of a workflow's tile, unless an administrator has named the workflow.
@@ -81,10 +83,11 @@ pub(super) async fn show_home(
         || scopes().any(|scope| !context.app.ports.directories.lacks_locks(scope.connection));
     let offered = TASK_SLUGS.iter().filter(|(kind, _)| context.entry_point.offers(*kind));
     let offered = offered
-        .filter(|(kind, _)| is_open(RequestedTask::Kind(*kind)))
         .filter(|(kind, _)| has_locks || *kind != WorkflowKind::UnlockAccount)
         .filter_map(|(kind, slug)| Some((policies().find_map(|policy| policy.workflow(*kind))?, *slug)));
-    let mut built_in: Vec<_> = offered.filter(|(workflow, _)| !workflow.hidden).collect();
+    let (mut built_in, closed): (Vec<_>, Vec<_>) = offered
+        .filter(|(workflow, _)| !workflow.hidden)
+        .partition(|(workflow, _)| is_open(RequestedTask::Kind(workflow.kind)));
 
     let mut tiles = Vec::new();
     for (icon, kinds) in TILES {
@@ -112,10 +115,17 @@ pub(super) async fn show_home(
 
     let custom =
         policies().flat_map(|policy| &policy.workflows).filter(|_| context.offers_custom_workflows());
-    let custom = custom
+    let (custom, closed_custom): (Vec<_>, Vec<_>) = custom
         .filter(|workflow| workflow.enabled && !workflow.hidden && workflow.kind == WorkflowKind::Custom)
-        .filter(|workflow| is_open(RequestedTask::Custom(workflow.id)));
-    tiles.extend(custom.map(|workflow| (Icon::STEPS, link(workflow, &workflow.id.to_string()))));
+        .partition(|workflow| is_open(RequestedTask::Custom(workflow.id)));
+    tiles.extend(custom.into_iter().map(|workflow| (Icon::STEPS, link(workflow, &workflow.id.to_string()))));
+    let closed_tasks = closed
+        .into_iter()
+        .map(|(workflow, _)| workflow)
+        .chain(closed_custom)
+        .filter(|workflow| !is_duplicate(workflow))
+        .map(|workflow| request.task_title(request.localize(&workflow.name, &workflow.names)))
+        .collect();
 
     if call::require_offer(&context).is_ok() && is_open(RequestedTask::Kind(WorkflowKind::ForgotPassword)) {
         let url = format!("{}call", page.home_path());
@@ -132,5 +142,5 @@ pub(super) async fn show_home(
             description: page.t(MessageKey("offline-task-about").0),
         });
     }
-    view::render(&HomePage { page, tiles, other_tasks })
+    view::render(&HomePage { page, tiles, other_tasks, closed_tasks })
 }

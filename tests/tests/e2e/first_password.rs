@@ -148,7 +148,7 @@ async fn a_new_employee_gets_a_password_by_a_link_and_strangers_lock_nothing_whi
         "twelve guesses, and the domain locks at five"
     );
     start_task(&browser, &site, "forgot-password", NAME).await;
-    browser.wait_for_text("I need help").await.unwrap();
+    browser.wait_for_text("I have none of these").await.unwrap();
     browser.click("#method-1").await.unwrap();
     browser.submit().await.unwrap();
     browser.wait_for_text("Enter the code from your app").await.unwrap();

@@ -17,7 +17,7 @@ const TIMEOUT: Duration = Duration::from_secs(60);
 
 async fn prove(browser: &Browser, site: &str) {
     start_task(browser, site, "forgot-password", "alice").await;
-    browser.wait_for_text("I need help").await.unwrap();
+    browser.wait_for_text("I have none of these").await.unwrap();
     send(browser, &[], "Your browser will ask for").await;
     send(browser, &[], "Choose a new password").await;
 }

@@ -55,7 +55,7 @@ pub(crate) async fn register_and_reset(browser: &Browser, site: &str) {
     browser.press("Done").await.unwrap();
     browser.wait_for_text("Your methods have been saved").await.unwrap();
     start_task(browser, site, "forgot-password", "alice").await;
-    browser.wait_for_text("I need help").await.unwrap();
+    browser.wait_for_text("I have none of these").await.unwrap();
     look(browser, "setup-choice").await;
     send(browser, &[], "Your browser will ask for").await;
     send(browser, &[], "Choose a new password").await;

@@ -87,7 +87,7 @@ async fn a_visitor_takes_the_tour_with_an_app_a_passkey_and_a_killed_leader() {
     look(browser, "tour-start-page").await;
     let code = visitor.guide_shows(".app-code").await;
     start_task(browser, site, "forgot-password", "alice").await;
-    browser.wait_for_text("I need help").await.unwrap();
+    browser.wait_for_text("I have none of these").await.unwrap();
     browser.click("input[name=method][value='1']").await.unwrap();
     visitor.send(&[], "Enter the code from your app").await;
     visitor.send(&[("Code from the app", &code)], "Choose a new password").await;
@@ -107,7 +107,7 @@ async fn a_visitor_takes_the_tour_with_an_app_a_passkey_and_a_killed_leader() {
     browser.wait_for_text("Your methods have been saved").await.unwrap();
 
     start_task(browser, site, "forgot-password", "bob").await;
-    browser.wait_for_text("I need help").await.unwrap();
+    browser.wait_for_text("I have none of these").await.unwrap();
     visitor.send(&[], "Your browser will ask for").await;
     visitor.send(&[], "Choose a new password").await;
     let reset = browser.url().await.unwrap();

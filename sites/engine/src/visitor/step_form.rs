@@ -104,6 +104,10 @@ impl StepForm {
         self.fields().any(|field| self.recommended_on(&field.name).is_some())
     }
 
+    pub fn is_method_choice(&self) -> bool {
+        self.kind == "AuthenticationMethods"
+    }
+
     pub fn has_password(&self) -> bool {
         self.fields().any(|field| {
             matches!(

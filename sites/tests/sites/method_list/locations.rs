@@ -132,7 +132,7 @@ async fn answers_still_lead_to_a_first_factor_outside() {
 }
 
 #[tokio::test]
-async fn the_home_page_omits_closed_tasks() {
+async fn the_home_page_explains_closed_tasks() {
     let world = world(PolicyPreset::Standard);
     edit_policy(&world, |policy| {
         policy.safeguards.inside_only_tasks = [WorkflowKind::ManagePasswords].into()
@@ -141,6 +141,27 @@ async fn the_home_page_omits_closed_tasks() {
         let page = browser.get("/self-service/").await.html;
         assert!(page.contains("start/forgot-password"), "{page}");
         assert_eq!(page.contains("start/change-password"), is_listed);
+        assert_eq!(page.contains(CLOSED), !is_listed);
+    }
+}
+
+#[tokio::test]
+async fn every_name_reads_the_ways_out_where_one_policy_closes_the_task() {
+    let world = world(PolicyPreset::Standard);
+    let mut strict = policy(&world);
+    (strict.id, strict.name) = (PolicyId(Uuid::from_u128(77)), "Inside only".to_owned());
+    for (workflow, id) in strict.workflows.iter_mut().zip(7700..) {
+        workflow.id = WorkflowId(Uuid::from_u128(id));
+    }
+    strict.safeguards.inside_only_tasks = [WorkflowKind::ForgotPassword].into();
+    world.consensus.configure(ConfigChange::PutPolicy(Box::new(strict)));
+    let reason = "Some accounts cannot use this task outside";
+    for name in ["alice", "nobody"] {
+        let page = start(&mut outside(&world), "forgot-password", name).await.html;
+        for text in [reason, "I have none of these", "never registered", "start/use-passcode"] {
+            assert!(page.contains(text), "{text} is missing in {page}");
+        }
+        assert!(!forgot(&world, name).await.1.html.contains(reason));
     }
 }
 

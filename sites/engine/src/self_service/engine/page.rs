@@ -9,8 +9,10 @@ use crate::run::{self, RunConfig, RunContext, RunOutcome, RunProgress, RunSubjec
 use crate::self_service::outcome::RetryForm;
 use crate::self_service::run_page::{PageContent, ProofKind, TimeLeft};
 use crate::self_service::{CurrentStep, RunSummary, StepState, approval, call, confirmation, steps, systems};
+use crate::visitor::step_form::Paragraph;
 use crate::visitor::{FormData, Visitor};
 use passquorum_domain::config::PersonalData;
+use passquorum_domain::policy::workflow::WorkflowKind;
 use passquorum_domain::ports::Consistency;
 use passquorum_domain::state::RealmState;
 use passquorum_domain::types::feature_level::FeatureLevel;
@@ -89,7 +91,11 @@ impl Engine {
             can_extend: deadline < progress.expires,
         });
         match &mut page.content {
-            PageContent::Step { problems, proof, .. } => {
+            PageContent::Step { form, problems, proof, .. } => {
+                if !run_config.is_authenticated(progress) && is_closed_to_some(&run_config, progress, visitor)
+                {
+                    form.notes.push(Paragraph::muted([texts.text("task-inside-for-some")]));
+                }
                 let is_confirming =
                     matches!(progress.activity_state.nested_dialogue, Some(run::NestedDialogue::Confirm(_)));
                 (*problems, *proof) = (rejected, proof.or(is_confirming.then_some(ProofKind::Other)));
@@ -136,6 +142,16 @@ impl Engine {
             progress.offline_response_key(ports)?,
         )
     }
+}
+
+/// Whether any policy closes the task here. Its users are treated as unknown names, so every name gets the explanation.
+fn is_closed_to_some(run_config: &RunConfig, progress: &RunProgress, visitor: &Visitor) -> bool {
+    let config = run_config.config();
+    let location = visitor.location(config);
+    progress.kind != WorkflowKind::Custom
+        && config.policies.iter().filter(|policy| policy.has_allowed_scope()).any(|policy| {
+            policy.workflow(progress.kind).is_some_and(|workflow| !policy.is_open(workflow, location))
+        })
 }
 
 /// The name of the user on the pages of a run. Before a proof it depends only on the typed name, so that an unknown name looks like
