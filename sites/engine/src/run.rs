@@ -8,6 +8,7 @@
 //! Invariants: the position advances only when an activity is passed; only a known user who passed all earlier activities reaches an
 //! action; each state of the cookie has one ticket, so replaying it acts at most once; no step of an ended run is shown or taken.
 
+mod ability;
 mod account;
 pub(crate) mod after_link;
 pub(crate) mod after_passcode;
@@ -27,6 +28,7 @@ mod ticket;
 pub(crate) mod update;
 mod values;
 
+pub(crate) use ability::describe_ability;
 pub use attempt::count_attempt;
 use delivered_password::DeliveredPassword;
 pub(crate) use delivery::PasswordDelivery;

@@ -82,7 +82,7 @@ pub(crate) fn render_page(
         marker: String::new(),
     };
     match step {
-        Some((_, form)) => view::render(&StepPage {
+        Some((_, mut form)) => view::render(&StepPage {
             page: layout(name.into()),
             progress,
             action: String::new(),
@@ -91,6 +91,7 @@ pub(crate) fn render_page(
             user_name: run.user_name,
             names_account: false,
             marker: run.marker,
+            alternatives: form.split_off_alternatives(),
             form,
             fallbacks: proof
                 .map(|proof| FallbackOptions::new(app, request, EntryPoint::Browser, workflow.kind, proof)),

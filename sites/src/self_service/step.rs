@@ -43,6 +43,8 @@ pub(super) struct StepPage {
     /// The id of the step in its form.
     pub(super) marker: String,
     pub(super) form: StepForm,
+    /// The methods that the user can register instead of the recommended one.
+    pub(super) alternatives: Option<StepForm>,
     pub(super) problems: FieldErrors,
     pub(super) fallbacks: Option<FallbackOptions>,
 }
@@ -234,6 +236,7 @@ fn render_step(
                     .ports
                     .local_config()
                     .is_some_and(|config| config.general.personal_data == PersonalData::Shown);
+            let alternatives = form.split_off_alternatives();
             let status = view::form_status(&problems);
             view::render_with_status(
                 status,
@@ -247,6 +250,7 @@ fn render_step(
                     names_account,
                     marker,
                     form,
+                    alternatives,
                     problems,
                     fallbacks,
                 },

@@ -6,6 +6,7 @@ mod ability;
 mod alerts;
 pub(crate) mod first_password;
 mod guesses;
+mod guidance;
 mod locations;
 mod lost_factors;
 mod migration;

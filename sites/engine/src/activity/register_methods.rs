@@ -1,5 +1,5 @@
 //! *Register methods*: one page shows what the user has registered. From there they add, replace or remove one method at a
-//! time, and return to it.
+//! time, and return to it. It recommends the next one until they can reset wherever the policy allows it.
 
 mod overview;
 
@@ -104,7 +104,10 @@ impl ActivityHandler for RegisterMethods {
                     }
                 };
             let Some(mut page) = nested else {
-                let overview = MethodOverview::load(context, self).await?;
+                let mut overview = MethodOverview::load(context, self).await?;
+                if context.is_in_browser() {
+                    overview.ability = context.reset_ability().await;
+                }
                 let is_blocked = confirm_factors.is_some()
                     && context.is_first_registration_refused().await?
                     && matches!(finish(context, &overview, self).await?.next, NextStep::Retry(_));

@@ -1,8 +1,8 @@
-//! Makes a run's last page say what the directory shows of the account.
+//! Makes a run's last page say what the directory shows of the account, and what the user's methods are not enough for.
 
 use super::outcome::EndPage;
 use crate::locale::MessageKey;
-use crate::run::RunContext;
+use crate::run::{RunContext, describe_ability};
 use crate::users::read_back;
 use passquorum_domain::policy::workflow::Activity;
 use passquorum_domain::ports::logon_state::ExpectedState;
@@ -51,6 +51,26 @@ pub(super) async fn add_account_state(context: &RunContext<'_>, activities: &[Ac
         notes.push(MessageKey("unix-password-expired"));
     }
     page.text.extend(notes.into_iter().map(|note| texts.text(note.0)));
+}
+
+/// Says where a reset will not work, if the user has been at the page of their methods.
+pub(super) async fn add_reset_ability(context: &RunContext<'_>, activities: &[Activity], page: &mut EndPage) {
+    let has_seen_methods = activities.iter().enumerate().any(|(index, activity)| {
+        matches!(activity, Activity::RegisterMethods(_)) && !context.progress.skipped.contains(&index)
+    });
+    if !page.is_certain || !has_seen_methods {
+        return;
+    }
+    let Some(ability) = context.reset_ability().await else { return };
+    if ability.inside.is_ready() && ability.outside.is_ready() {
+        return;
+    }
+    let texts = context.texts();
+    if ability.missing().is_some() && page.text == [texts.text("done-methods")] {
+        page.has_warning = true;
+        page.text.clear();
+    }
+    page.text.extend(describe_ability(&ability).map(|key| texts.text(key.0)));
 }
 
 fn expected_state(activities: &[Activity], skipped: &[usize]) -> ExpectedState {

@@ -137,7 +137,8 @@ impl From<EndPage> for EndJson {
 
 /// Returns the field, or the texts of a note as an error.
 fn field_to_json(field: step_form::StepField) -> Result<FieldJson, Vec<String>> {
-    let step_form::StepField { name, label, input, is_secret, is_required, value, mut hints, rules } = field;
+    let step_form::StepField { name, label, input, is_secret, is_required, mut value, mut hints, rules } =
+        field;
     let input = match input {
         InputKind::Note => return Err(std::iter::once(label).chain(hints).collect()),
         InputKind::Text { min_length, max_length, kind: _ } => InputKindJson::Text { min_length, max_length },
@@ -152,6 +153,8 @@ fn field_to_json(field: step_form::StepField) -> Result<FieldJson, Vec<String>> 
         InputKind::QrCode => InputKindJson::QrCode,
         InputKind::Link => InputKindJson::Link,
         InputKind::Button { target } => {
+            // Its role is only for pages.
+            value.clear();
             hints.splice(..0, Some(target).filter(|target| !target.is_empty()));
             InputKindJson::Button
         }

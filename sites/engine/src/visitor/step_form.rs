@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 /// The fixed field from which the page tells the browser which passkeys the user still has.
 pub const ACCEPTED_PASSKEYS_FIELD: &str = "accepted-passkeys";
 
-#[derive(Debug, Serialize, Deserialize)]
+#[derive(Debug, Default, Serialize, Deserialize)]
 pub struct StepForm {
     /// The activity's name in the configuration.
     pub kind: String,
@@ -79,29 +79,23 @@ impl StepForm {
         })
     }
 
-    /// The devices on which a button adds the best first method: `any`, `phone` or `computer`. The style sheet tells them apart.
-    /// On a computer the app comes first, because a user who is locked out of it cannot reach a passkey that it stores.
-    pub fn recommended_on(&self, button: &str) -> Option<&'static str> {
-        let buttons = || self.fields().filter(|field| matches!(field.input, InputKind::Button { .. }));
-        if buttons().any(|field| field.name.starts_with("remove-")) {
-            return None;
-        }
-        let is_first_offered = |names: [&str; 3]| {
-            names.into_iter().find(|name| buttons().any(|field| field.name == *name)) == Some(button)
-        };
-        let on_phone = is_first_offered(["add-passkey", "add-app", "add-phone"]);
-        let on_computer = is_first_offered(["add-app", "add-passkey", "add-phone"]);
-        match (on_phone, on_computer) {
-            (true, true) => Some("any"),
-            (true, false) => Some("phone"),
-            (false, true) => Some("computer"),
-            (false, false) => None,
-        }
-    }
-
     /// Whether the main button is among the fields.
     pub fn has_recommendation(&self) -> bool {
-        self.fields().any(|field| self.recommended_on(&field.name).is_some())
+        self.fields().any(|field| field.recommended_on().is_some())
+    }
+
+    /// Moves the recommended method to the top, and takes out the others that the user could add. A page folds those away.
+    pub fn split_off_alternatives(&mut self) -> Option<Self> {
+        if !self.has_recommendation() {
+            return None;
+        }
+        let (groups, kept): (Vec<_>, Vec<_>) =
+            std::mem::take(&mut self.groups).into_iter().partition(|group| {
+                group.legend.is_some() && group.fields.iter().all(|field| field.role().is_none())
+            });
+        self.groups = kept;
+        self.groups.sort_by_key(|group| group.fields.iter().all(|field| field.recommended_on().is_none()));
+        (!groups.is_empty()).then(|| Self { groups, ..Self::default() })
     }
 
     pub fn is_method_choice(&self) -> bool {
@@ -300,6 +294,36 @@ impl RuleText {
     }
 }
 
+/// How a page presents a button among the fields. It travels as the button's value, which older DMZ nodes ignore.
+#[derive(Clone, Copy)]
+pub(crate) enum ButtonRole {
+    Recommended,
+    RecommendedOnPhone,
+    RecommendedOnComputer,
+    RemovesCredential,
+    ReplacesCodes,
+}
+
+impl ButtonRole {
+    const ALL: [Self; 5] = [
+        Self::Recommended,
+        Self::RecommendedOnPhone,
+        Self::RecommendedOnComputer,
+        Self::RemovesCredential,
+        Self::ReplacesCodes,
+    ];
+
+    fn as_str(self) -> &'static str {
+        match self {
+            Self::Recommended => "any",
+            Self::RecommendedOnPhone => "phone",
+            Self::RecommendedOnComputer => "computer",
+            Self::RemovesCredential => "removes",
+            Self::ReplacesCodes => "replaces",
+        }
+    }
+}
+
 impl StepField {
     pub fn new(name: impl Into<String>, label: String, input: InputKind) -> Self {
         Self {
@@ -333,6 +357,33 @@ impl StepField {
 
     pub fn button(name: String, label: String, target: String) -> Self {
         Self { is_required: false, ..Self::new(name, label, InputKind::Button { target }) }
+    }
+
+    pub(crate) fn with_role(self, role: Option<ButtonRole>) -> Self {
+        Self { value: role.map_or("", ButtonRole::as_str).to_owned(), ..self }
+    }
+
+    fn role(&self) -> Option<ButtonRole> {
+        let is_button = matches!(self.input, InputKind::Button { .. });
+        ButtonRole::ALL.into_iter().find(|role| is_button && role.as_str() == self.value)
+    }
+
+    /// The devices on which this button adds the best next method. The style sheet tells them apart.
+    pub fn recommended_on(&self) -> Option<&'static str> {
+        self.role()
+            .filter(|role| !matches!(role, ButtonRole::RemovesCredential | ButtonRole::ReplacesCodes))
+            .map(ButtonRole::as_str)
+    }
+
+    /// What the user confirms before this button destroys a credential.
+    pub fn question(&self, texts: &Texts) -> Option<String> {
+        match self.role()? {
+            ButtonRole::RemovesCredential => Some(texts.text("methods-remove-ask")),
+            ButtonRole::ReplacesCodes => Some(texts.text("new-codes-ask")),
+            ButtonRole::Recommended | ButtonRole::RecommendedOnPhone | ButtonRole::RecommendedOnComputer => {
+                None
+            }
+        }
     }
 
     /// Sets the minimum and maximum length of the text.

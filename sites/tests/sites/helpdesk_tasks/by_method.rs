@@ -81,6 +81,7 @@ pub(crate) async fn add_app(world: &World, account: &str) -> totp::TotpKey {
 async fn registration_recommends_a_method_until_the_user_has_one() {
     let world = World::raised();
     take_methods(&world, 1);
+    reset_by_app(&world);
     let mut browser = at_methods(&world, "alice").await;
     let page = browser.get(STEP).await.html;
     for text in ["Google Authenticator", "Recommended on this device", "class=\"quiet\">Done<"] {

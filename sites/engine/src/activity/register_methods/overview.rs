@@ -5,15 +5,17 @@ use crate::error::AppError;
 use crate::locale::{MessageKey, Texts};
 use crate::methods::credentials::CredentialSummary;
 use crate::methods::factor_status::FactorStatus;
-use crate::methods::{REGISTRATION_FORM_KIND, credentials, passkey};
+use crate::methods::{REGISTRATION_FORM_KIND, credential_kind, credentials, passkey};
 use crate::profiles::profile_store;
-use crate::run::RunContext;
+use crate::profiles::reset_ability::ResetAbility;
+use crate::run::{RunContext, describe_ability};
 use crate::visitor::FormData;
 use crate::visitor::step_form::{
-    InputKind, Legend, Paragraph, StepButton, StepField, StepFieldGroup, StepForm,
+    ButtonRole, InputKind, Legend, Paragraph, StepButton, StepField, StepFieldGroup, StepForm,
 };
 use passquorum_domain::authentication::credential::CredentialKind;
 use passquorum_domain::config::factors::FactorSettings;
+use passquorum_domain::policy::methods::ListedMethod;
 use passquorum_domain::policy::qa::QaProfile;
 use passquorum_domain::policy::workflow::{Factor, RegisterMethods, RegistrableMethod, RegistrationGoal};
 
@@ -24,6 +26,7 @@ pub(super) struct MethodOverview<'s> {
     accepted_passkeys: Option<StepField>,
     status: FactorStatus,
     may_have_lost_device: bool,
+    pub(super) ability: Option<ResetAbility>,
 }
 
 pub(super) enum OverviewAction<'o> {
@@ -43,6 +46,7 @@ impl<'s> MethodOverview<'s> {
             accepted_passkeys: None,
             status: FactorStatus::NeverHad,
             may_have_lost_device: false,
+            ability: None,
         }
     }
 
@@ -63,7 +67,15 @@ impl<'s> MethodOverview<'s> {
         let status = context.factor_status(&state).await?;
         let may_have_lost_device = settings.goal == RegistrationGoal::PassListAgain
             || (context.has_passcode() && context.progress.link.is_none());
-        Ok(Self { settings, credentials, profile, accepted_passkeys, status, may_have_lost_device })
+        Ok(Self {
+            settings,
+            credentials,
+            profile,
+            accepted_passkeys,
+            status,
+            may_have_lost_device,
+            ability: None,
+        })
     }
 
     /// Whether the user has as many of the offered things as the settings demand.
@@ -93,6 +105,47 @@ impl<'s> MethodOverview<'s> {
         method
             .credential_kind()
             .is_none_or(|kind| kind.is_single() || self.credentials_for(method).count() < kind.max_per_user())
+    }
+
+    /// The offered methods that bring the user nearer to a reset, or else to the required number or a first credential.
+    fn useful_methods(&self, factors: &FactorSettings) -> Vec<RegistrableMethod> {
+        let mut useful: Vec<_> = self.settings.offered.iter().copied().collect();
+        useful.retain(|method| !self.is_registered(*method) && self.has_room(*method));
+        let missing = self.ability.as_ref().and_then(ResetAbility::missing);
+        let is_missing = |method: &RegistrableMethod| {
+            missing.is_some_and(|missing| {
+                missing.suitable.iter().any(|listed| provides(*method, listed, factors))
+            })
+        };
+        if useful.iter().any(is_missing) {
+            useful.retain(is_missing);
+        } else if self.has_enough() {
+            useful.retain(|method| self.credentials.is_empty() && method.credential_kind().is_some());
+        }
+        useful
+    }
+
+    fn add_button_role(&self, method: RegistrableMethod, useful: &[RegistrableMethod]) -> Option<ButtonRole> {
+        use RegistrableMethod::{App, Passkey, Phone, PrivateAddress, Questions, RecoveryCodes};
+        if self.credentials_for(method).any(|credential| credential.codes > 0) {
+            return Some(ButtonRole::ReplacesCodes);
+        }
+        // A user who is locked out of their computer cannot reach a passkey that it stores. A second method should outlast a lost phone.
+        let orders = if self.credentials.is_empty() {
+            [[Passkey, App, Phone, RecoveryCodes], [App, Passkey, Phone, RecoveryCodes]]
+        } else {
+            [[RecoveryCodes, App, Passkey, Phone]; 2]
+        };
+        let [on_phone, on_computer] = orders.map(|order| {
+            order.into_iter().chain([PrivateAddress, Questions]).find(|next| useful.contains(next))
+                == Some(method)
+        });
+        match (on_phone, on_computer) {
+            (true, true) => Some(ButtonRole::Recommended),
+            (true, false) => Some(ButtonRole::RecommendedOnPhone),
+            (false, true) => Some(ButtonRole::RecommendedOnComputer),
+            (false, false) => None,
+        }
     }
 
     pub(super) fn parse_action(&self, form: &FormData) -> OverviewAction<'_> {
@@ -129,6 +182,10 @@ impl<'s> MethodOverview<'s> {
         let mut form = StepForm::new(REGISTRATION_FORM_KIND, texts.text("methods-own-title"), texts)
             .with_text(Paragraph::muted([lead]))
             .with_buttons([StepButton::new("", texts.text("methods-done"))]);
+        if let Some(MessageKey(key)) = self.ability.as_ref().and_then(describe_ability) {
+            form.text.push(Paragraph::with_emphasis(String::new(), texts.text(key)));
+        }
+        let useful = self.useful_methods(factors);
         if confirm_factors.is_none() && self.status == FactorStatus::Lost {
             form.text.push(texts.text("methods-none-left").into());
         }
@@ -139,7 +196,7 @@ impl<'s> MethodOverview<'s> {
             self.settings
                 .offered
                 .iter()
-                .map(|method| self.method_group(*method, confirm_factors.is_none(), texts)),
+                .map(|method| self.method_group(*method, confirm_factors.is_none(), &useful, texts)),
         );
         match self.accepted_passkeys {
             Some(field) => form.with_fields([field]),
@@ -147,12 +204,19 @@ impl<'s> MethodOverview<'s> {
         }
     }
 
-    fn method_group(&self, method: RegistrableMethod, may_change: bool, texts: &Texts) -> StepFieldGroup {
+    fn method_group(
+        &self,
+        method: RegistrableMethod,
+        may_change: bool,
+        useful: &[RegistrableMethod],
+        texts: &Texts,
+    ) -> StepFieldGroup {
         let row = |credential: &CredentialSummary| {
             let name = texts.format(&credential.display_name());
             let history = texts.format(&credential.usage_summary());
             let row = if may_change {
                 StepField::button(remove_button_name(credential), texts.text("methods-remove"), name)
+                    .with_role(Some(ButtonRole::RemovesCredential))
             } else {
                 StepField::new("", name, InputKind::Note)
             };
@@ -174,9 +238,22 @@ impl<'s> MethodOverview<'s> {
         }
         let (title, MessageKey(button)) = group_labels(method, self.is_registered(method));
         if may_change && self.has_room(method) {
-            fields.push(StepField::button(add_button_name(method), texts.text(button), String::new()));
+            fields.push(
+                StepField::button(add_button_name(method), texts.text(button), String::new())
+                    .with_role(self.add_button_role(method, useful)),
+            );
         }
         StepFieldGroup { legend: Some(Legend::Heading(texts.text(title.0))), fields }
+    }
+}
+
+fn provides(method: RegistrableMethod, listed: &ListedMethod, factors: &FactorSettings) -> bool {
+    match listed {
+        ListedMethod::Questions => method == RegistrableMethod::Questions,
+        ListedMethod::EmailCode => method == RegistrableMethod::PrivateAddress,
+        ListedMethod::Factor(factor) => {
+            credential_kind(factor, factors).is_some_and(|kind| method.credential_kind() == Some(kind))
+        }
     }
 }
 

@@ -116,6 +116,7 @@ impl Engine {
                     .map(|response| SpelledResponse::new(response, &texts));
                 let context = RunContext::new(&self.0, &run_config, progress, visitor);
                 confirmation::add_account_state(&context, run_config.activities(), end).await;
+                confirmation::add_reset_ability(&context, run_config.activities(), end).await;
                 if systems::add_results(&context, &state, consistency, end)? {
                     end.retry = Some(RetryForm {
                         form: systems::retry_form(&texts).into(),

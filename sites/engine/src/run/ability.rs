@@ -1,0 +1,29 @@
+//! Tells the user of a run where their methods are enough for a reset.
+
+use super::RunContext;
+use crate::locale::MessageKey;
+use crate::profiles::reset_ability::{ResetAbility, ResetAccess};
+
+impl RunContext<'_> {
+    /// None if it cannot be read. It is only advice, so the page then does without it.
+    pub(crate) async fn reset_ability(&self) -> Option<ResetAbility> {
+        let ports = &self.app.ports;
+        let (policy, user) = (self.policy().ok()?, self.user()?);
+        let state = ports.request_state().await.ok()?;
+        Box::pin(ResetAbility::read(ports, &state, policy, user))
+            .await
+            .inspect_err(|error| tracing::warn!(failure = %error, "cannot tell a user whether their methods are enough"))
+            .ok()
+    }
+}
+
+/// None if the policy has no reset.
+pub(crate) fn describe_ability(ability: &ResetAbility) -> Option<MessageKey> {
+    Some(match (&ability.inside, &ability.outside) {
+        (ResetAccess::Closed, _) => return None,
+        (ResetAccess::Missing(_), _) => MessageKey("ability-none"),
+        (ResetAccess::Ready(_), ResetAccess::Missing(_)) => MessageKey("ability-missing-outside"),
+        (ResetAccess::Ready(_), ResetAccess::Closed) => MessageKey("ability-closed-outside"),
+        (ResetAccess::Ready(_), ResetAccess::Ready(_)) => MessageKey("ability-ready"),
+    })
+}
