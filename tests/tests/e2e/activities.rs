@@ -37,7 +37,7 @@ const CHECKED: &str = "return document.querySelector('[name=work]').value !== ''
 /// The page's lines of text. They exclude the site's name, which is the same in every language.
 const LINES: &str = "return [...document.querySelectorAll('main, footer')]
     .flatMap((part) => part.innerText.split('\\n').map((line) => line.trim()))";
-const REFUSED: &str = "return document.querySelector('main [role=alert]') !== null";
+const REFUSED: &str = "return document.querySelector('main .card [role=alert]') !== null";
 /// The page that asks for answers.
 const QUESTIONS: usize = 6;
 const DIRECTION: &str = "return [document.documentElement.lang, document.documentElement.dir]";
@@ -207,7 +207,7 @@ impl Walk<'_> {
         self.operator.open(&format!("{}/helpdesk/", self.site)).await.unwrap();
         self.operator.fill("Name, email, phone or department", self.person).await.unwrap();
         self.operator.submit().await.unwrap();
-        self.operator.wait_for_text("Security questions").await.unwrap();
+        self.operator.wait_for_text("Assign a passcode").await.unwrap();
         self.operator.press("Assign a passcode").await.unwrap();
         self.operator.wait_for_text("until").await.unwrap();
         self.operator.texts("code.passcode").await.unwrap().remove(0)

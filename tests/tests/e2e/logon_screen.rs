@@ -23,7 +23,7 @@ const LOOK: &str = r"
         if (to.target || to.hasAttribute('download')) wrong.push('opens something: ' + url);
         if (!(to.textContent || '').trim()) wrong.push('has no text: ' + url);
     }
-    for (const input of document.querySelectorAll('input:not([type=hidden]), select')) {
+    for (const input of document.querySelectorAll('input:not([type=hidden], [hidden]), select')) {
         if (!input.labels.length || !input.labels[0].textContent.trim()) wrong.push('no label: ' + input.name);
     }
     const ids = [...document.querySelectorAll('[id]')].map(node => node.id);

@@ -51,6 +51,7 @@ mod points;
 mod profiles;
 mod proxies;
 mod recovery;
+mod registration;
 mod reload;
 mod selftest;
 mod services;
