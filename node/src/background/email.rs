@@ -45,8 +45,8 @@ use tokio::sync::{OwnedSemaphorePermit, Semaphore, watch};
 use tokio::time::{sleep, timeout};
 use zeroize::Zeroizing;
 
-/// How many attempts run at the same time.
-const MAX_CONCURRENT_SENDS: u32 = 4;
+/// How many attempts run at the same time. Exchange Online allows three connections.
+const MAX_CONCURRENT_SENDS: u32 = 3;
 /// How often the outbox is checked when nothing new arrives.
 const POLL_INTERVAL: Duration = Duration::from_secs(1);
 /// The part of a claim that remains when an attempt is cut off, to commit its outcome.
@@ -62,6 +62,8 @@ pub enum SendOutcome {
     Accepted,
     /// The server refused the email for good, with this code.
     Refused(u16),
+    /// The server refused the recipient or the sender, with this code. Only other emails show which.
+    Ambiguous(u16, TransientError),
     /// The server may accept the email later, or another server may accept it now.
     Deferred(TransientError),
     /// The server has the whole email, but has not said whether it accepts it.
@@ -155,7 +157,7 @@ impl EmailSender {
         loop {
             let due = this.next_due(&states.borrow_and_update());
             if let (Some(term), true) = (this.leader_term(), due.is_some()) {
-                Arc::clone(&this).send_due(term, &semaphore).await;
+                Arc::clone(&this).send_next(term, &semaphore).await;
             }
             tokio::select! {
                 biased;
@@ -172,64 +174,64 @@ impl EmailSender {
         self.leadership.borrow().term_of(self.node).filter(|_| self.keyring.has_keys())
     }
 
-    /// The email that has waited longest, if any is due and a server is configured.
     fn next_due(&self, state: &RealmState) -> Option<EmailId> {
-        state.config().and_then(|config| config.general.email.as_ref())?;
-        let now = self.clock.now();
-        let due = state.outbox().filter(|email| email.is_due(now));
-        due.min_by_key(|email| (email.queued_at, email.id)).map(|email| email.id)
+        state.next_email(self.clock.now()).map(|email| email.id)
     }
 
-    /// Tries each email that is due in a state that a quorum confirms.
-    async fn send_due(self: Arc<Self>, term: u64, semaphore: &Arc<Semaphore>) {
-        let read = match self.reads.read_as_leader().await {
-            Ok(read) if read.term == term => read,
+    /// Starts an attempt at the next email of a state that a quorum confirms.
+    async fn send_next(self: Arc<Self>, term: u64, semaphore: &Arc<Semaphore>) {
+        // The choice follows the wait for a connection, so that a code that arrives meanwhile goes first.
+        let Ok(mut permit) = Arc::clone(semaphore).acquire_owned().await else { return };
+        let state = match self.reads.read_as_leader().await {
+            Ok(read) if read.term == term => read.state,
             _ => return,
         };
-        let Some(config) = read.state.config().cloned() else { return };
-        let now = self.clock.now();
-        let mut due: Vec<QueuedEmail> =
-            read.state.outbox().filter(|email| email.is_due(now)).cloned().collect();
-        due.sort_by_key(|email| (email.queued_at, email.id));
-        // Takes only as many emails as can start at once. Later emails then use the newest configuration and state.
-        for email in due.into_iter().take(semaphore.available_permits().max(1)) {
-            // An earlier attempt at this email may have crashed the node. It runs alone, so that no other email becomes
-            // suspect if the node crashes again.
-            let needed = if email.has_unfinished_attempt() { MAX_CONCURRENT_SENDS } else { 1 };
-            let Ok(permit) = Arc::clone(semaphore).acquire_many_owned(needed).await else { return };
-            if self.leader_term() != Some(term) {
+        let Some(config) = state.config().cloned() else { return };
+        let Some(email) = state.next_email(self.clock.now()).cloned() else { return };
+        // An earlier attempt at this email may have crashed the node. It runs alone, so that no other email becomes
+        // suspect if the node crashes again.
+        if email.has_unfinished_attempt() {
+            let Ok(others) = Arc::clone(semaphore).acquire_many_owned(MAX_CONCURRENT_SENDS - 1).await else {
                 return;
-            }
-            let this = Arc::clone(&self);
-            let config = Arc::clone(&config);
-            tokio::spawn(async move {
-                this.attempt_delivery(term, &email, &config, permit).await;
-            });
+            };
+            permit.merge(others);
         }
+        if self.leader_term() != Some(term) {
+            return;
+        }
+        let Some(attempt) = self.claim(term, &email, permit).await else { return };
+        tokio::spawn(async move { self.attempt_delivery(&email, &config, attempt).await });
     }
 
-    async fn attempt_delivery(
+    async fn claim(
         &self,
         term: u64,
         email: &QueuedEmail,
-        config: &RealmConfig,
         permit: OwnedSemaphorePermit,
-    ) {
-        let (Some(settings), Some(content)) = (&config.general.email, email.content()) else { return };
+    ) -> Option<AttemptClaim> {
         let id = email.id;
-        let until = self.clock.now().plus(email.next_retry_delay());
+        let retry_delay = email.next_retry_delay();
+        let until = self.clock.now().plus(retry_delay);
         let deadline = self.attempt_deadline();
         if let Err(reason) = self.commit(Action::ClaimMail { id, claim: EmailClaim { term, until } }).await {
             tracing::debug!(mail = %id, why = %reason, "could not reserve a mail for sending");
-            return;
+            return None;
         }
-        let mut attempt = AttemptClaim {
+        let is_recipient_suspect = self.consensus.local_state().is_refused_while_others_pass(email);
+        Some(AttemptClaim {
             id,
             term,
-            retry_delay: email.next_retry_delay(),
+            deadline,
+            retry_delay,
+            is_recipient_suspect,
             extended: None,
             permit: Some(permit),
-        };
+        })
+    }
+
+    async fn attempt_delivery(&self, email: &QueuedEmail, config: &RealmConfig, mut attempt: AttemptClaim) {
+        let (Some(settings), Some(content)) = (&config.general.email, email.content()) else { return };
+        let AttemptClaim { id, term, deadline, .. } = attempt;
         if self.leader_term() != Some(term) {
             return self.defer(&attempt, EmailDeliveryError::Handover).await;
         }
@@ -312,12 +314,16 @@ impl EmailSender {
                     tracing::warn!(server = server.address(), code, "a mail server refused a mail");
                     refusal = refusal.or(Some(EmailResult::Refused { code }));
                 }
-                SendOutcome::Deferred(transient) => {
+                SendOutcome::Ambiguous(code, _) if attempt.is_recipient_suspect => {
+                    refusal = refusal.or(Some(EmailResult::Refused { code }));
+                }
+                SendOutcome::Deferred(transient) | SendOutcome::Ambiguous(_, transient) => {
                     let server = server.address();
                     let reason = transient.reason;
                     tracing::warn!(server, why = reason, "a mail server did not accept a mail for now");
-                    is_deferred |= transient.kind != EmailDeliveryError::Unreachable;
-                    error = Some(transient.kind);
+                    if transient.kind != EmailDeliveryError::Unreachable {
+                        (error, is_deferred) = (Some(transient.kind), true);
+                    }
                     self.consensus.board().set_diagnostic(transient.kind.to_string(), transient.diagnostic);
                 }
             }
@@ -407,7 +413,10 @@ impl EmailSender {
 struct AttemptClaim {
     id: EmailId,
     term: u64,
+    deadline: Timestamp,
     retry_delay: Span,
+    /// Other emails have passed since a server refused this one.
+    is_recipient_suspect: bool,
     /// The longer claim, once the attempt has one.
     extended: Option<EmailClaim>,
     /// The place among the concurrent attempts.

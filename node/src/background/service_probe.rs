@@ -2,7 +2,6 @@
 
 use crate::keys::keyring::Keyring;
 use futures::future::join_all;
-use passquorum_domain::email::EmailDeliveryError;
 use passquorum_domain::ports::{Leadership, ServiceCheckFailure};
 use passquorum_domain::projections::findings::{Finding, FindingCode};
 use passquorum_domain::state::RealmState;
@@ -132,15 +131,10 @@ impl ServiceRecord {
     }
 }
 
-/// What only a real email shows, such as a server that does not relay. Greylisting and a new leader are no failures.
+/// What only a real email shows, such as a server that does not relay.
 fn outbox_finding(state: &RealmState, board: &FindingBoard) -> Option<Finding> {
-    use EmailDeliveryError::{Deferred, Handover, Unanswered};
     state.config()?.general.email.as_ref()?;
-    let error = state
-        .outbox()
-        .filter(|email| email.content().is_some())
-        .filter_map(|email| email.tries.last_error)
-        .find(|error| !matches!(error, Deferred(_) | Handover | Unanswered))?;
+    let error = state.outbox_failure()?;
     let remedy = "See them with passquorum mail queue. Once the server works, passquorum mail retry sends one at once.";
     Some(
         Finding::new(FindingCode::MailFailing, format!("Emails are waiting: {error}."), remedy)

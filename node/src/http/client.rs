@@ -59,9 +59,16 @@ pub(crate) enum SendError {
 
 /// The kind of a failed handshake, the server's alert or the library's words, and the remedy. It has no final full stop.
 pub(crate) fn describe_tls_error(error: &(dyn Error + 'static)) -> String {
-    let failure = classify_tls(error).unwrap_or(TlsFailure::Other);
-    let innermost = std::iter::successors(Some(error), |&error| error.source()).last().unwrap_or(error);
-    format!("{failure} ({innermost}). {}", failure.remedy().trim_end_matches('.'))
+    let innermost =
+        std::iter::successors(Some(error), |&error| error.source()).last().unwrap_or(error).to_string();
+    let failure = match classify_tls(error) {
+        // Only a connection to a directory can pin such a certificate, so trusting it does not help here.
+        Some(TlsFailure::UnknownCa) if innermost.contains("CaUsedAsEndEntity") => TlsFailure::CaCertificate,
+        failure => failure.unwrap_or(TlsFailure::Other),
+    };
+    // The library appends the bytes of every algorithm that it supports.
+    let cause = innermost.split(" {").next().unwrap_or_default();
+    format!("{failure} ({cause}). {}", failure.remedy().trim_end_matches('.'))
 }
 
 /// With TLS 1.3 a client learns this only at its first read after the handshake.

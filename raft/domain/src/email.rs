@@ -6,6 +6,7 @@
 mod address;
 mod outbox;
 mod policy_email;
+mod reply;
 mod settings;
 mod template;
 mod texts;
@@ -16,6 +17,7 @@ pub use outbox::{
     QueuedEmail,
 };
 pub use policy_email::PolicyEmail;
+pub use reply::{ReplyScope, SmtpStage};
 pub use settings::{
     EmailSettings, EmailText, NoticeRecipients, OauthClient, SmtpLogin, SmtpSecurity, SmtpServer,
 };

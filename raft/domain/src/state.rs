@@ -16,6 +16,7 @@ pub mod config_history;
 pub mod controllers;
 pub mod daily_task;
 pub mod drill;
+mod email_schedule;
 pub mod id_owner;
 pub mod instance;
 pub mod invitation;

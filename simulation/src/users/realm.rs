@@ -118,6 +118,8 @@ pub(super) fn email_settings() -> Result<EmailSettings, ParseEmailAddressError> 
         administrators: Vec::new(),
         language: Language::english(),
         texts: Vec::new(),
+        max_per_minute: None,
+        max_per_day: None,
     })
 }
 

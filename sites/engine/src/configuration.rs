@@ -10,6 +10,7 @@ pub mod delegation;
 pub mod directory_names;
 mod directory_trial;
 pub mod editing;
+pub mod exchange_online;
 pub mod foreign_members;
 pub mod history;
 pub mod legacy;

@@ -239,6 +239,8 @@ fn read_settings(
         administrators: Vec::new(),
         language: Language::default(),
         texts: Vec::new(),
+        max_per_minute: None,
+        max_per_day: None,
     });
     let email = setting_inputs::read(fields, FIELD_PREFIX, settings::EMAIL_SETTINGS, &before);
     Ok(Some(Box::new(EmailSettings { servers, ..email })))

@@ -39,6 +39,8 @@ struct NewEmailSettings {
     administrators: Vec<EmailAddress>,
     #[serde(default)]
     language: Language,
+    max_per_minute: Option<u32>,
+    max_per_day: Option<u32>,
 }
 
 #[derive(Deserialize)]
@@ -105,6 +107,8 @@ pub(super) async fn put_settings(
         sender_name: request.sender_name,
         administrators: request.administrators,
         language: request.language,
+        max_per_minute: request.max_per_minute,
+        max_per_day: request.max_per_day,
         texts: stored.map(|stored| stored.texts.clone()).unwrap_or_default(),
     };
     let change =

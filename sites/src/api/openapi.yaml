@@ -4131,6 +4131,8 @@ components:
         sender_name: {type: string, title: 'Sender''s name', description: 'The name that appears next to the sender''s address.'}
         administrators: {type: array, items: {$ref: '#/components/schemas/MailAddress'}, title: 'Administrators', description: 'Notifications for administrators go to these addresses.'}
         language: {type: string, title: 'Language', description: 'The language of emails to users whose own language has no texts, such as en or de.'}
+        max_per_minute: {type: [integer, 'null'], minimum: 1, maximum: 10000000, title: 'Server limit: emails per minute', description: 'A fifth is kept for emails that somebody waits for. Exchange Online accepts 30.'}
+        max_per_day: {type: [integer, 'null'], minimum: 1, maximum: 10000000, title: 'Server limit: emails per day', description: 'Invitations and other bulk email leave a fifth unused. Exchange Online accepts 10,000.'}
         texts: {type: array, items: {type: object, additionalProperties: false, required: [template, language, subject, body], properties: {template: {type: string}, language: {type: string}, subject: {type: string}, body: {type: string}}}}
     PolicyMail:
       type: object
@@ -4221,6 +4223,8 @@ components:
         sender_name: {type: string}
         administrators: {type: array, items: {$ref: '#/components/schemas/MailAddress'}}
         language: {type: string}
+        max_per_minute: {type: [integer, 'null'], minimum: 1, maximum: 10000000}
+        max_per_day: {type: [integer, 'null'], minimum: 1, maximum: 10000000}
     NewWebhook:
       type: object
       additionalProperties: false

@@ -3,6 +3,7 @@
 #![expect(clippy::unwrap_used, clippy::indexing_slicing, reason = "what a test reads must be there")]
 
 mod credentials;
+mod email_pace;
 mod invitations;
 mod password_age;
 mod report_reminders;

@@ -41,6 +41,8 @@ pub(crate) fn configure_email(world: &World, notices: NoticeRecipients) {
         administrators: vec!["admin@corp.example".parse().unwrap()],
         language: Language::english(),
         texts: Vec::new(),
+        max_per_minute: None,
+        max_per_day: None,
     };
     let config = world.consensus.state().config().unwrap().clone();
     let general = GeneralSettings { email: Some(Box::new(mail)), ..config.general.clone() };

@@ -5,6 +5,7 @@
 
 mod commands;
 mod directories;
+mod mail_limits;
 mod objects;
 mod reminders;
 mod settings;
@@ -325,6 +326,7 @@ async fn a_realm_is_upgraded_under_load_and_a_node_can_go_back_until_the_level_r
     if new_level > OLD_LEVEL {
         statistics::check_count(&site, via, true).await;
         keeps_the_old_program_out(&mut site, back).await;
+        mail_limits::check_results(&site, via, back).await;
     } else {
         site.change(back, &old).await;
         site.continues(&direct, &of_new).await;
@@ -341,6 +343,7 @@ async fn both_releases_apply_the_commands_and_settings_of_the_old_level() {
     commands::check_results(&site, 2, 3).await;
     settings::check_results(&site, 2, 3).await;
     smart_cards::check_refusal(&site, 2).await;
+    mail_limits::check_refused(&site, 2).await;
     site.realm.stop().await.unwrap();
 }
 

@@ -79,6 +79,8 @@ mod tests {
             administrators: Vec::new(),
             language: Language::english(),
             texts: Vec::new(),
+            max_per_minute: None,
+            max_per_day: None,
         };
         let content = render_email(
             &RealmConfig::empty().general,

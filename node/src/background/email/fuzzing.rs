@@ -22,6 +22,8 @@ pub(crate) async fn send_with_replies(replies: &[u8]) -> Result<(), SendOutcome>
         administrators: Vec::new(),
         language: Language::english(),
         texts: Vec::new(),
+        max_per_minute: None,
+        max_per_day: None,
     };
     let email = EmailMessage {
         policy: None,

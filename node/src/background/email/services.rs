@@ -1,7 +1,7 @@
 //! Adds the check of mail servers to the node's way to outside services.
 
 use super::decrypt_account;
-use super::smtp::SmtpTransport;
+use super::smtp::{NO_AUTH_MECHANISM, SmtpTransport};
 use crate::http::services::NetworkServices;
 use crate::keys::keyring::Keyring;
 use async_trait::async_trait;
@@ -43,7 +43,9 @@ impl ExternalServices for ServicesWithMail {
         let result =
             contain_async(smtp.test_account(server, account)).await.map_err(ServiceCheckFailure::new)?;
         result.map_err(|error| ServiceCheckFailure {
-            is_password_refused: has_password && error.kind == EmailDeliveryError::Account,
+            is_password_refused: has_password
+                && error.kind == EmailDeliveryError::Account
+                && error.reason != NO_AUTH_MECHANISM,
             cause: error.reason,
             diagnostic: error.diagnostic,
         })

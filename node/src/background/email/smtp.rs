@@ -23,7 +23,7 @@ use passquorum_containment::{contain, contain_async};
 use passquorum_domain::config::Branding;
 use passquorum_domain::email::OauthClient;
 use passquorum_domain::email::{
-    self, EmailAddress, EmailDeliveryError, EmailSettings, SmtpSecurity, SmtpServer,
+    self, EmailAddress, EmailDeliveryError, EmailSettings, ReplyScope, SmtpSecurity, SmtpServer, SmtpStage,
 };
 use passquorum_domain::ports::Clock as _;
 use passquorum_factors::oauth::{AccessTokenCache, ClientCredentials};
@@ -43,8 +43,8 @@ const QUIT_TIMEOUT: Duration = Duration::from_secs(5);
 /// The sign-in methods that are used, over TLS only.
 const AUTH_MECHANISMS: [Mechanism; 2] = [Mechanism::Plain, Mechanism::Login];
 
-/// The codes by which a server asks for an account, or for another one.
-const AUTH_ERROR_CODES: [u16; 4] = [530, 534, 535, 538];
+pub(super) const NO_AUTH_MECHANISM: &str =
+    "it offers no supported way to sign in: a password needs PLAIN or LOGIN, and a token XOAUTH2";
 
 pub(crate) struct SmtpTransport {
     /// The host name in this node's greeting.
@@ -107,7 +107,7 @@ impl EmailTransport for SmtpTransport {
         log.finish(match &outcome {
             SendOutcome::Accepted => Ok("ok"),
             SendOutcome::Refused(code) => Err(format!("it answered {code}")),
-            SendOutcome::Deferred(error) => Err(error.reason.clone()),
+            SendOutcome::Deferred(error) | SendOutcome::Ambiguous(_, error) => Err(error.reason.clone()),
             SendOutcome::NoResponse => Err("no answer".to_owned()),
         });
         outcome
@@ -118,10 +118,12 @@ impl EmailTransport for SmtpTransport {
 /// account's name or the recipient's address, so only its code is reported.
 fn to_transient_error(error: &Error) -> TransientError {
     match error.status().map(u16::from) {
-        Some(code) if AUTH_ERROR_CODES.contains(&code) => TransientError::new(
-            EmailDeliveryError::Account,
-            format!("it does not accept the account, or demands one ({code})"),
-        ),
+        Some(code) if ReplyScope::of(SmtpStage::Sender, code, "") == ReplyScope::Account => {
+            TransientError::new(
+                EmailDeliveryError::Account,
+                format!("it does not accept the account, or demands one ({code})"),
+            )
+        }
         Some(code) => TransientError::new(EmailDeliveryError::Deferred(code), format!("it answered {code}")),
         None if error.is_timeout() => {
             TransientError::new(EmailDeliveryError::Timeout, "it did not answer in time")
@@ -166,40 +168,32 @@ fn sign_in_error(error: &Error, secret: &str) -> TransientError {
     }
 }
 
-/// Whether a refusal is about the sending node and not about the email (RFC 3463). 5.7.x means security and policy,
-/// and Exchange Online answers 5.4.1 to nodes for which it does not relay. Another node may be allowed to send.
-fn is_relay_denied(error: &Error) -> bool {
-    let reply = error.source().map(ToString::to_string).unwrap_or_default();
-    reply.starts_with("5.7.") || reply.starts_with("5.4.1 ")
-}
-
-/// Whether an error decides about the email. A problem with this node or its account does not.
-fn classify_error(error: &Error) -> SendOutcome {
-    let code =
-        error.status().map(u16::from).filter(|code| error.is_permanent() && !AUTH_ERROR_CODES.contains(code));
-    if let Some(code) = code.filter(|_| is_relay_denied(error)) {
-        return TransientError::new(
-            EmailDeliveryError::Relay(code),
-            format!("it refused this node or the sender with {code}"),
-        )
-        .into();
-    }
-    let transient = || match to_transient_error(error) {
-        transient if error.status().is_some() => transient,
-        TransientError { kind, .. } => TransientError::new(kind, "the connection broke"),
+/// Whether an error decides about the email. A problem of the sender or the server does not.
+fn classify_error(stage: SmtpStage, error: &Error) -> SendOutcome {
+    let transient = to_transient_error(error);
+    let Some(code) = error.status().map(u16::from) else {
+        return TransientError::new(transient.kind, "the connection broke").into();
     };
-    code.map_or_else(|| transient().into(), SendOutcome::Refused)
+    let reply = error.source().map(ToString::to_string).unwrap_or_default();
+    let refusal = TransientError::new(
+        EmailDeliveryError::Relay(code),
+        format!("it refused this node or the sender with {code}"),
+    );
+    match ReplyScope::of(stage, code, &reply) {
+        ReplyScope::Recipient => SendOutcome::Refused(code),
+        ReplyScope::RecipientOrSender => SendOutcome::Ambiguous(code, refusal),
+        ReplyScope::Sender => refusal.into(),
+        ReplyScope::Account | ReplyScope::Server => transient.into(),
+    }
 }
 
 /// The same, with the server's words. Only for answers before the content, which a later one could quote.
-fn classify_envelope_error(error: &Error, message: &EncodedEmail) -> SendOutcome {
-    match classify_error(error) {
-        SendOutcome::Deferred(transient) => {
-            let diagnostic = redact_recipient(&greeting_error(error).diagnostic, message);
-            TransientError { diagnostic, ..transient }.into()
-        }
-        outcome => outcome,
+fn classify_envelope_error(stage: SmtpStage, error: &Error, message: &EncodedEmail) -> SendOutcome {
+    let mut outcome = classify_error(stage, error);
+    if let SendOutcome::Deferred(transient) | SendOutcome::Ambiguous(_, transient) = &mut outcome {
+        transient.diagnostic = redact_recipient(&greeting_error(error).diagnostic, message);
     }
+    outcome
 }
 
 /// Hides every address but the sender's, since a server may rewrite the recipient's or quote its first part.
@@ -281,10 +275,14 @@ impl SmtpTransport {
         connection: &mut AsyncSmtpConnection,
         SmtpAccount { user, password, oauth }: SmtpAccount<'_>,
     ) -> Result<(), TransientError> {
+        let mechanisms: &[Mechanism] = if oauth.is_some() { &[Mechanism::Xoauth2] } else { &AUTH_MECHANISMS };
+        if connection.server_info().get_auth_mechanism(mechanisms).is_none() {
+            return Err(TransientError::new(EmailDeliveryError::Account, NO_AUTH_MECHANISM));
+        }
         let secret = password.expose_secret();
         let credentials = |secret: &str| Credentials::new(user.into(), secret.into());
         let Some(OauthClient { token_url, client: client_id, scope }) = oauth else {
-            let signed_in = connection.auth(&AUTH_MECHANISMS, &credentials(secret)).await;
+            let signed_in = connection.auth(mechanisms, &credentials(secret)).await;
             return signed_in.map(drop).map_err(|error| sign_in_error(&error, secret));
         };
         let client =
@@ -292,7 +290,7 @@ impl SmtpTransport {
         let token = self.tokens.get(&self.services, client, SystemClock.now()).await;
         let token =
             token.map_err(|error| TransientError::new(EmailDeliveryError::NoToken, error.to_string()))?;
-        if let Err(error) = connection.auth(&[Mechanism::Xoauth2], &credentials(&token)).await {
+        if let Err(error) = connection.auth(mechanisms, &credentials(&token)).await {
             self.tokens.invalidate(client).await;
             return Err(sign_in_error(&error, &token));
         }
@@ -317,11 +315,17 @@ async fn send_message(
     message: &EncodedEmail,
     data_sent: &DataSentFlag,
 ) -> Result<(), SendOutcome> {
-    let to_outcome = |error| classify_envelope_error(&error, message);
+    let to_outcome = |stage: SmtpStage| move |error: Error| classify_envelope_error(stage, &error, message);
     let EncodedEmail { sender, recipient, content } = message;
-    connection.command(Mail::new(Some(sender.clone()), Vec::new())).await.map_err(to_outcome)?;
-    connection.command(Rcpt::new(recipient.clone(), Vec::new())).await.map_err(to_outcome)?;
-    let ready = connection.command(Data).await.map_err(to_outcome)?;
+    connection
+        .command(Mail::new(Some(sender.clone()), Vec::new()))
+        .await
+        .map_err(to_outcome(SmtpStage::Sender))?;
+    connection
+        .command(Rcpt::new(recipient.clone(), Vec::new()))
+        .await
+        .map_err(to_outcome(SmtpStage::Recipient))?;
+    let ready = connection.command(Data).await.map_err(to_outcome(SmtpStage::Content))?;
     if ready.code().severity != Severity::PositiveIntermediate {
         return Err(TransientError::new(
             EmailDeliveryError::Broken,
@@ -332,7 +336,7 @@ async fn send_message(
     data_sent.mark_sent();
     match connection.message(content).await {
         Ok(response) if response.code().severity == Severity::PositiveCompletion => Ok(()),
-        Err(error) if error.status().is_some() => Err(classify_error(&error)),
+        Err(error) if error.status().is_some() => Err(classify_error(SmtpStage::Content, &error)),
         Ok(_) | Err(_) => Err(SendOutcome::NoResponse),
     }
 }

@@ -109,6 +109,8 @@ impl World {
             administrators: Vec::new(),
             language: Language::english(),
             texts: Vec::new(),
+            max_per_minute: None,
+            max_per_day: None,
         }));
         let bootstrap = RealmBootstrap::prepare(&keys, None, first, config, &SystemClock, &entropy).unwrap();
         let cluster = Arc::new(FakeConsensus::default());
@@ -160,7 +162,10 @@ impl World {
     async fn attempt(&self, id: EmailId) {
         let state = self.cluster.local_state();
         let permit = Arc::new(Semaphore::new(1)).acquire_owned().await.unwrap();
-        self.postman.attempt_delivery(TERM, state.email(id).unwrap(), state.config().unwrap(), permit).await;
+        let email = state.email(id).unwrap();
+        if let Some(attempt) = self.postman.claim(TERM, email, permit).await {
+            self.postman.attempt_delivery(email, state.config().unwrap(), attempt).await;
+        }
     }
 
     fn result(&self, id: EmailId) -> Option<EmailResult> {
@@ -225,7 +230,9 @@ async fn only_a_policys_emails_get_its_sender_and_logo() {
     config.policies.push(policy);
     for id in [own, of_removed_policy] {
         let permit = Arc::new(Semaphore::new(1)).acquire_owned().await.unwrap();
-        world.postman.attempt_delivery(TERM, state.email(id).unwrap(), &config, permit).await;
+        let email = state.email(id).unwrap();
+        let attempt = world.postman.claim(TERM, email, permit).await.unwrap();
+        world.postman.attempt_delivery(email, &config, attempt).await;
     }
     let expected = [("it@branch.example".to_owned(), true), ("realm@corp.example".to_owned(), false)];
     assert_eq!(*world.servers.senders.lock().unwrap(), expected);
@@ -374,7 +381,7 @@ async fn email_suspected_of_crashing_a_leader_is_sent_alone() {
     let round = tokio::spawn({
         let postman = Arc::clone(&world.postman);
         let semaphore = Arc::clone(&semaphore);
-        async move { postman.send_due(TERM, &semaphore).await }
+        async move { postman.send_next(TERM, &semaphore).await }
     });
     // All places are taken now, so the attempt has to wait.
     while semaphore.available_permits() > 0 {
@@ -404,4 +411,21 @@ async fn sending_requires_leadership_and_the_claim() {
     world.leads.send(Leadership { leader: Some(NodeId(2)), term: TERM + 1 }).unwrap();
     world.attempt(id).await;
     assert_eq!((world.attempted_hosts().len(), world.result(id)), (0, None), "another node leads");
+}
+
+#[tokio::test]
+async fn an_ambiguous_refusal_is_final_only_while_other_emails_pass() {
+    let error = TransientError::new(EmailDeliveryError::Relay(554), "no relay");
+    let world = World::with(&[("a", SendOutcome::Ambiguous(554, error))]).await;
+    let id = world.queue(1).await;
+    for _ in 0..2 {
+        world.attempt(id).await;
+        assert_eq!(world.cluster.local_state().outbox_failure(), Some(EmailDeliveryError::Relay(554)));
+        world.wait_for(id);
+    }
+    let other = world.queue(2).await;
+    world.postman.record_result(other, EmailResult::Sent).await;
+    world.attempt(id).await;
+    assert_eq!(world.result(id), Some(EmailResult::Refused { code: 554 }));
+    assert_eq!(world.cluster.local_state().outbox_failure(), None);
 }

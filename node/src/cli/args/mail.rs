@@ -65,6 +65,12 @@ pub struct SetMailArgs {
     /// The language for users whose own language has no texts.
     #[arg(long, default_value = "en")]
     pub language: Language,
+    /// How many emails the servers accept in a minute; 30 for Exchange Online.
+    #[arg(long, value_name = "NUMBER")]
+    pub max_per_minute: Option<u32>,
+    /// How many emails the servers accept in a day; 10000 for Exchange Online.
+    #[arg(long, value_name = "NUMBER")]
+    pub max_per_day: Option<u32>,
 }
 
 /// `mail test`.

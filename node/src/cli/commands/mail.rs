@@ -47,7 +47,7 @@ async fn list_servers(output: &OutputArgs) -> Result<(), CliError> {
         let EmailSettings { sender, sender_name, administrators, language, .. } = &*settings;
         let summary = json!({ "servers": servers, "sender": sender, "sender_name": sender_name,
             "administrators": administrators, "language": language });
-        return print_line(&summary.to_string());
+        return print_line(&with_limits(summary, settings.max_per_minute, settings.max_per_day).to_string());
     }
     let mut out = format!("from {} <{}>", settings.sender_name, settings.sender);
     for server in &settings.servers {
@@ -59,7 +59,20 @@ async fn list_servers(output: &OutputArgs) -> Result<(), CliError> {
         let user = server.login.as_ref().map_or(String::new(), |login| format!(", as {}", login.user));
         out.push_str(&format!("\n{:<32} {security}{user}", server.address()));
     }
+    for (limit, period) in [(settings.max_per_minute, "minute"), (settings.max_per_day, "day")] {
+        out.extend(limit.map(|limit| format!("\nlimit per {period}: {limit}")));
+    }
     print_line(&out)
+}
+
+/// Adds only the limits that are set, since nodes of feature level 9 refuse these fields.
+fn with_limits(mut settings: Value, per_minute: Option<u32>, per_day: Option<u32>) -> Value {
+    for (name, limit) in [("max_per_minute", per_minute), ("max_per_day", per_day)] {
+        if let (Some(limit), Value::Object(fields)) = (limit, &mut settings) {
+            fields.insert(name.to_owned(), limit.into());
+        }
+    }
+    settings
 }
 
 /// Splits a server into host and port. An IPv6 address with a port has brackets.
@@ -108,7 +121,7 @@ async fn set_servers(args: &SetMailArgs) -> Result<(), CliError> {
     let SetMailArgs { sender, sender_name, administrators, language, .. } = args;
     let body = json!({ "servers": servers, "sender": sender, "sender_name": sender_name,
         "administrators": administrators, "language": language });
-    let body = Zeroizing::new(body.to_string());
+    let body = Zeroizing::new(with_limits(body, args.max_per_minute, args.max_per_day).to_string());
     let client = client(&args.output)?;
     let config: Value = client.get("/api/v1/config").await?;
     let revision = format!("\"{}\"", config.get("revision").and_then(Value::as_u64).unwrap_or_default());

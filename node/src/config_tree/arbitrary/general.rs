@@ -44,14 +44,33 @@ pub(super) fn email() -> impl Strategy<Value = EmailSettings> {
     let template = (0..EmailTemplate::ALL.len()).prop_map(|index| EmailTemplate::ALL[index]);
     let email_text = (template, language(), text(), "[a-zäöü .\n]{1,40}x")
         .prop_map(|(template, language, subject, body)| EmailText { template, language, subject, body });
-    (vec(server, 1..3), address(), text(), vec(address(), 0..3), language(), vec(email_text, 0..3)).prop_map(
-        |(mut servers, sender, sender_name, administrators, language, texts)| {
-            // One account at one host has one password.
-            let mut seen = BTreeSet::new();
-            servers.retain(|server| seen.insert(server.host.clone()));
-            EmailSettings { servers, sender, sender_name, administrators, language, texts }
-        },
-    )
+    let limits = (proptest::option::of(1..100_u32), proptest::option::of(1..20_000_u32));
+    (vec(server, 1..3), address(), text(), vec(address(), 0..3), language(), vec(email_text, 0..3), limits)
+        .prop_map(
+            |(
+                mut servers,
+                sender,
+                sender_name,
+                administrators,
+                language,
+                texts,
+                (max_per_minute, max_per_day),
+            )| {
+                // One account at one host has one password.
+                let mut seen = BTreeSet::new();
+                servers.retain(|server| seen.insert(server.host.clone()));
+                EmailSettings {
+                    servers,
+                    sender,
+                    sender_name,
+                    administrators,
+                    language,
+                    texts,
+                    max_per_minute,
+                    max_per_day,
+                }
+            },
+        )
 }
 
 pub(super) fn branding() -> impl Strategy<Value = Branding> {

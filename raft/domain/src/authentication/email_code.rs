@@ -40,7 +40,7 @@ pub struct EmailCode {
     /// The keyed hash of the latest code, until it is used.
     secret: Option<KeyedHash>,
     /// When the latest code expires.
-    until: Timestamp,
+    pub(crate) until: Timestamp,
     /// When the latest code was created.
     made_at: Timestamp,
     /// When the current rate-limit window began.

@@ -6,6 +6,7 @@ use std::collections::BTreeSet;
 
 /// The most characters of an email's own text.
 const MAX_BODY_LEN: usize = 4_000;
+const MAX_SENDING_LIMIT: u32 = 10_000_000;
 
 impl ConfigValidator {
     pub(super) fn check_email(&mut self, path: &str, settings: &EmailSettings) {
@@ -18,6 +19,8 @@ impl ConfigValidator {
         self.check_text(&format!("{path}.sender_name"), &settings.sender_name, 1..=100);
         self.check_list_len(&format!("{path}.administrators"), settings.administrators.len());
         self.check_email_texts(path, &settings.texts);
+        self.check_number(path, "max_per_minute", settings.max_per_minute, 1..=MAX_SENDING_LIMIT);
+        self.check_number(path, "max_per_day", settings.max_per_day, 1..=MAX_SENDING_LIMIT);
     }
 
     pub(super) fn check_policy_email(&mut self, path: &str, email: &PolicyEmail) {
@@ -114,6 +117,8 @@ mod tests {
             administrators: Vec::new(),
             language: Language::english(),
             texts: Vec::new(),
+            max_per_minute: None,
+            max_per_day: None,
         }
     }
 
@@ -138,6 +143,7 @@ mod tests {
                 oauth: None,
             }),
         };
+        wrong.max_per_day = Some(0);
         wrong.sender_name = "a\nb".to_owned();
         let text = EmailText {
             template: EmailTemplate::Test,
@@ -155,6 +161,7 @@ mod tests {
             "texts[0].subject",
             "texts[0].body",
             "texts[1].language",
+            "max_per_day",
         ];
         assert_eq!(fields(wrong), expected.map(|field| format!("general.mail.{field}")));
         assert_eq!(fields(EmailSettings { servers: Vec::new(), ..settings() }), ["general.mail.servers"]);

@@ -92,8 +92,8 @@ pub enum EmailDeliveryError {
     Deferred(u16),
     /// The server refuses this node, the sender or the email, not the recipient.
     #[error(
-        "the mail server refuses the sender or does not relay for the leader ({0}); allow the sender and every \
-         node's address there, or choose another sender"
+        "the mail server refuses the sender or does not relay for the leader ({0}); check the sender's limits \
+         there, and allow the sender and every node's address"
     )]
     Relay(u16),
     /// The server received the whole email but never replied.
@@ -103,7 +103,10 @@ pub enum EmailDeliveryError {
     #[error("another node has become the leader and will send the email")]
     Handover,
     /// The account's password cannot be unsealed, or the server refuses the account.
-    #[error("the account at the mail server cannot be used; enter its password again")]
+    #[error(
+        "the account at the mail server cannot be used; enter its password again, or let the server offer \
+         PLAIN, LOGIN or OAuth, since NTLM and GSSAPI are not supported"
+    )]
     Account,
     /// The account's OAuth client gets no token.
     #[error("no token was issued for the mail account; check its token URL, client ID and secret")]
@@ -224,6 +227,12 @@ impl QueuedEmail {
         {
             claim.until = claim.until.min(at.plus(delay));
         }
+    }
+
+    /// When the latest attempt began, unless its claim was extended or released.
+    pub(crate) fn last_attempt_at(&self) -> Option<Timestamp> {
+        let EmailState::Waiting { claim: Some(claim), .. } = &self.state else { return None };
+        Some(claim.until.minus(Self::retry_delay(self.attempts.saturating_sub(1))))
     }
 
     fn is_unclaimed(&self, at: Timestamp) -> bool {

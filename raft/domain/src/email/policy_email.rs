@@ -49,6 +49,8 @@ impl PolicyEmail {
             administrators: realm.administrators.clone(),
             language: realm.language.clone(),
             texts: self.texts.iter().chain(&realm.texts).cloned().collect(),
+            max_per_minute: realm.max_per_minute,
+            max_per_day: realm.max_per_day,
         }
     }
 }

@@ -29,11 +29,20 @@ pub struct EmailSettings {
     /// The administrators' own texts, and those in further languages.
     #[serde(default)]
     pub texts: Vec<EmailText>,
+    /// How many emails the servers accept in a minute.
+    #[serde(default, with = "document::only", skip_serializing_if = "Option::is_none")]
+    pub max_per_minute: Option<u32>,
+    /// How many emails the servers accept in 24 hours.
+    #[serde(default, with = "document::only", skip_serializing_if = "Option::is_none")]
+    pub max_per_day: Option<u32>,
 }
 
 impl EmailSettings {
     /// The lowest feature level that allows these settings.
     pub(crate) fn required_level(&self) -> FeatureLevel {
+        if self.max_per_minute.is_some() || self.max_per_day.is_some() {
+            return FeatureLevel::TENTH;
+        }
         let is_oauth = |login: &SmtpLogin| login.oauth.is_some();
         let mut logins = self.servers.iter().filter_map(|server| server.login.as_ref());
         let login_level = if logins.any(is_oauth) { FeatureLevel::SEVENTH } else { FeatureLevel::START };

@@ -18,6 +18,8 @@ pub enum TlsFailure {
     WeakSignature,
     #[error("its certificate is not trusted: it is not issued for server authentication")]
     WrongPurpose,
+    #[error("its certificate is not trusted: it is marked as that of a CA")]
+    CaCertificate,
     #[error("it closes the connection when TLS begins, most often because it has no certificate")]
     Reset,
     #[error("it has no TLS version or cipher suite in common with this product")]
@@ -86,6 +88,7 @@ impl TlsFailure {
             Self::WeakKey => "Issue a certificate with an RSA key of at least 2,048 bits, or an ECDSA key.",
             Self::WeakSignature => "Have the CA sign a new certificate with SHA-256.",
             Self::WrongPurpose => "Issue a certificate with the extended key usage Server Authentication.",
+            Self::CaCertificate => "Issue a certificate with the basic constraint CA:FALSE.",
             Self::Reset => {
                 "Install a certificate on the server. If it has one, check the firewall and its cipher suites: Windows \
                  Server 2012 R2 and older need an ECDSA certificate."

@@ -3,6 +3,7 @@
 use passquorum_domain::config::{GeneralSettings, RealmConfig};
 use passquorum_domain::email::{EmailParameters, EmailSettings, EmailTemplate, EmailText, check_template};
 use passquorum_domain::types::language::Language;
+use passquorum_sites_engine::configuration::exchange_online;
 use passquorum_sites_engine::locale::email::{render_email, template_text};
 use passquorum_sites_engine::locale::{Locales, realm_texts, text_review};
 
@@ -16,6 +17,8 @@ fn settings(texts: Vec<EmailText>) -> EmailSettings {
         administrators: Vec::new(),
         language: Language::english(),
         texts,
+        max_per_minute: None,
+        max_per_day: None,
     }
 }
 
@@ -104,4 +107,15 @@ fn an_email_without_its_code_is_refused_or_replaced() {
     assert_eq!(text_review::findings(&config.general).len(), 1);
     assert_eq!(realm_texts::validate_changes(&RealmConfig::empty(), &config).len(), 1);
     assert!(realm_texts::validate_changes(&config, &config).is_empty());
+}
+
+#[test]
+fn only_a_new_mailbox_of_exchange_online_gets_warnings() {
+    for (host, expected) in [("SMTP.office365.com", 2), ("mail.corp.example", 0)] {
+        let settings = serde_json::json!({ "servers": [{ "host": host }], "sender": "it@corp.example", "sender_name": "IT" });
+        let mut next = RealmConfig::empty();
+        next.general.email = serde_json::from_value(settings).unwrap();
+        assert_eq!(exchange_online::warnings(&RealmConfig::empty(), &next).len(), expected);
+        assert!(exchange_online::warnings(&next, &next).is_empty());
+    }
 }

@@ -24,6 +24,8 @@ fn settings(sender_name: &str) -> EmailSettings {
         administrators: Vec::new(),
         language: Language::english(),
         texts: Vec::new(),
+        max_per_minute: None,
+        max_per_day: None,
     }
 }
 
@@ -175,21 +177,17 @@ async fn refusing(command: &'static str, answer: &'static str) -> SendOutcome {
 
 #[tokio::test]
 async fn relay_refusing_the_node_does_not_fail_the_email() {
-    for answer in [
-        "550 5.7.1 Unable to relay",
-        "554 5.7.1 <alice@corp.example>: Relay access denied",
-        "550 5.4.1 Recipient address rejected: Access denied",
-    ] {
+    for answer in ["550 5.7.1 Unable to relay", "554 5.7.1 <alice@corp.example>: Relay access denied"] {
         let result = refusing("RCPT", answer).await;
         assert!(
             matches!(
                 &result,
-                SendOutcome::Deferred(TransientError { kind: EmailDeliveryError::Relay(_), .. })
+                SendOutcome::Ambiguous(_, TransientError { kind: EmailDeliveryError::Relay(_), .. })
             ),
             "{result:?}"
         );
     }
-    assert_eq!(refusing("RCPT", "550 5.1.1 No such user").await, SendOutcome::Refused(550));
+    assert_eq!(refusing("RCPT", "550 5.4.1 Recipient address rejected").await, SendOutcome::Refused(550));
     assert_eq!(refusing("RCPT", "550 No such user").await, SendOutcome::Refused(550));
     assert_eq!(refusing("nothing", "").await, SendOutcome::Accepted);
 }
@@ -206,7 +204,7 @@ async fn a_refusal_has_the_servers_words_without_the_recipient() {
     ] {
         let result = refusing(command, answer).await;
         assert!(
-            matches!(&result, SendOutcome::Deferred(error) if error.diagnostic == diagnostic),
+            matches!(&result, SendOutcome::Deferred(error) | SendOutcome::Ambiguous(_, error) if error.diagnostic == diagnostic),
             "{result:?}"
         );
     }
@@ -232,6 +230,9 @@ async fn failing_tls(security: SmtpSecurity, failure: TlsFailure) -> SmtpServer 
     match failure {
         TlsFailure::Expired => parameters.not_after = rcgen::date_time_ymd(2001, 1, 1),
         TlsFailure::NotYetValid => parameters.not_before = rcgen::date_time_ymd(3001, 1, 1),
+        TlsFailure::CaCertificate => {
+            parameters.is_ca = rcgen::IsCa::Ca(rcgen::BasicConstraints::Unconstrained)
+        }
         TlsFailure::WrongPurpose => {
             parameters.extended_key_usages = vec![rcgen::ExtendedKeyUsagePurpose::ClientAuth]
         }
@@ -260,8 +261,11 @@ async fn failing_tls(security: SmtpSecurity, failure: TlsFailure) -> SmtpServer 
 
 #[tokio::test]
 async fn mail_and_https_name_the_kind_of_a_tls_failure() {
-    use TlsFailure::{Expired, NameMismatch, NotTls, NotYetValid, Reset, UnknownCa, WrongPurpose};
-    for failure in [UnknownCa, NameMismatch, Expired, NotYetValid, WrongPurpose, Reset, NotTls] {
+    use TlsFailure::{
+        CaCertificate, Expired, NameMismatch, NotTls, NotYetValid, Reset, UnknownCa, WrongPurpose,
+    };
+    for failure in [UnknownCa, CaCertificate, NameMismatch, Expired, NotYetValid, WrongPurpose, Reset, NotTls]
+    {
         for security in [SmtpSecurity::Starttls, SmtpSecurity::Tls] {
             let error = smtp().test_connection(&failing_tls(security, failure).await).await.unwrap_err();
             assert_eq!(error.kind, EmailDeliveryError::Untrusted, "{error:?}");
@@ -290,6 +294,17 @@ async fn a_refused_sign_in_has_the_servers_words_unless_they_quote_the_password(
         let error = smtp().test_account(&server, Some(account)).await.unwrap_err();
         assert_eq!((error.kind, error.diagnostic.as_str()), (EmailDeliveryError::Account, diagnostic));
     }
+}
+
+#[tokio::test]
+async fn a_server_that_offers_only_ntlm_is_reported_as_such() {
+    let serve = |stream: TcpStream| async move {
+        drop(answer_with(stream, &["250-mail\r\n250 AUTH NTLM GSSAPI"]).await)
+    };
+    let (server, _) = serving(SmtpSecurity::None, String::new(), serve).await;
+    let account = SmtpAccount { user: "it", password: "secret".into(), oauth: None };
+    let error = smtp().test_account(&server, Some(account)).await.unwrap_err();
+    assert_eq!(error, TransientError::new(EmailDeliveryError::Account, NO_AUTH_MECHANISM));
 }
 
 proptest! {

@@ -176,7 +176,13 @@ impl ConfigValidator {
         self.check_translations(&format!("{path}.texts"), texts, 1..=500);
     }
 
-    fn check_number(&mut self, path: &str, field: &str, number: Option<u32>, range: RangeInclusive<u32>) {
+    pub(in crate::config) fn check_number(
+        &mut self,
+        path: &str,
+        field: &str,
+        number: Option<u32>,
+        range: RangeInclusive<u32>,
+    ) {
         if number.is_some_and(|number| !range.contains(&number)) {
             let (min, max) = range.into_inner();
             self.add_password_error(format!("{path}.{field}"), PasswordConfigError::Number { min, max });

@@ -195,6 +195,24 @@ impl ApplyContext<'_> {
         Ok(CommandEffect::Done)
     }
 
+    /// After a failed attempt, the email with a replaced code could arrive after the valid one.
+    pub(super) fn drop_replaced_code_email(
+        &mut self,
+        subject: KeyedHash,
+        until: Timestamp,
+    ) -> Result<(), Rejection> {
+        if self.state.level < FeatureLevel::TENTH {
+            return Ok(());
+        }
+        let replaced = self.state.outbox.values().find(|email| {
+            email.subject == Some(subject) && email.not_after == until && email.tries.last_error.is_some()
+        });
+        match replaced.map(|email| email.id) {
+            Some(id) => self.close_email(id, EmailResult::Expired).map(drop),
+            None => Ok(()),
+        }
+    }
+
     /// Closes emails that no server accepted in time, and forgets those that were closed long ago.
     pub(super) fn sweep_outbox(&mut self) -> Result<(), Rejection> {
         let at = self.at;

@@ -42,7 +42,9 @@ impl ApplyContext<'_> {
         if let Some(SealedEmail { id, content }) = email {
             self.queue_email(id, Some(subject), content, until)?;
         }
-        self.state.email_codes.insert(key, code);
+        if let Some(replaced) = self.state.email_codes.insert(key, code) {
+            self.drop_replaced_code_email(subject, replaced.until)?;
+        }
         self.touch(CellKey::MailCode(key));
         self.audit(AuditEvent::MailCodeSent { until }, Some(subject));
         Ok(CommandEffect::Done)

@@ -57,6 +57,8 @@ fn scheduled(schedule: &str) -> RealmConfig {
         administrators: Vec::new(),
         language: Language::english(),
         texts: Vec::new(),
+        max_per_minute: None,
+        max_per_day: None,
     }));
     let schedule: Schedule = schedule.parse().unwrap();
     config.general.schedules = TaskKind::ALL.map(|kind| (kind, schedule)).into();

@@ -95,7 +95,7 @@ classify! {
         trusted: kerberos, single_sign_on_only, emergency, fresh_for, bulk_approval,
             passcode_needs_password, max_token_days;
     }
-    email::EmailSettings { trusted: servers; unrelated: sender, sender_name, administrators, language, texts; }
+    email::EmailSettings { trusted: servers; unrelated: sender, sender_name, administrators, language, texts, max_per_minute, max_per_day; }
     email::NoticeRecipients { modelled: user; unrelated: administrators; }
     policy::ManagementPolicy {
         modelled: id, scope, workflows, notices, helpdesk, methods, safeguards, first_password,

@@ -22,6 +22,18 @@ pub const EMAIL_SETTINGS: &[Setting] = &[
         "The language of emails to users whose own language has no texts, such as en or de.",
         SettingInput::Line,
     ),
+    setting(
+        "max_per_minute",
+        "Server limit: emails per minute",
+        "A fifth is kept for emails that somebody waits for. Exchange Online accepts 30.",
+        SettingInput::OptionalNumber,
+    ),
+    setting(
+        "max_per_day",
+        "Server limit: emails per day",
+        "Invitations and other bulk email leave a fifth unused. Exchange Online accepts 10,000.",
+        SettingInput::OptionalNumber,
+    ),
 ];
 
 pub const POLICY_EMAIL: &[Setting] = &[

@@ -99,6 +99,8 @@ fn build_config(port: u16, smtp_port: u16) -> Result<RealmConfig, CliError> {
         administrators: vec!["ada@demo.example".parse()?],
         language: Language::english(),
         texts: Vec::new(),
+        max_per_minute: None,
+        max_per_day: None,
     }));
     config.general.languages.offered = Locales::built_in().known_languages();
     Ok(config)
