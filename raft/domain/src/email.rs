@@ -22,6 +22,7 @@ pub use settings::{
     EmailSettings, EmailText, NoticeRecipients, OauthClient, SmtpLogin, SmtpSecurity, SmtpServer,
 };
 pub use template::{
-    EmailParameter, EmailParameters, EmailTemplate, EmailTemplateError, check_template, escape_html,
+    DEFAULT_BUTTON_COLOUR, EmailParameter, EmailParameters, EmailTemplate, EmailTemplateError,
+    check_template, escape_html,
 };
 pub use texts::RenderedEmail;

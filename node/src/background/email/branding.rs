@@ -6,7 +6,7 @@
 
 use mail_builder::mime::MimePart;
 use passquorum_domain::config::{AccentColours, Branding, ImageFormat};
-use passquorum_domain::email::{EmailMessage, escape_html};
+use passquorum_domain::email::{DEFAULT_BUTTON_COLOUR, EmailMessage, escape_html};
 
 /// The id by which the HTML refers to the attached logo.
 const LOGO_CONTENT_ID: &str = "logo";
@@ -48,14 +48,20 @@ fn render_html(email: &EmailMessage, branding: &Branding, has_logo: bool) -> Str
         header_html =
             format!("<p><img src=\"cid:{LOGO_CONTENT_ID}\" alt=\"{name}\" style=\"max-height:48px\"></p>\n");
     }
+    let mut html = email.html.clone();
     if let AccentColours { light: Some(colour), .. } = branding.accent {
+        html =
+            html.replace(&format!("bgcolor=\"{DEFAULT_BUTTON_COLOUR}\""), &format!("bgcolor=\"{colour}\""));
         header_html.insert_str(0, &format!("<hr style=\"border:0;border-top:4px solid {colour}\">\n"));
     }
     let footer_html = match branding.footer.as_str() {
         "" => String::new(),
-        footer => format!("<p dir=\"auto\"><small>{}</small></p>\n", escape_html(footer)),
+        footer => format!(
+            "<p dir=\"auto\" style=\"font-family:Arial,sans-serif\"><small>{}</small></p>\n",
+            escape_html(footer)
+        ),
     };
-    let with_header = email.html.replacen("<body>\n", &format!("<body>\n{header_html}"), 1);
+    let with_header = html.replacen("<body>\n", &format!("<body>\n{header_html}"), 1);
     with_header.replacen("</body>", &format!("{footer_html}</body>"), 1)
 }
 
@@ -117,16 +123,17 @@ mod tests {
         let branding = Branding {
             product: "A \"good\" <place>".into(),
             logo: Some(Logo::from(PNG.to_vec())),
-            accent: AccentColours { light: Some("#0f5c63".parse().unwrap()), dark: None },
+            accent: AccentColours { light: Some("#123456".parse().unwrap()), dark: None },
             footer: "Rules </body><script>".into(),
             ..Branding::default()
         };
         let (_, body) = sent(&branding);
         for part in [
-            "<body>\r\n<hr style=\"border:0;border-top:4px solid #0f5c63\">\r\n<p><img src=\"cid:logo\"",
+            "<body>\r\n<hr style=\"border:0;border-top:4px solid #123456\">\r\n<p><img src=\"cid:logo\"",
             "alt=\"A &quot;good&quot; &lt;place&gt;\"",
             "<small>Rules &lt;/body&gt;&lt;script&gt;</small></p>\r\n</body>",
             "\r\n\r\nRules </body><script>\r\n",
+            "bgcolor=\"#123456\"",
             "Content-ID: <logo>",
             "Content-Type: image/png",
         ] {

@@ -363,9 +363,45 @@ pub(super) fn to_single_line(text: &str) -> String {
     text.chars().map(|c| if is_control_or_break(c) { ' ' } else { c }).collect()
 }
 
-/// A text as HTML: its paragraphs and lines, everything else escaped. A line becomes a link only if it is one of the realm's
-/// own URLs, so that a user's name cannot add one.
-pub(super) fn to_html(language: &str, text: &str, values: &EmailParameters) -> String {
+/// The colour of the button, unless the branding has its own.
+pub const DEFAULT_BUTTON_COLOUR: &str = "#0f5c63";
+
+/// The URL of the button: "This was not me", or else the first of the realm's URLs that is a paragraph of its own.
+fn button_url<'a>(text: &'a str, values: &EmailParameters) -> Option<&'a str> {
+    let is_value = |line: &str, parameter: EmailParameter| {
+        line.starts_with("https://") && values.0.get(&parameter).is_some_and(|url| url == line)
+    };
+    // Beside a passcode, a button that cancels it would mislead.
+    if values.0.get(&EmailParameter::Code).is_some_and(|code| text.contains(code.as_str())) {
+        return None;
+    }
+    text.lines().find(|line| is_value(line, EmailParameter::ObjectionLink)).or_else(|| {
+        text.split("\n\n")
+            .map(str::trim)
+            .find(|line| is_value(line, EmailParameter::Link) || is_value(line, EmailParameter::Site))
+    })
+}
+
+/// Outlook ignores the padding of a link, so the button is a table cell.
+fn button_html(url: &str, label: &str) -> String {
+    format!(
+        "<table role=\"presentation\"><tr><td bgcolor=\"{DEFAULT_BUTTON_COLOUR}\" \
+         style=\"border-radius:6px;mso-padding-alt:12px 24px\"><a href=\"{}\" \
+         style=\"display:block;padding:12px 24px;color:#ffffff;font-weight:bold;text-decoration:none\">{}</a></td></tr></table>\n",
+        escape_html(url),
+        escape_html(label)
+    )
+}
+
+/// A text as HTML: a heading, its paragraphs and lines, and at most one button; everything else escaped. A line becomes a link only if
+/// it is one of the realm's own URLs, so that a user's name cannot add one.
+pub(super) fn to_html(
+    language: &str,
+    heading: &str,
+    text: &str,
+    button_label: &str,
+    values: &EmailParameters,
+) -> String {
     let urls = [EmailParameter::Site, EmailParameter::Link, EmailParameter::ObjectionLink]
         .map(|parameter| values.0.get(&parameter).map(String::as_str));
     let line_to_html = |line: &str| {
@@ -377,13 +413,24 @@ pub(super) fn to_html(language: &str, text: &str, values: &EmailParameters) -> S
         }
     };
     // With `dir="auto"`, each paragraph takes its direction from its own text.
-    let mut html = format!("<!DOCTYPE html>\n<html lang=\"{}\"><body>\n", escape_html(language));
+    let mut html = format!(
+        "<!DOCTYPE html>\n<html lang=\"{}\"><body>\n\
+         <div dir=\"auto\" style=\"max-width:600px;font:16px/1.5 Arial,sans-serif;overflow-wrap:anywhere\">\n\
+         <h1 style=\"font-size:22px\">{}</h1>\n",
+        escape_html(language),
+        escape_html(heading)
+    );
+    let mut button = button_url(text, values);
     for paragraph in text.split("\n\n").map(str::trim).filter(|paragraph| !paragraph.is_empty()) {
         let lines: Vec<_> = paragraph.lines().map(line_to_html).collect();
         // Writing to a string does not fail.
         let _ = writeln!(html, "<p dir=\"auto\">{}</p>", lines.join("<br>\n"));
+        // The URL stays visible, so that readers can check where the button leads.
+        if let Some(url) = button.take_if(|url| paragraph.lines().any(|line| line == *url)) {
+            html.push_str(&button_html(url, button_label));
+        }
     }
-    html.push_str("</body></html>\n");
+    html.push_str("</div>\n</body></html>\n");
     html
 }
 

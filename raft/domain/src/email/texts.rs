@@ -12,18 +12,22 @@ pub struct RenderedEmail {
     pub text: String,
     /// The text as HTML.
     pub html: String,
+    button_label: String,
 }
 
 impl RenderedEmail {
     #[must_use]
-    pub fn new(language: Language, subject: &str, body: &str, values: &EmailParameters) -> Self {
+    pub fn new(
+        language: Language,
+        subject: &str,
+        body: &str,
+        button_label: &str,
+        values: &EmailParameters,
+    ) -> Self {
         let text = fill_template(&body.replace("\r\n", "\n"), values);
-        Self {
-            subject: to_single_line(&fill_template(subject, values)).trim().to_owned(),
-            html: to_html(language.as_str(), &text, values),
-            text,
-            language,
-        }
+        let subject = to_single_line(&fill_template(subject, values)).trim().to_owned();
+        let html = to_html(language.as_str(), &subject, &text, button_label, values);
+        Self { language, subject, text, html, button_label: button_label.to_owned() }
     }
 
     /// This email, followed by the same one in another language.
@@ -33,12 +37,10 @@ impl RenderedEmail {
             return self;
         }
         let text = format!("{}\n\n----\n\n{}", self.text.trim_end(), other.text);
-        Self {
-            subject: format!("{} / {}", self.subject, other.subject),
-            html: to_html(self.language.as_str(), &text, values),
-            text,
-            language: self.language,
-        }
+        let subject = format!("{} / {}", self.subject, other.subject);
+        let button_label = format!("{} / {}", self.button_label, other.button_label);
+        let html = to_html(self.language.as_str(), &subject, &text, &button_label, values);
+        Self { language: self.language, subject, text, html, button_label }
     }
 }
 
@@ -67,7 +69,7 @@ mod tests {
         let values = EmailParameters::default()
             .with(EmailParameter::Site, "https://pw.example")
             .with(EmailParameter::UserName, "https://other.example");
-        let html = RenderedEmail::new(Language::english(), "", "{user_name}\n{site}\n", &values).html;
+        let html = RenderedEmail::new(Language::english(), "", "{user_name}\n{site}\n", "Open", &values).html;
         assert!(html.contains("<a href=\"https://pw.example\">https://pw.example</a>"), "{html}");
         assert_eq!(html.matches("<a ").count(), 1);
     }
@@ -78,11 +80,11 @@ mod tests {
             let values = EmailParameters::default()
                 .with(EmailParameter::Code, "SECRET")
                 .with(EmailParameter::UserName, &format!("{value}\r\nBcc: x@y.z\u{2028}{{code}}<b>"));
-            let mail = RenderedEmail::new(Language::english(), "for {user_name}", "<{user_name}>\n", &values);
+            let mail = RenderedEmail::new(Language::english(), "for {user_name}", "<{user_name}>\n", "Open", &values);
             prop_assert!(!mail.subject.chars().any(char::is_control));
             prop_assert_eq!(mail.text.lines().count(), 1);
             prop_assert!(!mail.text.contains("SECRET"));
-            prop_assert_eq!(mail.html.matches('<').count(), 7, "{}", mail.html);
+            prop_assert_eq!(mail.html.matches('<').count(), 11, "{}", mail.html);
             prop_assert!(mail.html.len() < 4096);
         }
 

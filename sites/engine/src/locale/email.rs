@@ -123,7 +123,13 @@ pub(crate) fn render_security_alert(
     let ((subject, body), language) = found.unwrap_or_default();
     let texts = Locales::built_in().for_realm(general).texts(&language);
     let body = format!("{body}\n{}\n", details.replace(['{', '}'], ""));
-    RenderedEmail::new(language, &subject, &body, &values.with_formatted_times(|at| texts.format_time(at)))
+    RenderedEmail::new(
+        language,
+        &subject,
+        &body,
+        &texts.text("workflow-open"),
+        &values.with_formatted_times(|at| texts.format_time(at)),
+    )
 }
 
 /// An email in the language nearest to the wanted one, or else to the realm's own, or else in English. The program's texts count only in
@@ -178,5 +184,12 @@ pub fn render_email(
     } else {
         body
     };
-    RenderedEmail::new(language, &subject, &body, &values.with_formatted_times(|at| texts.format_time(at)))
+    let button_label = texts.text(if has_link { "objection-title" } else { "workflow-open" });
+    RenderedEmail::new(
+        language,
+        &subject,
+        &body,
+        &button_label,
+        &values.with_formatted_times(|at| texts.format_time(at)),
+    )
 }

@@ -1,7 +1,9 @@
 //! The texts of emails, and the choice of their language.
 
 use passquorum_domain::config::{GeneralSettings, RealmConfig};
-use passquorum_domain::email::{EmailParameters, EmailSettings, EmailTemplate, EmailText, check_template};
+use passquorum_domain::email::{
+    EmailParameter, EmailParameters, EmailSettings, EmailTemplate, EmailText, check_template,
+};
 use passquorum_domain::types::language::Language;
 use passquorum_sites_engine::configuration::exchange_online;
 use passquorum_sites_engine::locale::email::{render_email, template_text};
@@ -117,5 +119,25 @@ fn only_a_new_mailbox_of_exchange_online_gets_warnings() {
         next.general.email = serde_json::from_value(settings).unwrap();
         assert_eq!(exchange_online::warnings(&RealmConfig::empty(), &next).len(), expected);
         assert!(exchange_online::warnings(&next, &next).is_empty());
+    }
+}
+
+#[test]
+fn an_email_has_a_heading_and_one_button_if_it_asks_for_something() {
+    let general = RealmConfig::empty().general;
+    let values = EmailParameters::examples("Org", "https://one.example")
+        .with(EmailParameter::ObjectionLink, "https://one.example/object");
+    for (template, label) in [
+        (EmailTemplate::RegistrationInvitation, Some("Open")),
+        (EmailTemplate::FirstPassword, Some("Open")),
+        (EmailTemplate::PasswordReset, Some("This was not me")),
+        (EmailTemplate::PasscodeDelivery, None),
+        (EmailTemplate::OneTimeCode, None),
+    ] {
+        let email = render_email(&general, &settings(Vec::new()), template, None, &values);
+        let html = email.html;
+        assert!(html.contains(&format!("{}</h1>", email.subject)), "{html}");
+        assert_eq!(html.matches("<table").count(), usize::from(label.is_some()), "{html}");
+        assert!(label.is_none_or(|label| html.contains(&format!(">{label}</a></td>"))), "{html}");
     }
 }
