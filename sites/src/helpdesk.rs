@@ -57,6 +57,7 @@ pub const ROUTES: &[StaffRoute] = &[
     StaffRoute::post("/helpdesk/verify", || routing::post(pages::verify_caller)),
     StaffRoute::get("/helpdesk/call/{user}", || routing::get(call::show_number)),
     StaffRoute::get(approvals::PAGE_PATH, || routing::get(approvals::show_list)),
+    StaffRoute::get("/helpdesk/approvals/{request}", || routing::get(approvals::poll_own_request)),
     StaffRoute::post(approvals::PAGE_PATH, || routing::post(approvals::submit_decision)),
     StaffRoute::post("/helpdesk/answers", || routing::post(pages::show_answers)),
     StaffRoute::post("/helpdesk/workflow", || routing::post(pages::show_workflow)),

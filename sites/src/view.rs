@@ -61,6 +61,8 @@ pub(crate) struct PageLayout {
     shortcuts: Vec<ShortcutLink>,
     /// The pages that the menu shows only while they are open.
     unused_pages: Vec<&'static str>,
+    /// How many requests wait for the signed-in user's approval.
+    pub(crate) waiting_approvals: usize,
 }
 
 /// A language that the visitor may choose.
@@ -154,6 +156,7 @@ impl PageLayout {
             site_map: None,
             shortcuts: Vec::new(),
             unused_pages: Vec::new(),
+            waiting_approvals: 0,
         }
     }
 
@@ -174,6 +177,10 @@ impl PageLayout {
 
     pub(crate) fn with_unused_pages(self, unused_pages: Vec<&'static str>) -> Self {
         Self { unused_pages, ..self }
+    }
+
+    pub(crate) fn with_waiting_approvals(self, waiting_approvals: usize) -> Self {
+        Self { waiting_approvals, ..self }
     }
 
     pub(crate) fn shortcut_groups(&self) -> Vec<&[ShortcutLink]> {

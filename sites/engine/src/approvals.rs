@@ -37,6 +37,9 @@ pub(crate) struct ApprovalDetails {
     pub(crate) operator: String,
     pub(crate) manager: Option<String>,
     pub(crate) reason: String,
+    /// The names of some members of staff who can decide. Older nodes ignore them.
+    #[serde(default)]
+    pub(crate) staff: Vec<String>,
 }
 
 impl ApprovalDetails {

@@ -38,6 +38,7 @@ pub mod question_verification;
 mod remove_method;
 pub mod reset;
 pub mod search;
+mod staff_approvers;
 mod task_advice;
 mod tasks;
 mod ticket_number;

@@ -1112,6 +1112,7 @@ approval-tasks = الإجراءات التي يجب أن يوافق عليها �
 approval-ask = طلب الموافقة
 approval-choose = اختر إجراءً واحدًا على الأقل.
 approval-waiting = الطلب في انتظار شخص ثانٍ حتى { $until }.
+approval-approvers = من يمكنه الموافقة:
 approval-check = التحقق مرة أخرى
 approval-withdraw = سحب الطلب
 approval-withdrawn = تم سحب طلب الموافقة.

@@ -1059,6 +1059,7 @@ approval-tasks = Akce, které musí schválit druhá osoba
 approval-ask = Požádat o schválení
 approval-choose = Vyberte alespoň jednu akci.
 approval-waiting = Žádost čeká na druhou osobu do { $until }.
+approval-approvers = Kdo může schválit:
 approval-check = Zkontrolovat znovu
 approval-withdraw = Stáhnout žádost
 approval-withdrawn = Žádost o schválení byla stažena.

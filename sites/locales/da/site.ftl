@@ -958,6 +958,7 @@ approval-tasks = Handlinger, som en anden person skal godkende
 approval-ask = Anmod om godkendelse
 approval-choose = Vælg mindst én handling.
 approval-waiting = Anmodningen venter på en anden person indtil { $until }.
+approval-approvers = Hvem kan godkende:
 approval-check = Kontrollér igen
 approval-withdraw = Træk anmodningen tilbage
 approval-withdrawn = Anmodningen om godkendelse er trukket tilbage.

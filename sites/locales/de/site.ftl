@@ -1027,6 +1027,7 @@ approval-tasks = Aktionen, die eine zweite Person genehmigen muss
 approval-ask = Genehmigung anfordern
 approval-choose = Wählen Sie mindestens eine Aktion.
 approval-waiting = Die Anfrage wartet bis { $until } auf eine zweite Person.
+approval-approvers = Wer genehmigen kann:
 approval-check = Erneut prüfen
 approval-withdraw = Anfrage zurückziehen
 approval-withdrawn = Die Genehmigungsanfrage wurde zurückgezogen.

@@ -1003,6 +1003,7 @@ approval-tasks = Actions that a second person must approve
 approval-ask = Ask for approval
 approval-choose = Choose at least one action.
 approval-waiting = The request waits for a second person until { $until }.
+approval-approvers = Who can approve:
 approval-check = Check again
 approval-withdraw = Withdraw the request
 approval-withdrawn = The request for approval is withdrawn.

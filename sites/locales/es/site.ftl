@@ -1009,6 +1009,7 @@ approval-tasks = Acciones que debe aprobar una segunda persona
 approval-ask = Solicitar aprobación
 approval-choose = Elija al menos una acción.
 approval-waiting = La solicitud espera a una segunda persona hasta el { $until }.
+approval-approvers = Quién puede aprobar:
 approval-check = Volver a comprobar
 approval-withdraw = Retirar la solicitud
 approval-withdrawn = Se ha retirado la solicitud de aprobación.

@@ -1012,6 +1012,7 @@ approval-tasks = Actions qu’une deuxième personne doit approuver
 approval-ask = Demander une approbation
 approval-choose = Choisissez au moins une action.
 approval-waiting = La demande attend une deuxième personne jusqu’au { $until }.
+approval-approvers = Qui peut approuver :
 approval-check = Vérifier à nouveau
 approval-withdraw = Retirer la demande
 approval-withdrawn = La demande d’approbation est retirée.

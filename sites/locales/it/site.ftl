@@ -1014,6 +1014,7 @@ approval-tasks = Azioni che una seconda persona deve approvare
 approval-ask = Richiedi approvazione
 approval-choose = Scelga almeno un’azione.
 approval-waiting = La richiesta attende una seconda persona fino al { $until }.
+approval-approvers = Chi può approvare:
 approval-check = Controlla di nuovo
 approval-withdraw = Ritira la richiesta
 approval-withdrawn = La richiesta di approvazione è stata ritirata.

@@ -910,6 +910,7 @@ approval-tasks = 別の人の承認が必要な操作
 approval-ask = 承認を申請
 approval-choose = 操作を1つ以上選択してください。
 approval-waiting = この申請は{ $until }まで別の人の承認を待ちます。
+approval-approvers = 承認できる人:
 approval-check = 再確認
 approval-withdraw = 申請を取り下げる
 approval-withdrawn = 承認申請を取り下げました。

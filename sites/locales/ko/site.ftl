@@ -916,6 +916,7 @@ approval-tasks = 다른 사람이 승인해야 하는 작업
 approval-ask = 승인 요청
 approval-choose = 작업을 하나 이상 선택하세요.
 approval-waiting = 이 요청은 { $until }까지 다른 사람의 승인을 기다립니다.
+approval-approvers = 승인할 수 있는 사람:
 approval-check = 다시 확인
 approval-withdraw = 요청 철회
 approval-withdrawn = 승인 요청이 철회되었습니다.

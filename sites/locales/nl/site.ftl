@@ -1014,6 +1014,7 @@ approval-tasks = Acties die een tweede persoon moet goedkeuren
 approval-ask = Goedkeuring vragen
 approval-choose = Kies ten minste één actie.
 approval-waiting = De aanvraag wacht tot { $until } op een tweede persoon.
+approval-approvers = Wie kan goedkeuren:
 approval-check = Opnieuw controleren
 approval-withdraw = Aanvraag intrekken
 approval-withdrawn = De goedkeuringsaanvraag is ingetrokken.

@@ -1057,6 +1057,7 @@ approval-tasks = Czynności, które musi zatwierdzić druga osoba
 approval-ask = Poproś o zatwierdzenie
 approval-choose = Wybierz co najmniej jedną czynność.
 approval-waiting = Wniosek czeka na drugą osobę do { $until }.
+approval-approvers = Kto może zatwierdzić:
 approval-check = Sprawdź ponownie
 approval-withdraw = Wycofaj wniosek
 approval-withdrawn = Wniosek o zatwierdzenie został wycofany.

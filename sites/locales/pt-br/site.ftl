@@ -1004,6 +1004,7 @@ approval-tasks = Ações que uma segunda pessoa deve aprovar
 approval-ask = Solicitar aprovação
 approval-choose = Escolha pelo menos uma ação.
 approval-waiting = A solicitação aguarda uma segunda pessoa até { $until }.
+approval-approvers = Quem pode aprovar:
 approval-check = Verificar novamente
 approval-withdraw = Retirar a solicitação
 approval-withdrawn = A solicitação de aprovação foi retirada.

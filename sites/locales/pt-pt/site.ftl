@@ -1005,6 +1005,7 @@ approval-tasks = Ações que uma segunda pessoa tem de aprovar
 approval-ask = Pedir aprovação
 approval-choose = Escolha pelo menos uma ação.
 approval-waiting = O pedido aguarda uma segunda pessoa até { $until }.
+approval-approvers = Quem pode aprovar:
 approval-check = Verificar novamente
 approval-withdraw = Retirar o pedido
 approval-withdrawn = O pedido de aprovação foi retirado.

@@ -1057,6 +1057,7 @@ approval-tasks = Действия, которые должен одобрить 
 approval-ask = Запросить одобрение
 approval-choose = Выберите хотя бы одно действие.
 approval-waiting = Запрос ожидает решения второго человека до { $until }.
+approval-approvers = Кто может одобрить:
 approval-check = Проверить снова
 approval-withdraw = Отозвать запрос
 approval-withdrawn = Запрос на одобрение отозван.

@@ -956,6 +956,7 @@ approval-tasks = Åtgärder som en annan person måste godkänna
 approval-ask = Begär godkännande
 approval-choose = Välj minst en åtgärd.
 approval-waiting = Begäran väntar på en annan person till { $until }.
+approval-approvers = Vem kan godkänna:
 approval-check = Kontrollera igen
 approval-withdraw = Återkalla begäran
 approval-withdrawn = Begäran om godkännande har återkallats.

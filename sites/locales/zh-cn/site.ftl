@@ -910,6 +910,7 @@ approval-tasks = 须由另一人批准的操作
 approval-ask = 请求批准
 approval-choose = 请至少选择一项操作。
 approval-waiting = 该请求正在等待另一人审批，截止时间为 { $until }。
+approval-approvers = 可以批准的人员：
 approval-check = 再次检查
 approval-withdraw = 撤回请求
 approval-withdrawn = 批准请求已撤回。

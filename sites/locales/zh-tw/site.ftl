@@ -910,6 +910,7 @@ approval-tasks = 須由另一人核准的操作
 approval-ask = 申請核准
 approval-choose = 請至少選擇一項操作。
 approval-waiting = 此申請正在等待另一人核准，期限為 { $until }。
+approval-approvers = 可以核准的人員：
 approval-check = 再次檢查
 approval-withdraw = 撤回申請
 approval-withdrawn = 核准申請已撤回。

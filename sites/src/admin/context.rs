@@ -14,6 +14,7 @@ use passquorum_domain::types::ids::Revision;
 use passquorum_sites_engine::app::App;
 use passquorum_sites_engine::configuration::scripts::has_scripts_or_commands;
 use passquorum_sites_engine::error::AppError;
+use passquorum_sites_engine::helpdesk::approval_review;
 use passquorum_sites_engine::staff::permission::AdminRights;
 use passquorum_sites_engine::visitor::FormData;
 use passquorum_sites_engine::visitor::session::StaffSession;
@@ -65,6 +66,7 @@ impl AdminContext {
         Ok(page
             .with_rights(self.rights.clone(), &super::SITE_MAP)
             .with_unused_pages(config.as_deref().map(unused_pages).unwrap_or_default())
+            .with_waiting_approvals(approval_review::count_all(&self.app.ports, &self.staff))
             .with_shortcuts(shortcuts.unwrap_or_default()))
     }
 

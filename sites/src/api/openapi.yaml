@@ -5214,7 +5214,7 @@ components:
         in_browser: {type: boolean, description: 'The caller is verified by a number. Only their browser gets a password or passcode, and `fields.new` is refused.'}
         another_way: {type: boolean, description: The operator may verify the caller in another way.}
         approvable_tasks: {type: array, items: {$ref: '#/components/schemas/HelpdeskTask'}, description: Present if another way needs a second person.}
-        approval: {type: object, additionalProperties: false, required: [id, state, tasks, until], properties: {id: {$ref: '#/components/schemas/Id'}, state: {enum: [pending, approved, denied]}, tasks: {type: array, items: {$ref: '#/components/schemas/HelpdeskTask'}}, until: {$ref: '#/components/schemas/Time'}, manager: {type: string}}, description: 'The request of this operator, with the tasks that are not used yet.'}
+        approval: {type: object, additionalProperties: false, required: [id, state, tasks, until], properties: {id: {$ref: '#/components/schemas/Id'}, state: {enum: [pending, approved, denied]}, tasks: {type: array, items: {$ref: '#/components/schemas/HelpdeskTask'}}, until: {$ref: '#/components/schemas/Time'}, manager: {type: string}, staff: {type: array, items: {type: string}}}, description: 'The request of this operator, with the tasks that are not used yet.'}
         until: {$ref: '#/components/schemas/Time'}
         day: {type: integer}
         questions: {type: array, items: {type: object, additionalProperties: false, required: [name, label], properties: {name: {type: string}, label: {type: string}, characters: {type: array, minItems: 1, items: {type: integer, minimum: 1}, description: 'Only these characters of the answer, counted from 1 without its spaces.'}}}}

@@ -1,14 +1,16 @@
 //! The page on which an operator decides other operators' requests for approval.
 
 use super::operator::OperatorRequest;
+use super::pages::HOME_PATH;
 use crate::extract::CsrfCheckedForm;
 use crate::page_error::PageError;
-use crate::view::{PageLayout, render};
+use crate::view::{PageLayout, render, see_other};
 use askama::Template;
-use axum::response::Response;
-use passquorum_domain::state::audit::Site;
+use axum::extract::Path;
+use axum::response::{IntoResponse as _, Response};
+use http::StatusCode;
 use passquorum_sites_engine::approvals::PendingApproval;
-use passquorum_sites_engine::helpdesk::approval_review;
+use passquorum_sites_engine::helpdesk::{approval_review, approval_status};
 use passquorum_sites_engine::locale::MessageKey;
 
 pub(super) const PAGE_PATH: &str = "/helpdesk/approvals";
@@ -33,8 +35,17 @@ pub(super) async fn submit_decision(
     render_list(&context, Some(notice)).await
 }
 
+/// Answers the script on the requesting operator's page, which a redirect reloads.
+pub(super) async fn poll_own_request(
+    context: OperatorRequest,
+    Path(id): Path<String>,
+) -> Result<Response, PageError> {
+    let is_waiting = approval_status::is_waiting(&context, &id).await?;
+    Ok(if is_waiting { StatusCode::NO_CONTENT.into_response() } else { see_other(HOME_PATH, None) })
+}
+
 async fn render_list(context: &OperatorRequest, notice: Option<MessageKey>) -> Result<Response, PageError> {
     let approvals = approval_review::list(&context.app.ports, &context.staff).await?;
-    let page = PageLayout::new(&context.app, &context.request, Site::Helpdesk, MessageKey("approvals"))?;
+    let page = context.page_layout(MessageKey("approvals")).await?;
     render(&HelpdeskApprovalsPage { page: page.with_reload_url(PAGE_PATH.to_owned()), notice, approvals })
 }

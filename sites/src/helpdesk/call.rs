@@ -8,7 +8,6 @@ use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
 use http::{HeaderValue, header};
-use passquorum_domain::state::audit::Site;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_sites_engine::error::AppError;
 use passquorum_sites_engine::helpdesk::lookup::USER_NOT_FOUND;
@@ -38,7 +37,7 @@ pub(super) async fn show_number(
     if !is_waiting && user.caller.allows_tasks() {
         return Ok(view::see_other(&back_url, None));
     }
-    let page = PageLayout::new(&context.app, &context.request, Site::Helpdesk, MessageKey("verify-title"))?;
+    let page = context.page_layout(MessageKey("verify-title")).await?;
     let lead = page.t_with("call-read", "task", page.t("call-title"));
     let mut response = view::render(&CallNumberPage { page, user: &user, lead, back_url })?;
     if is_waiting {

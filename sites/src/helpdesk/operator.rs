@@ -3,10 +3,14 @@
 use crate::extract::{RequestContext, cookies};
 use crate::page_error::PageError;
 use crate::staff;
+use crate::view::PageLayout;
 use axum::extract::FromRequestParts;
 use http::request::Parts;
+use passquorum_domain::state::audit::Site;
 use passquorum_sites_engine::app::App;
-use passquorum_sites_engine::helpdesk::operator;
+use passquorum_sites_engine::error::AppError;
+use passquorum_sites_engine::helpdesk::{approval_review, operator};
+use passquorum_sites_engine::locale::Message;
 use passquorum_sites_engine::visitor::session::SealedCookie;
 use std::ops::Deref;
 
@@ -14,6 +18,14 @@ use std::ops::Deref;
 pub(super) struct OperatorRequest {
     pub(super) request: RequestContext,
     context: operator::OperatorContext,
+}
+
+impl OperatorRequest {
+    /// The shell of a page.
+    pub(super) async fn page_layout(&self, title: impl Into<Message>) -> Result<PageLayout, AppError> {
+        let waiting = approval_review::count_for_operator(&self.app.ports, &self.staff).await;
+        Ok(PageLayout::new(&self.app, &self.request, Site::Helpdesk, title)?.with_waiting_approvals(waiting))
+    }
 }
 
 impl Deref for OperatorRequest {

@@ -6,7 +6,6 @@ use crate::page_error::PageError;
 use crate::view::{PageLayout, render};
 use askama::Template;
 use axum::response::Response;
-use passquorum_domain::state::audit::Site;
 use passquorum_sites_engine::helpdesk::own_actions::{self, HelpedUser, OwnActions};
 use passquorum_sites_engine::locale::MessageKey;
 
@@ -21,6 +20,6 @@ struct OwnActionsPage {
 pub(super) async fn show_list(context: OperatorRequest) -> Result<Response, PageError> {
     let OwnActions { users, is_incomplete } = own_actions::load(&context).await?;
     let users = users.into_iter().map(|user| (user_url(&context, &user.record.user), user)).collect();
-    let page = PageLayout::new(&context.app, &context.request, Site::Helpdesk, MessageKey("own-actions"))?;
+    let page = context.page_layout(MessageKey("own-actions")).await?;
     render(&OwnActionsPage { page, users, is_incomplete })
 }

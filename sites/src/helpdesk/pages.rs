@@ -15,7 +15,6 @@ use passquorum_domain::directory::UserRef;
 use passquorum_domain::policy::helpdesk::{HelpdeskTask, HelpdeskWorkflow, MustChangeMode};
 use passquorum_domain::policy::workflow::Factor;
 use passquorum_domain::ports::random_uuid;
-use passquorum_domain::state::audit::Site;
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::time::Timestamp;
 use passquorum_sites_engine::error::field_errors::FieldErrors;
@@ -192,8 +191,7 @@ pub(super) async fn verify_caller(
     };
     let back_url = reload_url(&context, &user);
     let problems = report.problems;
-    let page = PageLayout::new(&context.app, &context.request, Site::Helpdesk, MessageKey("verify-title"))?
-        .with_reload_url(back_url.clone());
+    let page = context.page_layout(MessageKey("verify-title")).await?.with_reload_url(back_url.clone());
     render_with_status(form_status(&problems), &MethodPage { page, problems, user, form, run, back_url })
 }
 
@@ -298,7 +296,7 @@ pub(super) async fn render_user_page_with(
     let history = history::load_for_user(&context.app.ports, subject, max_events).await;
     let password_rules = password_rules::describe(context, &user).await;
     // The browser's history keeps the title, so it contains no name.
-    let page = PageLayout::new(&context.app, &context.request, Site::Helpdesk, MessageKey("account"))?;
+    let page = context.page_layout(MessageKey("account")).await?;
     let problems = std::mem::take(&mut report.problems);
     let proof = report.proof.take();
     let status = match report.run.as_ref().and_then(|run| run.error.as_ref()) {
@@ -340,7 +338,7 @@ async fn render_workflow_form(
 ) -> Result<Response, PageError> {
     let initial_form = intake_form::build_form(context, &user, workflow, form).await?;
     let offer = WorkflowOffer::new(workflow, &context.texts);
-    let page = PageLayout::new(&context.app, &context.request, Site::Helpdesk, offer.name.clone())?;
+    let page = context.page_layout(offer.name.clone()).await?;
     let status = form_status(&problems);
     let template = WorkflowPage {
         page: page.with_reload_url(reload_url(context, &user)),

@@ -12,7 +12,6 @@ use axum::extract::Path;
 use axum::response::Response;
 use http::StatusCode;
 use passquorum_domain::policy::safeguards::ApproverKind;
-use passquorum_domain::state::audit::Site;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_sites_engine::error::AppError;
 use passquorum_sites_engine::helpdesk::lookup::USER_NOT_FOUND;
@@ -32,13 +31,12 @@ struct HelpdeskSearchPage {
 }
 
 impl HelpdeskSearchPage {
-    fn new(
+    async fn new(
         context: &OperatorRequest,
         name: &str,
         empty_reason: Option<MessageKey>,
     ) -> Result<Self, AppError> {
-        let page = PageLayout::new(&context.app, &context.request, Site::Helpdesk, MessageKey("find-user"))?
-            .with_reload_url(HOME_PATH.to_owned());
+        let page = context.page_layout(MessageKey("find-user")).await?.with_reload_url(HOME_PATH.to_owned());
         Ok(Self {
             page,
             has_approvals: context.app.ports.local_config().is_some_and(|config| {
@@ -53,7 +51,7 @@ impl HelpdeskSearchPage {
 }
 
 pub(super) async fn show_search(context: OperatorRequest) -> Result<Response, PageError> {
-    render_with_status(StatusCode::OK, &HelpdeskSearchPage::new(&context, "", None)?)
+    render_with_status(StatusCode::OK, &HelpdeskSearchPage::new(&context, "", None).await?)
 }
 
 /// A whole logon name or email address leads to the user. Anything else gives a list, also of one user: the operator chooses.
@@ -82,7 +80,7 @@ pub(super) async fn submit_search(
     let Some(results) =
         search::list_users(&context.app, &context.staff, SearchScope::Helpdesk, input, depth).await?
     else {
-        let page = HelpdeskSearchPage::new(&context, input, Some(MessageKey("find-invalid")))?;
+        let page = HelpdeskSearchPage::new(&context, input, Some(MessageKey("find-invalid"))).await?;
         return render_with_status(StatusCode::UNPROCESSABLE_ENTITY, &page);
     };
     let (status, empty_reason) = if results.users.is_empty() {
@@ -90,7 +88,7 @@ pub(super) async fn submit_search(
     } else {
         (StatusCode::OK, None)
     };
-    let mut page = HelpdeskSearchPage::new(&context, input, empty_reason)?;
+    let mut page = HelpdeskSearchPage::new(&context, input, empty_reason).await?;
     page.search.set_results(results, |user| user_url(&context, user));
     render_with_status(status, &page)
 }
@@ -103,7 +101,7 @@ pub(super) async fn show_user(
         Some(user) => render_user(&context, user, person_status::DEFAULT_HISTORY_ROWS).await,
         None => render_with_status(
             StatusCode::NOT_FOUND,
-            &HelpdeskSearchPage::new(&context, "", Some(USER_NOT_FOUND))?,
+            &HelpdeskSearchPage::new(&context, "", Some(USER_NOT_FOUND)).await?,
         ),
     }
 }

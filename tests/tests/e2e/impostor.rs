@@ -125,7 +125,7 @@ impl Scenario {
 
     async fn reset_with_approval(&self, user: &str) {
         let operator = &self.operator;
-        press(operator, "Check again", "The request was approved").await;
+        operator.wait_for_text("The request was approved").await.unwrap();
         assert_eq!(operator.texts(RESET_FORM).await.unwrap().len(), 1);
         operator.click("#must-change").await.unwrap();
         press(operator, "Set the new password", "The new password is set.").await;

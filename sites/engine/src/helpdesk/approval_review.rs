@@ -13,6 +13,30 @@ use passquorum_domain::state::audit::Site;
 use passquorum_domain::state::outcome::Rejection;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::ApprovalId;
+use std::time::Duration;
+use tokio::time::timeout;
+
+/// How long a page waits for the directory to count requests.
+const COUNT_TIMEOUT: Duration = Duration::from_secs(1);
+
+/// How many requests this member of staff could decide if they served every policy, as a full administrator does.
+pub fn count_all(ports: &Ports, staff: &StaffSession) -> usize {
+    let state = ports.consensus.local_state();
+    let open = approvals::open_requests(&state, ports.now());
+    open.into_iter().filter(|approval| state.approver_kind(approval, &staff.actor()).is_some()).count()
+}
+
+/// How many requests an operator may decide. It asks the directory only while some wait, and counts all if that fails.
+pub async fn count_for_operator(ports: &Ports, staff: &StaffSession) -> usize {
+    let all = count_all(ports, staff);
+    if all == 0 {
+        return 0;
+    }
+    match timeout(COUNT_TIMEOUT, Box::pin(list(ports, staff))).await {
+        Ok(Ok(pending)) => pending.len(),
+        _ => all,
+    }
+}
 
 /// The requests that this member of staff may decide. The route has checked an administrator's role.
 pub async fn list(ports: &Ports, staff: &StaffSession) -> Result<Vec<PendingApproval>, AppError> {

@@ -20,6 +20,9 @@ pub struct OwnApproval {
     /// The name of the manager who can decide.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub manager: Option<String>,
+    /// The names of some members of staff who can decide.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub staff: Vec<String>,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Serialize)]
@@ -56,8 +59,8 @@ impl OwnApproval {
             }
             ApprovalStatus::Granted(_) => OwnApprovalState::Approved,
         };
-        let manager = ApprovalDetails::open(ports, approval)?.manager;
-        Ok(Some(Self { id: approval.request.id, state, tasks, until: approval.until, manager }))
+        let ApprovalDetails { manager, staff, .. } = ApprovalDetails::open(ports, approval)?;
+        Ok(Some(Self { id: approval.request.id, state, tasks, until: approval.until, manager, staff }))
     }
 
     pub fn is_pending(&self) -> bool {
@@ -67,4 +70,15 @@ impl OwnApproval {
     pub fn is_approved(&self) -> bool {
         self.state == OwnApprovalState::Approved
     }
+}
+
+/// Whether this operator's request still waits. A page asks often, so this reads no directory.
+pub async fn is_waiting(context: &OperatorContext, id: &str) -> Result<bool, AppError> {
+    let ports = &context.app.ports;
+    let state = ports.current_state().await?;
+    Ok(state.approvals(ports.now()).any(|approval| {
+        id.parse() == Ok(approval.request.id)
+            && approval.request.operator == context.staff.subject
+            && approval.status == ApprovalStatus::Pending
+    }))
 }

@@ -5,6 +5,7 @@ use super::by_method::{
     take_methods,
 };
 use super::*;
+use crate::notify::{enable_email, letters};
 use crate::staff::administrator;
 use passquorum_domain::policy::methods::{ListedMethod, MethodList};
 use passquorum_domain::policy::safeguards::ApproverKind;
@@ -289,4 +290,38 @@ async fn the_next_approver_sees_a_denial_for_seven_days() {
         assert_eq!(admin.get("/admin/approvals").await.html.contains("for this user was denied"), is_shown);
         assert_eq!(decide(&mut admin, "admin", id, "deny").await, StatusCode::OK);
     }
+}
+
+#[tokio::test]
+async fn approvers_are_told_of_a_request_and_its_operator_of_the_decision() {
+    const COUNT: &str = "Approvals <span class=\"badge warn\">1</span>";
+    let world = realm(ApproverKind::Staff);
+    enable_email(&world, Default::default());
+    for name in ["hilda", "olga"] {
+        world.directory.edit(name, |user| user.record.email = Some(format!("{name}@corp.example")));
+    }
+    let mut operator = hilda(&world).await;
+    let id = request(&world, &mut operator, "bob").await;
+    let emails = letters(&world);
+    let to_operators: Vec<_> = emails
+        .iter()
+        .filter(|email| email.text.contains("/helpdesk/approvals"))
+        .map(|email| email.to.as_str())
+        .collect();
+    assert_eq!(to_operators, ["olga@corp.example"]);
+    assert!(emails.iter().all(|email| !email.text.contains("urgent")));
+
+    let poll_path = format!("/helpdesk/approvals/{id}");
+    let page = find(&mut operator, "bob").await.html;
+    assert!(page.contains(&world.directory.user("olga").record.display_name), "{page}");
+    assert!(page.contains(&poll_path) && !page.contains(COUNT), "{page}");
+    assert_eq!(operator.get(&poll_path).await.status, StatusCode::NO_CONTENT);
+
+    let mut second = signed_in(&world, "n2", "olga", "Olga-0ld-Secret").await;
+    let mut admin = administrator(&world).await;
+    assert!(second.get("/helpdesk/").await.html.contains(COUNT));
+    assert!(admin.get("/admin/").await.html.contains(COUNT));
+    decide(&mut second, "helpdesk", id, "approve").await;
+    assert!(!admin.get("/admin/").await.html.contains(COUNT));
+    assert_ne!(operator.get(&poll_path).await.status, StatusCode::NO_CONTENT);
 }
