@@ -94,7 +94,19 @@ pub async fn read_memberships(
     if query.groups != recorded.groups || query.ous != recorded.ous {
         answer = directory.read_memberships(user, &query.groups, &query.ous).await?;
     }
-    Ok(query.interpret(user.user.guid, &answer))
+    let mut memberships = query.interpret(user.user.guid, &answer);
+    for ou in ous {
+        // The user's DN shows an OU that is hidden, or was renamed a moment ago. It may be the configured one.
+        if let Some(record) = known.get(ou)
+            && !memberships.member_of.contains(ou)
+            && user.dn.is_within(&record.name)
+            && find_namesake(directory, &record.name, record).await?.is_none()
+        {
+            memberships.not_found.push(ou.clone());
+            memberships.lost.push(ou.clone());
+        }
+    }
+    Ok(memberships)
 }
 
 /// The names to ask a directory about, and the way back to the configured ones.
@@ -146,6 +158,10 @@ impl<'k> MembershipQuery<'k> {
                 (Some(name), _) if !answer.not_found.contains(name) => {}
                 (None, Some(members)) => {
                     result.former_member_of.extend(members.contains(&user).then(|| configured.clone()))
+                }
+                // The group lost its name between the two lookups, or its members have become unreadable.
+                (Some(_), Some(members)) if members.contains(&user) => {
+                    result.former_member_of.push(configured.clone())
                 }
                 _ => {
                     result.not_found.push(configured.clone());

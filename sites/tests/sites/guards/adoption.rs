@@ -3,8 +3,10 @@
 use super::realm;
 use super::standing::{config, explain, reset_as_operator};
 use crate::fakes::{CONNECTION, World};
+use crate::identity::configure;
 use crate::sign_in::second_factor::group;
 use http::StatusCode;
+use passquorum_domain::directory::DistinguishedName;
 use passquorum_domain::state::audit::{Actor, AuditEvent};
 use passquorum_domain::state::command::Action;
 use passquorum_domain::state::known_objects::{KnownObject, ObjectChange};
@@ -68,4 +70,26 @@ async fn a_renamed_group_keeps_its_role_unless_its_namesake_is_adopted_by_name()
     assert!(tracking::adopt(&ports, Actor::Realm, CONNECTION, None).await.unwrap().is_empty());
     tracking::adopt(&ports, Actor::Realm, CONNECTION, Some(&name)).await.unwrap();
     assert_eq!(explain(&world, "root").await["standing"]["staff"], false);
+}
+
+#[tokio::test]
+async fn users_in_a_hidden_ou_get_no_later_policy() {
+    let world = tracked_realm().await;
+    let ou = DistinguishedName::parse("OU=Finance,DC=example,DC=com").unwrap();
+    world.directory.create_ou(ou.as_str());
+    world
+        .directory
+        .edit("alice", |user| user.record.dn = DistinguishedName::parse(&format!("CN=alice,{ou}")).unwrap());
+    configure(&world, |config| {
+        let mut strict = config.policies[0].clone();
+        strict.id = crate::roles::OTHER;
+        strict.name = "Strict".into();
+        strict.scope[0].allowed_groups.clear();
+        strict.scope[0].allowed_ous = vec![ou.clone()];
+        config.policies.insert(0, strict);
+    });
+    tracking::refresh(&world.ports()).await;
+    world.directory.lose(ou.as_str());
+    assert!(explain(&world, "alice").await["policies"][0]["why"].as_str().unwrap().starts_with("undecided"));
+    assert_eq!(explain(&world, "bob").await["policies"][0]["why"], "not in its scope");
 }
