@@ -23,7 +23,8 @@ use passquorum_domain::directory::{DomainPasswordRules, UserRecord};
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::generated_password::{self, RANDOM_BYTES};
 use passquorum_domain::policy::password_policy::{EffectiveRequirement, PasswordPolicy};
-use passquorum_domain::ports::{Directory, DirectoryError};
+use passquorum_domain::policy::scope::ScopeMemberships;
+use passquorum_domain::ports::{Directory, DirectoryError, DirectoryErrorKind, RetrySafety};
 use passquorum_domain::types::language::Language;
 use passquorum_rules::context::{AccountDetails, AttributeName, RuleContext};
 use passquorum_rules::requirement::PasswordRequirement;
@@ -45,26 +46,26 @@ pub struct UserRules {
     account: Option<(UserRecord, DomainPasswordRules)>,
 }
 
-/// Chooses among the password policies. Asks the directory only if one of them names a group or an OU.
-pub async fn select_policies<'c>(
+/// Asks the directory only if a password policy names a group or an OU.
+async fn read_memberships(
     ports: &Ports,
-    config: &'c RealmConfig,
+    config: &RealmConfig,
     directory: &dyn Directory,
     record: &UserRecord,
-) -> Result<SelectedPolicies<&'c PasswordPolicy>, DirectoryError> {
+) -> Result<ScopeMemberships, DirectoryError> {
     let connection = record.user.connection;
     let scopes = || config.password_scopes(connection).map(|(_, scope)| scope);
     let groups = users::unique_names(scopes().flat_map(|scope| &scope.groups));
     let ous = users::unique_names(scopes().flat_map(|scope| &scope.ous));
     if groups.is_empty() && ous.is_empty() {
-        return Ok(config.password_policies_of(connection, &[]));
+        return Ok(ScopeMemberships::default());
     }
     let known = ports.consensus.local_state().known_objects(connection);
     let membership = users::objects::read_memberships(&known, directory, record, &groups, &ous).await?;
     for name in &membership.not_found {
         tracing::warn!(%name, "a password policy names a group or OU that does not exist; correct its scope");
     }
-    Ok(config.password_policies_of(connection, &[membership.restricting(), membership.lost].concat()))
+    Ok(membership)
 }
 
 impl UserRules {
@@ -77,7 +78,21 @@ impl UserRules {
         record: UserRecord,
         domain: DomainPasswordRules,
     ) -> Result<Self, DirectoryError> {
-        let selected = select_policies(ports, config, directory, &record).await?;
+        let memberships = read_memberships(ports, config, directory, &record).await?;
+        let connection = record.user.connection;
+        let selected = config.password_policies_of(connection, &memberships.restricting());
+        let possible =
+            config.password_policies_of(connection, &[memberships.restricting(), memberships.lost].concat());
+        // Either of the two policies may be the weaker one.
+        if possible.enforced != selected.enforced {
+            return Err(DirectoryError {
+                dc: record.user.dc.clone(),
+                operation: "read scope",
+                reason: DirectoryErrorKind::NotFound,
+                ad_code: None,
+                retry: RetrySafety::Pointless,
+            });
+        }
         let mut rules = Self::from_selection(config, serving, selected);
         let [_, _, principal_name, email] = AttributeName::name_attributes();
         let addresses = [(principal_name, &record.upn), (email, &record.email)];

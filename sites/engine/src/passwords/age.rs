@@ -32,7 +32,8 @@ pub async fn policy_expiries(
     else {
         return Ok(SelectedPolicies { enforced: None, shadow: None });
     };
-    let selected = super::select_policies(ports, config, &**directory, record).await?;
+    let memberships = super::read_memberships(ports, config, &**directory, record).await?;
+    let selected = config.password_policies_of(record.user.connection, &memberships.restricting());
     Ok(expiries_under(ports, selected, users::subject(ports, &record.user)?, set_at))
 }
 

@@ -59,7 +59,7 @@ impl MissingGroup {
                 "Its members are unknown, so no later policy serves anybody there."
             }
             (Purpose::PasswordPolicy, None) if self.is_deleted => {
-                "Its members are unknown, so the sites count everybody as one, and domain controllers nobody."
+                "Its members are unknown, so the sites set no password for anybody who may have been one. Domain controllers apply the next policy."
             }
             (Purpose::Allowed(_) | Purpose::PasswordPolicy, None) => {
                 "Its members get the next policy, if there is one."
@@ -88,7 +88,7 @@ impl MissingGroup {
                 | Purpose::ExcludedAccounts,
                 None,
             ) => Severity::Bad,
-            (Purpose::Allowed(_), None) if self.is_deleted => Severity::Bad,
+            (Purpose::Allowed(_) | Purpose::PasswordPolicy, None) if self.is_deleted => Severity::Bad,
             _ if self.is_deleted => Severity::Warning,
             _ => Severity::Note,
         }

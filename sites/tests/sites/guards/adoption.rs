@@ -7,13 +7,16 @@ use crate::identity::configure;
 use crate::sign_in::second_factor::group;
 use http::StatusCode;
 use passquorum_domain::directory::DistinguishedName;
+use passquorum_domain::policy::password_policy::{PasswordPolicy, PasswordScope};
 use passquorum_domain::state::audit::{Actor, AuditEvent};
 use passquorum_domain::state::command::Action;
 use passquorum_domain::state::known_objects::{KnownObject, ObjectChange};
 use passquorum_domain::types::document::JsonDocument;
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::finding::Severity;
+use passquorum_rules::rule::{LengthRule, Rule};
 use passquorum_sites_engine::configuration::{notices, tracking};
+use passquorum_sites_engine::passwords::UserRules;
 
 async fn tracked_realm() -> World {
     let world = realm();
@@ -92,4 +95,34 @@ async fn users_in_a_hidden_ou_get_no_later_policy() {
     world.directory.lose(ou.as_str());
     assert!(explain(&world, "alice").await["policies"][0]["why"].as_str().unwrap().starts_with("undecided"));
     assert_eq!(explain(&world, "bob").await["policies"][0]["why"], "not in its scope");
+}
+
+fn add_password_policy(world: &World, group: &DistinguishedName) {
+    let rules = [Rule::Length(LengthRule { min: 8, max: 64 })];
+    let policy = PasswordPolicy {
+        scope: vec![PasswordScope { connection: CONNECTION, ous: Vec::new(), groups: vec![group.clone()] }],
+        ..PasswordPolicy::from_rules(crate::roles::OTHER, "Short", rules)
+    };
+    configure(world, |config| config.general.passwords.policies.push(policy));
+}
+
+#[tokio::test]
+async fn nobody_gets_the_password_rules_of_a_deleted_group_with_unknown_members() {
+    let world = tracked_realm().await;
+    let ports = world.ports();
+    let name = group("Pupils").group;
+    world.directory.create_group(name.as_str());
+    add_password_policy(&world, &name);
+    tracking::refresh(&ports).await;
+    let record = world.consensus.state().object_record(CONNECTION, &name).unwrap().clone();
+    world.directory.delete(name.as_str());
+    let change = ObjectChange::Observe(KnownObject { members: None, ..record });
+    ports
+        .commit(Actor::Realm, Action::TrackObject(CONNECTION, name, Box::new(JsonDocument(change))))
+        .await
+        .unwrap();
+    let directory = ports.directories.open(CONNECTION).await.unwrap();
+    let alice = world.directory.user("alice").record;
+    let domain = directory.password_rules(&alice.user).await.unwrap();
+    assert!(UserRules::for_user(&ports, &config(&world), None, &*directory, alice, domain).await.is_err());
 }
