@@ -24,7 +24,8 @@ struct ReferencedEntry {
     used_by: String,
 }
 
-/// A warning for each name that the domain lacks, in whole sentences. Names that are in `previous` too are not looked up.
+/// A warning for each name that the domain lacks, in whole sentences. Names that are in `previous` too are looked up only
+/// if they have a namesake and a new use.
 pub async fn describe_missing(
     ports: &Ports,
     config: &RealmConfig,
@@ -36,9 +37,17 @@ pub async fn describe_missing(
     if let Some((previous, before)) =
         previous.and_then(|previous| Some((previous, previous.connection(connection.id)?)))
     {
-        let names: BTreeSet<_> =
-            referenced_entries(previous, before).into_iter().map(|entry| entry.name).collect();
-        entries.retain(|entry| !names.contains(&entry.name));
+        let known = ports.consensus.local_state().known_objects(connection.id);
+        let mut existing = referenced_entries(previous, before);
+        entries.retain(|entry| {
+            if known.get(&entry.name).is_none_or(|object| !object.has_namesake) {
+                return !existing.iter().any(|old| old.name == entry.name);
+            }
+            // Whoever adds another use of this name probably means the namesake.
+            let index =
+                existing.iter().position(|old| old.name == entry.name && old.used_by == entry.used_by);
+            index.map(|index| existing.swap_remove(index)).is_none()
+        });
         let names = referenced_attributes(previous, before);
         attributes.retain(|attribute| !names.contains(attribute));
     }

@@ -20,13 +20,18 @@ const NO_ADMINISTRATOR_WARNING: &str = "No administrator with the full role coul
 /// The first failure ends the trial, so that a refused bind is not repeated.
 pub(super) async fn warnings(ports: &Ports, current: &RealmConfig, next: &RealmConfig) -> Vec<String> {
     let state = ports.consensus.local_state();
+    let configured = next;
     let current = &state.with_present_names(current);
     let next = &state.with_present_names(next);
     let mut trial = DirectoryTrial { ports, current, next, opened: BTreeMap::new() };
     let mut warnings = Vec::new();
     let result = timeout(TRIAL_TIMEOUT, trial.run(&mut warnings)).await;
     let cause = match result {
-        Ok(Ok(())) => return warnings,
+        Ok(Ok(())) => {
+            // The tests of servers report one that fails.
+            timeout(TRIAL_TIMEOUT, trial.check_ids(configured, &mut warnings)).await.ok();
+            return warnings;
+        }
         Ok(Err(error)) => error.to_string(),
         Err(_) => "the directory showed none in time".to_owned(),
     };
@@ -143,6 +148,38 @@ impl DirectoryTrial<'_> {
             }
         }
         Ok(())
+    }
+
+    /// Warns if a connection gets servers that lack the recorded groups and OUs.
+    async fn check_ids(&mut self, configured: &RealmConfig, warnings: &mut Vec<String>) {
+        let next = self.next;
+        for connection in &next.connections {
+            let before = self.current.connection(connection.id).and_then(DomainConnection::ldaps);
+            if before.map(|ldaps| &ldaps.servers) == connection.ldaps().map(|ldaps| &ldaps.servers) {
+                continue;
+            }
+            let known = self.ports.consensus.local_state().known_objects(connection.id);
+            let mut ids = Vec::new();
+            for named in configured.named_objects() {
+                if let Some(object) = known.get(named.name)
+                    && named.connection == connection.id
+                    && !object.is_deleted
+                {
+                    ids.push(object.id);
+                }
+            }
+            if ids.is_empty() {
+                continue;
+            }
+            let Ok(directory) = self.open(connection).await else { return };
+            let Ok(found) = directory.locate_objects(&ids, None).await else { return };
+            if ids.iter().any(|id| !found.contains_key(id)) {
+                let alias = &connection.alias;
+                warnings.push(format!(
+                    "The new servers of {alias} lack groups or OUs that the settings use. Others with the same names give no role and no access. If the directory was rebuilt, save and then run on a voter: passquorum directory adopt --alias {alias} --all"
+                ));
+            }
+        }
     }
 
     /// Whether the connection is new, or selects its users in another way.

@@ -2,10 +2,11 @@
 
 use super::realm;
 use super::standing::{config, explain, reset_as_operator};
-use crate::fakes::{CONNECTION, World};
-use crate::identity::configure;
+use crate::fakes::{CONNECTION, SECOND, World};
+use crate::identity::{configure, connect};
 use crate::sign_in::second_factor::group;
 use http::StatusCode;
+use passquorum_domain::config::{DirectoryEndpoint, RealmConfig};
 use passquorum_domain::directory::DistinguishedName;
 use passquorum_domain::policy::password_policy::{PasswordPolicy, PasswordScope};
 use passquorum_domain::state::audit::{Actor, AuditEvent};
@@ -15,6 +16,7 @@ use passquorum_domain::types::document::JsonDocument;
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::finding::Severity;
 use passquorum_rules::rule::{LengthRule, Rule};
+use passquorum_sites_engine::configuration::plan::ChangePlan;
 use passquorum_sites_engine::configuration::{notices, tracking};
 use passquorum_sites_engine::passwords::UserRules;
 
@@ -125,4 +127,38 @@ async fn nobody_gets_the_password_rules_of_a_deleted_group_with_unknown_members(
     let alice = world.directory.user("alice").record;
     let domain = directory.password_rules(&alice.user).await.unwrap();
     assert!(UserRules::for_user(&ports, &config(&world), None, &*directory, alice, domain).await.is_err());
+}
+
+async fn plan_warnings(world: &World, next: &RealmConfig) -> String {
+    ChangePlan::between(&world.ports(), &config(world), next, |_, _| String::new()).await.warnings.concat()
+}
+
+#[tokio::test]
+async fn the_plan_warns_of_another_use_of_a_name_that_has_a_namesake() {
+    let world = tracked_realm().await;
+    let role = group("PQ Helpdesk");
+    world.directory.rename(role.group.as_str(), group("Renamed").group.as_str());
+    world.directory.create_group(role.group.as_str());
+    tracking::refresh(&world.ports()).await;
+    let mut next = config(&world);
+    assert!(!plan_warnings(&world, &next).await.contains("an earlier group"));
+    next.administrators.push(role.into());
+    assert!(plan_warnings(&world, &next).await.contains("an earlier group"));
+}
+
+#[tokio::test]
+async fn the_plan_warns_of_servers_of_a_rebuilt_directory() {
+    let world = tracked_realm().await;
+    let name = DistinguishedName::parse("CN=Guests,DC=other").unwrap();
+    connect(&world, SECOND, "OTHER", "DC=other");
+    configure(&world, |config| config.policies[0].scope[1].denied_groups.push(name.clone()));
+    world.second.create_group(name.as_str());
+    tracking::refresh(&world.ports()).await;
+    let mut next = config(&world);
+    let DirectoryEndpoint::Ldaps(ldaps) = &mut next.connections[1].endpoint else { unreachable!() };
+    ldaps.servers = vec!["ldaps://new.example.com".into()];
+    assert!(!plan_warnings(&world, &next).await.contains("was rebuilt"));
+    world.second.delete(name.as_str());
+    world.second.create_group(name.as_str());
+    assert!(plan_warnings(&world, &next).await.contains("was rebuilt"));
 }
