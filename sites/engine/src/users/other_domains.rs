@@ -110,7 +110,7 @@ async fn read_or_recall(
     (domain.id, members)
 }
 
-/// The present members. Deleted groups are left out, so that their last known members stay.
+/// The present members, and those of namesakes. Deleted groups without one are left out, so that their last known members stay.
 pub(crate) async fn read_members(
     ports: &Ports,
     config: &RealmConfig,
@@ -121,11 +121,21 @@ pub(crate) async fn read_members(
     let known = ports.consensus.local_state().known_objects(domain.id);
     let groups = [staff_groups(config, domain.id), ldaps.protected_groups.clone()].concat();
     let present = objects::locate(&known, &*directory, &groups).await?;
-    let names = unique_names(present.values());
+    let mut replaced = groups;
+    replaced.retain(|name| known.get(name).is_some_and(|object| object.has_namesake));
+    let names = unique_names(present.values().chain(&replaced));
     let found = directory.read_foreign_members(&names).await?;
     let mut members = MembersByName::from([(ldaps.base.clone(), found.protected)]);
     for (configured, name) in present {
         members.insert(configured, found.by_group.get(&name).cloned().unwrap_or_default());
+    }
+    for name in replaced {
+        if let Some((object, added)) = known.get(&name).zip(found.by_group.get(&name)) {
+            members
+                .entry(name)
+                .or_insert_with(|| object.foreign_members.clone())
+                .extend(added.iter().cloned());
+        }
     }
     Ok(members)
 }

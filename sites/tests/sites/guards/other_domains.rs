@@ -66,3 +66,19 @@ async fn a_foreign_member_gets_no_role_and_the_group_gets_a_warning() {
     assert!(warnings.concat().contains("They get no role"), "{warnings:?}");
     assert!(foreign_members::describe(&world.ports(), config, other, Some(config)).await.is_empty());
 }
+
+#[tokio::test]
+async fn a_namesake_of_a_staff_group_protects_its_foreign_members() {
+    let world = two_domains();
+    let name = "CN=Admins,DC=other";
+    tracking::refresh(&world.ports()).await;
+    world.second.delete(name);
+    let olga = SecurityId(world.directory.user("olga").record.user.guid.0.to_vec());
+    world.second.create_group(name);
+    world.second.set_foreign_members(ForeignMembers {
+        by_group: [(DistinguishedName::parse(name).unwrap(), [olga].into())].into(),
+        ..ForeignMembers::default()
+    });
+    tracking::refresh(&world.ports()).await;
+    assert_eq!(standings(&world).await, [(false, false), (false, true), (false, true)]);
+}
