@@ -107,9 +107,11 @@ pub async fn sign_in(
     let is_barred = settings.single_sign_on_only && !member.is_in(&settings.emergency).await?;
     let DirectoryMatch { record, directory } = role_match.or(other_site_match).unwrap_or(&matches.first);
     let attempt = count.await?;
+    // For every account: an unknown name waits for the other domains too, and gets no error page.
+    let may_bind = users::is_served_or_staff(&config, matches).await.unwrap_or(true);
     let refusal = if is_barred {
         Some(SignInRefusal::SingleSignOnOnly)
-    } else if role_match.is_none() && !users::is_served_or_staff(&config, matches).await? {
+    } else if !may_bind {
         // The limit of attempts ignores this account's PSO, so guesses could lock it in the domain.
         Some(SignInRefusal::NoRole)
     } else {
