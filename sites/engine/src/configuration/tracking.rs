@@ -260,6 +260,8 @@ async fn try_track(
             groups.push((name, object));
         }
     }
+    // The search base may have just got a new name.
+    let directory = ports.directories.open(connection).await?;
     for (name, object) in groups {
         if let Err(error) = record_members(ports, &*directory, connection, name, object).await {
             tracing::warn!(%error, group = %name, "cannot record the members of a group");
