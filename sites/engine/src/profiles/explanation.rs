@@ -12,6 +12,7 @@ use crate::users::standing::{self, PolicyDecision, SkipReason, UserStanding};
 use passquorum_domain::config::ObjectPurpose;
 use passquorum_domain::directory::{DistinguishedName, LoginName, UserRecord};
 use passquorum_domain::policy::scope::{RoleScope, ScopeDecision, ScopePart};
+use passquorum_domain::ports::logon_state::{AccountObstacles, ExpectedState};
 use passquorum_domain::state::known_objects::KnownObjects;
 use passquorum_domain::state::outcome::Rejection;
 use passquorum_domain::types::ids::KeyedHash;
@@ -49,7 +50,12 @@ pub struct StandingSummary {
 }
 
 impl StandingSummary {
-    fn new(standing: UserStanding, claimed: &[RoleScope], missing: &[MissingGroup]) -> Self {
+    fn new(
+        standing: UserStanding,
+        limits: AccountObstacles,
+        claimed: &[RoleScope],
+        missing: &[MissingGroup],
+    ) -> Self {
         let labels = [
             standing.is_staff().then_some("staff"),
             standing.is_protected().then_some("protected account"),
@@ -60,6 +66,9 @@ impl StandingSummary {
             } else {
                 "no known role"
             }),
+            limits.has_workstation_limit.then_some("may log on only to certain computers"),
+            limits.has_hour_limit.then_some("may log on only at certain hours"),
+            limits.is_kerberos_only.then_some("in Protected Users (the sites cannot check the password)"),
         ];
         let mut text = labels.into_iter().flatten().collect::<Vec<_>>().join(", ");
         if !claimed.is_empty() {
@@ -170,7 +179,10 @@ pub async fn explain(ports: &Ports, name: &LoginName) -> Result<PolicyExplanatio
     }
     missing.retain(MissingGroup::hides_standing);
     let claimed = state.claimed_groups(subject, ports.now());
-    let standing = Box::new(StandingSummary::new(assessment.standing, claimed, &missing));
+    let logon =
+        matches.first.directory.logon_state(&matches.first.record.user, ExpectedState::default()).await;
+    let limits = logon.map(|logon| logon.obstacles).unwrap_or_default();
+    let standing = Box::new(StandingSummary::new(assessment.standing, limits, claimed, &missing));
     let is_unknown = assessment.standing.is_unknown();
     let is_skipped = assessment.skip_reason() == Some(SkipReason::Delegated);
     let is_undecided = assessment.serving_policy().is_err();

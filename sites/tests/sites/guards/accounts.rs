@@ -72,3 +72,13 @@ async fn a_smart_card_account_gets_a_password_only_if_its_policy_allows_it() {
         assert_eq!(world.directory.user("alice").password != "Alice-0ld-Secret", is_allowed);
     }
 }
+
+#[tokio::test]
+async fn administrators_see_logon_limits() {
+    let world = realm();
+    world
+        .directory
+        .edit("alice", |user| user.edit_logon_state = |state| state.obstacles.has_hour_limit = true);
+    let explained = super::standing::explain(&world, "alice").await;
+    assert_eq!(explained["standing"]["text"], "ordinary user, may log on only at certain hours");
+}
