@@ -61,6 +61,7 @@ async fn a_real_domain_controller_conforms() {
     a_profile_moves_to_another_attribute_and_stays_readable(&samba, directory.as_ref()).await;
     a_long_list_comes_in_pages_and_has_everyone_once(&samba, directory.as_ref()).await;
     a_password_expires_by_the_domains_rules_or_the_pso(&samba, directory.as_ref()).await;
+    a_strict_pso_lists_its_users_and_the_members_of_its_groups(&samba, directory.as_ref()).await;
     samba.stop().await;
 }
 
@@ -317,4 +318,24 @@ async fn a_domain_controller_finds_by_department_and_number(
     }
     let names = ["EMPLOYEEid", "mobil", "otherMobile", "a)(b"].map(str::to_owned);
     assert_eq!(directory.unknown_attributes(&names).await.unwrap(), ["mobil", "a)(b"]);
+}
+
+async fn a_strict_pso_lists_its_users_and_the_members_of_its_groups(
+    samba: &DomainController,
+    directory: &dyn Directory,
+) {
+    let group = format!("CN=Tellers,OU=People,{BASE}");
+    let ldif =
+        format!("dn: {group}\nchangetype: add\nobjectClass: group\nmember: CN=frank,OU=People,{BASE}\n");
+    samba.modify(&ldif).await;
+    let ldif = format!(
+        "dn: CN=Strict,CN=Password Settings Container,CN=System,{BASE}\nchangetype: modify\n\
+         replace: msDS-LockoutThreshold\nmsDS-LockoutThreshold: 1\n-\nadd: msDS-PSOAppliesTo\nmsDS-PSOAppliesTo: {group}\n"
+    );
+    samba.modify(&ldif).await;
+    let policies = directory.lockouts().await.unwrap();
+    let strict = policies.iter().find(|policy| policy.lockout.threshold == 1).unwrap();
+    let listed: BTreeSet<_> = strict.users.iter().flatten().map(|user| user.guid).collect();
+    let expected = [one(directory, "erin").await.user.guid, one(directory, "frank").await.user.guid];
+    assert_eq!(listed, BTreeSet::from(expected));
 }

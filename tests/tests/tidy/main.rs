@@ -9,6 +9,7 @@ mod guard;
 mod labels;
 mod links;
 mod modules;
+mod named_objects;
 mod names;
 mod runbooks;
 mod suites;

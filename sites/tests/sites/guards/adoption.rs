@@ -6,9 +6,11 @@ use crate::fakes::{CONNECTION, SECOND, World};
 use crate::identity::{configure, connect};
 use crate::sign_in::second_factor::group;
 use http::StatusCode;
+use passquorum_domain::config::passwords::ControllerSettings;
 use passquorum_domain::config::{DirectoryEndpoint, RealmConfig};
 use passquorum_domain::directory::DistinguishedName;
 use passquorum_domain::policy::password_policy::{PasswordPolicy, PasswordScope};
+use passquorum_domain::projections::mirror::MirrorDocument;
 use passquorum_domain::state::audit::{Actor, AuditEvent};
 use passquorum_domain::state::command::Action;
 use passquorum_domain::state::known_objects::{KnownObject, ObjectChange};
@@ -161,4 +163,42 @@ async fn the_plan_warns_of_servers_of_a_rebuilt_directory() {
     world.second.delete(name.as_str());
     world.second.create_group(name.as_str());
     assert!(plan_warnings(&world, &next).await.contains("was rebuilt"));
+}
+
+#[tokio::test]
+async fn writing_the_present_name_changes_nothing() {
+    let world = tracked_realm().await;
+    let present = group("Renamed").group;
+    let old = admin_record(&world);
+    let before = explain(&world, "root").await;
+    world.directory.rename(old.name.as_str(), present.as_str());
+    configure(&world, |config| config.administrators[0].group = present.clone());
+    assert_eq!(explain(&world, "root").await, before);
+    tracking::refresh(&world.ports()).await;
+    let expected = KnownObject { name: present.clone(), ..old };
+    assert_eq!(world.consensus.state().object_record(CONNECTION, &present), Some(&expected));
+}
+
+#[tokio::test]
+async fn clients_and_controllers_get_the_present_name() {
+    let world = tracked_realm().await;
+    let name = group("Pupils").group;
+    world.directory.create_group(name.as_str());
+    add_password_policy(&world, &name);
+    configure(&world, |config| config.policies[0].scope[0].denied_groups.push(name.clone()));
+    tracking::refresh(&world.ports()).await;
+    world.directory.rename(name.as_str(), group("Students").group.as_str());
+    tracking::refresh(&world.ports()).await;
+    let state = world.consensus.state();
+    let mirror = MirrorDocument::from_state(&state, world.ports().consensus.status().node).unwrap();
+    let settings = ControllerSettings {
+        connection: CONNECTION,
+        container: group("Rules").group,
+        on_failure: Default::default(),
+        without_proof: false,
+    };
+    let rules = state.with_present_names(&config(&world)).rule_set(mirror.realm, &settings);
+    for published in [format!("{mirror:?}"), format!("{rules:?}")] {
+        assert!(published.contains("CN=Students") && !published.contains("CN=Pupils"), "{published}");
+    }
 }
