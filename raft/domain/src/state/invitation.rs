@@ -1,6 +1,6 @@
 //! The record of a user who has had to register: whether they were invited, and when their registration period began.
 //!
-//! Invariant: once an invitation was sent, only an administrator moves the period. So the record outlasts the need for it.
+//! Invariant: once an invitation was due, only an administrator moves the period. So the record outlasts the need for it.
 
 use crate::policy::safeguards::Safeguards;
 use crate::types::time::{Span, Timestamp};
@@ -11,6 +11,8 @@ use serde::{Deserialize, Serialize};
 pub struct Invitation {
     pub status: InvitationStatus,
     pub period_start: Timestamp,
+    /// Whether the user was ever invited or found unreachable.
+    pub was_due: bool,
     /// When the latest invitation was queued. Reminders count from it.
     pub sent_at: Option<Timestamp>,
 }
@@ -31,16 +33,16 @@ pub enum InvitationStatus {
 }
 
 impl Invitation {
-    /// The record after a change of status. The period starts with the record, and again when a first invitation is due or sent.
+    /// The record after a change of status. The period starts with the record, and again when a first invitation is due.
     #[must_use]
     pub fn next(stored: Option<Self>, status: InvitationStatus, now: Timestamp) -> Self {
-        use InvitationStatus::{Held, NotInvited, Sent, Unreachable};
-        let last = stored.unwrap_or(Self { status, period_start: now, sent_at: None });
-        let starts_period = last.sent_at.is_none()
-            && matches!((last.status, status), (_, Sent) | (NotInvited | Held, Unreachable));
+        use InvitationStatus::{Sent, Unreachable};
+        let last = stored.unwrap_or(Self { status, period_start: now, was_due: false, sent_at: None });
+        let is_due = matches!(status, Sent | Unreachable);
         Self {
             status,
-            period_start: if starts_period { now } else { last.period_start },
+            period_start: if is_due && !last.was_due { now } else { last.period_start },
+            was_due: last.was_due || is_due,
             sent_at: if status == Sent { Some(now) } else { last.sent_at },
         }
     }

@@ -154,3 +154,14 @@ async fn a_fixed_deadline_has_a_notice_before_and_after_its_date() {
         world.clock.forward(Span::days(15));
     }
 }
+
+#[tokio::test]
+async fn becoming_reachable_does_not_reopen_the_period() {
+    let world = world(inviting(&[]));
+    set_period(&world, 6);
+    world.directory.edit("alice", |user| user.record.email = None);
+    pass_days(&world, 9).await;
+    world.directory.edit("alice", |user| user.record.email = Some("alice@corp.example".into()));
+    assert_eq!(pass_days(&world, 7).await.iter().sum::<usize>(), 1);
+    assert!(is_too_late(&world).await);
+}
