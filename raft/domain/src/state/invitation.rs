@@ -24,7 +24,7 @@ pub enum InvitationStatus {
     /// It was due before invitations were recorded, so the user may have been missed.
     Held,
     Sent,
-    /// The user has no address, has turned reminders off, or has no way to register.
+    /// The user has no address, has turned reminders off, or has no way to register; or no server took the invitation.
     Unreachable,
     /// The census lists the user as pending, but a lookup found that they need no invitation.
     NotNeeded,

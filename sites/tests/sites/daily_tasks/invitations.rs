@@ -7,11 +7,12 @@ use crate::helpdesk_tasks::by_method::{edit_policy, subject};
 use crate::helpdesk_tasks::levels::raise_to;
 use crate::notify::{configure_email, letters};
 use crate::staff::administrator;
-use passquorum_domain::email::NoticeRecipients;
+use passquorum_domain::email::{EmailResult, NoticeRecipients};
 use passquorum_domain::policy::enforcement::EnforcementRules;
 use passquorum_domain::policy::workflow::Workflow;
 use passquorum_domain::ports::Clock as _;
 use passquorum_domain::projections::findings::FindingCode;
+use passquorum_domain::state::command::Action;
 use passquorum_domain::state::invitation::InvitationStatus;
 use passquorum_domain::types::ids::WorkflowId;
 use passquorum_domain::types::time::Span;
@@ -164,4 +165,18 @@ async fn becoming_reachable_does_not_reopen_the_period() {
     world.directory.edit("alice", |user| user.record.email = Some("alice@corp.example".into()));
     assert_eq!(pass_days(&world, 7).await.iter().sum::<usize>(), 1);
     assert!(is_too_late(&world).await);
+}
+
+#[tokio::test]
+async fn a_lost_invitation_is_listed_and_sent_again() {
+    for result in [EmailResult::Refused { code: 550 }, EmailResult::Expired] {
+        let world = world(inviting(&[]));
+        world.clock.forward(DAY);
+        let (tasks, _leads) = leader(&world, 1);
+        finish(&world, &tasks).await;
+        let id = world.consensus.state().outbox().next().unwrap().id;
+        world.consensus.apply(Action::CloseMail { id, result }).unwrap();
+        assert_eq!(status(&world, "alice"), InvitationStatus::Unreachable);
+        assert_eq!(pass_days(&world, 8).await.iter().sum::<usize>(), 1);
+    }
 }

@@ -183,6 +183,7 @@ impl ApplyContext<'_> {
         if !replaceable {
             return Err(Rejection::ConditionFailed { current: None });
         }
+        self.record_lost_invitation(&email, result);
         email.state = EmailState::Closed { result, at: self.at };
         email.tries = DeliveryAttempts::default();
         let subject = email.subject;

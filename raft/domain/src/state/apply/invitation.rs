@@ -1,12 +1,16 @@
 //! Stores users' invitations, and says whose registration period has ended.
 
 use super::ApplyContext;
+use crate::email::{EmailResult, QueuedEmail};
 use crate::policy::safeguards::{Location, Safeguards};
 use crate::state::invitation::{Invitation, InvitationStatus};
 use crate::state::{CellKey, RealmState};
 use crate::types::ids::KeyedHash;
-use crate::types::time::Timestamp;
+use crate::types::time::{Span, Timestamp};
 use crate::types::utc::Date;
+
+/// An invitation is queued within this time after it was written.
+const MAX_QUEUE_DELAY: Span = Span::minutes(5);
 
 impl RealmState {
     #[must_use]
@@ -44,6 +48,25 @@ impl RealmState {
 }
 
 impl ApplyContext<'_> {
+    /// Lists the user as unreachable if this email was their invitation and is known to be lost.
+    pub(super) fn record_lost_invitation(&mut self, email: &QueuedEmail, result: EmailResult) {
+        let is_lost = match result {
+            EmailResult::Sent => false,
+            EmailResult::Refused { .. } => true,
+            EmailResult::Expired => !email.has_unfinished_attempt(),
+        };
+        if is_lost
+            && email.id.is_from_task()
+            && let Some(subject) = email.subject
+            && let Some(stored) = self.state.invitation(subject)
+            && stored.status == InvitationStatus::Sent
+            && stored.sent_at.is_some_and(|at| (at..=at.plus(MAX_QUEUE_DELAY)).contains(&email.queued_at))
+        {
+            let status = InvitationStatus::Unreachable;
+            self.store_invitations(vec![(subject, Invitation { status, ..stored })]);
+        }
+    }
+
     pub(super) fn store_invitations(&mut self, invitations: Vec<(KeyedHash, Invitation)>) {
         for (subject, invitation) in invitations {
             self.state.invitations.insert(subject, invitation);
