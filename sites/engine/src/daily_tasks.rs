@@ -53,6 +53,8 @@ const OWNERS_RETRY_DELAY: Duration = Duration::from_secs(60);
 const BULK_STEP_DELAY: Duration = Duration::from_millis(250);
 /// How often a task looks for room in a full outbox.
 const OUTBOX_INTERVAL: Duration = Duration::from_secs(1);
+/// The room that invitations leave in the outbox for other tasks, since a rollout can take days.
+const OUTBOX_RESERVE: usize = 2 * TaskAdvance::MAX_EMAILS;
 /// Users that are read at the same time: a domain controller limits the requests of one client.
 const CONCURRENT_USERS: usize = 8;
 /// After this many users without an email the place of the run is committed.
@@ -327,7 +329,9 @@ impl LeaderRun<'_> {
         let UserBatch { run, from, to: Some(to), counts, emails, invitations, .. } = batch else {
             return Ok(true);
         };
-        let has_room = || self.tasks.ports.consensus.local_state().has_room_for_task_emails(emails.len());
+        let is_inviting = matches!(self.task, DailyTask::Registration(_)) && !emails.is_empty();
+        let needed = emails.len() + if is_inviting { OUTBOX_RESERVE } else { 0 };
+        let has_room = || self.tasks.ports.consensus.local_state().has_room_for_task_emails(needed);
         while !has_room() {
             if self.is_slice_over(started_at) || !self.tasks.is_leader_in(self.term) {
                 return Ok(false);

@@ -188,10 +188,8 @@ async fn a_task_that_takes_longer_than_a_day_leaves_room_in_the_outbox_and_the_n
         tasks.tick().await;
     }
     let waiting = world.consensus.state().outbox_count().waiting;
-    assert!(
-        (TaskAdvance::OUTBOX_QUOTA - TaskAdvance::MAX_EMAILS..=TaskAdvance::OUTBOX_QUOTA).contains(&waiting),
-        "{waiting}"
-    );
+    assert!(waiting > TaskAdvance::OUTBOX_QUOTA / 2, "{waiting}");
+    assert!(world.consensus.state().has_room_for_task_emails(TaskAdvance::MAX_EMAILS), "for other tasks");
     assert!(waiting < QueuedEmail::MAX_WAITING / 2 && run(&world).ended_at.is_none());
     let initial_plan = run(&world).plan;
     world.clock.forward(Span(2 * DAY.0));
