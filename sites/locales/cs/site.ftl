@@ -1158,6 +1158,7 @@ objection-staff = Odebrat metody tohoto účtu nebo uzavřít jeho hlášení m�
 objection-only-alerted = Vaše hlášení je zaznamenáno. Nic se nově neuzamyká, protože tento e‑mail se týká obnovení přístupu schváleného po dřívějším hlášení. Ihned kontaktujte helpdesk.
 method-suspended = Tato metoda je pozastavena kvůli hlášení „To jsem nebyl(a) já“. Použijte jinou, nebo se obraťte na helpdesk; pracovníci správy a helpdesku se obracejí na správce.
 credential-suspended = Pozastaveno. { $usage }
+credential-void = Už nefunguje, protože se změnila adresa tohoto webu. { $usage }
 verdict-suspended = Nemůže resetovat: metody jsou po hlášení „To jsem nebyl(a) já“ pozastaveny.
 did-object = Hlášení „To jsem nebyl(a) já“
 link-void = Tento odkaz už nefunguje: byl použit, vypršela jeho platnost, nebo byl zneplatněn. Pokud jste si ještě nezvolili heslo, obraťte se na helpdesk.

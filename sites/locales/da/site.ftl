@@ -1053,6 +1053,7 @@ objection-staff = Kun en administrator kan fjerne denne kontos metoder eller luk
 objection-only-alerted = Din anmeldelse er registreret. Den udløser ingen ny låsning, fordi denne mail hører til en genoprettelse, der blev godkendt efter en tidligere anmeldelse. Kontakt helpdesk nu.
 method-suspended = Denne metode er suspenderet, fordi "Det var ikke mig" blev anmeldt. Brug en anden, eller spørg helpdesk. Administratorer og operatører skal spørge en administrator.
 credential-suspended = Suspenderet. { $usage }
+credential-void = Virker ikke længere, fordi webstedets adresse er ændret. { $usage }
 verdict-suspended = Kan ikke nulstille: Metoder er suspenderet efter "Det var ikke mig".
 did-object = "Det var ikke mig" blev anmeldt
 link-void = Linket virker ikke længere: Det er brugt, udløbet eller tilbagekaldt. Kontakt helpdesk, hvis du endnu ikke har valgt en adgangskode.

@@ -1126,6 +1126,7 @@ objection-staff = Nur ein Administrator kann die Methoden dieses Kontos entferne
 objection-only-alerted = Ihre Meldung ist erfasst. Sie löst keine neue Sperre aus, da diese E‑Mail zu einer Wiederherstellung gehört, die nach einer früheren Meldung genehmigt wurde. Wenden Sie sich jetzt an den Helpdesk.
 method-suspended = Diese Methode ist ausgesetzt, da „Das war ich nicht“ gemeldet wurde. Verwenden Sie eine andere, oder fragen Sie den Helpdesk; Administratoren und Helpdesk-Mitarbeiter wenden sich an einen Administrator.
 credential-suspended = Ausgesetzt. { $usage }
+credential-void = Funktioniert nicht mehr, weil sich die Adresse dieser Website geändert hat. { $usage }
 verdict-suspended = Kann nicht zurücksetzen: Methoden sind nach „Das war ich nicht“ ausgesetzt.
 did-object = „Das war ich nicht“ wurde gemeldet
 link-void = Dieser Link gilt nicht mehr: Er wurde verwendet, ist abgelaufen oder wurde zurückgezogen. Wenn Sie noch kein Kennwort gewählt haben, wenden Sie sich an den Helpdesk.

@@ -1102,6 +1102,7 @@ objection-staff = Only an administrator can remove the methods of this account o
 objection-only-alerted = Your report is recorded. It sets no new lock, because this email belongs to a recovery that was approved after an earlier report. Contact the helpdesk now.
 method-suspended = This method is suspended because "This was not me" was reported. Use another one, or ask the helpdesk; staff ask an administrator.
 credential-suspended = Suspended. { $usage }
+credential-void = No longer works, because the address of this site has changed. { $usage }
 verdict-suspended = Cannot reset: methods are suspended after "This was not me".
 did-object = "This was not me" was reported
 link-void = This link no longer works: it was used, has expired or was withdrawn. If you have not chosen a password yet, ask the helpdesk.

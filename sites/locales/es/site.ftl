@@ -1104,6 +1104,7 @@ objection-staff = Solo un administrador puede quitar los métodos de esta cuenta
 objection-only-alerted = Su aviso ha quedado registrado. No provoca un nuevo bloqueo, porque este correo corresponde a una recuperación aprobada tras un aviso anterior. Contacte ahora con el soporte técnico.
 method-suspended = Este método está suspendido por un aviso «No he sido yo». Use otro o acuda al soporte técnico; el personal de administración o de soporte debe acudir a un administrador.
 credential-suspended = Suspendido. { $usage }
+credential-void = Ya no funciona porque la dirección de este sitio ha cambiado. { $usage }
 verdict-suspended = El usuario no puede restablecer: hay métodos suspendidos tras el aviso «No he sido yo».
 did-object = Aviso «No he sido yo»
 link-void = Este vínculo ya no funciona: se ha usado, ha expirado o se ha retirado. Si aún no ha elegido una contraseña, consulte al soporte técnico.

@@ -1107,6 +1107,7 @@ objection-staff = Seul un administrateur peut supprimer les méthodes de ce comp
 objection-only-alerted = Votre signalement est enregistré. Il n’entraîne aucun nouveau verrouillage, car cet e‑mail concerne une récupération approuvée après un signalement antérieur. Contactez l’assistance maintenant.
 method-suspended = Cette méthode est suspendue en raison d’un signalement « Ce n’était pas moi ». Utilisez-en une autre ou contactez l’assistance ; le personnel d’administration ou d’assistance s’adresse à un administrateur.
 credential-suspended = Méthode suspendue. { $usage }
+credential-void = Ne fonctionne plus, car l’adresse de ce site a changé. { $usage }
 verdict-suspended = Ne peut pas réinitialiser : des méthodes sont suspendues après le signalement « Ce n’était pas moi ».
 did-object = Signalement « Ce n’était pas moi »
 link-void = Ce lien ne fonctionne plus : il a été utilisé, a expiré ou a été retiré. Si vous n’avez pas encore choisi de mot de passe, contactez l’assistance.

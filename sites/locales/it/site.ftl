@@ -1109,6 +1109,7 @@ objection-staff = Solo un amministratore può rimuovere i metodi di questo accou
 objection-only-alerted = La segnalazione è stata registrata. Non comporta un nuovo blocco, perché questa e‑mail riguarda un ripristino approvato dopo una segnalazione precedente. Contatti subito l’help desk.
 method-suspended = Questo metodo è sospeso per una segnalazione «Non ero io». Ne usi un altro o contatti l’help desk; il personale di amministrazione o dell’help desk deve rivolgersi a un amministratore.
 credential-suspended = Sospeso. { $usage }
+credential-void = Non funziona più perché l’indirizzo di questo sito è cambiato. { $usage }
 verdict-suspended = L’utente non può reimpostare: ci sono metodi sospesi dopo la segnalazione «Non ero io».
 did-object = Segnalazione «Non ero io»
 link-void = Questo link non funziona più: è stato usato, è scaduto o è stato revocato. Se non ha ancora scelto una password, si rivolga all’help desk.

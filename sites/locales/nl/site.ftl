@@ -1109,6 +1109,7 @@ objection-staff = Alleen een beheerder kan de methoden van dit account verwijder
 objection-only-alerted = Uw melding is vastgelegd. Er volgt geen nieuwe vergrendeling, omdat deze e‑mail hoort bij een herstel dat na een eerdere melding is goedgekeurd. Neem nu contact op met de helpdesk.
 method-suspended = Deze methode is opgeschort omdat ‘Dit was ik niet’ is gemeld. Gebruik een andere of vraag de helpdesk om hulp; beheerders en helpdeskmedewerkers vragen een beheerder.
 credential-suspended = Opgeschort. { $usage }
+credential-void = Werkt niet meer, omdat het adres van deze site is gewijzigd. { $usage }
 verdict-suspended = Kan niet opnieuw instellen: methoden zijn opgeschort na ‘Dit was ik niet’.
 did-object = Melding ‘Dit was ik niet’
 link-void = Deze link werkt niet meer: de link is gebruikt, verlopen of ingetrokken. Neem contact op met de helpdesk als u nog geen wachtwoord hebt gekozen.

@@ -1156,6 +1156,7 @@ objection-staff = Tylko administrator może usunąć metody tego konta lub zamkn
 objection-only-alerted = Zgłoszenie zostało zapisane. Nie powoduje nowej blokady, ponieważ ten e‑mail dotyczy odzyskiwania dostępu zatwierdzonego po wcześniejszym zgłoszeniu. Skontaktuj się teraz z pomocą techniczną.
 method-suspended = Ta metoda jest zawieszona z powodu zgłoszenia „To nie ja”. Użyj innej lub zwróć się do pomocy technicznej; administratorzy i operatorzy zwracają się do administratora.
 credential-suspended = Zawieszono. { $usage }
+credential-void = Już nie działa, ponieważ zmienił się adres tej witryny. { $usage }
 verdict-suspended = Nie może zresetować: metody są zawieszone po zgłoszeniu „To nie ja”.
 did-object = Zgłoszenie „To nie ja”
 link-void = Ten link już nie działa: został użyty, wygasł lub został unieważniony. Jeśli nie masz jeszcze wybranego hasła, skontaktuj się z pomocą techniczną.

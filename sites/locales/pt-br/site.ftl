@@ -1099,6 +1099,7 @@ objection-staff = Só um administrador pode remover os métodos desta conta ou e
 objection-only-alerted = Seu alerta foi registrado. Ele não gera um novo bloqueio, pois este e‑mail se refere a uma recuperação aprovada após um alerta anterior. Fale agora com o suporte técnico.
 method-suspended = Este método está suspenso devido a um alerta “Não fui eu”. Use outro ou fale com o suporte técnico; a equipe de administração ou suporte deve falar com um administrador.
 credential-suspended = Suspenso. { $usage }
+credential-void = Não funciona mais porque o endereço deste site mudou. { $usage }
 verdict-suspended = Não pode redefinir: há métodos suspensos após o alerta “Não fui eu”.
 did-object = Alerta “Não fui eu”
 link-void = Este link não funciona mais: ele já foi usado, expirou ou foi revogado. Se você ainda não escolheu uma senha, fale com o suporte técnico.

@@ -1100,6 +1100,7 @@ objection-staff = Só um administrador pode remover os métodos desta conta ou e
 objection-only-alerted = O seu alerta foi registado. Não origina um novo bloqueio, porque este e‑mail se refere a uma recuperação aprovada após um alerta anterior. Contacte já o suporte técnico.
 method-suspended = Este método está suspenso devido a um alerta «Não fui eu». Utilize outro ou contacte o suporte técnico; o pessoal de administração e suporte deve contactar um administrador.
 credential-suspended = Suspenso. { $usage }
+credential-void = Já não funciona porque o endereço deste site mudou. { $usage }
 verdict-suspended = O utilizador não pode repor: há métodos suspensos após o alerta «Não fui eu».
 did-object = Alerta «Não fui eu»
 link-void = Esta ligação já não funciona: foi utilizada, expirou ou foi revogada. Se ainda não escolheu uma palavra-passe, contacte o suporte técnico.

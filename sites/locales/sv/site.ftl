@@ -1051,6 +1051,7 @@ objection-staff = Bara en administratör kan ta bort det här kontots metoder el
 objection-only-alerted = Din anmälan har registrerats. Den leder inte till någon ny låsning, eftersom e‑postmeddelandet hör till en återställning som godkändes efter en tidigare anmälan. Kontakta supporten nu.
 method-suspended = Den här metoden är spärrad eftersom ”Det var inte jag” anmäldes. Använd en annan eller fråga supporten. Administratörer och operatörer vänder sig till en administratör.
 credential-suspended = Spärrad. { $usage }
+credential-void = Fungerar inte längre eftersom webbplatsens adress har ändrats. { $usage }
 verdict-suspended = Kan inte återställa: metoder är spärrade efter ”Det var inte jag”.
 did-object = ”Det var inte jag” anmäldes
 link-void = Länken fungerar inte längre: den har använts, gått ut eller återkallats. Kontakta supporten om du inte har valt något lösenord än.

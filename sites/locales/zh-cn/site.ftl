@@ -1005,6 +1005,7 @@ objection-staff = 只有管理员可以删除此账户的验证方式或将其�
 objection-only-alerted = 您的报告已记录。不会设置新的锁定，因为此邮件涉及在先前报告之后批准的恢复操作。请立即联系服务台。
 method-suspended = 因收到“非本人操作”报告，此验证方式已暂停。请使用其他验证方式或联系服务台；工作人员请联系管理员。
 credential-suspended = 已暂停。{ $usage }
+credential-void = 此网站的地址已更改，因此无法再使用。{ $usage }
 verdict-suspended = 无法重置：验证方式因“非本人操作”报告而暂停。
 did-object = 收到“非本人操作”报告
 link-void = 此链接已失效：它已被使用、已过期或已被撤销。如果您尚未设置密码，请联系服务台。

@@ -1005,6 +1005,7 @@ objection-staff = 只有系統管理員可以移除此帳戶的驗證方法或�
 objection-only-alerted = 您的通報已記錄。不會設定新的鎖定，因為此郵件涉及在先前通報之後核准的復原作業。請立即連絡服務台。
 method-suspended = 因收到「非本人操作」通報，此驗證方法已暫停。請使用其他驗證方法或連絡服務台；工作人員請連絡系統管理員。
 credential-suspended = 已暫停。{ $usage }
+credential-void = 此網站的位址已變更，因此無法再使用。{ $usage }
 verdict-suspended = 無法重設：驗證方法因「非本人操作」通報而暫停。
 did-object = 收到「非本人操作」通報
 link-void = 此連結已失效：已使用過、已過期或已遭撤銷。如果您尚未設定密碼，請洽詢服務台。

@@ -17,6 +17,7 @@ use passquorum_domain::state::command::Action;
 use passquorum_domain::types::ids::CredentialId;
 use passquorum_domain::types::sealed::KeyPurpose;
 use passquorum_domain::types::time::Timestamp;
+use passquorum_sites_engine::methods::credentials;
 use serde_json::json;
 use std::sync::Arc;
 use uuid::Uuid;
@@ -198,6 +199,8 @@ async fn an_administrator_is_warned_before_they_lock_themselves_out() {
         general.factors.passkey_domain = domain.map(str::to_owned);
         world.consensus.configure(ConfigChange::SetGeneral(general));
         assert_eq!(world.consensus.state().usable_credentials(subject).count(), usable, "{domain:?}");
+        let listed = credentials::list(&world.ports(), &world.consensus.state(), subject);
+        assert_eq!(listed.iter().filter(|credential| credential.is_void).count(), 1 - usable);
     }
 }
 

@@ -51,6 +51,8 @@ pub struct CredentialSummary {
     /// How many recovery codes are left.
     pub codes: usize,
     pub is_suspended: bool,
+    /// Whether it is a passkey of a former domain.
+    pub is_void: bool,
 }
 
 fn open<T: DeserializeOwned>(
@@ -99,6 +101,7 @@ pub fn list(ports: &Ports, state: &RealmState, subject: KeyedHash) -> Vec<Creden
         last_used: credential.last_used,
         codes: credential.codes.len(),
         is_suspended: state.is_suspended(subject, &credential.into()),
+        is_void: state.is_void_passkey(credential),
     };
     let mut summaries: Vec<_> = state.credentials(subject).map(summarize).collect();
     summaries.sort_by_key(|summary| (summary.kind, summary.added));
@@ -159,6 +162,7 @@ impl CredentialSummary {
             Some(used) => MessageKey("credential-used").with("added", self.added).with("used", used),
             None => MessageKey("credential-unused").with("added", self.added),
         };
+        let usage = if self.is_void { MessageKey("credential-void").with("usage", usage) } else { usage };
         if self.is_suspended { MessageKey("credential-suspended").with("usage", usage) } else { usage }
     }
 }

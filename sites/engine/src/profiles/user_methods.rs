@@ -115,7 +115,7 @@ pub struct CredentialJson {
 
 impl From<&CredentialSummary> for CredentialJson {
     fn from(
-        &CredentialSummary { id, kind, ref name, added, last_used, codes, is_suspended }: &CredentialSummary,
+        &CredentialSummary { id, kind, ref name, added, last_used, codes, is_suspended, .. }: &CredentialSummary,
     ) -> Self {
         let codes_left = (kind == CredentialKind::RecoveryCodes).then_some(codes);
         Self { id, kind, name: name.clone(), added, last_used, codes_left, is_suspended }

@@ -13,7 +13,8 @@ impl RealmState {
     }
 
     /// Whether it is a passkey of another domain than the present one.
-    pub(super) fn is_void_passkey(&self, credential: &Credential) -> bool {
+    #[must_use]
+    pub fn is_void_passkey(&self, credential: &Credential) -> bool {
         let former = self.passkey_domains.iter().find(|(_, end)| credential.added <= *end);
         credential.kind == CredentialKind::Passkey
             && former.is_some_and(|(domain, _)| self.passkey_domain().as_ref() != Some(domain))

@@ -92,7 +92,7 @@ impl<'s> MethodOverview<'s> {
                 .credentials_for(method)
                 .any(|credential| credential.codes > 0 && !credential.is_suspended),
             RegistrableMethod::Passkey | RegistrableMethod::App | RegistrableMethod::Phone => {
-                self.credentials_for(method).any(|credential| !credential.is_suspended)
+                self.credentials_for(method).any(|credential| !credential.is_suspended && !credential.is_void)
             }
         }
     }
