@@ -17,7 +17,7 @@ enum ExplainResult {
         domain: String,
         standing: Option<SummaryText>,
         policies: Vec<ExplainedPolicy>,
-        verdict: Option<SummaryText>,
+        verdict: Option<VerdictText>,
     },
 }
 
@@ -25,6 +25,12 @@ enum ExplainResult {
 #[derive(Deserialize)]
 struct SummaryText {
     text: String,
+}
+
+#[derive(Deserialize)]
+struct VerdictText {
+    text: String,
+    invitation: Option<String>,
 }
 
 #[derive(Deserialize)]
@@ -68,7 +74,11 @@ pub(super) fn print_explanation(response: Value) -> Result<(), CliError> {
             if !policies.iter().any(|policy| policy.serves) {
                 print_line("no policy serves this user")?;
             }
-            verdict.map_or(Ok(()), |verdict| print_line(&escape_controls(&verdict.text)))
+            let Some(VerdictText { text, invitation }) = verdict else { return Ok(()) };
+            if let Some(invitation) = invitation {
+                print_line(&escape_controls(&invitation))?;
+            }
+            print_line(&escape_controls(&text))
         }
     }
 }

@@ -20,7 +20,9 @@ use passquorum_domain::policy::methods::ListedMethod;
 use passquorum_domain::policy::safeguards::Location;
 use passquorum_domain::policy::workflow::{Activity, Factor, Workflow, WorkflowKind};
 use passquorum_domain::state::RealmState;
+use passquorum_domain::state::invitation::{Invitation, InvitationStatus};
 use passquorum_domain::state::outcome::Rejection;
+use passquorum_domain::types::utc::Date;
 use serde::Serialize;
 
 #[derive(Debug, Clone, Serialize)]
@@ -30,6 +32,9 @@ pub struct ResetVerdict {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub obstacle: Option<ResetObstacle>,
     pub text: Message,
+    /// The invitation and deadline of a user who lacks a method.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub invitation: Option<Message>,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
@@ -61,7 +66,13 @@ impl From<ResetObstacle> for ResetVerdict {
             ResetObstacle::NotRegistered => MessageKey("verdict-not-registered"),
             ResetObstacle::TooFewMethods => MessageKey("verdict-too-few"),
         };
-        Self { can_reset: false, can_reset_outside: false, obstacle: Some(obstacle), text: text.into() }
+        Self {
+            can_reset: false,
+            can_reset_outside: false,
+            obstacle: Some(obstacle),
+            text: text.into(),
+            invitation: None,
+        }
     }
 }
 
@@ -103,7 +114,15 @@ impl ResetVerdict {
             if is_registered { ResetObstacle::TooFewMethods } else { ResetObstacle::NotRegistered };
         let is_too_late = factors == FactorStatus::NeverHad
             && !state.allows_first_registration(&policy.safeguards, subject, Location::Inside, now);
-        Ok(match rules.access(Location::Inside, &proofs) {
+        let deadline = state
+            .registration_deadline(&policy.safeguards, subject)
+            .filter(|_| factors == FactorStatus::NeverHad);
+        let lacks_method = rules.ability(state, &proofs).missing().is_some();
+        let invitation = state
+            .invitation(subject)
+            .filter(|_| lacks_method)
+            .map(|invitation| describe_invitation(invitation, deadline));
+        let verdict = match rules.access(Location::Inside, &proofs) {
             ResetAccess::Ready(registered) => {
                 proofs.blocked.extend(registered.iter().filter(|method| blocked.contains(method)).cloned());
                 let ability = rules.ability(state, &proofs);
@@ -121,7 +140,7 @@ impl ResetVerdict {
                 } else if let Some(missing) = ability.outside.missing() {
                     text = append_missing(config, MessageKey("verdict-missing-outside"), text, missing);
                 }
-                Self { can_reset: true, can_reset_outside, obstacle: None, text }
+                Self { can_reset: true, can_reset_outside, obstacle: None, text, invitation: None }
             }
             _ if !suspended.is_empty() => {
                 Self { text: MessageKey("verdict-suspended").into(), ..Self::from(obstacle) }
@@ -143,7 +162,8 @@ impl ResetVerdict {
                 }
             }
             _ => obstacle.into(),
-        })
+        };
+        Ok(Self { invitation, ..verdict })
     }
 }
 
@@ -190,6 +210,19 @@ async fn find_account_obstacle(
     Ok(notify::ensure_notifiable(config, policy, notices, has_address)
         .is_err()
         .then_some(ResetObstacle::NoNotification))
+}
+
+fn describe_invitation(invitation: Invitation, deadline: Option<Date>) -> Message {
+    let status = match (invitation.status, invitation.sent_at) {
+        (InvitationStatus::Sent, Some(at)) => {
+            MessageKey("invitation-sent").with("date", Date::from_timestamp(at).to_string())
+        }
+        (InvitationStatus::Held, _) => MessageKey("invitation-held").into(),
+        (InvitationStatus::Unreachable, _) => MessageKey("invitation-unreachable").into(),
+        _ => MessageKey("invitation-none").into(),
+    };
+    let Some(last) = deadline else { return status };
+    MessageKey("invitation-deadline").with("invitation", status).with("date", last.to_string())
 }
 
 fn join(names: impl Iterator<Item = Message>) -> Option<Message> {

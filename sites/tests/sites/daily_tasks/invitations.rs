@@ -180,3 +180,17 @@ async fn a_lost_invitation_is_listed_and_sent_again() {
         assert_eq!(pass_days(&world, 8).await.iter().sum::<usize>(), 1);
     }
 }
+
+#[tokio::test]
+async fn a_users_page_shows_the_invitation_and_the_deadline() {
+    let world = world(inviting(&[]));
+    set_period(&world, 30);
+    pass_days(&world, 1).await;
+    let last = Date::from_timestamp(world.clock.now().plus(Span::days(30))).to_string();
+    let mut root = administrator(&world).await;
+    for (name, expected) in [("alice", "Invited on "), ("bob", "No invitation could be sent")] {
+        root.get("/admin/users").await;
+        let page = root.submit("/admin/users", &[("name", name)]).await.html;
+        assert!(page.contains(expected) && page.contains(&last), "{page}");
+    }
+}
