@@ -360,6 +360,14 @@ impl Directory for LdapsDirectory {
         self.read_logon_state(user, expected).await
     }
 
+    async fn may_reset_password(&self, user: &UserRef) -> Result<bool, DirectoryError> {
+        self.pool
+            .run("read rights", ControllerPreference::Named(&user.dc), |lease| async move {
+                self.dialect.may_reset_password(&lease.connection, user.guid).await
+            })
+            .await
+    }
+
     async fn may_change_password(&self, user: &UserRef) -> Result<bool, DirectoryError> {
         self.pool
             .run("read rights", ControllerPreference::Named(&user.dc), |lease| async move {

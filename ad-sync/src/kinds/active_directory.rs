@@ -104,6 +104,14 @@ impl LdapDialect for ActiveDirectory {
         password::unlock(connection, guid).await
     }
 
+    async fn may_reset_password(
+        &self,
+        connection: &LdapConnection,
+        guid: ObjectGuid,
+    ) -> Result<bool, LdapRequestError> {
+        rights::may_reset(connection, guid).await
+    }
+
     async fn may_change_password(
         &self,
         connection: &LdapConnection,

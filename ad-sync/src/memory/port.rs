@@ -280,6 +280,11 @@ impl<H: DomainHost> Directory for MemoryDirectory<H> {
         .await
     }
 
+    async fn may_reset_password(&self, user: &UserRef) -> Result<bool, DirectoryError> {
+        let guid = user.guid;
+        self.read("read rights", ReadKind::Plain, move |domain, _| Ok(!domain.user(guid)?.is_read_only)).await
+    }
+
     async fn may_change_password(&self, user: &UserRef) -> Result<bool, DirectoryError> {
         Ok(self.password_owner(user).await?.may_change)
     }

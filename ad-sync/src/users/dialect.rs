@@ -132,6 +132,10 @@ pub(crate) trait LdapDialect: TestAccounts + Send + Sync {
         guid: ObjectGuid,
     ) -> Result<(), LdapRequestError>;
 
+    async fn may_reset_password(&self, _: &LdapConnection, _: ObjectGuid) -> Result<bool, LdapRequestError> {
+        Ok(true)
+    }
+
     async fn may_change_password(
         &self,
         connection: &LdapConnection,

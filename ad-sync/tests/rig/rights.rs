@@ -141,7 +141,10 @@ async fn the_script_grants_what_was_missing_and_no_more() {
     );
     policies_that_the_account_may_not_list_are_reported(&samba).await;
 
+    let user = one(directory.as_ref(), "alice").await.user;
+    assert!(!directory.may_reset_password(&user).await.unwrap());
     samba.run_script(SCRIPT).await;
+    assert!(directory.may_reset_password(&user).await.unwrap());
     let after = report(pushing(&samba).as_ref()).await;
     assert!(after.is_complete(), "{:?}", after.checks);
     assert!(unseen(&after) && after.protected.is_empty(), "{after:?}");

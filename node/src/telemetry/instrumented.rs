@@ -405,6 +405,10 @@ impl Directory for InstrumentedDirectory {
         self.measure("logon-state", self.inner.logon_state(user, expected)).await
     }
 
+    async fn may_reset_password(&self, user: &UserRef) -> Result<bool, DirectoryError> {
+        self.measure("may-reset-password", self.inner.may_reset_password(user)).await
+    }
+
     async fn may_change_password(&self, user: &UserRef) -> Result<bool, DirectoryError> {
         self.measure("may-change-password", self.inner.may_change_password(user)).await
     }

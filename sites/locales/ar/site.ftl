@@ -698,6 +698,7 @@ verdict-locked = لا يمكنه إعادة التعيين: الخدمة الذ�
 verdict-not-registered = غير مسجّل في الخدمة الذاتية
 verdict-inside-only = { $verdict } (داخل شبكة المؤسسة فقط)
 verdict-registration-ended = لا يمكنه إعادة التعيين: انتهت فترة التسجيل ويحتاج المستخدم إلى رمز وصول مؤقت
+verdict-not-delegated = لا يمكنه إعادة التعيين: لا تملك هذه الخدمة إذنًا على الحساب. يجب أن يتحقق المسؤول من التفويض والتوريث
 invitation-sent = تمت الدعوة في { $date }
 invitation-held = الدعوة قيد الانتظار
 invitation-unreachable = تعذّر إرسال الدعوة

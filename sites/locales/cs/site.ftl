@@ -626,6 +626,7 @@ verdict-locked = Nemůže resetovat: samoobsluha je uzamčena
 verdict-not-registered = Bez registrace do samoobsluhy
 verdict-inside-only = { $verdict } (jen v síti organizace)
 verdict-registration-ended = Nemůže resetovat: lhůta pro registraci skončila a uživatel potřebuje dočasný přístupový kód
+verdict-not-delegated = Nemůže resetovat: tato služba nemá oprávnění k účtu. Správce musí zkontrolovat delegování a dědičnost
 invitation-sent = Pozvánka odeslána { $date }
 invitation-held = Pozvánka je pozdržena
 invitation-unreachable = Pozvánku nebylo možné odeslat

@@ -547,6 +547,7 @@ verdict-locked = Kan ikke nulstille: Selvbetjening er låst
 verdict-not-registered = Ikke registreret til selvbetjening
 verdict-inside-only = { $verdict } (kun på organisationens netværk)
 verdict-registration-ended = Kan ikke nulstille: Fristen for registrering er udløbet, og brugeren skal bruge en supportkode
+verdict-not-delegated = Kan ikke nulstille: Tjenesten har ingen tilladelse til kontoen. En administrator skal kontrollere delegering og nedarvning
 invitation-sent = Inviteret den { $date }
 invitation-held = Invitationen er tilbageholdt
 invitation-unreachable = Invitationen kunne ikke sendes

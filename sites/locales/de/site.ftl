@@ -607,6 +607,7 @@ verdict-locked = Kann nicht zurücksetzen: Der Self-Service ist gesperrt
 verdict-not-registered = Nicht für den Self-Service registriert
 verdict-inside-only = { $verdict } (nur im Netzwerk der Organisation)
 verdict-registration-ended = Kann nicht zurücksetzen: Die Registrierungsfrist ist abgelaufen, und der Benutzer braucht einen Passcode
+verdict-not-delegated = Kann nicht zurücksetzen: Dieser Dienst hat keine Berechtigung für das Konto. Ein Administrator muss Delegierung und Vererbung prüfen
 invitation-sent = Eingeladen am { $date }
 invitation-held = Die Einladung wird zurückgehalten
 invitation-unreachable = Die Einladung konnte nicht gesendet werden

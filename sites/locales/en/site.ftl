@@ -583,6 +583,7 @@ verdict-locked = Cannot reset: self-service is locked
 verdict-not-registered = Not registered for self-service
 verdict-inside-only = { $verdict } (only in the organisation's network)
 verdict-registration-ended = Cannot reset: the registration period has ended, and the user needs a passcode
+verdict-not-delegated = Cannot reset: this service has no permission for the account. An administrator must check delegation and inheritance
 invitation-sent = Invited on { $date }
 invitation-held = The invitation is held
 invitation-unreachable = No invitation could be sent

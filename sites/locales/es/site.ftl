@@ -586,6 +586,7 @@ verdict-locked = El usuario no puede restablecer: el autoservicio está bloquead
 verdict-not-registered = Sin registrar en el autoservicio
 verdict-inside-only = { $verdict } (solo en la red de la organización)
 verdict-registration-ended = El usuario no puede restablecer: el plazo de registro ha terminado y necesita un código de acceso temporal
+verdict-not-delegated = El usuario no puede restablecer: este servicio no tiene permiso sobre la cuenta. Un administrador debe revisar la delegación y la herencia
 invitation-sent = Invitación enviada el { $date }
 invitation-held = La invitación está retenida
 invitation-unreachable = No se pudo enviar la invitación

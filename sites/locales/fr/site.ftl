@@ -588,6 +588,7 @@ verdict-locked = Ne peut pas réinitialiser : le libre-service est verrouillé
 verdict-not-registered = Pas d’inscription au libre-service
 verdict-inside-only = { $verdict } (uniquement sur le réseau de l’organisation)
 verdict-registration-ended = Ne peut pas réinitialiser : la période d’inscription est terminée et l’utilisateur a besoin d’un code d’accès temporaire
+verdict-not-delegated = Ne peut pas réinitialiser : ce service n’a pas d’autorisation sur le compte. Un administrateur doit vérifier la délégation et l’héritage
 invitation-sent = Invitation envoyée le { $date }
 invitation-held = L’invitation est en attente
 invitation-unreachable = L’invitation n’a pas pu être envoyée

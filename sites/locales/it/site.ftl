@@ -589,6 +589,7 @@ verdict-locked = L’utente non può reimpostare: il self-service è bloccato
 verdict-not-registered = Utente non registrato al self-service
 verdict-inside-only = { $verdict } (solo nella rete dell’organizzazione)
 verdict-registration-ended = L’utente non può reimpostare: il periodo di registrazione è terminato e serve un codice di accesso temporaneo
+verdict-not-delegated = L’utente non può reimpostare: questo servizio non ha autorizzazioni sull’account. Un amministratore deve controllare delega ed ereditarietà
 invitation-sent = Invito inviato il { $date }
 invitation-held = L’invito è in attesa
 invitation-unreachable = Non è stato possibile inviare l’invito

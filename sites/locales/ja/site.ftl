@@ -505,6 +505,7 @@ verdict-locked = リセット不可: セルフサービスがロックされて�
 verdict-not-registered = セルフサービスに未登録
 verdict-inside-only = { $verdict }（組織のネットワーク内のみ）
 verdict-registration-ended = リセット不可: 登録期間が終了したため、ユーザーにはパスコードが必要です
+verdict-not-delegated = リセット不可: このサービスにはアカウントへの権限がありません。管理者が委任と継承を確認する必要があります
 invitation-sent = { $date } に招待済み
 invitation-held = 招待は保留中です
 invitation-unreachable = 招待を送信できませんでした

@@ -511,6 +511,7 @@ verdict-locked = 재설정 불가: 셀프 서비스가 잠김
 verdict-not-registered = 셀프 서비스에 등록되지 않음
 verdict-inside-only = { $verdict } (조직 네트워크에서만)
 verdict-registration-ended = 재설정 불가: 등록 기간이 끝나 사용자에게 임시 액세스 코드가 필요함
+verdict-not-delegated = 재설정 불가: 이 서비스에 계정에 대한 권한이 없음. 관리자가 위임과 상속을 확인해야 함
 invitation-sent = { $date }에 초대됨
 invitation-held = 초대가 보류됨
 invitation-unreachable = 초대를 보낼 수 없음

@@ -594,6 +594,7 @@ verdict-locked = Kan niet opnieuw instellen: de selfservice is vergrendeld
 verdict-not-registered = Niet geregistreerd voor de selfservice
 verdict-inside-only = { $verdict } (alleen in het netwerk van de organisatie)
 verdict-registration-ended = Kan niet opnieuw instellen: de registratieperiode is voorbij en de gebruiker heeft een toegangscode nodig
+verdict-not-delegated = Kan niet opnieuw instellen: deze dienst heeft geen machtiging voor het account. Een beheerder moet delegering en overname controleren
 invitation-sent = Uitgenodigd op { $date }
 invitation-held = De uitnodiging wordt vastgehouden
 invitation-unreachable = De uitnodiging kon niet worden verzonden

@@ -624,6 +624,7 @@ verdict-locked = Nie może zresetować: samoobsługa jest zablokowana
 verdict-not-registered = Brak rejestracji w samoobsłudze
 verdict-inside-only = { $verdict } (tylko w sieci organizacji)
 verdict-registration-ended = Nie może zresetować: termin rejestracji minął i użytkownik potrzebuje tymczasowego kodu dostępu
+verdict-not-delegated = Nie może zresetować: ta usługa nie ma uprawnień do konta. Administrator musi sprawdzić delegowanie i dziedziczenie
 invitation-sent = Zaproszono { $date }
 invitation-held = Zaproszenie jest wstrzymane
 invitation-unreachable = Nie udało się wysłać zaproszenia

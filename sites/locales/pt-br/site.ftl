@@ -587,6 +587,7 @@ verdict-locked = Não pode redefinir: o autoatendimento está bloqueado
 verdict-not-registered = Sem cadastro no autoatendimento
 verdict-inside-only = { $verdict } (somente na rede da organização)
 verdict-registration-ended = Não pode redefinir: o prazo de cadastro terminou e o usuário precisa de um código de acesso temporário
+verdict-not-delegated = Não pode redefinir: este serviço não tem permissão sobre a conta. Um administrador deve verificar a delegação e a herança
 invitation-sent = Convite enviado em { $date }
 invitation-held = O convite está retido
 invitation-unreachable = Não foi possível enviar o convite

@@ -588,6 +588,7 @@ verdict-locked = O utilizador não pode repor: o self-service está bloqueado
 verdict-not-registered = Sem registo no self-service
 verdict-inside-only = { $verdict } (apenas na rede da organização)
 verdict-registration-ended = O utilizador não pode repor: o prazo de registo terminou e precisa de um código de acesso temporário
+verdict-not-delegated = O utilizador não pode repor: este serviço não tem permissão sobre a conta. Um administrador deve verificar a delegação e a herança
 invitation-sent = Convite enviado em { $date }
 invitation-held = O convite está retido
 invitation-unreachable = Não foi possível enviar o convite

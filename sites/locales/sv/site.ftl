@@ -545,6 +545,7 @@ verdict-locked = Kan inte återställa: självbetjäningen är låst
 verdict-not-registered = Inte registrerad för självbetjäning
 verdict-inside-only = { $verdict } (bara i organisationens nätverk)
 verdict-registration-ended = Kan inte återställa: registreringstiden har gått ut och användaren behöver en supportkod
+verdict-not-delegated = Kan inte återställa: tjänsten saknar behörighet till kontot. En administratör måste kontrollera delegering och arv
 invitation-sent = Inbjuden den { $date }
 invitation-held = Inbjudan hålls kvar
 invitation-unreachable = Inbjudan kunde inte skickas

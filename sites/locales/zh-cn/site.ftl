@@ -505,6 +505,7 @@ verdict-locked = 无法重置：自助服务已锁定
 verdict-not-registered = 尚未注册自助服务
 verdict-inside-only = { $verdict }（仅限组织的网络内）
 verdict-registration-ended = 无法重置：注册期限已过，用户需要临时访问码
+verdict-not-delegated = 无法重置：此服务对该账户没有权限。管理员需要检查委派和继承
 invitation-sent = 已于 { $date } 邀请
 invitation-held = 邀请已暂缓
 invitation-unreachable = 无法发送邀请

@@ -505,6 +505,7 @@ verdict-locked = 無法重設：自助服務已鎖定
 verdict-not-registered = 尚未註冊自助服務
 verdict-inside-only = { $verdict }（僅限組織的網路內）
 verdict-registration-ended = 無法重設：註冊期限已過，使用者需要臨時存取碼
+verdict-not-delegated = 無法重設：此服務對該帳戶沒有權限。管理員需要檢查委派和繼承
 invitation-sent = 已於 { $date } 邀請
 invitation-held = 邀請已暫緩
 invitation-unreachable = 無法傳送邀請

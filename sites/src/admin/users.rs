@@ -57,6 +57,7 @@ fn remedy_link(
         | ResetObstacle::TooFewMethods
         | ResetObstacle::Disabled
         | ResetObstacle::PasswordManaged
+        | ResetObstacle::NotDelegated
         | ResetObstacle::Locked => return None,
     })
 }
@@ -154,6 +155,7 @@ pub(super) async fn find_user(
         page.objection = OpenObjection::read(&ports.consensus.local_state(), subject, ports.now());
         page.is_own_account = subject == context.staff.subject;
     } else if let Some(PolicyExplanation::One { verdict, .. }) = &mut page.explanation {
+        verdict.invitation = None;
         // The detailed text names the user's methods.
         verdict.text = verdict
             .obstacle

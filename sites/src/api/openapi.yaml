@@ -4753,7 +4753,7 @@ components:
       properties:
         can_reset: {type: boolean, description: Whether the user can reset their own password now. Scripts in a workflow are not considered.}
         can_reset_outside: {type: boolean, description: The same from outside. Equal to `can_reset` in a realm where nobody is outside.}
-        obstacle: {enum: [no-policy, not-offered, disabled, password-managed, smart-card, staff, no-notification, locked, not-registered, too-few-methods]}
+        obstacle: {enum: [no-policy, not-offered, disabled, password-managed, not-delegated, smart-card, staff, no-notification, locked, not-registered, too-few-methods]}
         invitation: {type: string, description: The recorded invitation and the deadline of a user who lacks a method.}
         text: {type: string}
     Decided:

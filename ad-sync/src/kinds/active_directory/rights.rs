@@ -12,7 +12,7 @@ use super::security::{
     self, AccessDecision, CONTROL_ACCESS, DESCRIPTOR_ATTR, LIST_CHILDREN, READ_PROPERTY, SecurityDescriptor,
     Sid, USER_CLASS,
 };
-use crate::connection::{LdapConnection, LdapEntry, filter};
+use crate::connection::{LdapConnection, LdapEntry, filter, guid_dn};
 use crate::error::LdapRequestError;
 use crate::users::attributes::required_reads;
 use crate::users::dialect::{LdapDialect, ResponseOrigin, RightsCheckParams};
@@ -21,7 +21,7 @@ use crate::users::profile::ProfileAttributes;
 use crate::users::versions::{self, AttributeNumber};
 use futures::future::join_all;
 use ldap3::Scope;
-use passquorum_domain::directory::{AdSite, DistinguishedName};
+use passquorum_domain::directory::{AdSite, DistinguishedName, ObjectGuid};
 use passquorum_domain::ports::{AccessRight, RightCheck, RightStatus, RightsReport, UserLookup};
 use passquorum_domain::types::ids::RealmId;
 use std::collections::BTreeSet;
@@ -109,6 +109,28 @@ pub(crate) async fn check(
         inspector.check_push_rights(params.push_sites, config_context).await?;
     }
     Ok(inspector.report)
+}
+
+/// False if the delegation does not reach this user, as with inheritance off, and no other entry allows a reset.
+pub(crate) async fn may_reset(
+    connection: &LdapConnection,
+    guid: ObjectGuid,
+) -> Result<bool, LdapRequestError> {
+    let (dn, controls) = (guid_dn(guid), vec![security::dacl_control()]);
+    let attributes = ["objectClass", ALLOWED_ATTRIBUTES_ATTR, DESCRIPTOR_ATTR];
+    let found =
+        connection.search_with_controls(&dn, Scope::Base, filter::USER, &attributes, 1, controls).await?;
+    let Some(user) = found.first().filter(|user| !has_value(user, ALLOWED_ATTRIBUTES_ATTR, "pwdLastSet"))
+    else {
+        return Ok(true);
+    };
+    let root = connection.read("", filter::ANY_OBJECT, &["tokenGroups"]).await?;
+    let token: BTreeSet<Sid> =
+        root.iter().flat_map(|root| root.values("tokenGroups")).map(<[u8]>::to_vec).collect();
+    let descriptor = user.values(DESCRIPTOR_ATTR).first().copied().and_then(SecurityDescriptor::parse);
+    let decision = descriptor
+        .map(|rights| rights.check_access(&token, CONTROL_ACCESS, &[RESET_PASSWORD_RIGHT], class_guid(user)));
+    Ok(token.is_empty() || decision != Some(AccessDecision::Denied))
 }
 
 /// Leaves out what the configuration names and the schema lacks, since no right can be granted on that.

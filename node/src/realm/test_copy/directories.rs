@@ -260,6 +260,10 @@ impl Directory for ReadOnlyDirectory {
         self.read(self.inner.logon_state(user, expected)).await
     }
 
+    async fn may_reset_password(&self, user: &UserRef) -> Result<bool> {
+        self.read(self.inner.may_reset_password(user)).await
+    }
+
     async fn may_change_password(&self, user: &UserRef) -> Result<bool> {
         self.read(self.inner.may_change_password(user)).await
     }

@@ -311,6 +311,11 @@ pub trait Directory: Send + Sync {
         })
     }
 
+    /// False only if the access account is known to lack the right to reset this user's password.
+    async fn may_reset_password(&self, _: &UserRef) -> Result<bool, DirectoryError> {
+        Ok(true)
+    }
+
     /// Whether the user may change their own password. Always true in directories without rights.
     async fn may_change_password(&self, _: &UserRef) -> Result<bool, DirectoryError> {
         Ok(true)

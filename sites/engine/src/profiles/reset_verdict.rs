@@ -44,6 +44,7 @@ pub enum ResetObstacle {
     NotOffered,
     Disabled,
     PasswordManaged,
+    NotDelegated,
     SmartCard,
     Staff,
     NoNotification,
@@ -59,6 +60,7 @@ impl From<ResetObstacle> for ResetVerdict {
             ResetObstacle::NotOffered => MessageKey("verdict-not-offered"),
             ResetObstacle::Disabled => MessageKey("verdict-disabled"),
             ResetObstacle::PasswordManaged => MessageKey("verdict-password-managed"),
+            ResetObstacle::NotDelegated => MessageKey("verdict-not-delegated"),
             ResetObstacle::SmartCard => MessageKey("smart-card-only"),
             ResetObstacle::Staff => MessageKey("verdict-staff"),
             ResetObstacle::NoNotification => MessageKey("verdict-no-notification"),
@@ -124,6 +126,10 @@ impl ResetVerdict {
             .map(|invitation| describe_invitation(invitation, deadline));
         let verdict = match rules.access(Location::Inside, &proofs) {
             ResetAccess::Ready(registered) => {
+                // Not earlier: protected staff still need the way to their first method, to sign in.
+                if !matched.directory.may_reset_password(&record.user).await? {
+                    return Ok(ResetObstacle::NotDelegated.into());
+                }
                 proofs.blocked.extend(registered.iter().filter(|method| blocked.contains(method)).cloned());
                 let ability = rules.ability(state, &proofs);
                 let ResetAccess::Ready(methods) = ability.inside else {
