@@ -31,10 +31,15 @@ use passquorum_sites_engine::locale::{Message, MessageArg, MessageKey, Texts, te
 use passquorum_sites_engine::staff::permission::AdminRights;
 use passquorum_sites_engine::visitor::csrf;
 
+/// Makes a link to the start page end the task.
+pub(crate) const CANCEL_PARAM: &str = "cancel";
+
 /// What the shell of a page shows; every page template has it as its field `page`.
 pub(crate) struct PageLayout {
     pub(crate) site: Site,
     entry_point: EntryPoint,
+    /// Set on the pages of a task in a browser, its error pages included.
+    cancel_url: Option<String>,
     pub(crate) title: String,
     pub(crate) organisation: String,
     pub(crate) branding: BrandingView,
@@ -137,9 +142,15 @@ impl PageLayout {
         let node_id = app.ports.consensus.node_id();
         let entry_point = EntryPoint::from_path(&request.path);
         let languages = language_choices(app, request, &texts);
+        let is_in_task = request.path == EntryPoint::Browser.step_path()
+            && cookies::sealed_run(&request.cookies).is_some()
+            && !request.tab.is_replaced(&request.cookies);
+        let cancel_url =
+            is_in_task.then(|| request.tab.append_to(format!("{}?{CANCEL_PARAM}", entry_point.home_path())));
         Self {
             site,
             entry_point,
+            cancel_url,
             title,
             organisation,
             branding,
@@ -158,6 +169,11 @@ impl PageLayout {
             unused_pages: Vec::new(),
             waiting_approvals: 0,
         }
+    }
+
+    /// The link to the start page. It ends this page's task, which *Back* would reopen for the next person.
+    pub(crate) fn leave_url(&self) -> &str {
+        self.cancel_url.as_deref().unwrap_or(self.home_path())
     }
 
     /// The same page for a user with these rights on a site.

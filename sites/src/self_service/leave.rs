@@ -6,6 +6,7 @@
 use super::SiteContext;
 use crate::extract::RequestContext;
 use crate::extract::cookies;
+use crate::view::CANCEL_PARAM;
 use axum::extract::{Request, State};
 use axum::middleware::Next;
 use axum::response::{IntoResponse as _, Response};
@@ -19,8 +20,6 @@ use tokio::time::timeout;
 /// After this time the page is shown even if the run has not ended yet, because the realm is slow or unreachable. The attempt to end
 /// it goes on.
 const END_TIMEOUT: Duration = Duration::from_secs(5);
-
-const CANCEL_PARAM: &str = "cancel";
 
 pub(super) async fn end_run_middleware(
     State(context): State<SiteContext>,
@@ -53,15 +52,6 @@ fn is_prefetch(headers: &HeaderMap) -> bool {
 }
 
 impl SiteContext {
-    /// The link that ends the task of this window and leads to the start page.
-    pub(super) fn cancel_url(&self, request_context: &RequestContext) -> String {
-        let home = self.entry_point.home_path();
-        if self.entry_point.is_logon_screen() {
-            return home.to_owned();
-        }
-        request_context.tab.append_to(format!("{home}?{CANCEL_PARAM}"))
-    }
-
     async fn end_run(&self, request_context: &RequestContext, run: SealedRun) {
         // Before feature level 7 the realm cannot remember it, and a voter of feature level 6 does not know this request.
         if self.app.ports.consensus.local_state().level() < FeatureLevel::SEVENTH {

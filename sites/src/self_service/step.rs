@@ -34,7 +34,6 @@ pub(super) struct StepPage {
     pub(super) progress: Vec<ProgressSegment>,
     /// The URL to which the form is sent.
     pub(super) action: String,
-    pub(super) cancel_url: String,
     pub(super) time_left: Option<TimeLeft>,
     /// The name of the user on the page.
     pub(super) user_name: String,
@@ -111,7 +110,6 @@ pub(super) struct FinishedPage {
     pub(super) progress: Vec<ProgressSegment>,
     pub(super) end: EndPage,
     pub(super) request_id: String,
-    pub(super) cancel_url: String,
     /// The URL and the id of the form that tries connected systems again.
     pub(super) action: String,
     pub(super) marker: String,
@@ -215,7 +213,6 @@ fn render_step(
     let user_name = step.run.user_name.clone();
     let marker = step.run.marker.clone();
     let kind = step.run.kind;
-    let cancel_url = context.cancel_url(request);
     let RunPage { bar: progress, content, time_left } = step.into_page(&request.locale.texts)?;
     match content {
         PageContent::Step { mut form, problems: stored_problems, csrf, proof } => {
@@ -244,7 +241,6 @@ fn render_step(
                     page,
                     progress,
                     action,
-                    cancel_url,
                     time_left,
                     user_name,
                     names_account,
@@ -276,7 +272,7 @@ fn render_step(
             let action = request.tab.append_to(context.entry_point.step_path().to_owned());
             view::render_with_status(
                 view::form_status(&problems),
-                &FinishedPage { page, progress, end, request_id, cancel_url, action, marker, problems },
+                &FinishedPage { page, progress, end, request_id, action, marker, problems },
             )
         }
     }

@@ -182,3 +182,18 @@ async fn a_user_gets_more_time_until_the_session_timeout() {
     browser.step = "extend".to_owned();
     is_over(&mut browser, STEP, "PQ-SESSION-EXPIRED").await;
 }
+
+#[tokio::test]
+async fn the_logo_and_an_error_page_lead_out_of_a_task_only_by_ending_it() {
+    let world = world(World::raised()).await;
+    let mut browser = proved(world.node("n1"), "/self-service/").await;
+    assert!(!browser.get("/self-service/").await.html.contains("?cancel"));
+    for quorum in [Quorum::Whole, Quorum::Lost] {
+        world.consensus.set_quorum(quorum);
+        let page = browser.get(STEP).await.html;
+        assert!(
+            page.contains("/self-service/?cancel") && !page.contains("href=\"/self-service/\""),
+            "{page}"
+        );
+    }
+}
