@@ -14,6 +14,7 @@ use passquorum_domain::policy::workflow::Activity;
 use passquorum_domain::ports::Vault;
 use passquorum_domain::state::audit::{AuditEvent, Site};
 use passquorum_domain::state::command::Action;
+use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::CredentialId;
 use passquorum_domain::types::sealed::KeyPurpose;
 use passquorum_domain::types::time::Timestamp;
@@ -179,16 +180,7 @@ async fn an_administrator_is_warned_before_they_lock_themselves_out() {
     let state = world.consensus.state();
     let sign_in = state.audit().find(|record| record.event == AuditEvent::SignedIn(Site::Admin));
     let subject = sign_in.unwrap().subjects().next().unwrap();
-    let credential = Credential {
-        id: CredentialId(Uuid::from_u128(1)),
-        kind: CredentialKind::Passkey,
-        content: world.vault.seal(KeyPurpose::Credential, &[], b"{}").unwrap(),
-        added: Timestamp(0),
-        last_used: None,
-        counter: 0,
-        drift: 0,
-        codes: Vec::new(),
-    };
+    let credential = new_passkey(&world);
     world.consensus.apply(Action::AddCredential { subject, credential }).unwrap();
     assert!(!preview(&mut browser, STAFF, &strict).await.contains("lock you out"));
     let page = preview(&mut browser, SITES, &[("passkey_domain", "corp.example")]).await;
@@ -202,6 +194,32 @@ async fn an_administrator_is_warned_before_they_lock_themselves_out() {
         let listed = credentials::list(&world.ports(), &world.consensus.state(), subject);
         assert_eq!(listed.iter().filter(|credential| credential.is_void).count(), 1 - usable);
     }
+}
+
+fn new_passkey(world: &World) -> Credential {
+    Credential {
+        id: CredentialId(Uuid::from_u128(1)),
+        kind: CredentialKind::Passkey,
+        content: world.vault.seal(KeyPurpose::Credential, &[], b"{}").unwrap(),
+        added: Timestamp(0),
+        last_used: None,
+        counter: 0,
+        drift: 0,
+        codes: Vec::new(),
+    }
+}
+
+#[tokio::test]
+async fn at_level_9_a_former_passkey_domain_is_not_recorded() {
+    let world = World::new();
+    world.raise_to(FeatureLevel::NINTH);
+    saved(&mut administrator(&world).await, SITES, &[("sites", "https://reset.corp.example")]).await;
+    let subject = crate::helpdesk_tasks::by_method::subject(&world, "alice");
+    world.consensus.apply(Action::AddCredential { subject, credential: new_passkey(&world) }).unwrap();
+    let mut general = config(&world).general.clone();
+    general.factors.passkey_domain = Some("corp.example".to_owned());
+    world.consensus.configure(ConfigChange::SetGeneral(general));
+    assert_eq!(world.consensus.state().usable_credentials(subject).count(), 1);
 }
 
 fn forgot() -> String {
