@@ -15,6 +15,8 @@ pub struct Invitation {
     pub was_due: bool,
     /// When the latest invitation was queued. Reminders count from it.
     pub sent_at: Option<Timestamp>,
+    /// Whether the invited user has come far enough to reset inside.
+    pub can_reset_inside: bool,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
@@ -37,14 +39,32 @@ impl Invitation {
     #[must_use]
     pub fn next(stored: Option<Self>, status: InvitationStatus, now: Timestamp) -> Self {
         use InvitationStatus::{Sent, Unreachable};
-        let last = stored.unwrap_or(Self { status, period_start: now, was_due: false, sent_at: None });
+        let last = stored.unwrap_or(Self {
+            status,
+            period_start: now,
+            was_due: false,
+            sent_at: None,
+            can_reset_inside: false,
+        });
         let is_due = matches!(status, Sent | Unreachable);
         Self {
             status,
             period_start: if is_due && !last.was_due { now } else { last.period_start },
             was_due: last.was_due || is_due,
             sent_at: if status == Sent { Some(now) } else { last.sent_at },
+            can_reset_inside: last.can_reset_inside && status == Sent,
         }
+    }
+
+    /// The changed record of a user who is still pending. Losing the reset inside is a new need, which gets a new invitation.
+    #[must_use]
+    pub fn after_census(self, can_reset_inside: bool) -> Option<Self> {
+        let status = if can_reset_inside { self.status } else { InvitationStatus::Closed };
+        (self.status == InvitationStatus::Sent && self.can_reset_inside != can_reset_inside).then_some(Self {
+            status,
+            can_reset_inside,
+            ..self
+        })
     }
 
     /// The last day on which the password registers a user's first method.

@@ -18,7 +18,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 #[derive(Default)]
 struct InvitationCensus {
-    pending: BTreeMap<KeyedHash, (PolicyId, ProfileGap)>,
+    pending: BTreeMap<KeyedHash, (PolicyId, ProfileGap, CensusRegistration)>,
     /// The users with an open record who have registered or were disabled.
     finished: BTreeSet<KeyedHash>,
 }
@@ -42,6 +42,10 @@ pub(super) async fn list_candidates(
     }
     let directory = ports.directories.open(connection).await?;
     let excluded = list_excluded(ports, &config, connection, &*directory).await?;
+    // Two connections may count one user differently, and would then invite them again and again.
+    let shares_users = config.connection(connection).is_some_and(|own| {
+        config.connections.iter().any(|other| other.id != connection && own.may_share_users(other))
+    });
     let mut too_new = 0;
     let mut pages = directory.list_users(&UserFilter::default()).await?;
     while let Some(page) = pages.next_page().await? {
@@ -53,7 +57,7 @@ pub(super) async fn list_candidates(
                 continue;
             }
             let subject = users::subject(ports, &user)?;
-            let Some(&(id, gap)) = pending.get(&subject) else { continue };
+            let Some(&(id, gap, registration)) = pending.get(&subject) else { continue };
             let is_selected = run.selection.as_ref().is_none_or(|selection| {
                 selection.may_include(subject, &dn) && selection.policy.is_none_or(|selected| selected == id)
             });
@@ -69,6 +73,9 @@ pub(super) async fn list_candidates(
                 }));
             } else if let Some(invitation) = record_without_email(run, invitee, may_email, now) {
                 candidates.push(UserWork::Record(subject, invitation));
+            } else if let Some(stored) = invitee.stored.filter(|_| !shares_users) {
+                let changed = stored.after_census(registration == CensusRegistration::InsideOnly);
+                candidates.extend(changed.map(|invitation| UserWork::Record(subject, invitation)));
             }
         }
     }
@@ -112,8 +119,8 @@ async fn take_census(
     let mut census = InvitationCensus::default();
     let on_user = |user: CensusUser| {
         let gap = registration_gap(&user);
-        if let Some(need) = user.policy.zip(gap) {
-            census.pending.insert(user.subject, need);
+        if let Some((policy, gap)) = user.policy.zip(gap) {
+            census.pending.insert(user.subject, (policy, gap, user.registration));
         } else if gap.is_none()
             && state.invitation(user.subject).is_some_and(|stored| stored.status != InvitationStatus::Closed)
         {
