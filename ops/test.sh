@@ -17,7 +17,7 @@ readonly test_log=target/test.log
 
 # The suite NAME is the function suite_NAME.
 readonly standard_suites=(lints quick cli journeys failures faults upgrade features licences advisories)
-readonly slow_suites=(e2e proxies operations rig laptop window windows seeds slow-failures)
+readonly slow_suites=(e2e proxies operations rig laptop window windows year seeds slow-failures)
 # The tests of tests/tests/e2e that make up `journeys`. The suite `e2e` has the rest.
 readonly journeys=(
     attempts:: backup::a_scheduled factors:: first_password:: helpdesk_methods:: impostor:: journey:: mail_code::
@@ -229,6 +229,7 @@ suite_operations() { run_tests --test operations -- --skip upgrade::; }
 suite_rig() { run_tests --test rig --; }
 suite_laptop() { run_tests --test laptop --; }
 suite_window() { run_tests --test window --; }
+suite_year() { PASSQUORUM_EMPLOYEES=200 run_tests --test sites -- --show-output company_year::; }
 suite_features() { await features || failed+=("$current"); }
 suite_seeds() { await seeds || failed+=("$current"); }
 

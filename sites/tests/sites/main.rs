@@ -10,6 +10,7 @@ mod breach;
 mod browser;
 mod bundles;
 mod captcha;
+mod company_year;
 mod cookie_sizes;
 mod custom;
 mod custom_translations;

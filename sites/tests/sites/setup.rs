@@ -34,7 +34,7 @@ async fn link(world: &World) -> String {
 }
 
 /// Sends the form of a page with these entries, and follows the redirect.
-async fn fill(browser: &mut Browser, page: &Page, entries: &[(&str, &str)]) -> Page {
+pub(crate) async fn fill(browser: &mut Browser, page: &Page, entries: &[(&str, &str)]) -> Page {
     let mut fields = fields_of(page);
     entries.iter().for_each(|(name, value)| set(&mut fields, name, value));
     let fields: Vec<_> = fields.iter().map(|(name, value)| (name.as_str(), value.as_str())).collect();
@@ -42,7 +42,7 @@ async fn fill(browser: &mut Browser, page: &Page, entries: &[(&str, &str)]) -> P
 }
 
 /// A browser that has used a link, and the page that it sees then.
-async fn admitted(world: &World) -> (Browser, Page) {
+pub(crate) async fn admitted(world: &World) -> (Browser, Page) {
     let mut browser = Browser::new(world.node("n1"));
     let welcome = browser.get(&link(world).await).await;
     let page = fill(&mut browser, &welcome, &[]).await;

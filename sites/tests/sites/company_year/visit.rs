@@ -1,0 +1,259 @@
+//! An employee at the Self-Service site, who reads each page and does what it says.
+
+use super::company::{Company, page_text};
+use super::employee::Employee;
+use crate::browser::{Browser, Page, STEP, start};
+use crate::factors::{code, options, shown};
+use passquorum_domain::policy::safeguards::Location;
+use passquorum_domain::ports::Clock as _;
+use passquorum_domain::types::time::Span;
+use passquorum_factors::passkey::SoftwareAuthenticator;
+use passquorum_factors::totp::TotpKey;
+use std::fmt;
+
+const SITE: &str = "https://node-1.example.com";
+const DEVICE_NAME: &str = "Pocket device";
+const MAX_STEPS: usize = 15;
+
+#[derive(Clone, Copy)]
+pub(super) enum Task<'p> {
+    Register,
+    Reset,
+    UsePasscode(&'p str),
+}
+
+/// The page at which an employee got no further.
+pub(super) struct Refusal {
+    location: Location,
+    headings: Vec<String>,
+    text: String,
+    /// Correct input was rejected, or the pages went in circles. No advice makes up for that.
+    is_malfunction: bool,
+}
+
+impl Refusal {
+    pub(super) fn names_office(&self) -> bool {
+        self.advises(&["Try again in that network", "Try again from there"])
+    }
+
+    pub(super) fn names_helpdesk(&self) -> bool {
+        self.advises(&["contact the helpdesk", "the helpdesk for a passcode", "helpdesk can help you"])
+    }
+
+    fn advises(&self, phrases: &[&str]) -> bool {
+        !self.is_malfunction && phrases.iter().any(|phrase| self.text.contains(*phrase))
+    }
+}
+
+impl fmt::Display for Refusal {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{:?}, after {:?}: {}", self.location, self.headings, self.text)
+    }
+}
+
+#[derive(Clone, Copy)]
+enum Method {
+    Passkey,
+    EmailCode,
+    App,
+    RecoveryCode,
+}
+
+struct Visit<'v> {
+    company: &'v mut Company,
+    employee: &'v mut Employee,
+    browser: Browser,
+    page: Page,
+    headings: Vec<String>,
+}
+
+pub(super) async fn run(
+    company: &mut Company,
+    employee: &mut Employee,
+    task: Task<'_>,
+    location: Location,
+) -> Result<(), Refusal> {
+    // An app has a new code by then, and another one may be sent by email.
+    company.world.clock.forward(Span::minutes(1));
+    let mut browser = company.browser(location);
+    let slug = match task {
+        Task::Register => "register",
+        Task::Reset => "forgot-password",
+        Task::UsePasscode(_) => "use-passcode",
+    };
+    let page = start(&mut browser, slug, &employee.account).await;
+    let mut visit = Visit { company, employee, browser, page, headings: Vec::new() };
+    let mut steps = 0;
+    while steps < MAX_STEPS && Box::pin(visit.take_step(task)).await.is_some() {
+        steps += 1;
+    }
+    let is_finished = visit.page.status.is_success() && visit.shows("class=\"outcome\"");
+    let is_malfunction = steps == MAX_STEPS || visit.shows("There is a problem");
+    let Visit { company, employee, page, headings, .. } = visit;
+    let stored_password = company.world.directory.user(&employee.account).password;
+    let has_password = match task {
+        Task::Register => true,
+        Task::Reset | Task::UsePasscode(_) => stored_password != employee.password,
+    };
+    employee.password = stored_password;
+    if is_finished && has_password {
+        return Ok(());
+    }
+    Err(Refusal { location, headings, text: page_text(&page), is_malfunction })
+}
+
+/// A step returns None if the employee can do nothing more on the present page.
+impl Visit<'_> {
+    fn shows(&self, text: &str) -> bool {
+        self.page.html.contains(text)
+    }
+
+    /// The value of the last such attribute before a text.
+    fn attribute_before(&self, text: &str, attribute: &str) -> Option<String> {
+        let (before, _) = self.page.html.split_once(text)?;
+        let (_, rest) = before.rsplit_once(&format!(" {attribute}=\""))?;
+        rest.split('"').next().map(str::to_owned)
+    }
+
+    async fn post(&mut self, fields: &[(&str, &str)]) -> Option<()> {
+        self.headings.push(self.page.heading().to_owned());
+        self.page = self.browser.post(STEP, fields).await;
+        (self.page.status.is_success() || self.demands_method()).then_some(())
+    }
+
+    async fn enter(&mut self, field: &str, value: &str) -> Option<()> {
+        self.post(&[(field, value)]).await
+    }
+
+    async fn take_step(&mut self, task: Task<'_>) -> Option<()> {
+        if self.shows(" name=\"new\"") {
+            let password = format!("Tide lamp {} cork", self.company.world.clock.now().0);
+            self.post(&[("new", password.as_str()), ("confirm", password.as_str())]).await
+        } else if self.shows(" name=\"password\"") && matches!(task, Task::Register) {
+            let password = self.employee.password.clone();
+            self.enter("password", &password).await
+        } else if self.shows(" name=\"passcode\"") {
+            let Task::UsePasscode(passcode) = task else { return None };
+            self.enter("passcode", passcode).await
+        } else if self.shows(" name=\"method\"") {
+            let (method, value) = self.choose_method("value")?;
+            self.enter("method", &value).await?;
+            self.prove(method).await
+        } else if self.shows(" name=\"confirm-") {
+            let (method, button) = self.choose_method("name")?;
+            self.enter(&button, "on").await?;
+            self.prove(method).await
+        } else if self.shows(" name=\"add-") {
+            self.edit_methods().await
+        } else {
+            None
+        }
+    }
+
+    /// The first offered method that is at hand, with an attribute of its control.
+    fn choose_method(&self, attribute: &str) -> Option<(Method, String)> {
+        let employee = &*self.employee;
+        [
+            (Method::Passkey, "Use my passkey", employee.passkey.is_some() && !employee.is_phone_lost),
+            (Method::EmailCode, "Get a code by email", employee.has_mailbox && employee.has_joined),
+            (
+                Method::App,
+                "Type a code from my authenticator app",
+                employee.app_key.is_some() && !employee.is_phone_lost,
+            ),
+            (Method::RecoveryCode, "Type one of my recovery codes", !employee.recovery_codes.is_empty()),
+        ]
+        .into_iter()
+        .filter(|(_, _, is_at_hand)| *is_at_hand)
+        .find_map(|(method, label, _)| Some((method, self.attribute_before(label, attribute)?)))
+    }
+
+    fn app_code(&self, key: &str) -> String {
+        code(&self.company.world, &TotpKey::parse(key).unwrap(), 0)
+    }
+
+    async fn prove(&mut self, method: Method) -> Option<()> {
+        let (field, value) = match method {
+            Method::Passkey => ("passkey", self.employee.passkey.as_ref()?.get(&options(&self.page))?),
+            Method::App => ("code", self.app_code(self.employee.app_key.as_ref()?)),
+            Method::RecoveryCode => ("code", self.employee.recovery_codes.pop()?),
+            Method::EmailCode => {
+                self.enter("send", "on").await?;
+                ("code", self.company.mail.wait_for_code(&self.company.world, self.employee)?)
+            }
+        };
+        self.enter(field, &value).await
+    }
+
+    fn demands_method(&self) -> bool {
+        self.shows("You cannot reset your password yet") || self.shows("You do not have enough yet")
+    }
+
+    fn recommended_button(&self) -> Option<&str> {
+        ["any", self.employee.device].into_iter().find_map(|device| {
+            let (_, rest) = self.page.html.split_once(&format!("data-recommended=\"{device}\""))?;
+            rest.split_once(" name=\"")?.1.split('"').next()
+        })
+    }
+
+    /// An employee without a phone prints codes, and gets a security key only if the page says that they need more at their workplace.
+    fn method_to_add(&self) -> Option<&str> {
+        let is_needed = self.demands_method()
+            || (self.employee.workplace == Location::Outside
+                && self.shows("To reset your password from home"));
+        match self.recommended_button() {
+            Some(button) if self.employee.has_phone => Some(button),
+            None if !is_needed => None,
+            _ if self.employee.recovery_codes.is_empty() => Some("add-recovery-codes"),
+            _ => is_needed.then_some("add-passkey"),
+        }
+    }
+
+    async fn edit_methods(&mut self) -> Option<()> {
+        if self.employee.is_phone_lost {
+            self.remove_lost_phone().await?;
+        }
+        let Some(button) = self.method_to_add().map(str::to_owned) else {
+            // The page has told them all that an invitation would.
+            self.employee.known_closed_locations =
+                self.employee.closed_locations(self.company.offers_email_codes);
+            self.employee.uninvited_since = None;
+            self.employee.plan = None;
+            return self.post(&[]).await;
+        };
+        self.enter(&button, "on").await?;
+        match button.as_str() {
+            "add-app" => {
+                let key = shown(&self.page).to_owned();
+                let first_code = self.app_code(&key);
+                self.post(&[("code", first_code.as_str()), ("name", DEVICE_NAME)]).await?;
+                self.employee.app_key = Some(key);
+            }
+            "add-passkey" => {
+                let mut seed = [0_u8; 32];
+                seed[..8].copy_from_slice(&self.company.world.clock.now().0.to_be_bytes());
+                let device = SoftwareAuthenticator { seed, origin: SITE.to_owned(), counter: 0 };
+                let response = device.create(&options(&self.page))?;
+                self.post(&[("passkey", response.as_str()), ("name", DEVICE_NAME)]).await?;
+                self.employee.passkey = Some(device);
+            }
+            "add-recovery-codes" => {
+                self.employee.recovery_codes = shown(&self.page).lines().map(str::to_owned).collect();
+                self.post(&[]).await?;
+            }
+            _ => return None,
+        }
+        Some(())
+    }
+
+    async fn remove_lost_phone(&mut self) -> Option<()> {
+        for _ in 0..self.page.html.matches(DEVICE_NAME).count() {
+            let row = self.attribute_before(DEVICE_NAME, "id")?;
+            self.enter(row.strip_suffix("-about")?, "on").await?;
+        }
+        self.employee.app_key = None;
+        self.employee.passkey = None;
+        self.employee.is_phone_lost = false;
+        Some(())
+    }
+}
