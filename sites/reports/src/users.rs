@@ -39,7 +39,7 @@ pub(crate) fn count_by_policy(user_list: &UserList<'_>, table: &mut ReportData) 
         user_list.current_users().into_iter().filter_map(|user| Some((user.policy?, user.registration)))
     {
         let column = if registration == CensusRegistration::InsideOnly {
-            CensusRegistration::Outdated
+            CensusRegistration::Current
         } else {
             registration
         };

@@ -7,7 +7,7 @@ use super::types::{ListedReport, ReportResponse, ReportsResponse};
 use axum::response::{IntoResponse, Response};
 use axum::{Extension, Json};
 use http::{HeaderName, HeaderValue, StatusCode, header};
-use passquorum_domain::config::{RealmConfig, ReportKind};
+use passquorum_domain::config::{PeriodDirection, RealmConfig, ReportKind};
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::KeyedHash;
 use passquorum_reports::{ActionFilter, ReportCell, ReportData, ReportQuery, RowRange};
@@ -97,7 +97,15 @@ pub(super) async fn run_report(
     let ports = &app.ports;
     let config = ports.current_config().await?;
     let mut query = request.to_query(ports, &config).await?;
-    let census_warning = match census::refresh_with_timeout(&app, census::MAX_CENSUS_AGE).await {
+    let max_age = if query.kind.direction() == Some(PeriodDirection::Past) {
+        census::MAX_CENSUS_AGE
+    } else {
+        census::max_age_after_changes(ports)
+    };
+    let census_warning = match census::refresh_with_timeout(&app, max_age).await {
+        CensusStatus::InProgress if census::is_newer_than(ports, census::MAX_CENSUS_AGE).await? => {
+            Some("The directory is being read, so changes of the last hour may be missing.".to_owned())
+        }
         CensusStatus::Fresh => None,
         CensusStatus::InProgress => {
             return Err(ApiError::new(ErrorCode::Busy, "the directory is being read; try again in a minute"));

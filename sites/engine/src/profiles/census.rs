@@ -45,7 +45,7 @@ pub fn max_age_after_changes(ports: &Ports) -> Span {
     Span(age.max(pause).min(MAX_CENSUS_AGE.0))
 }
 
-async fn is_newer_than(ports: &Ports, max_age: Span) -> Result<bool, AppError> {
+pub async fn is_newer_than(ports: &Ports, max_age: Span) -> Result<bool, AppError> {
     Ok(ports
         .history
         .last_census_at()

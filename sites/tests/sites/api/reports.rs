@@ -62,3 +62,18 @@ async fn a_program_invites_one_user_now() {
     let selected = state.tasks().find_map(|(_, task)| task.run.as_ref()?.selection.as_ref()?.user);
     assert_eq!(selected, Some(alice));
 }
+
+#[tokio::test]
+async fn a_user_who_has_just_registered_leaves_the_report() {
+    let api = Api::new();
+    api.world.raise();
+    let is_listed = async || {
+        let body = json!({ "report": "must-register" }).to_string();
+        let response = api.call("POST", "/api/v1/reports/run", &[], body).await;
+        String::from_utf8_lossy(&response.body).contains("alice")
+    };
+    assert!(is_listed().await);
+    api.world.clock.forward(passquorum_domain::types::time::Span::minutes(1));
+    register(&api.world.node("n1"), "alice", "Alice-0ld-Secret").await;
+    assert!(!is_listed().await);
+}

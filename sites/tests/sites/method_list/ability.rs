@@ -140,6 +140,8 @@ async fn plan_helpdesk_and_report_name_a_user_who_cannot_reset_from_home() {
     assert!(page.contains("Outside it needs 1 more of these: Passkey"), "{page}");
     let report = admin.get("/admin/reports/show?report=must-register").await.html;
     assert_eq!(report.matches("Must add a method to reset from outside").count(), 1, "{report}");
+    let file = admin.post("/admin/reports/show", &[("report", "policies"), ("as", "csv")]).await.html;
+    assert!(file.contains(r#","1","0","#), "{file}");
 }
 
 #[tokio::test]
