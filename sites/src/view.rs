@@ -412,9 +412,14 @@ pub(crate) fn render_error_page(app: &App, request: &RequestContext, error: &App
     let until = |until: Timestamp| page.format_message(&text::describe_lock_end(until, app.ports.now()));
     let message = page.format_message(&error.user_message());
     // The engine returns its messages translated, so there is no key to compare.
-    let has_own_remedy = [text::PASSCODE_NOT_FOR_STAFF, text::STANDING_UNKNOWN, MessageKey("link-not-whole")]
-        .into_iter()
-        .any(|key| message == page.format_message(&key.into()));
+    let has_own_remedy = [
+        text::PASSCODE_NOT_FOR_STAFF,
+        text::STANDING_UNKNOWN,
+        MessageKey("link-not-whole"),
+        MessageKey("task-replaced"),
+    ]
+    .into_iter()
+    .any(|key| message == page.format_message(&key.into()));
     let is_explained =
         site == Site::SelfService && error.code == ErrorCode::Forbidden && error.message.is_some();
     let template = FailurePage {

@@ -52,6 +52,7 @@ async fn build_page(context: &SiteContext, request: &RequestContext) -> Result<I
     let mut fields = IdentifyFields::from_config(&config, "");
     fields.can_search = false;
     Ok(IdentifyPage {
+        open_task_path: None,
         page: PageLayout::with_token(&context.app, request, Site::SelfService, MessageKey("approvals"), csrf),
         progress: Vec::new(),
         description: String::new(),

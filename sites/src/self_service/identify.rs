@@ -2,7 +2,7 @@
 
 use super::SiteContext;
 use crate::extract::computer::ComputerParams;
-use crate::extract::{CsrfUnchecked, RequestContext};
+use crate::extract::{CsrfUnchecked, RequestContext, cookies};
 use crate::page_error::PageError;
 use crate::view::flash;
 use crate::view::{self, PageLayout};
@@ -20,7 +20,7 @@ use passquorum_sites_engine::error::field_errors::{FieldErrors, RejectedForm};
 use passquorum_sites_engine::locale::{MessageKey, text};
 use passquorum_sites_engine::offline::{CHALLENGE_FIELD, OfflineChallenge};
 use passquorum_sites_engine::run::plan_steps;
-use passquorum_sites_engine::self_service::run_page::{ProgressSegment, progress_bar};
+use passquorum_sites_engine::self_service::run_page::{PageContent, ProgressSegment, progress_bar};
 use passquorum_sites_engine::self_service::tasks::{
     DOMAIN_FIELD, PERSON_FIELD, RequestedTask, find_offering_policy,
 };
@@ -37,6 +37,8 @@ pub(super) struct IdentifyPage {
     pub(super) name: String,
     pub(super) fields: IdentifyFields,
     pub(super) computer: ComputerParams,
+    /// Where the task continues that this form would end.
+    pub(super) open_task_path: Option<&'static str>,
 }
 
 /// The fields that identify the user.
@@ -108,7 +110,14 @@ async fn build_page(
         name: input.name.to_owned(),
         fields,
         computer,
+        open_task_path: Box::pin(find_open_task(context, request)).await,
     })
+}
+
+async fn find_open_task(context: &SiteContext, request: &RequestContext) -> Option<&'static str> {
+    let run = cookies::sealed_run(&request.cookies).filter(|_| !context.entry_point.is_logon_screen())?;
+    let page = context.fetch_step(request, run).await.ok()?.into_page(&request.locale.texts).ok()?;
+    matches!(page.content, PageContent::Step { .. }).then(|| context.entry_point.step_path())
 }
 
 pub(super) async fn show_form(

@@ -56,6 +56,7 @@ pub(crate) fn render_page(
             name: String::new(),
             fields,
             computer: ComputerParams::default(),
+            open_task_path: None,
         });
     }
     let organisation = app.ports.organisation();

@@ -182,6 +182,7 @@ async fn a_tab_whose_task_gave_way_to_another_tabs_says_so_and_takes_nothing() {
         let before = world.directory.user("alice").profile;
         for page in [first.submit(&action, &ANSWERS).await, first.get(&action).await] {
             assert_eq!(page.status, StatusCode::GONE, "{}", page.html);
+            assert!(!page.html.contains("not saved") && !page.html.contains("Start again"));
             assert!(page.html.contains("You started another task in another tab"), "{}", page.html);
             assert!(page.html.contains("href=\"/self-service/\""), "it leads to a new beginning");
         }

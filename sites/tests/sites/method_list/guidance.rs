@@ -60,3 +60,14 @@ async fn removing_or_replacing_codes_asks_first() {
     let remove = format!("remove-{}", between(&page, "name=\"remove-", "\""));
     assert_eq!(buttons_after(&page, "ask-first"), [remove.as_str(), "add-recovery-codes"]);
 }
+
+#[tokio::test]
+async fn the_name_page_links_to_a_task_until_it_is_finished() {
+    let world = world(PolicyPreset::Standard);
+    let mut browser = alice(&world).await;
+    add_app(&world, &mut browser, 0).await;
+    let (path, link) = ("/self-service/start/register", "Continue the open task");
+    assert!(browser.clone().get(path).await.html.contains(link));
+    browser.post(STEP, &[]).await;
+    assert!(!browser.get(path).await.html.contains(link));
+}
