@@ -65,6 +65,7 @@ impl ChangePlan {
         warnings.extend(unlikely_values::network_warnings(current, next));
         warnings.extend(unlikely_values::span_warnings(&differences));
         warnings.extend(unlikely_values::date_warnings(current, next, ports.now()));
+        warnings.extend(super::registration_notices::period_warnings(current, next));
         warnings.extend(regional_warnings(current, next));
         warnings.extend(super::exchange_online::warnings(current, next));
         let notes = unlikely_values::network_ranges(current, next);

@@ -43,3 +43,16 @@ fn check_held(state: &RealmState, now: Timestamp) -> Option<Finding> {
         )
     })
 }
+
+/// A period is counted from each user's start, so a shorter one also moves deadlines that were emailed.
+pub(super) fn period_warnings(current: &RealmConfig, next: &RealmConfig) -> Vec<String> {
+    let warn = |policy: &ManagementPolicy| {
+        let before = current.policy(policy.id)?.safeguards.registration_days?;
+        let after = policy.safeguards.registration_days.filter(|after| *after < before)?;
+        Some(format!(
+            "The policy {} shortens the registration period from {before} to {after} days, also for users who were emailed a later deadline. To send them a new one, restart their period in the report Users who must register or update.",
+            policy.name
+        ))
+    };
+    next.policies.iter().filter_map(warn).collect()
+}

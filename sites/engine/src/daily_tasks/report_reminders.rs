@@ -77,6 +77,16 @@ pub async fn remind_users(
             "No policy has a registration period. Set registration_days, or change the date registration_until.",
         );
     }
+    let has_past_date = config.policies.iter().any(|policy| {
+        query.policy.is_none_or(|id| id == policy.id)
+            && policy.safeguards.registration_until.is_some_and(|last| last.is_past(ports.now()))
+    });
+    if restart_period && has_past_date {
+        return refuse(
+            ErrorCode::BadInput,
+            "The last day of registration (registration_until) has passed in a selected policy, so a new period would have no effect. Remove that date, or select another policy.",
+        );
+    }
     if config.general.email.is_none() && !restart_period {
         return refuse(ErrorCode::BadInput, "There is no mail server. Add one under Connections, Email.");
     }

@@ -18,6 +18,7 @@ use passquorum_domain::types::ids::WorkflowId;
 use passquorum_domain::types::time::Span;
 use passquorum_domain::types::utc::Date;
 use passquorum_sites_engine::configuration::notices;
+use passquorum_sites_engine::configuration::plan::ChangePlan;
 use uuid::Uuid;
 
 const REPORT: &str = "/admin/reports/show?report=must-register";
@@ -193,4 +194,30 @@ async fn a_users_page_shows_the_invitation_and_the_deadline() {
         let page = root.submit("/admin/users", &[("name", name)]).await.html;
         assert!(page.contains(expected) && page.contains(&last), "{page}");
     }
+}
+
+#[tokio::test]
+async fn the_plan_warns_of_a_shorter_period() {
+    let world = World::raised();
+    set_period(&world, 30);
+    let current = world.ports().current_config().await.unwrap();
+    for (days, is_expected) in [(10, true), (40, false)] {
+        let mut next = (*current).clone();
+        next.policies[0].safeguards.registration_days = Some(days);
+        let plan = ChangePlan::between(&world.ports(), &current, &next, |_, _| String::new()).await;
+        assert_eq!(plan.warnings.concat().contains("emailed a later deadline"), is_expected);
+    }
+}
+
+#[tokio::test]
+async fn a_period_does_not_restart_after_the_last_day() {
+    let world = World::raised();
+    set_period(&world, 30);
+    let last = Date::from_timestamp(world.clock.now());
+    edit_policy(&world, |policy| policy.safeguards.registration_until = Some(last));
+    world.clock.forward(Span::days(3));
+    let mut root = administrator(&world).await;
+    root.get(REPORT).await;
+    let page = root.post("/admin/reports/remind", &[("url", REPORT), ("restart_period", "yes")]).await.html;
+    assert!(page.contains("would have no effect"), "{page}");
 }
