@@ -136,6 +136,9 @@ impl ActivityHandler for RegisterMethods {
         Box::pin(async move {
             let overview = context.progress.activity_state.restarted();
             if form.text(BACK_BUTTON).is_some() {
+                if has_unregistered_app_key(context).await? {
+                    return Ok(StepResult::stay(overview));
+                }
                 // The next dialogue gets other keys and codes.
                 return Ok(StepResult::after_ticket(NextStep::Stay(overview)));
             }
@@ -199,6 +202,16 @@ fn registration_target(context: &RunContext<'_>) -> Option<RegistrationTarget> {
             RegistrationTarget::Activity(Activity::RegisterPrivateAddress(RegisterPrivateAddress::default()))
         }
     })
+}
+
+/// The user may have scanned that key already, and expects it to work when they return.
+async fn has_unregistered_app_key(context: &RunContext<'_>) -> Result<bool, AppError> {
+    if !matches!(registration_target(context), Some(RegistrationTarget::Credential(CredentialKind::App))) {
+        return Ok(false);
+    }
+    let id = context.identity_claim(&CredentialKind::App).new_credential_id()?;
+    let state = context.app.ports.current_state().await?;
+    Ok(state.credentials(context.subject()).all(|credential| credential.id != id))
 }
 
 async fn enrol(

@@ -40,7 +40,7 @@ async fn a_user_adds_and_removes_one_method_at_a_time_and_needs_one_to_finish() 
     press(&mut alice, "back").await;
 
     let key = add_app(&world, &mut alice, 0).await;
-    assert_ne!(*key.to_base32(), shown(&page), "a key that was seen and left is not used");
+    assert_eq!(*key.to_base32(), shown(&page), "a key that was scanned still works");
     press(&mut alice, "add-questions").await;
     let chosen =
         [("question-2", "00000000-0000-0000-0000-000000000003"), ("question-3", "Where was the secret den?")];
