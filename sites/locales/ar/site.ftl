@@ -712,6 +712,7 @@ verdict-methods-blocked = لا يمكنه إعادة التعيين في متص�
 verdict-others-blocked = { $verdict }. الطرق الأخرى مقفلة أو موقوفة
 verdict-missing = { $verdict }. عدد الطرق الناقصة: { $count }، من بين: { $methods }
 verdict-missing-outside = { $verdict }. ومن خارجها يلزم { $count } أخرى مما يلي: { $methods }
+verdict-combined-outside = { $verdict }. من الخارج تحتاج كل من هذه إلى طريقة أخرى أيضًا: { $methods }
 verdict-too-few = لا يمكنه إعادة التعيين: الطرق المسجّلة لا تكفي لهذا النهج
 passcode-fits = باستخدام رمز الوصول المؤقت يمكن للمستخدم التسجيل واستعادة الوصول إلى حسابه.
 fact-password-set = آخر تعيين لكلمة المرور

@@ -640,6 +640,7 @@ verdict-methods-blocked = Nemůže resetovat v novém prohlížeči: metody jsou
 verdict-others-blocked = { $verdict }. Ostatní metody jsou uzamčeny nebo vypnuty
 verdict-missing = { $verdict }. Chybí ještě { $count } z těchto: { $methods }
 verdict-missing-outside = { $verdict }. Mimo ni je potřeba ještě { $count } z těchto: { $methods }
+verdict-combined-outside = { $verdict }. Mimo síť vyžaduje každá z nich ještě další metodu: { $methods }
 verdict-too-few = Nemůže resetovat: zaregistrované metody pro tuto zásadu nestačí
 passcode-fits = S dočasným přístupovým kódem se uživatel může zaregistrovat a znovu získat přístup k účtu.
 fact-password-set = Poslední nastavení hesla

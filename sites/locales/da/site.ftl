@@ -561,6 +561,7 @@ verdict-methods-blocked = Kan ikke nulstille i en ny browser: Metoder er låst e
 verdict-others-blocked = { $verdict }. Andre metoder er låst eller slået fra
 verdict-missing = { $verdict }. Der mangler { $count } af disse: { $methods }
 verdict-missing-outside = { $verdict }. Udefra kræves { $count } mere af disse: { $methods }
+verdict-combined-outside = { $verdict }. Udefra kræver hver af disse også en anden metode: { $methods }
 verdict-too-few = Kan ikke nulstille: De registrerede metoder er ikke nok til denne politik
 passcode-fits = Med en supportkode kan brugeren registrere sig og få adgang til kontoen igen.
 fact-password-set = Adgangskode senest angivet

@@ -621,6 +621,7 @@ verdict-methods-blocked = Kann in einem neuen Browser nicht zurücksetzen: Metho
 verdict-others-blocked = { $verdict }. Andere Methoden sind gesperrt oder deaktiviert
 verdict-missing = { $verdict }. Sie verlangt noch { $count } von diesen: { $methods }
 verdict-missing-outside = { $verdict }. Von außerhalb braucht es noch { $count } davon: { $methods }
+verdict-combined-outside = { $verdict }. Außerhalb ist dazu jeweils eine weitere Methode nötig: { $methods }
 verdict-too-few = Kann nicht zurücksetzen: Die registrierten Methoden reichen für diese Richtlinie nicht aus
 passcode-fits = Mit einem Passcode kann sich der Benutzer registrieren und erhält wieder Zugang zu seinem Konto.
 fact-password-set = Kennwort zuletzt festgelegt

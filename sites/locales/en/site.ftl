@@ -597,6 +597,7 @@ verdict-methods-blocked = Cannot reset in a new browser: methods are locked or t
 verdict-others-blocked = { $verdict }. Other methods are locked or turned off
 verdict-missing = { $verdict }. It needs { $count } more of these: { $methods }
 verdict-missing-outside = { $verdict }. Outside it needs { $count } more of these: { $methods }
+verdict-combined-outside = { $verdict }. Outside, each of these needs another method too: { $methods }
 verdict-too-few = Cannot reset: the registered methods are not enough for this policy
 passcode-fits = With a passcode the user can register and get back into the account.
 fact-password-set = Password last set

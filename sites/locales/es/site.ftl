@@ -600,6 +600,7 @@ verdict-methods-blocked = El usuario no puede restablecer en un navegador nuevo:
 verdict-others-blocked = { $verdict }. Otros métodos están bloqueados o desactivados
 verdict-missing = { $verdict }. Necesita { $count } más de estos: { $methods }
 verdict-missing-outside = { $verdict }. Desde fuera necesita { $count } más de estos: { $methods }
+verdict-combined-outside = { $verdict }. Desde fuera, cada uno de estos necesita además otro método: { $methods }
 verdict-too-few = El usuario no puede restablecer: los métodos registrados no bastan para esta directiva
 passcode-fits = Con un código de acceso temporal, el usuario puede registrarse y recuperar el acceso a la cuenta.
 fact-password-set = Último cambio de contraseña

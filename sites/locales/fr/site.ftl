@@ -602,6 +602,7 @@ verdict-methods-blocked = Ne peut pas réinitialiser dans un nouveau navigateur�
 verdict-others-blocked = { $verdict }. D’autres méthodes sont verrouillées ou désactivées
 verdict-missing = { $verdict }. Il en faut encore { $count } parmi celles-ci : { $methods }
 verdict-missing-outside = { $verdict }. Depuis l’extérieur, il en faut encore { $count } parmi : { $methods }
+verdict-combined-outside = { $verdict }. De l’extérieur, chacune exige aussi une autre méthode : { $methods }
 verdict-too-few = Ne peut pas réinitialiser : les méthodes enregistrées ne suffisent pas pour cette stratégie
 passcode-fits = Avec un code d’accès temporaire, l’utilisateur peut s’inscrire et retrouver l’accès à son compte.
 fact-password-set = Dernière définition du mot de passe

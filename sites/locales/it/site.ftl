@@ -603,6 +603,7 @@ verdict-methods-blocked = L’utente non può reimpostare in un nuovo browser: i
 verdict-others-blocked = { $verdict }. Altri metodi sono bloccati o disattivati
 verdict-missing = { $verdict }. Il criterio ne richiede ancora { $count } tra questi: { $methods }
 verdict-missing-outside = { $verdict }. Dall’esterno ne richiede ancora { $count } tra questi: { $methods }
+verdict-combined-outside = { $verdict }. Dall’esterno ognuno di questi richiede anche un altro metodo: { $methods }
 verdict-too-few = L’utente non può reimpostare: i metodi registrati non bastano per questo criterio
 passcode-fits = Con un codice di accesso temporaneo l’utente può registrarsi e rientrare nell’account.
 fact-password-set = Ultima impostazione della password

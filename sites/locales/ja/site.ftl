@@ -519,6 +519,7 @@ verdict-methods-blocked = 新しいブラウザーではリセット不可: 試�
 verdict-others-blocked = { $verdict }。他の認証方法はロックされているかオフになっています
 verdict-missing = { $verdict }。次のうち、あと { $count } 種類が必要です: { $methods }
 verdict-missing-outside = { $verdict }。外部からは次のうちあと { $count } 個が必要です: { $methods }
+verdict-combined-outside = { $verdict }。外部では、次の各方法に加えて別の方法も必要です: { $methods }
 verdict-too-few = リセット不可: 登録済みの認証方法では、このポリシーの要件に足りません
 passcode-fits = パスコードがあれば、ユーザーは登録を行い、アカウントを再び使えるようになります。
 fact-password-set = パスワードの最終設定日時

@@ -525,6 +525,7 @@ verdict-methods-blocked = 새 브라우저에서 재설정 불가: 잘못된 시
 verdict-others-blocked = { $verdict }. 다른 인증 방법은 잠겼거나 꺼짐
 verdict-missing = { $verdict }. 다음 중 { $count }개가 더 필요함: { $methods }
 verdict-missing-outside = { $verdict }. 외부에서는 다음 중 { $count }개가 더 필요합니다: { $methods }
+verdict-combined-outside = { $verdict }. 외부에서는 다음 각 방법에 다른 방법도 필요합니다: { $methods }
 verdict-too-few = 재설정 불가: 등록된 인증 방법이 이 정책에 충분하지 않음
 passcode-fits = 임시 액세스 코드가 있으면 사용자가 등록하고 계정에 다시 접근할 수 있습니다.
 fact-password-set = 마지막 암호 설정

@@ -608,6 +608,7 @@ verdict-methods-blocked = Kan niet opnieuw instellen in een nieuwe browser: meth
 verdict-others-blocked = { $verdict }. Andere methoden zijn vergrendeld of uitgeschakeld
 verdict-missing = { $verdict }. Het vereist nog { $count } van deze: { $methods }
 verdict-missing-outside = { $verdict }. Van buitenaf nog { $count } van deze nodig: { $methods }
+verdict-combined-outside = { $verdict }. Van buiten is bij elk hiervan nog een methode nodig: { $methods }
 verdict-too-few = Kan niet opnieuw instellen: de geregistreerde methoden zijn niet voldoende voor dit beleid
 passcode-fits = Met een toegangscode kan de gebruiker zich registreren en weer toegang tot het account krijgen.
 fact-password-set = Wachtwoord laatst ingesteld

@@ -638,6 +638,7 @@ verdict-methods-blocked = Nie może zresetować w nowej przeglądarce: metody s�
 verdict-others-blocked = { $verdict }. Inne metody są zablokowane lub wyłączone
 verdict-missing = { $verdict }. Brakuje jeszcze { $count } z następujących: { $methods }
 verdict-missing-outside = { $verdict }. Spoza niej potrzeba jeszcze { $count } z tych: { $methods }
+verdict-combined-outside = { $verdict }. Spoza sieci każda z nich wymaga jeszcze innej metody: { $methods }
 verdict-too-few = Nie może zresetować: zarejestrowane metody nie wystarczają dla tych zasad
 passcode-fits = Dzięki tymczasowemu kodowi dostępu użytkownik może się zarejestrować i odzyskać dostęp do konta.
 fact-password-set = Ostatnie ustawienie hasła

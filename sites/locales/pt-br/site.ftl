@@ -601,6 +601,7 @@ verdict-methods-blocked = Não pode redefinir em um novo navegador: há métodos
 verdict-others-blocked = { $verdict }. Outros métodos estão bloqueados ou desativados
 verdict-missing = { $verdict }. Ela exige mais { $count } destes: { $methods }
 verdict-missing-outside = { $verdict }. Fora dela, precisa de mais { $count } destes: { $methods }
+verdict-combined-outside = { $verdict }. De fora, cada um destes também exige outro método: { $methods }
 verdict-too-few = Não pode redefinir: os métodos cadastrados não são suficientes para esta política
 passcode-fits = Com um código de acesso temporário, o usuário pode se cadastrar e recuperar o acesso à conta.
 fact-password-set = Última definição da senha

@@ -602,6 +602,7 @@ verdict-methods-blocked = O utilizador não pode repor num novo browser: há mé
 verdict-others-blocked = { $verdict }. Outros métodos estão bloqueados ou desativados
 verdict-missing = { $verdict }. A política exige mais { $count } destes: { $methods }
 verdict-missing-outside = { $verdict }. Fora dela, precisa de mais { $count } destes: { $methods }
+verdict-combined-outside = { $verdict }. No exterior, cada um destes exige também outro método: { $methods }
 verdict-too-few = O utilizador não pode repor: os métodos registados não são suficientes para esta política
 passcode-fits = Com um código de acesso temporário, o utilizador pode registar-se e recuperar o acesso à conta.
 fact-password-set = Última definição da palavra-passe

@@ -650,6 +650,7 @@ verdict-methods-blocked = Не может сбросить пароль в но�
 verdict-others-blocked = { $verdict }. Другие способы заблокированы или отключены
 verdict-missing = { $verdict }. Требуется еще { $count } из следующих: { $methods }
 verdict-missing-outside = { $verdict }. Вне её нужно ещё { $count } из следующих: { $methods }
+verdict-combined-outside = { $verdict }. Вне сети к каждому из них нужен еще один способ: { $methods }
 verdict-too-few = Не может сбросить пароль: зарегистрированных способов недостаточно для этой политики
 passcode-fits = С временным кодом доступа пользователь сможет зарегистрироваться и восстановить доступ к учетной записи.
 fact-password-set = Последняя смена пароля

@@ -559,6 +559,7 @@ verdict-methods-blocked = Kan inte återställa i en ny webbläsare: metoder är
 verdict-others-blocked = { $verdict }. Andra metoder är låsta eller avstängda
 verdict-missing = { $verdict }. Det krävs ytterligare { $count } av dessa: { $methods }
 verdict-missing-outside = { $verdict }. Utifrån krävs { $count } till av dessa: { $methods }
+verdict-combined-outside = { $verdict }. Utifrån kräver var och en av dessa en metod till: { $methods }
 verdict-too-few = Kan inte återställa: de registrerade metoderna räcker inte för den här principen
 passcode-fits = Med en supportkod kan användaren registrera sig och komma in på kontot igen.
 fact-password-set = Lösenordet angavs senast

@@ -519,6 +519,7 @@ verdict-methods-blocked = 无法在新浏览器中重置：多次尝试错误后
 verdict-others-blocked = { $verdict }。其他验证方式已锁定或已关闭
 verdict-missing = { $verdict }。还需要以下验证方式中的 { $count } 种：{ $methods }
 verdict-missing-outside = { $verdict }。在外部还需要以下各项中的 { $count } 项：{ $methods }
+verdict-combined-outside = { $verdict }。在外部，以下每种方法还需搭配另一种方法：{ $methods }
 verdict-too-few = 无法重置：已注册的验证方式不足以满足此策略
 passcode-fits = 用户可以使用临时访问码注册并恢复对账户的访问。
 fact-password-set = 上次设置密码

@@ -519,6 +519,7 @@ verdict-methods-blocked = 無法在新的瀏覽器中重設：多次嘗試錯誤
 verdict-others-blocked = { $verdict }。其他驗證方法已鎖定或已關閉
 verdict-missing = { $verdict }。還需要下列驗證方法中的 { $count } 種：{ $methods }
 verdict-missing-outside = { $verdict }。在外部還需要下列項目中的 { $count } 項：{ $methods }
+verdict-combined-outside = { $verdict }。在外部，下列每種方法還需搭配另一種方法：{ $methods }
 verdict-too-few = 無法重設：已註冊的驗證方法不足以符合此原則
 passcode-fits = 使用者可以用臨時存取碼註冊並重新存取帳戶。
 fact-password-set = 上次設定密碼

@@ -2,7 +2,7 @@
 
 use super::blocked_methods::BlockedMethods;
 use super::profile_store::StoredProfile;
-use super::reset_ability::{MissingMethods, ResetAccess, ResetRules};
+use super::reset_ability::{MissingMethods, ResetAccess, ResetRules, UserProofs, has_outside_visitors};
 use super::user_methods;
 use crate::error::AppError;
 use crate::locale::{Message, MessageKey};
@@ -145,6 +145,12 @@ impl ResetVerdict {
                     text = blocked.append_end(MessageKey("verdict-others-blocked").with("verdict", text));
                 } else if let Some(missing) = ability.outside.missing() {
                     text = append_missing(config, MessageKey("verdict-missing-outside"), text, missing);
+                } else if can_reset_outside
+                    && has_outside_visitors(state, config)
+                    && let Some(list) =
+                        list_titles(config, &find_enough_only_inside(&rules, &mut proofs, &methods))
+                {
+                    text = MessageKey("verdict-combined-outside").with("verdict", text).with("methods", list);
                 }
                 Self { can_reset: true, can_reset_outside, obstacle: None, text, invitation: None }
             }
@@ -241,6 +247,31 @@ fn append_missing(
     verdict: Message,
     missing: &MissingMethods,
 ) -> Message {
+    let Some(list) = list_titles(config, &missing.suitable) else { return verdict };
+    key.with("verdict", verdict).with("count", missing.count).with("methods", list)
+}
+
+/// The methods that are enough alone inside, but not outside.
+fn find_enough_only_inside(
+    rules: &ResetRules<'_>,
+    proofs: &mut UserProofs<'_>,
+    methods: &[ListedMethod],
+) -> Vec<ListedMethod> {
+    let blocked_count = proofs.blocked.len();
+    let mut found = Vec::new();
+    for method in methods {
+        proofs.blocked.extend(methods.iter().filter(|other| *other != method).cloned());
+        if rules.access(Location::Inside, proofs).is_ready()
+            && !rules.access(Location::Outside, proofs).is_ready()
+        {
+            found.push(method.clone());
+        }
+        proofs.blocked.truncate(blocked_count);
+    }
+    found
+}
+
+fn list_titles(config: &RealmConfig, methods: &[ListedMethod]) -> Option<Message> {
     // Some languages inflect the "with-" texts, so those do not fit here.
     let title = |method: &ListedMethod| -> Message {
         match method {
@@ -254,8 +285,7 @@ fn append_missing(
             ListedMethod::Factor(external) => config.general.factors.label(external).into(),
         }
     };
-    let Some(list) = join(missing.suitable.iter().map(title)) else { return verdict };
-    key.with("verdict", verdict).with("count", missing.count).with("methods", list)
+    join(methods.iter().map(title))
 }
 
 fn describe_methods(config: &RealmConfig, methods: &[ListedMethod]) -> Message {

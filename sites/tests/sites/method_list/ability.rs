@@ -160,3 +160,17 @@ async fn a_user_who_gains_a_reset_hides_none_who_loses_it() {
         ["1 fewer user can reset their password with what they have registered: EXAMPLE\\alice."]
     );
 }
+
+#[tokio::test]
+async fn the_verdict_names_methods_that_are_not_enough_alone_outside() {
+    let world = world(PolicyPreset::Standard);
+    let mut browser = alice(&world).await;
+    add_app(&world, &mut browser, 0).await;
+    add_codes(&mut browser).await;
+    edit_policy(&world, |policy| policy.safeguards.outside_methods = Some(2));
+    let mut operator = hilda(&world).await;
+    let text = "each of these needs another method too";
+    assert!(!find(&mut operator, "alice").await.html.contains(text));
+    set_networks(&world);
+    assert!(find(&mut operator, "alice").await.html.contains(text));
+}
