@@ -220,7 +220,9 @@ async fn too_few_error(context: &RunContext<'_>) -> Result<AppError, AppError> {
         MessageKey("methods-too-few-staff")
     } else if is_lost {
         MessageKey("confirm-no-way")
-    } else if context.progress.has_outside_rules {
+    } else if context.progress.has_outside_rules
+        && context.reset_ability().await.is_none_or(|ability| ability.inside.missing().is_none())
+    {
         MessageKey("methods-too-few-outside")
     } else {
         MessageKey("methods-too-few")

@@ -56,13 +56,21 @@ impl RunContext<'_> {
         mut page: StepForm,
     ) -> Result<StepForm, AppError> {
         if self.is_first_registration_refused().await? {
-            let reason = if self.allows_first_registration(Location::Inside)? {
-                self.texts().text("registration-inside-only")
+            let (reason, advice) = if self.allows_first_registration(Location::Inside)? {
+                (self.texts().text("registration-inside-only"), self.texts().text("registration-try-inside"))
             } else {
-                self.texts().text("registration-ended")
+                (self.texts().text("registration-ended"), self.texts().text("registration-ask-passcode"))
             };
             page.title = reason;
             page.text.clear();
+            for group in &mut page.groups {
+                if let Some(note) =
+                    group.fields.iter_mut().find(|field| field.name == StepForm::NEEDS_PASSCODE)
+                {
+                    note.label.clone_from(&advice);
+                    group.legend = None;
+                }
+            }
         }
         Ok(page)
     }

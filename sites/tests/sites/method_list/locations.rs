@@ -89,6 +89,7 @@ async fn the_password_registers_only_inside() {
     let page = browser.post(STEP, &PASSWORD).await;
     assert!(page.html.contains(reason) && page.html.contains("start/use-passcode"), "{}", page.html);
     assert_eq!(refusal_count(&world), 1);
+    assert!(page.html.contains("Try again in that network") && !page.html.contains("Before you change"));
     let saved = "Your security questions have been saved";
     assert_ne!(browser.post(STEP, &ANSWERS).await.heading(), saved);
     assert_eq!(register(&world.node("n1"), "alice", "Alice-0ld-Secret").await.heading(), saved);
