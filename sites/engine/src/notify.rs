@@ -13,7 +13,7 @@ pub(crate) use owner::{AccountOwner, has_suspended_address, notice_addresses};
 pub use task::{
     NotifiedTask, PreparedNotification, TaskNotification, ensure_notifiable, report_helpdesk_task,
 };
-pub(crate) use task::{report_cleared_objection, report_connected_reset};
+pub(crate) use task::{report_administrator_passcode, report_cleared_objection, report_connected_reset};
 
 use crate::error::AppError;
 use crate::locale::email::render_email;

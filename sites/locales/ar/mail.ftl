@@ -167,6 +167,19 @@ passcode-assigned =
     { $organisation }
     { $site }
 
+staff-passcode-subject = عيّن لك مسؤول رمز وصول مؤقتًا
+staff-passcode =
+    مرحبًا { $user_name }،
+
+    يعمل رمز الوصول المؤقت للحساب { $account } مرة واحدة، وفقط عند تسجيل دخول فريق العمل، مع كلمة المرور:
+
+    { $site }/helpdesk/
+    { $site }/admin/
+
+    إذا لم تطلب ذلك، فاتصل بمكتب المساعدة فورًا: ربما اتصل شخص آخر باسمك.
+
+    { $organisation }
+
 one-time-code-subject = رمزك للمهمة «{ $task }»
 one-time-code =
     مرحبًا { $user_name }،
@@ -279,11 +292,11 @@ registration-passcode =
 
     { $organisation }
 
-registration-incomplete-subject = سجّل في الخدمة الذاتية
+registration-incomplete-subject = أضف طريقة أخرى لإعادة تعيين كلمة المرور
 registration-incomplete =
     مرحبًا { $user_name }،
 
-    يحتاج حسابك { $account } إلى طريقة أخرى، وإلا فقد لا تتمكن من إعادة تعيين كلمة المرور إذا نسيتها.
+    يحتاج حسابك { $account } إلى طريقة أخرى، وإلا فقد لا تتمكن من إعادة تعيين كلمة المرور إذا نسيتها. قد تتطلب إعادة التعيين من المنزل طرقًا أكثر مما في العمل.
 
     يستغرق ذلك بضع دقائق. افتح هذا العنوان واختر «إعداد استرداد كلمة المرور»:
 

@@ -167,6 +167,19 @@ passcode-assigned =
     { $organisation }
     { $site }
 
+staff-passcode-subject = Správce vám přidělil dočasný přístupový kód
+staff-passcode =
+    Dobrý den, { $user_name },
+
+    Dočasný přístupový kód pro { $account } platí jednou, a to jen při přihlášení personálu spolu s heslem:
+
+    { $site }/helpdesk/
+    { $site }/admin/
+
+    Pokud jste o to nežádali, ihned kontaktujte helpdesk: vaším jménem mohl volat někdo jiný.
+
+    { $organisation }
+
 one-time-code-subject = Váš kód pro úlohu „{ $task }“
 one-time-code =
     Dobrý den, { $user_name },
@@ -279,11 +292,11 @@ registration-passcode =
 
     { $organisation }
 
-registration-incomplete-subject = Zaregistrujte se do samoobsluhy
+registration-incomplete-subject = Přidejte další metodu pro resetování hesla
 registration-incomplete =
     Dobrý den, { $user_name },
 
-    Váš účet { $account } potřebuje další metodu, jinak možná nebudete moci obnovit zapomenuté heslo.
+    Váš účet { $account } potřebuje další metodu, jinak možná nebudete moci obnovit zapomenuté heslo. Resetování z domova může vyžadovat více metod než v práci.
 
     Zabere to několik minut. Otevřete tuto adresu a zvolte „Nastavit obnovení hesla“:
 

@@ -167,6 +167,19 @@ passcode-assigned =
     { $organisation }
     { $site }
 
+staff-passcode-subject = En administrator har tildelt dig en supportkode
+staff-passcode =
+    Hej { $user_name }
+
+    Supportkoden til { $account } virker én gang og kun ved personalets login sammen med din adgangskode:
+
+    { $site }/helpdesk/
+    { $site }/admin/
+
+    Hvis du ikke har bedt om dette, skal du straks kontakte din helpdesk: En anden kan have ringet i dit navn.
+
+    { $organisation }
+
 one-time-code-subject = Din kode til { $task }
 one-time-code =
     Hej { $user_name }
@@ -279,11 +292,11 @@ registration-passcode =
 
     { $organisation }
 
-registration-incomplete-subject = Registrer dig til selvbetjening
+registration-incomplete-subject = Tilføj endnu en metode til nulstilling af adgangskode
 registration-incomplete =
     Hej { $user_name }
 
-    Din konto { $account } skal have en metode mere, ellers kan du måske ikke nulstille en glemt adgangskode.
+    Din konto { $account } skal have en metode mere, ellers kan du måske ikke nulstille en glemt adgangskode. Nulstilling hjemmefra kan kræve flere metoder end på arbejdet.
 
     Det tager et par minutter. Åbn denne adresse, og vælg ”Konfigurer gendannelse af adgangskode”:
 

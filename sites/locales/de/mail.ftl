@@ -167,6 +167,19 @@ passcode-assigned =
     { $organisation }
     { $site }
 
+staff-passcode-subject = Ein Administrator hat Ihnen einen Passcode zugewiesen
+staff-passcode =
+    Guten Tag { $user_name },
+
+    Der Passcode für { $account } gilt einmal und nur bei der Anmeldung für Personal, zusammen mit Ihrem Kennwort:
+
+    { $site }/helpdesk/
+    { $site }/admin/
+
+    Wenn Sie nicht darum gebeten haben, wenden Sie sich sofort an Ihren Helpdesk: Möglicherweise hat jemand anderes in Ihrem Namen angerufen.
+
+    { $organisation }
+
 one-time-code-subject = Ihr Code für { $task }
 one-time-code =
     Guten Tag { $user_name },
@@ -279,11 +292,11 @@ registration-passcode =
 
     { $organisation }
 
-registration-incomplete-subject = Registrieren Sie sich für den Self-Service
+registration-incomplete-subject = Fügen Sie eine weitere Methode zum Zurücksetzen hinzu
 registration-incomplete =
     Guten Tag { $user_name },
 
-    Ihr Konto { $account } benötigt eine weitere Methode. Sonst können Sie ein vergessenes Kennwort möglicherweise nicht zurücksetzen.
+    Ihr Konto { $account } benötigt eine weitere Methode. Sonst können Sie ein vergessenes Kennwort möglicherweise nicht zurücksetzen. Das Zurücksetzen von zu Hause kann mehr Methoden erfordern als am Arbeitsplatz.
 
     Die Registrierung dauert wenige Minuten. Öffnen Sie diese Adresse und wählen Sie „Wiederherstellung des Kennworts einrichten“:
 

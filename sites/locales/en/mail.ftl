@@ -169,6 +169,19 @@ passcode-assigned =
     { $organisation }
     { $site }
 
+staff-passcode-subject = An administrator assigned you a passcode
+staff-passcode =
+    Hello { $user_name },
+
+    The passcode for { $account } works once, and only at the staff sign-in, with your password:
+
+    { $site }/helpdesk/
+    { $site }/admin/
+
+    If you did not ask for this, contact your helpdesk immediately: someone else may have called in your name.
+
+    { $organisation }
+
 one-time-code-subject = Your code for { $task }
 one-time-code =
     Hello { $user_name },
@@ -281,11 +294,11 @@ registration-passcode =
 
     { $organisation }
 
-registration-incomplete-subject = Register for self-service
+registration-incomplete-subject = Add another method for password resets
 registration-incomplete =
     Hello { $user_name },
 
-    Your account { $account } needs another method, or you may be unable to reset a forgotten password.
+    Your account { $account } needs another method, or you may be unable to reset a forgotten password. A reset from home can need more methods than one at work.
 
     It takes a few minutes. Open this address and choose "Set up password recovery":
 

@@ -167,6 +167,19 @@ passcode-assigned =
     { $organisation }
     { $site }
 
+staff-passcode-subject = Un administrador le ha asignado un código de acceso temporal
+staff-passcode =
+    Hola, { $user_name }:
+
+    El código de acceso temporal de { $account } sirve una vez, y solo en el inicio de sesión del personal, con su contraseña:
+
+    { $site }/helpdesk/
+    { $site }/admin/
+
+    Si no lo ha solicitado usted, póngase en contacto de inmediato con el soporte técnico: puede que otra persona haya llamado en su nombre.
+
+    { $organisation }
+
 one-time-code-subject = Su código para «{ $task }»
 one-time-code =
     Hola, { $user_name }:
@@ -279,11 +292,11 @@ registration-passcode =
 
     { $organisation }
 
-registration-incomplete-subject = Regístrese en el autoservicio
+registration-incomplete-subject = Agregue otro método para restablecer la contraseña
 registration-incomplete =
     Hola, { $user_name }:
 
-    Su cuenta { $account } necesita otro método; de lo contrario, quizá no pueda restablecer una contraseña olvidada.
+    Su cuenta { $account } necesita otro método; de lo contrario, quizá no pueda restablecer una contraseña olvidada. Restablecerla desde casa puede requerir más métodos que en el trabajo.
 
     Le llevará unos minutos. Abra esta dirección y elija «Configurar la recuperación de contraseña»:
 

@@ -167,6 +167,19 @@ passcode-assigned =
     { $organisation }
     { $site }
 
+staff-passcode-subject = Un administrateur vous a attribué un code d’accès temporaire
+staff-passcode =
+    Bonjour { $user_name },
+
+    Le code d’accès temporaire de { $account } sert une fois, uniquement à la connexion du personnel, avec votre mot de passe :
+
+    { $site }/helpdesk/
+    { $site }/admin/
+
+    Si vous ne l’avez pas demandé, contactez immédiatement l’assistance : quelqu’un d’autre a peut-être appelé en votre nom.
+
+    { $organisation }
+
 one-time-code-subject = Votre code pour « { $task } »
 one-time-code =
     Bonjour { $user_name },
@@ -279,11 +292,11 @@ registration-passcode =
 
     { $organisation }
 
-registration-incomplete-subject = Inscrivez-vous au libre-service
+registration-incomplete-subject = Ajoutez une méthode pour réinitialiser votre mot de passe
 registration-incomplete =
     Bonjour { $user_name },
 
-    Votre compte { $account } a besoin d’une méthode supplémentaire, sinon vous risquez de ne pas pouvoir réinitialiser un mot de passe oublié.
+    Votre compte { $account } a besoin d’une méthode supplémentaire, sinon vous risquez de ne pas pouvoir réinitialiser un mot de passe oublié. Une réinitialisation de chez vous peut exiger plus de méthodes qu’au travail.
 
     Cela prend quelques minutes. Ouvrez cette adresse et choisissez « Configurer la récupération du mot de passe » :
 

@@ -167,6 +167,19 @@ passcode-assigned =
     { $organisation }
     { $site }
 
+staff-passcode-subject = Un amministratore le ha assegnato un codice di accesso temporaneo
+staff-passcode =
+    Gentile { $user_name },
+
+    Il codice di accesso temporaneo per { $account } vale una volta, e solo all’accesso del personale, con la sua password:
+
+    { $site }/helpdesk/
+    { $site }/admin/
+
+    Se non lo ha richiesto lei, contatti subito l’help desk: qualcun altro potrebbe aver chiamato a suo nome.
+
+    { $organisation }
+
 one-time-code-subject = Il suo codice per «{ $task }»
 one-time-code =
     Gentile { $user_name },
@@ -279,11 +292,11 @@ registration-passcode =
 
     { $organisation }
 
-registration-incomplete-subject = Si registri al self-service
+registration-incomplete-subject = Aggiunga un altro metodo per reimpostare la password
 registration-incomplete =
     Gentile { $user_name },
 
-    Il suo account { $account } richiede un altro metodo, altrimenti potrebbe non riuscire a reimpostare una password dimenticata.
+    Il suo account { $account } richiede un altro metodo, altrimenti potrebbe non riuscire a reimpostare una password dimenticata. La reimpostazione da casa può richiedere più metodi che al lavoro.
 
     Bastano pochi minuti. Apra questo indirizzo e scelga «Configura il recupero della password»:
 

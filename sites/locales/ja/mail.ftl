@@ -167,6 +167,19 @@ passcode-assigned =
     { $organisation }
     { $site }
 
+staff-passcode-subject = 管理者がパスコードを割り当てました
+staff-passcode =
+    { $user_name } 様
+
+    { $account } のパスコードは、スタッフのサインインでのみ、パスワードと共に 1 回使用できます:
+
+    { $site }/helpdesk/
+    { $site }/admin/
+
+    ご自身で依頼していない場合は、直ちにヘルプデスクにご連絡ください。他人がご本人を装って電話した可能性があります。
+
+    { $organisation }
+
 one-time-code-subject = 「{ $task }」のコード
 one-time-code =
     { $user_name } 様
@@ -279,11 +292,11 @@ registration-passcode =
 
     { $organisation }
 
-registration-incomplete-subject = セルフサービスにご登録ください
+registration-incomplete-subject = パスワードのリセット用に方法を追加してください
 registration-incomplete =
     { $user_name } 様
 
-    アカウント { $account } には認証方法の追加が必要です。追加しないと、パスワードを忘れたときにリセットできない場合があります。
+    アカウント { $account } には認証方法の追加が必要です。追加しないと、パスワードを忘れたときにリセットできない場合があります。自宅からのリセットには、職場より多くの方法が必要な場合があります。
 
     数分で完了します。次のアドレスを開き、「パスワード回復の設定」を選択してください:
 

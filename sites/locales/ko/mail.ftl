@@ -167,6 +167,19 @@ passcode-assigned =
     { $organisation }
     { $site }
 
+staff-passcode-subject = 관리자가 임시 액세스 코드를 할당했습니다
+staff-passcode =
+    { $user_name } 님, 안녕하세요.
+
+    { $account }의 임시 액세스 코드는 담당자 로그인에서만 암호와 함께 한 번 사용할 수 있습니다:
+
+    { $site }/helpdesk/
+    { $site }/admin/
+
+    본인이 요청하지 않았다면 즉시 헬프데스크에 연락하세요. 다른 사람이 귀하를 사칭하여 전화했을 수 있습니다.
+
+    { $organisation }
+
 one-time-code-subject = “{ $task }” 작업용 코드
 one-time-code =
     { $user_name } 님, 안녕하세요.
@@ -279,11 +292,11 @@ registration-passcode =
 
     { $organisation }
 
-registration-incomplete-subject = 셀프 서비스에 등록하세요
+registration-incomplete-subject = 암호 재설정 방법을 추가하세요
 registration-incomplete =
     { $user_name } 님, 안녕하세요.
 
-    { $account } 계정에 인증 방법을 추가해야 합니다. 추가하지 않으면 잊어버린 암호를 재설정하지 못할 수 있습니다.
+    { $account } 계정에 인증 방법을 추가해야 합니다. 추가하지 않으면 잊어버린 암호를 재설정하지 못할 수 있습니다. 집에서 재설정하려면 직장보다 더 많은 방법이 필요할 수 있습니다.
 
     몇 분이면 됩니다. 다음 주소를 열고 “암호 복구 설정”을 선택하세요.
 

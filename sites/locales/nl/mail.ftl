@@ -167,6 +167,19 @@ passcode-assigned =
     { $organisation }
     { $site }
 
+staff-passcode-subject = Een beheerder heeft u een toegangscode toegewezen
+staff-passcode =
+    Beste { $user_name },
+
+    De toegangscode voor { $account } werkt één keer, alleen bij de aanmelding voor personeel, met uw wachtwoord:
+
+    { $site }/helpdesk/
+    { $site }/admin/
+
+    Hebt u hier niet om gevraagd, neem dan onmiddellijk contact op met de helpdesk: mogelijk heeft iemand anders onder uw naam gebeld.
+
+    { $organisation }
+
 one-time-code-subject = Uw code voor { $task }
 one-time-code =
     Beste { $user_name },
@@ -279,11 +292,11 @@ registration-passcode =
 
     { $organisation }
 
-registration-incomplete-subject = Registreer u voor de selfservice
+registration-incomplete-subject = Voeg nog een methode toe voor wachtwoordherstel
 registration-incomplete =
     Beste { $user_name },
 
-    Uw account { $account } heeft nog een methode nodig, anders kunt u een vergeten wachtwoord mogelijk niet opnieuw instellen.
+    Uw account { $account } heeft nog een methode nodig, anders kunt u een vergeten wachtwoord mogelijk niet opnieuw instellen. Thuis kunnen meer methoden nodig zijn dan op het werk.
 
     Dit duurt enkele minuten. Open dit adres en kies ‘Wachtwoordherstel instellen’:
 

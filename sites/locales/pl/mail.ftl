@@ -167,6 +167,19 @@ passcode-assigned =
     { $organisation }
     { $site }
 
+staff-passcode-subject = Administrator przydzielił Ci tymczasowy kod dostępu
+staff-passcode =
+    Dzień dobry, { $user_name },
+
+    Tymczasowy kod dostępu dla { $account } działa raz i tylko przy logowaniu personelu, razem z hasłem:
+
+    { $site }/helpdesk/
+    { $site }/admin/
+
+    Jeśli nie stało się to na Twoją prośbę, natychmiast skontaktuj się z pomocą techniczną: ktoś inny mógł zadzwonić, podając się za Ciebie.
+
+    { $organisation }
+
 one-time-code-subject = Twój kod do zadania „{ $task }”
 one-time-code =
     Dzień dobry, { $user_name },
@@ -279,11 +292,11 @@ registration-passcode =
 
     { $organisation }
 
-registration-incomplete-subject = Zarejestruj się w samoobsłudze
+registration-incomplete-subject = Dodaj kolejną metodę resetowania hasła
 registration-incomplete =
     Dzień dobry, { $user_name },
 
-    Twoje konto { $account } wymaga jeszcze jednej metody. Bez niej zresetowanie zapomnianego hasła może być niemożliwe.
+    Twoje konto { $account } wymaga jeszcze jednej metody. Bez niej zresetowanie zapomnianego hasła może być niemożliwe. Resetowanie z domu może wymagać więcej metod niż w pracy.
 
     Zajmie to kilka minut. Otwórz ten adres i wybierz „Skonfiguruj odzyskiwanie hasła”:
 

@@ -167,6 +167,19 @@ passcode-assigned =
     { $organisation }
     { $site }
 
+staff-passcode-subject = Um administrador atribuiu um código de acesso temporário a você
+staff-passcode =
+    Olá, { $user_name },
+
+    O código de acesso temporário de { $account } funciona uma vez, e só na entrada da equipe, com sua senha:
+
+    { $site }/helpdesk/
+    { $site }/admin/
+
+    Se você não solicitou isso, entre em contato com o suporte técnico imediatamente: outra pessoa pode ter ligado em seu nome.
+
+    { $organisation }
+
 one-time-code-subject = Seu código para { $task }
 one-time-code =
     Olá, { $user_name },
@@ -279,11 +292,11 @@ registration-passcode =
 
     { $organisation }
 
-registration-incomplete-subject = Cadastre-se no autoatendimento
+registration-incomplete-subject = Adicione outro método para redefinir a senha
 registration-incomplete =
     Olá, { $user_name },
 
-    Sua conta { $account } precisa de mais um método; sem ele, talvez você não consiga redefinir uma senha esquecida.
+    Sua conta { $account } precisa de mais um método; sem ele, talvez você não consiga redefinir uma senha esquecida. A redefinição de casa pode exigir mais métodos do que no trabalho.
 
     Leva poucos minutos. Abra este endereço e escolha “Configurar a recuperação de senha”:
 

@@ -167,6 +167,19 @@ passcode-assigned =
     { $organisation }
     { $site }
 
+staff-passcode-subject = Um administrador atribuiu-lhe um código de acesso temporário
+staff-passcode =
+    Olá, { $user_name },
+
+    O código de acesso temporário de { $account } funciona uma vez, e só no início de sessão do pessoal, com a sua palavra-passe:
+
+    { $site }/helpdesk/
+    { $site }/admin/
+
+    Se não fez este pedido, contacte imediatamente o suporte técnico: outra pessoa pode ter telefonado em seu nome.
+
+    { $organisation }
+
 one-time-code-subject = O seu código para { $task }
 one-time-code =
     Olá, { $user_name },
@@ -279,11 +292,11 @@ registration-passcode =
 
     { $organisation }
 
-registration-incomplete-subject = Registe-se no self-service
+registration-incomplete-subject = Adicione outro método para repor a palavra-passe
 registration-incomplete =
     Olá, { $user_name },
 
-    A sua conta { $account } precisa de mais um método; sem ele, poderá não conseguir repor uma palavra-passe esquecida.
+    A sua conta { $account } precisa de mais um método; sem ele, poderá não conseguir repor uma palavra-passe esquecida. A reposição a partir de casa pode exigir mais métodos do que no trabalho.
 
     Demora poucos minutos. Abra este endereço e escolha «Configurar a recuperação da palavra-passe»:
 

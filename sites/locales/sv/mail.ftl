@@ -167,6 +167,19 @@ passcode-assigned =
     { $organisation }
     { $site }
 
+staff-passcode-subject = En administratör har tilldelat dig en supportkod
+staff-passcode =
+    Hej { $user_name }!
+
+    Supportkoden för { $account } fungerar en gång och bara vid personalens inloggning, med ditt lösenord:
+
+    { $site }/helpdesk/
+    { $site }/admin/
+
+    Om du inte har bett om detta ska du kontakta supporten omedelbart: någon annan kan ha ringt i ditt namn.
+
+    { $organisation }
+
 one-time-code-subject = Din kod för { $task }
 one-time-code =
     Hej { $user_name }!
@@ -279,11 +292,11 @@ registration-passcode =
 
     { $organisation }
 
-registration-incomplete-subject = Registrera dig för självbetjäning
+registration-incomplete-subject = Lägg till en metod till för att återställa lösenordet
 registration-incomplete =
     Hej { $user_name }!
 
-    Ditt konto { $account } behöver en metod till, annars kanske du inte kan återställa ett glömt lösenord.
+    Ditt konto { $account } behöver en metod till, annars kanske du inte kan återställa ett glömt lösenord. Återställning hemifrån kan kräva fler metoder än på jobbet.
 
     Det tar några minuter. Öppna den här adressen och välj ”Konfigurera återställning av lösenord”:
 

@@ -167,6 +167,19 @@ passcode-assigned =
     { $organisation }
     { $site }
 
+staff-passcode-subject = 管理员为您分配了临时访问码
+staff-passcode =
+    { $user_name }，您好：
+
+    { $account } 的临时访问码只能在工作人员登录时与密码一起使用一次：
+
+    { $site }/helpdesk/
+    { $site }/admin/
+
+    如果您没有提出此请求，请立即联系服务台：可能有人冒用您的名义致电。
+
+    { $organisation }
+
 one-time-code-subject = 用于“{ $task }”的验证码
 one-time-code =
     { $user_name }，您好：
@@ -279,11 +292,11 @@ registration-passcode =
 
     { $organisation }
 
-registration-incomplete-subject = 请注册自助服务
+registration-incomplete-subject = 请再添加一种重置密码的方法
 registration-incomplete =
     { $user_name }，您好：
 
-    您需要为 { $account } 再添加一种验证方式，否则忘记密码时可能无法重置。
+    您需要为 { $account } 再添加一种验证方式，否则忘记密码时可能无法重置。在家中重置可能比在单位需要更多方法。
 
     只需几分钟。请打开以下地址并选择“设置密码找回方式”：
 

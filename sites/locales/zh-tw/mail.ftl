@@ -167,6 +167,19 @@ passcode-assigned =
     { $organisation }
     { $site }
 
+staff-passcode-subject = 系統管理員已指派臨時存取碼給您
+staff-passcode =
+    { $user_name } 您好：
+
+    { $account } 的臨時存取碼只能在工作人員登入時與密碼一起使用一次：
+
+    { $site }/helpdesk/
+    { $site }/admin/
+
+    如果您並未提出此要求，請立即連絡服務台：可能有人冒用您的名義來電。
+
+    { $organisation }
+
 one-time-code-subject = 用於「{ $task }」的驗證碼
 one-time-code =
     { $user_name } 您好：
@@ -279,11 +292,11 @@ registration-passcode =
 
     { $organisation }
 
-registration-incomplete-subject = 請註冊自助服務
+registration-incomplete-subject = 請再新增一種重設密碼的方法
 registration-incomplete =
     { $user_name } 您好：
 
-    您的帳戶 { $account } 需要再新增一種驗證方法，否則忘記密碼時可能無法重設。
+    您的帳戶 { $account } 需要再新增一種驗證方法，否則忘記密碼時可能無法重設。在家中重設可能比在公司需要更多方法。
 
     只需幾分鐘。請開啟下列網址並選擇「設定密碼復原方式」：
 

@@ -39,14 +39,16 @@ fn append_objection_link(body: &str, language: &Language) -> String {
     format!("{}\n\n{lead}\n{{{}}}\n", body.trim_end(), EmailParameter::ObjectionLink.name())
 }
 
-/// Says until when and where the password registers, also below an administrator's text.
-fn append_registration_limits(mut body: String, language: &Language, values: &EmailParameters) -> String {
+/// Says until when and where the password registers, also in an administrator's text: before the address and its lead-in, or else last.
+fn add_registration_limits(mut body: String, language: &Language, values: &EmailParameters) -> String {
     for (parameter, key) in [
         (EmailParameter::Deadline, "registration-deadline"),
         (EmailParameter::InsideOnly, "registration-location"),
     ] {
         if values.contains(parameter) {
-            body = format!("{}\n\n{}\n", body.trim_end(), built_in_paragraph(key, language));
+            let lead_in = body.split_once("\n\n{site}").and_then(|(before, _)| before.rfind("\n\n"));
+            let position = lead_in.unwrap_or(body.trim_end().len());
+            body.insert_str(position, &format!("\n\n{}", built_in_paragraph(key, language)));
         }
     }
     body
@@ -151,7 +153,14 @@ pub fn render_email(
         EmailTemplate::LockLifted if values.contains(EmailParameter::ObjectionCleared) => {
             Some("report-cleared")
         }
-        _ if values.contains(EmailParameter::NeedsPasscode) => Some("registration-passcode"),
+        EmailTemplate::PasscodeAssigned if values.contains(EmailParameter::NeedsPasscode) => {
+            Some("staff-passcode")
+        }
+        EmailTemplate::RegistrationInvitation | EmailTemplate::RegistrationReminder
+            if values.contains(EmailParameter::NeedsPasscode) =>
+        {
+            Some("registration-passcode")
+        }
         _ if values.contains(EmailParameter::HasMethod) => Some("registration-incomplete"),
         _ => None,
     };
@@ -168,7 +177,7 @@ pub fn render_email(
         Some((custom.or_else(offered)?, language))
     });
     let ((subject, body), language) = found.unwrap_or_default();
-    let body = append_registration_limits(body, &language, values);
+    let body = add_registration_limits(body, &language, values);
     let has_link = template.allows_objection() && values.contains(EmailParameter::ObjectionLink);
     let body = if has_link { append_objection_link(&body, &language) } else { body };
     let texts = Locales::built_in().for_realm(general).texts(&language);

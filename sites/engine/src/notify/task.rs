@@ -47,7 +47,8 @@ pub struct TaskNotification {
     record: Option<UserRecord>,
     /// The methods that allowed the task.
     methods: BTreeSet<MethodId>,
-    clears_objection: bool,
+    /// Selects another built-in text of the template.
+    variant: Option<EmailParameter>,
 }
 
 /// The task that a notification is about.
@@ -125,7 +126,7 @@ impl TaskNotification {
             former_address: None,
             record: None,
             methods: BTreeSet::new(),
-            clears_objection: false,
+            variant: None,
         })
     }
 
@@ -157,7 +158,7 @@ impl TaskNotification {
             former_address: None,
             record: None,
             methods: BTreeSet::new(),
-            clears_objection: false,
+            variant: None,
         })
     }
 
@@ -232,11 +233,7 @@ impl PreparedNotification {
         };
         let values = user_parameters(ports, record, &notification.task)
             .with(EmailParameter::Reason, reason.map_or("", ErrorCode::as_str));
-        let values = if notification.clears_objection {
-            values.with(EmailParameter::ObjectionCleared, "")
-        } else {
-            values
-        };
+        let values = if let Some(variant) = notification.variant { values.with(variant, "") } else { values };
         let policy = notification.config.policy(notification.policy);
         let values = objection_link::add(ports, policy, &notification.user, &notification.methods, values);
         let Some(settings) = &notification.config.general.email else { return };
@@ -301,6 +298,36 @@ pub async fn report_helpdesk_task(
     }
 }
 
+/// Tells the user that an administrator has assigned them a passcode.
+pub(crate) async fn report_administrator_passcode(
+    ports: &Ports,
+    actor: Actor,
+    policy: &ManagementPolicy,
+    record: &UserRecord,
+    user: &Party,
+    is_only_for_sign_in: bool,
+) {
+    let Some(config) = ports.local_config() else { return };
+    let (task, template) = ("Administrator: assign passcode", EmailTemplate::PasscodeAssigned);
+    let Some(mut notification) = TaskNotification::for_helpdesk_task(
+        &config,
+        policy,
+        &record.user,
+        user.person,
+        actor,
+        task,
+        template,
+    ) else {
+        return;
+    };
+    notification.variant = is_only_for_sign_in.then_some(EmailParameter::NeedsPasscode);
+    if let Some(prepared) =
+        notification.with_methods(user.methods.clone()).with_record(Some(record.clone())).prepare(ports).await
+    {
+        prepared.queue(ports, Ok(())).await;
+    }
+}
+
 /// Tells the user that their suspended methods work again.
 pub(crate) async fn report_cleared_objection(
     ports: &Ports,
@@ -317,7 +344,7 @@ pub(crate) async fn report_cleared_objection(
     else {
         return;
     };
-    notification.clears_objection = true;
+    notification.variant = Some(EmailParameter::ObjectionCleared);
     if let Some(prepared) = notification.with_record(Some(record.clone())).prepare(ports).await {
         prepared.queue(ports, Ok(())).await;
     }

@@ -23,7 +23,6 @@ use passquorum_domain::authentication::revocation::PasswordDate;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::config::factors::StaffSignIn;
 use passquorum_domain::directory::LoginName;
-use passquorum_domain::email::EmailTemplate;
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::methods::{ListedMethod, MethodList};
 use passquorum_domain::policy::scope::ScopeDecision;
@@ -417,16 +416,15 @@ async fn issue_passcode(
     ports
         .commit_with_detail(actor.clone(), action, Some(ports.seal_detail(&with_ticket(&name, ticket))?))
         .await?;
-    let task = "Administrator: assign passcode";
+    let needs_password = is_limited || serving.is_none_or(|(policy, _)| !policy.accepts_passcodes());
     if let Some(policy) = serving.map(|(policy, _)| policy).or(config.policies.first()) {
-        notify::report_helpdesk_task(
+        notify::report_administrator_passcode(
             ports,
             actor.clone(),
             policy,
             record,
             &state.party(subject),
-            task,
-            EmailTemplate::PasscodeAssigned,
+            needs_password,
         )
         .await;
     }
@@ -436,7 +434,7 @@ async fn issue_passcode(
         until,
         is_account_disabled: record.status.disabled,
         works_at_sign_in: can_enrol,
-        needs_password: is_limited || serving.is_none_or(|(policy, _)| !policy.accepts_passcodes()),
+        needs_password,
     })
 }
 

@@ -141,3 +141,19 @@ fn an_email_has_a_heading_and_one_button_if_it_asks_for_something() {
         assert!(label.is_none_or(|label| html.contains(&format!(">{label}</a></td>"))), "{html}");
     }
 }
+
+#[test]
+fn an_email_says_what_applies_to_its_reader_before_the_address() {
+    let general = RealmConfig::empty().general;
+    for (template, variant, expected) in [
+        (EmailTemplate::RegistrationInvitation, EmailParameter::Deadline, "Register by"),
+        (EmailTemplate::RegistrationInvitation, EmailParameter::InsideOnly, "only in your"),
+        (EmailTemplate::RegistrationInvitation, EmailParameter::HasMethod, "from home"),
+        (EmailTemplate::PasscodeAssigned, EmailParameter::NeedsPasscode, "staff sign-in"),
+    ] {
+        let values =
+            EmailParameters::default().with(EmailParameter::Site, "https://one.example").with(variant, "");
+        let text = render_email(&general, &settings(Vec::new()), template, None, &values).text;
+        assert!(text.split_once("https://").unwrap().0.contains(expected), "{text}");
+    }
+}
