@@ -883,7 +883,7 @@ recovery-codes-left = { $count ->
    *[other] zbývá { $count }
 }
 new-codes-title = Uložte si kódy pro obnovení
-new-codes-lead = Vytiskněte si je nebo opište a uschovejte je na bezpečném místě. Znovu se vám už nezobrazí. Každý lze použít jednou a nahrazují vaše dřívější kódy.
+new-codes-lead = Vytiskněte si je nebo opište a uschovejte je na bezpečném místě. Znovu se vám už nezobrazí. Každý lze použít jednou.
 new-codes-kept = Kódy mám uložené
 passkey-title = Použijte svůj přístupový klíč
 passkey-lead = Prohlížeč si vyžádá otisk prstu, sken obličeje nebo PIN. Přístupový klíč může být v tomto zařízení, v telefonu nebo na klíči zabezpečení.
@@ -935,7 +935,7 @@ ability-ready = Máte dost metod k resetování hesla.
 ability-none = Heslo zatím nemůžete resetovat. Nejprve zaregistrujte další metody.
 ability-missing-outside = Vaše metody stačí jen v síti vaší organizace. Chcete-li heslo resetovat z domova, zaregistrujte další.
 ability-closed-outside = Heslo můžete resetovat jen v síti vaší organizace.
-methods-remove-ask = Odebrat tuto metodu? Okamžitě přestane fungovat.
+methods-remove-ask = Odebrat tuto metodu? Okamžitě přestane fungovat. Bez ní možná nebudete moci resetovat heslo, zejména z domova.
 new-codes-ask = Nahradit vaše kódy? Staré okamžitě přestanou fungovat.
 methods-remove = Odebrat
 methods-back = Zpět na moje metody
@@ -945,6 +945,7 @@ add-app = Přidat aplikaci
 add-phone = Přidat číslo
 change-phone = Změnit číslo
 add-recovery-codes = Vytvořit nové kódy
+add-first-codes = Vytvořit kódy
 add-private-address = Přidat adresu
 change-private-address = Změnit adresu
 add-questions = Zvolit otázky

@@ -837,7 +837,7 @@ recovery-codes-left = { $count ->
    *[other] Quedan { $count }
 }
 new-codes-title = Guarde sus códigos de recuperación
-new-codes-lead = Imprímalos o anótelos y guárdelos en un lugar seguro. No volverá a verlos. Cada uno sirve una sola vez, y reemplazan a los anteriores.
+new-codes-lead = Imprímalos o anótelos y guárdelos en un lugar seguro. No volverá a verlos. Cada uno sirve una sola vez.
 new-codes-kept = He guardado estos códigos
 passkey-title = Use su clave de paso
 passkey-lead = Su navegador le pedirá la huella digital, el rostro o el PIN. La clave de paso puede estar en este dispositivo, en su teléfono o en una llave de seguridad.
@@ -885,7 +885,7 @@ ability-ready = Tiene suficientes métodos para restablecer su contraseña.
 ability-none = Aún no puede restablecer su contraseña. Registre primero más métodos.
 ability-missing-outside = Sus métodos solo bastan en la red de su organización. Para restablecer su contraseña desde casa, registre más.
 ability-closed-outside = Solo puede restablecer su contraseña en la red de su organización.
-methods-remove-ask = ¿Quitar este método? Dejará de funcionar de inmediato.
+methods-remove-ask = ¿Quitar este método? Dejará de funcionar de inmediato. Sin él quizá no pueda restablecer su contraseña, sobre todo desde casa.
 new-codes-ask = ¿Reemplazar sus códigos de recuperación? Los anteriores dejarán de funcionar de inmediato.
 methods-remove = Quitar
 methods-back = Volver a mis métodos
@@ -895,6 +895,7 @@ add-app = Agregar una aplicación
 add-phone = Agregar un número
 change-phone = Cambiar el número
 add-recovery-codes = Crear códigos nuevos
+add-first-codes = Crear códigos
 add-private-address = Agregar una dirección
 change-private-address = Cambiar la dirección
 add-questions = Elegir preguntas

@@ -839,7 +839,7 @@ recovery-codes-left = { $count ->
    *[other] { $count } restants
 }
 new-codes-title = Conservez vos codes de récupération
-new-codes-lead = Imprimez-les ou notez-les, et gardez-les en lieu sûr. Vous ne les reverrez plus. Chacun ne sert qu’une fois, et ils remplacent vos codes précédents.
+new-codes-lead = Imprimez-les ou notez-les, et gardez-les en lieu sûr. Vous ne les reverrez plus. Chacun ne sert qu’une fois.
 new-codes-kept = J’ai conservé ces codes
 passkey-title = Utilisez votre clé d’accès
 passkey-lead = Votre navigateur va demander votre empreinte digitale, votre visage ou votre code PIN. La clé d’accès peut se trouver sur cet appareil, sur votre téléphone ou sur une clé de sécurité.
@@ -887,7 +887,7 @@ ability-ready = Vous avez assez de méthodes pour réinitialiser votre mot de pa
 ability-none = Vous ne pouvez pas encore réinitialiser votre mot de passe. Enregistrez d’abord d’autres méthodes.
 ability-missing-outside = Vos méthodes ne suffisent que sur le réseau de votre organisation. Pour réinitialiser votre mot de passe de chez vous, enregistrez-en d’autres.
 ability-closed-outside = Vous ne pouvez réinitialiser votre mot de passe que sur le réseau de votre organisation.
-methods-remove-ask = Supprimer cette méthode ? Elle cessera aussitôt de fonctionner.
+methods-remove-ask = Supprimer cette méthode ? Elle cessera aussitôt de fonctionner. Sans elle, vous risquez de ne plus pouvoir réinitialiser votre mot de passe, surtout de chez vous.
 new-codes-ask = Remplacer vos codes de récupération ? Les anciens cesseront aussitôt de fonctionner.
 methods-remove = Supprimer
 methods-back = Retour à mes méthodes
@@ -897,6 +897,7 @@ add-app = Ajouter une application
 add-phone = Ajouter un numéro
 change-phone = Modifier le numéro
 add-recovery-codes = Créer de nouveaux codes
+add-first-codes = Créer des codes
 add-private-address = Ajouter une adresse
 change-private-address = Modifier l’adresse
 add-questions = Choisir des questions

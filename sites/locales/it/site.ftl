@@ -841,7 +841,7 @@ recovery-codes-left = { $count ->
    *[other] { $count } rimasti
 }
 new-codes-title = Salvi i suoi codici di ripristino
-new-codes-lead = Li stampi o li trascriva e li conservi in un luogo sicuro. Non li vedrà più. Ognuno vale una sola volta, e sostituiscono quelli precedenti.
+new-codes-lead = Li stampi o li trascriva e li conservi in un luogo sicuro. Non li vedrà più. Ognuno vale una sola volta.
 new-codes-kept = Ho salvato questi codici
 passkey-title = Usi la sua passkey
 passkey-lead = Il browser le chiederà l’impronta digitale, il volto o il PIN. La passkey può trovarsi su questo dispositivo, sul telefono o su una chiave di sicurezza.
@@ -890,7 +890,7 @@ ability-ready = Ha abbastanza metodi per reimpostare la password.
 ability-none = Non può ancora reimpostare la password. Registri prima altri metodi.
 ability-missing-outside = I suoi metodi bastano solo nella rete della sua organizzazione. Per reimpostare la password da casa, ne registri altri.
 ability-closed-outside = Può reimpostare la password solo nella rete della sua organizzazione.
-methods-remove-ask = Rimuovere questo metodo? Smetterà subito di funzionare.
+methods-remove-ask = Rimuovere questo metodo? Smetterà subito di funzionare. Senza, potrebbe non riuscire a reimpostare la password, soprattutto da casa.
 new-codes-ask = Sostituire i codici? Quelli precedenti smetteranno subito di funzionare.
 methods-remove = Rimuovi
 methods-back = Torna ai miei metodi
@@ -900,6 +900,7 @@ add-app = Aggiungi un’app
 add-phone = Aggiungi un numero
 change-phone = Cambia il numero
 add-recovery-codes = Crea nuovi codici
+add-first-codes = Crea codici
 add-private-address = Aggiungi un indirizzo
 change-private-address = Cambia l’indirizzo
 add-questions = Scegli le domande

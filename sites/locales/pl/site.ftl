@@ -881,7 +881,7 @@ recovery-codes-left = { $count ->
    *[many] pozostało { $count }
 }
 new-codes-title = Zapisz kody odzyskiwania
-new-codes-lead = Wydrukuj je lub przepisz i przechowuj w bezpiecznym miejscu. Nie zobaczysz ich ponownie. Każdy działa jeden raz; zastępują one Twoje wcześniejsze kody.
+new-codes-lead = Wydrukuj je lub przepisz i przechowuj w bezpiecznym miejscu. Nie zobaczysz ich ponownie. Każdy działa jeden raz.
 new-codes-kept = Mam zapisane te kody
 passkey-title = Użyj swojego klucza dostępu
 passkey-lead = Przeglądarka poprosi o odcisk palca, skan twarzy lub numer PIN. Klucz dostępu może być na tym urządzeniu, w telefonie lub na kluczu zabezpieczeń.
@@ -933,7 +933,7 @@ ability-ready = Masz wystarczająco dużo metod, aby zresetować hasło.
 ability-none = Nie możesz jeszcze zresetować hasła. Najpierw zarejestruj więcej metod.
 ability-missing-outside = Twoje metody wystarczają tylko w sieci Twojej organizacji. Aby zresetować hasło z domu, zarejestruj kolejne.
 ability-closed-outside = Hasło możesz zresetować tylko w sieci swojej organizacji.
-methods-remove-ask = Usunąć tę metodę? Natychmiast przestanie działać.
+methods-remove-ask = Usunąć tę metodę? Natychmiast przestanie działać. Bez niej zresetowanie hasła może być niemożliwe, zwłaszcza z domu.
 new-codes-ask = Zastąpić kody odzyskiwania? Stare natychmiast przestaną działać.
 methods-remove = Usuń
 methods-back = Wróć do moich metod
@@ -943,6 +943,7 @@ add-app = Dodaj aplikację
 add-phone = Dodaj numer
 change-phone = Zmień numer
 add-recovery-codes = Utwórz nowe kody
+add-first-codes = Utwórz kody
 add-private-address = Dodaj adres
 change-private-address = Zmień adres
 add-questions = Wybierz pytania

@@ -832,7 +832,7 @@ recovery-codes-left = { $count ->
    *[other] Restam { $count }
 }
 new-codes-title = Guarde seus códigos de recuperação
-new-codes-lead = Imprima-os ou anote-os e guarde-os em local seguro. Você não os verá novamente. Cada um funciona uma única vez, e eles substituem os anteriores.
+new-codes-lead = Imprima-os ou anote-os e guarde-os em local seguro. Você não os verá novamente. Cada um funciona uma única vez.
 new-codes-kept = Guardei estes códigos
 passkey-title = Use sua chave de acesso
 passkey-lead = Seu navegador pedirá sua impressão digital, seu rosto ou seu PIN. A chave de acesso pode estar neste dispositivo, no seu celular ou em uma chave de segurança.
@@ -880,7 +880,7 @@ ability-ready = Você tem métodos suficientes para redefinir sua senha.
 ability-none = Você ainda não pode redefinir sua senha. Cadastre mais métodos primeiro.
 ability-missing-outside = Seus métodos só bastam na rede da sua organização. Para redefinir sua senha de casa, cadastre outros.
 ability-closed-outside = Você só pode redefinir sua senha na rede da sua organização.
-methods-remove-ask = Remover este método? Ele deixará de funcionar imediatamente.
+methods-remove-ask = Remover este método? Ele deixará de funcionar imediatamente. Sem ele, talvez você não consiga redefinir sua senha, principalmente de casa.
 new-codes-ask = Substituir seus códigos de recuperação? Os antigos deixarão de funcionar imediatamente.
 methods-remove = Remover
 methods-back = Voltar aos meus métodos
@@ -890,6 +890,7 @@ add-app = Adicionar aplicativo
 add-phone = Adicionar número
 change-phone = Alterar o número
 add-recovery-codes = Criar novos códigos
+add-first-codes = Criar códigos
 add-private-address = Adicionar endereço
 change-private-address = Alterar o endereço
 add-questions = Escolher perguntas

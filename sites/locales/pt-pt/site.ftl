@@ -833,7 +833,7 @@ recovery-codes-left = { $count ->
    *[other] Restam { $count }
 }
 new-codes-title = Guarde os seus códigos de recuperação
-new-codes-lead = Imprima-os ou anote-os e guarde-os num local seguro. Não voltará a vê-los. Cada um só funciona uma vez e estes códigos substituem os anteriores.
+new-codes-lead = Imprima-os ou anote-os e guarde-os num local seguro. Não voltará a vê-los. Cada um só funciona uma vez.
 new-codes-kept = Guardei estes códigos
 passkey-title = Utilize a sua chave de acesso
 passkey-lead = O browser vai pedir a sua impressão digital, o rosto ou o PIN. A chave de acesso pode estar neste dispositivo, no seu telemóvel ou numa chave de segurança.
@@ -881,7 +881,7 @@ ability-ready = Tem métodos suficientes para repor a sua palavra-passe.
 ability-none = Ainda não pode repor a sua palavra-passe. Registe primeiro mais métodos.
 ability-missing-outside = Os seus métodos só bastam na rede da sua organização. Para repor a palavra-passe a partir de casa, registe outros.
 ability-closed-outside = Só pode repor a sua palavra-passe na rede da sua organização.
-methods-remove-ask = Remover este método? Deixará de funcionar de imediato.
+methods-remove-ask = Remover este método? Deixará de funcionar de imediato. Sem ele, poderá não conseguir repor a palavra-passe, sobretudo a partir de casa.
 new-codes-ask = Substituir os seus códigos de recuperação? Os antigos deixarão de funcionar de imediato.
 methods-remove = Remover
 methods-back = Voltar aos meus métodos
@@ -891,6 +891,7 @@ add-app = Adicionar aplicação
 add-phone = Adicionar número
 change-phone = Alterar o número
 add-recovery-codes = Criar novos códigos
+add-first-codes = Criar códigos
 add-private-address = Adicionar endereço
 change-private-address = Alterar o endereço
 add-questions = Escolher perguntas

@@ -4,6 +4,7 @@ use crate::World;
 use crate::factors::{CHOICE, app_code, choose, reset_to};
 use crate::journey::{FORGOTTEN, look, screenshots, start_task};
 use passquorum_tests::rig::browser::{Browser, Scripts, Viewport};
+use passquorum_tests::rig::https::{self, Trust};
 use passquorum_tests::rig::mail::{self, SmtpServer, header};
 use passquorum_tests::rig::samba::{BASE, seeded_password};
 use passquorum_tests::{ports, wait};
@@ -33,6 +34,17 @@ async fn configure(world: &World, server: &SmtpServer, site: &str) {
             policy["enforcement"] = json!({ "registration": { "days": [7] } });
         })
         .await;
+}
+
+/// From the report, since the daily task waits until an account is an hour old.
+async fn invite(world: &World) {
+    let create = ["token", "create", "--api", "--name", "rollout", "--scope", "read,config,profiles"];
+    let token = world.realm.passquorum(1, &create).await.unwrap();
+    let request =
+        https::client(Trust::Anyone).unwrap().post(format!("{}/api/v1/reports/remind", world.base(1)));
+    let response =
+        request.bearer_auth(token.trim()).json(&json!({ "report": "must-register" })).send().await.unwrap();
+    assert!(response.status().is_success(), "{}", response.text().await.unwrap());
 }
 
 async fn invitation_link(server: &SmtpServer) -> String {
@@ -106,7 +118,7 @@ async fn an_invited_employee_registers_and_resets_from_outside() {
     let server = SmtpServer::start(&world.dir.path().join("sink"), ports::block(1).unwrap()).await.unwrap();
     let site = world.base(1).replace("127.0.0.1", "localhost");
     configure(&world, &server, &site).await;
-    world.realm.passquorum(1, &["tasks", "run", "registration"]).await.unwrap();
+    invite(&world).await;
     let browser = Browser::start(&screenshots(), Viewport::Phone, Scripts::Allowed).await.unwrap();
     let (key, recovery_code) = register(&browser, &invitation_link(&server).await).await;
 
@@ -120,7 +132,7 @@ async fn an_invited_employee_registers_and_resets_from_outside() {
     enter(&browser, "code", &app_code(&key, 30), "This task needs one more").await;
     choose(&browser, "2", "Enter a recovery code").await;
     enter(&browser, "code", &recovery_code, "Check your methods before you continue").await;
-    browser.press("Done").await.unwrap();
+    browser.press("Continue").await.unwrap();
     reset_to(&browser, &world, FORGOTTEN).await;
 
     browser.stop().await.unwrap();

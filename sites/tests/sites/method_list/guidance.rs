@@ -54,9 +54,11 @@ async fn a_user_who_stops_early_reads_what_will_not_work() {
 async fn removing_or_replacing_codes_asks_first() {
     let world = world(PolicyPreset::Standard);
     let mut browser = alice(&world).await;
-    assert!(!browser.get(STEP).await.html.contains("ask-first"));
+    let first = browser.get(STEP).await.html;
+    assert!(!first.contains("ask-first") && first.contains("Create codes"), "{first}");
     add_codes(&mut browser).await;
     let page = browser.get(STEP).await;
+    assert!(page.html.contains("especially from home"), "{}", page.html);
     let remove = format!("remove-{}", between(&page, "name=\"remove-", "\""));
     assert_eq!(buttons_after(&page, "ask-first"), [remove.as_str(), "add-recovery-codes"]);
 }

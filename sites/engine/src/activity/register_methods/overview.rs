@@ -179,9 +179,14 @@ impl<'s> MethodOverview<'s> {
         } else {
             texts.text("methods-own-lead")
         };
+        let finish_label = if self.settings.goal == RegistrationGoal::PassListAgain {
+            texts.text("continue")
+        } else {
+            texts.text("methods-done")
+        };
         let mut form = StepForm::new(REGISTRATION_FORM_KIND, texts.text("methods-own-title"), texts)
             .with_text(Paragraph::muted([lead]))
-            .with_buttons([StepButton::new("", texts.text("methods-done"))]);
+            .with_buttons([StepButton::new("", finish_label)]);
         if let Some(MessageKey(key)) = self.ability.as_ref().and_then(describe_ability) {
             form.text.push(Paragraph::with_emphasis(String::new(), texts.text(key)));
         }
@@ -270,7 +275,10 @@ fn group_labels(method: RegistrableMethod, is_registered: bool) -> (MessageKey, 
         (RegistrableMethod::App, _) => (title(CredentialKind::App), MessageKey("add-app")),
         (RegistrableMethod::Phone, false) => (title(CredentialKind::Phone), MessageKey("add-phone")),
         (RegistrableMethod::Phone, true) => (title(CredentialKind::Phone), MessageKey("change-phone")),
-        (RegistrableMethod::RecoveryCodes, _) => {
+        (RegistrableMethod::RecoveryCodes, false) => {
+            (title(CredentialKind::RecoveryCodes), MessageKey("add-first-codes"))
+        }
+        (RegistrableMethod::RecoveryCodes, true) => {
             (title(CredentialKind::RecoveryCodes), MessageKey("add-recovery-codes"))
         }
         (RegistrableMethod::PrivateAddress, false) => {
