@@ -193,6 +193,7 @@ async fn a_users_page_shows_the_invitation_and_the_deadline() {
         root.get("/admin/users").await;
         let page = root.submit("/admin/users", &[("name", name)]).await.html;
         assert!(page.contains(expected) && page.contains(&last), "{page}");
+        assert!(!page.contains("Mails for"), "{page}");
     }
 }
 

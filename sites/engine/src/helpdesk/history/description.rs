@@ -144,7 +144,7 @@ fn describe_other(entry: &HistoryEntry, event: Option<&AuditEvent>, actor_name: 
         ("offline.response", EventOutcome::Success) => MessageKey("did-get-response"),
         ("offline.response", _) => MessageKey("did-get-no-response"),
         ("mail.send", EventOutcome::Success) => MessageKey("did-send-mail"),
-        ("mail.send", EventOutcome::Started) => MessageKey("did-queue-mail"),
+        ("mail.send", EventOutcome::Started) | ("task.remind", _) => MessageKey("did-queue-mail"),
         ("session.sign-in", EventOutcome::Success) => MessageKey("did-sign-in"),
         ("user.search", _) => MessageKey("did-search"),
         ("workflow.dry-run", _) => MessageKey("did-dry-run"),
