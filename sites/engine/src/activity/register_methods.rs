@@ -21,7 +21,7 @@ use crate::methods::{MethodOutcome, credential_changes, credentials};
 use crate::run::{ActivityState, NestedDialogue, NextStep, RunContext, StepCompletion, StepResult};
 use crate::visitor::FormData;
 use crate::visitor::step_form::{StepButton, StepForm};
-use futures::future::BoxFuture;
+use futures::future::{BoxFuture, OptionFuture, join};
 use overview::{MethodOverview, OverviewAction};
 use passquorum_domain::authentication::credential::CredentialKind;
 use passquorum_domain::directory::UserRecord;
@@ -87,27 +87,27 @@ impl ActivityHandler for RegisterMethods {
         Box::pin(async move {
             let texts = context.texts();
             let factors = &context.config().general.factors;
-            let (nested, confirm_factors) =
-                match (context.authorize_method_change().await?, registration_target(context)) {
-                    (GuardDecision::NeedsConfirmation(confirm_factors), _) => {
-                        (confirm::show_factor(context, &confirm_factors).await?, Some(confirm_factors))
-                    }
-                    (GuardDecision::Granted(_), None) => (None, None),
-                    (GuardDecision::Granted(permit), Some(RegistrationTarget::Credential(kind))) => {
-                        let page = methods::registration_dialogue(kind, factors, permit)?
-                            .build_form(&context.identity_claim(&kind))
-                            .await?;
-                        (Some(page.prefill(form)), None)
-                    }
-                    (GuardDecision::Granted(_), Some(RegistrationTarget::Activity(activity))) => {
-                        (Some(handler(&activity).show(context, form, &texts).await?), None)
-                    }
-                };
+            let shows_ability = context.is_in_browser() && registration_target(context).is_none();
+            let ability = OptionFuture::from(shows_ability.then(|| context.reset_ability()));
+            let (decision, ability) = join(context.authorize_method_change(), ability).await;
+            let (nested, confirm_factors) = match (decision?, registration_target(context)) {
+                (GuardDecision::NeedsConfirmation(confirm_factors), _) => {
+                    (confirm::show_factor(context, &confirm_factors).await?, Some(confirm_factors))
+                }
+                (GuardDecision::Granted(_), None) => (None, None),
+                (GuardDecision::Granted(permit), Some(RegistrationTarget::Credential(kind))) => {
+                    let page = methods::registration_dialogue(kind, factors, permit)?
+                        .build_form(&context.identity_claim(&kind))
+                        .await?;
+                    (Some(page.prefill(form)), None)
+                }
+                (GuardDecision::Granted(_), Some(RegistrationTarget::Activity(activity))) => {
+                    (Some(handler(&activity).show(context, form, &texts).await?), None)
+                }
+            };
             let Some(mut page) = nested else {
                 let mut overview = MethodOverview::load(context, self).await?;
-                if context.is_in_browser() {
-                    overview.ability = context.reset_ability().await;
-                }
+                overview.ability = ability.flatten();
                 let is_blocked = confirm_factors.is_some()
                     && context.is_first_registration_refused().await?
                     && matches!(finish(context, &overview, self).await?.next, NextStep::Retry(_));

@@ -11,6 +11,7 @@ use crate::methods::{self, FactorOwner, credentials};
 use crate::ports::Ports;
 use crate::users::{DirectoryMatch, standing};
 use crate::{notify, users};
+use futures::future::join;
 use passquorum_domain::authentication::credential::CredentialKind;
 use passquorum_domain::authentication::grant::MethodId;
 use passquorum_domain::config::RealmConfig;
@@ -77,8 +78,9 @@ impl ResetAbility {
         user: &UserRef,
     ) -> Result<Self, AppError> {
         let directory = ports.directories.open(user.connection).await?;
-        let record = Box::new(directory.read_user(user).await?);
-        let stored = profile_store::read(ports, &*directory, user).await?;
+        let (record, stored) =
+            join(directory.read_user(user), profile_store::read(ports, &*directory, user)).await;
+        let (record, stored) = (Box::new(record?), stored?);
         Self::of_user(ports, state, policy, &DirectoryMatch { record, directory }, &stored).await
     }
 

@@ -4,7 +4,7 @@ use super::outcome::EndPage;
 use crate::locale::MessageKey;
 use crate::run::{RunContext, describe_ability};
 use crate::users::read_back;
-use passquorum_domain::policy::workflow::Activity;
+use passquorum_domain::policy::workflow::{Activity, RegistrationGoal};
 use passquorum_domain::ports::logon_state::ExpectedState;
 
 /// `activities` are all of the run, also those that it skipped.
@@ -53,10 +53,11 @@ pub(super) async fn add_account_state(context: &RunContext<'_>, activities: &[Ac
     page.text.extend(notes.into_iter().map(|note| texts.text(note.0)));
 }
 
-/// Says where a reset will not work, if the user has been at the page of their methods.
+/// Says where a reset will not work, if the user has been at the page of their methods. A reset does not wait for it again.
 pub(super) async fn add_reset_ability(context: &RunContext<'_>, activities: &[Activity], page: &mut EndPage) {
     let has_seen_methods = activities.iter().enumerate().any(|(index, activity)| {
-        matches!(activity, Activity::RegisterMethods(_)) && !context.progress.skipped.contains(&index)
+        matches!(activity, Activity::RegisterMethods(step) if step.goal != RegistrationGoal::PassListAgain)
+            && !context.progress.skipped.contains(&index)
     });
     if !page.is_certain || !has_seen_methods {
         return;
