@@ -58,11 +58,14 @@ struct AdoptRequest {
     dn: Option<DistinguishedName>,
     #[serde(default)]
     all: bool,
+    #[serde(default)]
+    force: bool,
 }
 
 #[derive(Serialize)]
 pub(super) struct AdoptResponse {
     adopted: Vec<DistinguishedName>,
+    effects: Vec<String>,
 }
 
 /// `POST /api/v1/connections/{id}/adopt`.
@@ -72,9 +75,11 @@ pub(super) async fn adopt(
     PathParam(id): PathParam<ConnectionId>,
     body: RawBody,
 ) -> Result<Json<AdoptResponse>, ApiError> {
-    let AdoptRequest { dn, all } = body.json()?;
+    let AdoptRequest { dn, all, force } = body.json()?;
     if dn.is_some() == all {
         return Err(ApiError::bad_input("dn", "give either dn or \"all\": true"));
     }
-    Ok(Json(AdoptResponse { adopted: tracking::adopt(&ports, caller.actor, id, dn.as_ref()).await? }))
+    let adoptions = tracking::adopt(&ports, caller.actor, id, dn.as_ref(), force).await?;
+    let (adopted, effects) = adoptions.into_iter().map(|adoption| (adoption.name, adoption.effect)).unzip();
+    Ok(Json(AdoptResponse { adopted, effects }))
 }

@@ -4485,7 +4485,8 @@ components:
       properties:
         dn: {type: string, minLength: 1, description: The name as the configuration has it.}
         all: {type: boolean, description: Adopt the namesakes of all deleted objects. Give either this or `dn`.}
-    AdoptResponse: {type: object, additionalProperties: false, required: [adopted], properties: {adopted: {$ref: '#/components/schemas/Names'}}}
+        force: {type: boolean, description: Adopt `dn` although the original still exists.}
+    AdoptResponse: {type: object, additionalProperties: false, required: [adopted, effects], properties: {effects: {type: array, items: {type: string}}, adopted: {$ref: '#/components/schemas/Names'}}}
     Which: {type: object, additionalProperties: false, required: [dn], properties: {dn: {type: string, minLength: 1, description: A distinguished name.}}}
     Points:
       type: object

@@ -19,12 +19,15 @@ pub enum DirectoryCommand {
         /// The alias of the domain connection.
         #[arg(long)]
         alias: String,
-        /// The name as the configuration has it.
+        /// The name as the configuration has it, or the last name of the deleted object.
         #[arg(value_parser = parse_dn, required_unless_present = "all", conflicts_with = "all")]
         dn: Option<DistinguishedName>,
         /// Do so for every deleted group and OU, as after the directory was rebuilt.
         #[arg(long)]
         all: bool,
+        /// Adopt although the original still exists. Its members lose its roles and policies.
+        #[arg(long, conflicts_with = "all")]
+        force: bool,
     },
     /// Test resets, changes, lockout, groups and profiles on your own controllers. This creates throw-away users and groups in one OU,
     /// and deletes them.

@@ -23,9 +23,14 @@ pub(super) async fn run(command: DirectoryCommand) -> Result<(), CliError> {
     match command {
         DirectoryCommand::SetAccount(args) => set_account(args).await,
         DirectoryCommand::Check(args) => rights::check(args).await,
-        DirectoryCommand::Adopt { local, alias, dn, all } => {
+        DirectoryCommand::Adopt { local, alias, dn, all, force } => {
             let client = LocalClient::new(data_dir(&local.dir)?);
-            adopt(&client, &alias, &dn.map_or_else(|| json!({ "all": all }), |dn| json!({ "dn": dn }))).await
+            adopt(
+                &client,
+                &alias,
+                &dn.map_or_else(|| json!({ "all": all }), |dn| json!({ "dn": dn, "force": force })),
+            )
+            .await
         }
         DirectoryCommand::Selftest(args) => selftest::run(args).await,
         DirectoryCommand::Delegate(args) => print_delegation_script(&args),
@@ -38,11 +43,11 @@ async fn adopt(client: &LocalClient, alias: &str, request: &Value) -> Result<(),
     let config: RealmConfig = client.get("/api/v1/config").await?;
     let path = format!("/api/v1/connections/{}/adopt", find_connection(&config, alias)?.id);
     let response: Value = client.post(&path, request).await?;
-    let names: Vec<String> = serde_json::from_value(response.get("adopted").cloned().unwrap_or_default())?;
-    if names.is_empty() {
+    let effects: Vec<String> = serde_json::from_value(response.get("effects").cloned().unwrap_or_default())?;
+    if effects.is_empty() {
         return print_line("Nothing was adopted: no deleted group or OU has a namesake");
     }
-    names.iter().try_for_each(|name| print_line(&format!("Adopted {}", super::escape_controls(name))))
+    effects.iter().try_for_each(|effect| print_line(&format!("Adopted. {}", super::escape_controls(effect))))
 }
 
 fn print_delegation_script(args: &DelegateArgs) -> Result<(), CliError> {

@@ -4,7 +4,7 @@ use crate::error::AppError;
 use crate::ports::Ports;
 use crate::users::{objects, other_domains};
 use futures::future::{join, join_all};
-use passquorum_domain::config::{DomainConnection, ObjectPurpose, RealmConfig};
+use passquorum_domain::config::{DomainConnection, NamedObject, ObjectPurpose, RealmConfig};
 use passquorum_domain::directory::{DistinguishedName, ObjectGuid};
 use passquorum_domain::ports::{Directory, DirectoryError, UserFilter};
 use passquorum_domain::projections::findings::FindingCode;
@@ -105,33 +105,60 @@ pub(super) async fn learn_added(ports: &Ports, before: &RealmConfig, after: &Rea
     timeout(SAVE_TIMEOUT, join_all(rounds)).await.ok();
 }
 
-/// Lets a configured name stand for the object that has it now. Without a name, does so for every deleted object. Returns the names.
+#[derive(Debug)]
+pub struct Adoption {
+    /// The configured name.
+    pub name: DistinguishedName,
+    /// What changed for which settings, in whole sentences.
+    pub effect: String,
+}
+
+/// Lets a configured name stand for the object that has it now. Without a name, does so for every deleted object.
+/// Only `force` replaces an object that still exists.
 pub async fn adopt(
     ports: &Ports,
     actor: Actor,
     connection: ConnectionId,
     only: Option<&DistinguishedName>,
-) -> Result<Vec<DistinguishedName>, AppError> {
+    force: bool,
+) -> Result<Vec<Adoption>, AppError> {
     let state = ports.current_state().await?;
     let config = state.config().ok_or(Rejection::NoRealm)?;
     let domain = config.connection(connection).ok_or(Rejection::NotFound)?;
     let mut tracked = tracked_names(&state, config, connection);
-    tracked.retain(|name, _| only.is_none_or(|only| only.is_same(name)));
-    let names: Vec<_> = tracked.keys().cloned().collect();
     let known = state.known_objects(connection);
+    tracked.retain(|name, _| {
+        only.is_none_or(|only| {
+            only.is_same(name) || known.get(name).is_some_and(|old| only.is_same(&old.name))
+        })
+    });
+    let names: Vec<_> = tracked.keys().cloned().collect();
     let directory = ports.directories.open(connection).await?;
     let present = objects::locate(&known, &*directory, &names).await?;
     let mut adopted = Vec::new();
     for name in names {
         if (only.is_some() || !present.contains_key(&name))
             && let Some(old) = known.get(&name)
-            && let Some(new) = objects::find_namesake(&*directory, &name, old).await?
+            && let Some(new) = objects::find_namesake(&*directory, only.unwrap_or(&name), old).await?
         {
-            let note = format!("domain {}: {name} is {} instead of {}", domain.alias, new.id, old.id);
+            let original = present.get(&name);
+            if let Some(original) = original.filter(|_| !force) {
+                let message = format!(
+                    "The original {name} still exists as {original}, and the settings apply to it. Write that name in the settings that should keep it. To take the others away from it, adopt with --force."
+                );
+                return Err(AppError::new(ErrorCode::BadInput).with_message(message));
+            }
+            let mut uses = config.named_objects();
+            uses.retain(|object| {
+                object.name.is_same(&name) && state.shares_objects(object.connection, connection)
+            });
+            let effect = describe_adoption(&uses, &new.name, original);
+            let note =
+                format!("domain {}: {name} is {} instead of {}. {effect}", domain.alias, new.id, old.id);
             let detail = Some(ports.seal_detail(&note)?);
             let adoption = action(connection, &name, ObjectChange::Adopt(new));
             ports.commit_with_detail(actor.clone(), adoption, detail).await?;
-            adopted.push(name);
+            adopted.push(Adoption { name, effect });
         }
     }
     if let Some(name) = only.filter(|_| adopted.is_empty()) {
@@ -145,9 +172,29 @@ pub async fn adopt(
         };
         return Err(AppError::new(ErrorCode::NotFound).with_message(message));
     }
-    tracked.retain(|name, _| adopted.contains(name));
+    tracked.retain(|name, _| adopted.iter().any(|adoption| adoption.name == *name));
     timeout(SAVE_TIMEOUT, track(ports, domain, tracked, MemberRefresh::AllGroups)).await.ok();
     Ok(adopted)
+}
+
+fn describe_adoption(
+    uses: &[NamedObject<'_>],
+    new: &DistinguishedName,
+    original: Option<&DistinguishedName>,
+) -> String {
+    if uses.is_empty() {
+        return format!("The new {new} is now the search base.");
+    }
+    let settings: Vec<_> = uses.iter().map(|object| format!("{} ({})", object.owner, object.field)).collect();
+    let former = original.map_or("the deleted one", DistinguishedName::as_str);
+    let is_denial = uses
+        .iter()
+        .any(|object| matches!(object.purpose, ObjectPurpose::Denied(_) | ObjectPurpose::DeniedOperators));
+    let loss = if is_denial { "are no longer denied" } else { "no longer count" };
+    format!(
+        "The new {new} now counts for {}. Members of {former} {loss}, unless they are in the new one.",
+        settings.join(", ")
+    )
 }
 
 pub(super) fn is_bind_refused(ports: &Ports, connection: &DomainConnection) -> bool {

@@ -56,7 +56,7 @@ async fn only_an_adoption_gives_a_name_to_a_new_group() {
     assert_eq!(admin_record(&world).id, old.id);
     assert!(notices::list(&ports).await[0].remedy.contains("directory adopt"));
 
-    assert_eq!(tracking::adopt(&ports, Actor::Realm, CONNECTION, None).await.unwrap().len(), 1);
+    assert_eq!(tracking::adopt(&ports, Actor::Realm, CONNECTION, None, false).await.unwrap().len(), 1);
     assert!(notices::list(&ports).await.is_empty());
     assert!(world.consensus.state().audit().any(|record| record.event == AuditEvent::ObjectAdopted));
     let late = Action::TrackObject(CONNECTION, name, Box::new(JsonDocument(ObjectChange::Observe(old))));
@@ -74,8 +74,10 @@ async fn a_renamed_group_keeps_its_role_unless_its_namesake_is_adopted_by_name()
     tracking::refresh(&ports).await;
     assert_eq!(config(&world), before);
     assert_eq!(admin_record(&world).name, group("Renamed").group);
-    assert!(tracking::adopt(&ports, Actor::Realm, CONNECTION, None).await.unwrap().is_empty());
-    tracking::adopt(&ports, Actor::Realm, CONNECTION, Some(&name)).await.unwrap();
+    assert!(tracking::adopt(&ports, Actor::Realm, CONNECTION, None, false).await.unwrap().is_empty());
+    assert!(tracking::adopt(&ports, Actor::Realm, CONNECTION, Some(&name), false).await.is_err());
+    let adopted = tracking::adopt(&ports, Actor::Realm, CONNECTION, Some(&name), true).await.unwrap();
+    assert!(adopted[0].effect.contains("the Admin site") && adopted[0].effect.contains("CN=Renamed"));
     assert_eq!(explain(&world, "root").await["standing"]["staff"], false);
 }
 
