@@ -17,8 +17,6 @@ use std::time::Duration;
 use tokio::time::{sleep, timeout};
 
 const DIRECTORY_TIMEOUT: Duration = Duration::from_secs(2);
-const SCOPE_REMEDY: &str =
-    "Correct the names in the policy's scope, or restore the objects and let the access account read them.";
 const BOARD_SOURCE: &str = "notices";
 const REFRESH_INTERVAL: Duration = Duration::from_secs(60);
 
@@ -140,6 +138,7 @@ fn check_group(group: &MissingGroup) -> Option<Finding> {
         return None;
     }
     let finding = Finding::new(FindingCode::MissingGroup, group.describe(), group.remedy());
+    let finding = Finding { impact: group.impact().to_owned(), ..finding };
     Some(finding.about(group.subject()).with_severity(group.severity()))
 }
 
@@ -150,6 +149,7 @@ fn check_scope(policy: &ManagementPolicy, missing: &[MissingGroup]) -> Option<Fi
     lost.sort_by_key(|group| group.severity());
     let worst = lost.first()?;
     let mut severity = worst.severity();
+    let mut impact = worst.impact();
     let mut sentences: Vec<_> = lost.iter().map(|group| group.describe()).collect();
     let total: usize =
         policy.scope.iter().map(|scope| scope.allowed_groups.len() + scope.allowed_ous.len()).sum();
@@ -158,10 +158,11 @@ fn check_scope(policy: &ManagementPolicy, missing: &[MissingGroup]) -> Option<Fi
         severity = Severity::Note;
     } else if empty.count() == total {
         severity = Severity::Bad;
+        impact = FindingCode::MissingScope.impact();
         sentences.insert(0, format!("The policy {} serves nobody.", policy.name));
     }
-    let remedy = if worst.has_namesake { worst.remedy() } else { SCOPE_REMEDY.to_owned() };
-    let finding = Finding::new(FindingCode::MissingScope, sentences.join(" "), remedy);
+    let finding = Finding::new(FindingCode::MissingScope, sentences.join(" "), worst.remedy());
+    let finding = Finding { impact: impact.to_owned(), ..finding };
     Some(finding.about(policy.name.as_str()).with_severity(severity))
 }
 

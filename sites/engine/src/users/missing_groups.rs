@@ -14,7 +14,7 @@ pub(crate) struct MissingGroup {
     pub(crate) purpose: ObjectPurpose,
     /// The number of its last known members.
     pub(crate) members: Option<usize>,
-    pub(crate) has_namesake: bool,
+    namesake: Option<DistinguishedName>,
     /// Whether it once existed.
     is_deleted: bool,
     is_group: bool,
@@ -77,6 +77,19 @@ impl MissingGroup {
         }
     }
 
+    /// What users notice.
+    pub(crate) fn impact(&self) -> &'static str {
+        use ObjectPurpose as Purpose;
+        match (self.purpose, self.members) {
+            (Purpose::Administrators, _) => "Nobody can sign in to the Admin site through this group.",
+            (Purpose::Operators, _) => "Nobody can sign in to the Helpdesk site through this group.",
+            (Purpose::Allowed(_), Some(_)) => "No new user gets the policy through this entry.",
+            (Purpose::PasswordPolicy | Purpose::ProtectionException, _) => self.effect(),
+            (purpose, Some(_)) if purpose.outlasts_deletion() => "Users are served as before.",
+            _ => self.effect(),
+        }
+    }
+
     pub(crate) fn severity(&self) -> Severity {
         use ObjectPurpose as Purpose;
         match (self.purpose, self.members) {
@@ -115,15 +128,18 @@ impl MissingGroup {
     }
 
     pub(crate) fn remedy(&self) -> String {
-        if self.has_namesake {
+        if let Some(namesake) = &self.namesake {
             format!(
-                "Another object has its name. If that one replaces it, run {}.",
-                adopt_command(&self.alias, &self.name)
+                "Another object has its name, {namesake}. If that one replaces it, run {}.",
+                adopt_command(&self.alias, namesake)
             )
         } else if self.purpose == ObjectPurpose::Administrators {
             "Restore the group, or name another with passquorum access set.".to_owned()
         } else {
-            format!("Restore it, or replace or remove it in the settings of {}.", self.owner)
+            format!(
+                "Remove or replace the entry in the settings of {}, or restore the object and let the access account read it.",
+                self.owner
+            )
         }
     }
 }
@@ -166,14 +182,14 @@ pub(crate) async fn find(
     for NamedObject { field, owner, name, is_group, purpose, .. } in named {
         let is_deleted = !present.contains_key(name);
         let record = known.get(name).filter(|_| is_deleted);
-        let has_namesake = match record {
-            Some(record) => objects::find_namesake(&*directory, name, record).await?.is_some(),
-            None => false,
+        let namesake = match record {
+            Some(record) => objects::find_namesake(&*directory, name, record).await?.map(|other| other.name),
+            None => None,
         };
         groups.push(MissingGroup {
             purpose,
             members: record.and_then(|record| record.members.as_ref()).map(BTreeSet::len),
-            has_namesake,
+            namesake,
             is_deleted,
             is_group,
             name: name.clone(),

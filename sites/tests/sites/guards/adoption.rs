@@ -204,3 +204,23 @@ async fn clients_and_controllers_get_the_present_name() {
         assert!(published.contains("CN=Students") && !published.contains("CN=Pupils"), "{published}");
     }
 }
+
+#[tokio::test]
+async fn a_denied_group_is_adopted_under_its_last_name() {
+    let world = tracked_realm().await;
+    let ports = world.ports();
+    let [name, last] = ["Guests", "Visitors"].map(|name| group(name).group);
+    world.directory.create_group(name.as_str());
+    configure(&world, |config| config.policies[0].scope[0].denied_groups.push(name.clone()));
+    tracking::refresh(&ports).await;
+    world.directory.rename(name.as_str(), last.as_str());
+    tracking::refresh(&ports).await;
+    world.directory.delete(last.as_str());
+    let [notice] = notices::list(&ports).await.try_into().unwrap();
+    assert_eq!(notice.impact, "Users are served as before.");
+    assert!(notice.remedy.starts_with("Remove"));
+    world.directory.create_group(last.as_str());
+    assert!(notices::list(&ports).await[0].remedy.contains(last.as_str()));
+    let adopted = tracking::adopt(&ports, Actor::Realm, CONNECTION, Some(&last), false).await.unwrap();
+    assert!(adopted[0].effect.contains("no longer denied"));
+}
