@@ -148,6 +148,22 @@ impl RealmState {
         Some(self.known_objects(connection.id).present_name(base).clone())
     }
 
+    /// A copy for comparing the policies' scopes. Deleted groups stay, since their last known members still count.
+    #[must_use]
+    pub fn with_renamed_scopes(&self, config: &RealmConfig) -> RealmConfig {
+        let mut config = config.clone();
+        for scope in config.policies.iter_mut().flat_map(|policy| &mut policy.scope) {
+            let known = self.known_objects(scope.connection);
+            for name in scope.allowed_groups.iter_mut().chain(&mut scope.allowed_ous) {
+                let present = known.present_name(name).clone();
+                *name = present;
+            }
+            scope.denied_groups = known.with_namesakes(&scope.denied_groups);
+            scope.denied_ous = known.with_namesakes(&scope.denied_ous);
+        }
+        config
+    }
+
     /// A copy with the present names of search bases, scopes and roles, for controllers and previews. It must not be saved.
     #[must_use]
     pub fn with_present_names(&self, config: &RealmConfig) -> RealmConfig {

@@ -1,7 +1,7 @@
 //! Looks up what a configuration names in a domain: its search base, groups, OUs, containers and attributes.
 
 use crate::ports::Ports;
-use crate::users::missing_groups::adopt_command;
+use crate::users::missing_groups::{adopt_command, rename_remedy};
 use crate::users::{objects, unique_names};
 use passquorum_domain::config::factors::ProviderParameter;
 use passquorum_domain::config::{DirectoryEndpoint, DomainConnection, NamedObject, RealmConfig};
@@ -25,7 +25,7 @@ struct ReferencedEntry {
 }
 
 /// A warning for each name that the domain lacks, in whole sentences. Names that are in `previous` too are looked up only
-/// if they have a namesake and a new use.
+/// if they have a recorded id and a new use.
 pub async fn describe_missing(
     ports: &Ports,
     config: &RealmConfig,
@@ -40,10 +40,10 @@ pub async fn describe_missing(
         let known = ports.consensus.local_state().known_objects(connection.id);
         let mut existing = referenced_entries(previous, before);
         entries.retain(|entry| {
-            if known.get(&entry.name).is_none_or(|object| !object.has_namesake) {
+            if known.get(&entry.name).is_none() {
                 return !existing.iter().any(|old| old.name == entry.name);
             }
-            // Whoever adds another use of this name probably means the namesake.
+            // Another use may mean a namesake, even one that is not recorded yet.
             let index =
                 existing.iter().position(|old| old.name == entry.name && old.used_by == entry.used_by);
             index.map(|index| existing.swap_remove(index)).is_none()
@@ -86,6 +86,7 @@ async fn check_names(
             replaced.push(name.clone());
         }
     }
+    let originals = objects::locate(&known, &*directory, &replaced).await?;
     let names: BTreeSet<_> = attributes.iter().map(|(name, _)| name.clone()).collect();
     let unknown = directory.unknown_attributes(&Vec::from_iter(names)).await?;
     let mut unusable_groups = Vec::new();
@@ -105,6 +106,10 @@ async fn check_names(
         }
     }
     let entry_warnings = entries.into_iter().filter_map(|ReferencedEntry { kind, name, used_by }| {
+        if let Some(present) = originals.get(&name) {
+            let remedy = rename_remedy(alias, &name, present);
+            return Some(format!("{name}, which {used_by} uses, stands for an earlier {kind} of that name, which still exists and works as {present}. {remedy}"));
+        }
         if replaced.contains(&name) {
             return Some(format!("{name}, which {used_by} uses, stands for an earlier {kind} of that name. To use the present one, run {}.", adopt_command(alias, &name)));
         }

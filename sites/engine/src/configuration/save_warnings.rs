@@ -19,6 +19,7 @@ use passquorum_factors::passkey::is_public_suffix;
 
 /// The warnings about the next version, in whole sentences. Only newly named objects are looked up in the directory.
 pub async fn warnings(ports: &Ports, current: &RealmConfig, next: &RealmConfig) -> Vec<String> {
+    let state = ports.consensus.local_state();
     let mut messages = current.attribute_size_warnings(next);
     messages.extend(next.policies.iter().filter(|policy| has_newly_empty_scope(current, policy)).map(
         |policy| format!("The policy {} serves no user, because it allows no group and no OU.", policy.name),
@@ -34,7 +35,10 @@ pub async fn warnings(ports: &Ports, current: &RealmConfig, next: &RealmConfig) 
     messages.extend(attack_path_warnings(ports, current, next));
     messages.extend(approval_warnings(current, next));
     messages.extend(kerberos_warnings(current, next));
-    messages.extend(super::scope_warnings::list_added(current, next));
+    messages.extend(super::scope_warnings::list_added(
+        &state.with_renamed_scopes(current),
+        &state.with_renamed_scopes(next),
+    ));
     messages.extend(super::password_warnings::list_added(current, next));
     messages.extend(super::connected_systems::warnings(ports, current, next).await);
     let known = link_warnings(current);
@@ -76,8 +80,9 @@ pub async fn warnings(ports: &Ports, current: &RealmConfig, next: &RealmConfig) 
 
 /// Warns when some user's weakest way in gets weaker.
 pub fn attack_path_warnings(ports: &Ports, current: &RealmConfig, next: &RealmConfig) -> Vec<String> {
-    let level = ports.consensus.local_state().level();
-    super::attack_paths::review::warnings(current, next, level, ports.now())
+    let state = ports.consensus.local_state();
+    let [current, next] = [current, next].map(|config| state.with_renamed_scopes(config));
+    super::attack_paths::review::warnings(&current, &next, state.level(), ports.now())
 }
 
 pub(super) fn approval_warnings(current: &RealmConfig, next: &RealmConfig) -> Vec<String> {

@@ -149,6 +149,14 @@ pub(crate) fn adopt_command(alias: &str, name: &DistinguishedName) -> String {
     format!("passquorum directory adopt --alias '{alias}' '{name}'")
 }
 
+/// What to do when another object has taken the name of a renamed one.
+pub(crate) fn rename_remedy(alias: &str, name: &DistinguishedName, present: &DistinguishedName) -> String {
+    format!(
+        "Write {present} in the settings that mean the original. Only if others mean the new one, then run {} --force.",
+        adopt_command(alias, name)
+    )
+}
+
 fn must_exist(config: &RealmConfig, object: &NamedObject<'_>) -> bool {
     match object.purpose {
         ObjectPurpose::Claim => false,

@@ -143,7 +143,6 @@ async fn the_plan_warns_of_another_use_of_a_name_that_has_a_namesake() {
     let role = group("PQ Helpdesk");
     world.directory.rename(role.group.as_str(), group("Renamed").group.as_str());
     world.directory.create_group(role.group.as_str());
-    tracking::refresh(&world.ports()).await;
     let mut next = config(&world);
     assert!(!plan_warnings(&world, &next).await.contains("an earlier group"));
     next.administrators.push(role.into());
@@ -192,6 +191,8 @@ async fn clients_and_controllers_get_the_present_name() {
     world.directory.rename(name.as_str(), group("Students").group.as_str());
     tracking::refresh(&world.ports()).await;
     let state = world.consensus.state();
+    let compared = state.with_renamed_scopes(&config(&world));
+    assert!(compared.policies[0].scope[0].denied_groups.contains(&group("Students").group));
     let mirror = MirrorDocument::from_state(&state, world.ports().consensus.status().node).unwrap();
     let settings = ControllerSettings {
         connection: CONNECTION,
