@@ -92,6 +92,7 @@ finding_codes! {
     IdlePolicy, "idle-policy", Note, "The users for whom the policy is meant may not be served.";
     MissingGroup, "missing-group", Note, "Some users may not be served, and some staff may lack their role.";
     MissingScope, "missing-scope", Note, "The users of these groups and OUs may not be served.";
+    ReusedName, "reused-name", Note, "Members of the new object get the restrictions of the original, but no access.";
     SharedId, "shared-id", Note, "Users with equal ids cannot use their methods.";
     RegistrationDeadline, "registration-deadline", Note, "After that date, users need a passcode to register.";
     InvitationsHeld, "invitations-held", Note, "These users may not know that they have to register.";

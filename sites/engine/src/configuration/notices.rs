@@ -55,6 +55,8 @@ pub async fn list(ports: &Ports) -> Vec<Finding> {
     notices.extend(config.policies.iter().filter_map(|policy| check_filters(policy, &emptied)));
     notices.extend(config.policies.iter().filter_map(|policy| check_scope(policy, &missing)));
     notices.extend(check_config(ports, config));
+    notices
+        .extend(config.connections.iter().flat_map(|connection| check_namesakes(ports, config, connection)));
     notices.extend(config.policies.iter().filter_map(|policy| check_approvers(ports, config, policy)));
     notices.extend(super::registration_notices::list(&state, config, ports.now()));
     notices.extend(describe_objections(state.open_objections(ports.now()).count()));
@@ -164,6 +166,27 @@ fn check_scope(policy: &ManagementPolicy, missing: &[MissingGroup]) -> Option<Fi
     let finding = Finding::new(FindingCode::MissingScope, sentences.join(" "), worst.remedy());
     let finding = Finding { impact: impact.to_owned(), ..finding };
     Some(finding.about(policy.name.as_str()).with_severity(severity))
+}
+
+fn check_namesakes(ports: &Ports, config: &RealmConfig, connection: &DomainConnection) -> Vec<Finding> {
+    let known = ports.consensus.local_state().known_objects(connection.id);
+    let mut notices = Vec::new();
+    for object in config.named_objects().into_iter().filter(|object| object.connection == connection.id) {
+        let Some(record) = known.get(object.name).filter(|record| record.has_namesake && !record.is_deleted)
+        else {
+            continue;
+        };
+        let mut message = format!(
+            "{}, which {} uses, is now {}. Another object has the old name.",
+            object.name, object.owner, record.name
+        );
+        if matches!(object.purpose, ObjectPurpose::Administrators | ObjectPurpose::Operators) {
+            message.push_str(" Its members get no role, but count as staff, so operators cannot help them.");
+        }
+        let remedy = missing_groups::rename_remedy(&connection.alias, object.name, &record.name);
+        notices.push(Finding::new(FindingCode::ReusedName, message, remedy).about(object.field));
+    }
+    notices
 }
 
 fn describe_objections(count: usize) -> Option<Finding> {

@@ -173,16 +173,34 @@ pub async fn explain(ports: &Ports, name: &LoginName) -> Result<PolicyExplanatio
     let assessment = standing::assess(config, &matches).await?;
     let subject = users::subject(ports, matches.user())?;
     let mut missing = Vec::new();
+    let mut namesakes = Vec::new();
     for matched in matches.iter() {
         let connection = config.connection(matched.record.user.connection).ok_or(Rejection::NotFound)?;
         missing.extend(missing_groups::find(ports, config, connection).await?);
+        if assessment.standing.is_staff() {
+            let known = state.known_objects(connection.id);
+            let roles = standing::staff_groups(config);
+            let groups = users::unique_names(
+                roles.iter().filter(|role| role.connection == connection.id).map(|role| &role.group),
+            );
+            let memberships =
+                users::objects::read_memberships(&known, &*matched.directory, &matched.record, &groups, &[])
+                    .await?;
+            namesakes.extend(memberships.in_namesake_of);
+        }
     }
     missing.retain(MissingGroup::hides_standing);
     let claimed = state.claimed_groups(subject, ports.now());
     let logon =
         matches.first.directory.logon_state(&matches.first.record.user, ExpectedState::default()).await;
     let limits = logon.map(|logon| logon.obstacles).unwrap_or_default();
-    let standing = Box::new(StandingSummary::new(assessment.standing, limits, claimed, &missing));
+    let mut standing = Box::new(StandingSummary::new(assessment.standing, limits, claimed, &missing));
+    for name in namesakes {
+        standing.text = format!(
+            "{}. The user is in a group that took the name of the staff group {name}.",
+            standing.text.trim_end_matches('.')
+        );
+    }
     let is_unknown = assessment.standing.is_unknown();
     let is_skipped = assessment.skip_reason() == Some(SkipReason::Delegated);
     let is_undecided = assessment.serving_policy().is_err();
