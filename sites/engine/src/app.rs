@@ -1,7 +1,6 @@
 //! The state that all handlers of a node's sites share. It is cheap to clone.
 
 pub mod discovery_cache;
-mod domain_lockouts;
 mod provider_failures;
 pub mod script_runs;
 pub mod search_index;
@@ -13,8 +12,8 @@ use crate::hashing::HashingPool;
 use crate::locale::Locales;
 use crate::locale::Texts;
 use crate::ports::{Ports, SiteSettings};
+use crate::users::domain_lockouts::DomainLockouts;
 use discovery_cache::DiscoveryCache;
-use domain_lockouts::DomainLockouts;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::types::language::Language;
 use passquorum_factors::oauth::AccessTokenCache;

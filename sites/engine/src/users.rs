@@ -3,6 +3,7 @@
 
 pub mod decoy;
 mod decoy_user;
+pub mod domain_lockouts;
 pub mod identity;
 pub(crate) mod missing_groups;
 mod namesakes;

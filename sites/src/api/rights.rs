@@ -12,6 +12,7 @@ use passquorum_domain::ports::{AccessRight, Consistency, RightsQuery, RightsRepo
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::ConnectionId;
 use passquorum_sites_engine::configuration::{directory_names, foreign_members, unproven_roles};
+use passquorum_sites_engine::users::domain_lockouts;
 use serde::Deserialize;
 
 /// Where to check the rights. Without any place, it is the OUs that the policies serve.
@@ -46,6 +47,9 @@ pub(super) async fn check_rights(
         }
         report.warnings.extend(directory_names::describe_missing(&ports, config, connection, None).await);
         report.warnings.extend(foreign_members::describe(&ports, config, connection, None).await);
+        for notice in domain_lockouts::list_notices(&ports, config, connection).await {
+            report.warnings.push(format!("{} {}", notice.what, notice.remedy));
+        }
         let groups = unproven_roles::groups_to_check(&present, connection);
         for notice in unproven_roles::list_notices(&*directory, &groups).await {
             report.warnings.push(format!("{notice} {}", unproven_roles::REMEDY_TEXT));

@@ -41,7 +41,7 @@ pub(super) async fn read_policies(
             && domain.is_none_or(|domain| domain.stricter(lockout) != domain)
         {
             let users = timeout_at(deadline, list_users(connection, origin, pso.dn())).await.ok().flatten();
-            policies.push(LockoutPolicy { lockout, users });
+            policies.push(LockoutPolicy { pso: Some(pso.dn().to_owned()), lockout, users });
         }
     }
     Ok(policies)

@@ -81,6 +81,8 @@ impl DomainLockout {
 /// The lockout of a domain or of a PSO.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct LockoutPolicy {
+    /// The DN of the PSO, if it is one.
+    pub pso: Option<String>,
     pub lockout: DomainLockout,
     /// The users to whom it is assigned. `None` if they are many or unknown.
     pub users: Option<Vec<UserRef>>,
@@ -88,7 +90,7 @@ pub struct LockoutPolicy {
 
 impl From<DomainLockout> for LockoutPolicy {
     fn from(lockout: DomainLockout) -> Self {
-        Self { lockout, users: None }
+        Self { pso: None, lockout, users: None }
     }
 }
 

@@ -93,6 +93,7 @@ finding_codes! {
     MissingGroup, "missing-group", Note, "Some users may not be served, and some staff may lack their role.";
     MissingScope, "missing-scope", Note, "The users of these groups and OUs may not be served.";
     ReusedName, "reused-name", Note, "Members of the new object get the restrictions of the original, but no access.";
+    StrictLockout, "strict-lockout", Note, "All users get fewer password attempts on the sites, or wait longer.";
     SharedId, "shared-id", Note, "Users with equal ids cannot use their methods.";
     RegistrationDeadline, "registration-deadline", Note, "After that date, users need a passcode to register.";
     InvitationsHeld, "invitations-held", Note, "These users may not know that they have to register.";

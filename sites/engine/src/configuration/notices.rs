@@ -4,7 +4,7 @@ use super::directory_trial;
 use super::tracking::is_bind_refused;
 use crate::ports::Ports;
 use crate::users::missing_groups::{self, MissingGroup};
-use crate::users::{identity, standing};
+use crate::users::{domain_lockouts, identity, standing};
 use futures::future::{join, join_all};
 use passquorum_domain::config::factors::OidcIssuer;
 use passquorum_domain::config::{DomainConnection, ObjectPurpose, RealmConfig};
@@ -20,12 +20,12 @@ const DIRECTORY_TIMEOUT: Duration = Duration::from_secs(2);
 const BOARD_SOURCE: &str = "notices";
 const REFRESH_INTERVAL: Duration = Duration::from_secs(60);
 
-/// What one directory lacks.
 #[derive(Default)]
-struct MissingObjects {
+struct DirectoryProblems {
     groups: Vec<MissingGroup>,
     /// Whether its filters leave no enabled user.
     lacks_users: bool,
+    lockouts: Vec<Finding>,
 }
 
 /// All notices, from this node's own state. It needs no quorum, and writes them to the board.
@@ -50,6 +50,7 @@ pub async fn list(ports: &Ports) -> Vec<Finding> {
     for (connection, objects) in config.connections.iter().zip(groups) {
         notices.extend(objects.groups.iter().filter_map(check_group));
         missing.extend(objects.groups);
+        notices.extend(objects.lockouts);
         emptied.extend(objects.lacks_users.then_some(connection));
     }
     notices.extend(config.policies.iter().filter_map(|policy| check_filters(policy, &emptied)));
@@ -94,13 +95,15 @@ async fn check_directory(
     ports: &Ports,
     config: &RealmConfig,
     connection: &DomainConnection,
-) -> MissingObjects {
+) -> DirectoryProblems {
     if is_bind_refused(ports, connection) {
-        return MissingObjects::default();
+        return DirectoryProblems::default();
     }
     let result = timeout(DIRECTORY_TIMEOUT, missing_groups::find(ports, config, connection)).await;
-    let Ok(Ok(groups)) = result else { return MissingObjects::default() };
-    MissingObjects { groups, lacks_users: lacks_users(ports, connection).await }
+    let Ok(Ok(groups)) = result else { return DirectoryProblems::default() };
+    let lockouts = timeout(DIRECTORY_TIMEOUT, domain_lockouts::list_notices(ports, config, connection));
+    let (lockouts, lacks_users) = join(lockouts, lacks_users(ports, connection)).await;
+    DirectoryProblems { groups, lacks_users, lockouts: lockouts.unwrap_or_default() }
 }
 
 async fn lacks_users(ports: &Ports, connection: &DomainConnection) -> bool {

@@ -47,6 +47,7 @@ async fn a_pso_limits_attempts_only_if_it_reaches_a_served_user_or_staff() {
         general.attempts = AttemptSettings::RECOMMENDED;
         world.consensus.configure(ConfigChange::SetGeneral(general));
         world.directory.add_lockout(LockoutPolicy {
+            pso: Some("CN=Strict".to_owned()),
             lockout: DomainLockout::new(2, Some(Span::days(1))),
             users: Some(vec![world.directory.user(assigned).record.user]),
         });
@@ -54,6 +55,8 @@ async fn a_pso_limits_attempts_only_if_it_reaches_a_served_user_or_staff() {
             sign_in(&mut Browser::new(world.node("n1")), "admin", account, "Guess-1234").await;
         }
         assert_eq!(world.directory.passwords_tried(), expected, "{assigned}");
+        let notices = passquorum_sites_engine::configuration::notices::list(&world.ports()).await;
+        assert_eq!(notices.iter().any(|notice| notice.what.contains("CN=Strict")), expected == 1);
     }
 }
 
@@ -79,6 +82,6 @@ async fn administrators_see_logon_limits() {
     world
         .directory
         .edit("alice", |user| user.edit_logon_state = |state| state.obstacles.has_hour_limit = true);
-    let explained = super::standing::explain(&world, "alice").await;
+    let explained = standing::explain(&world, "alice").await;
     assert_eq!(explained["standing"]["text"], "ordinary user, may log on only at certain hours");
 }

@@ -8,9 +8,10 @@ use crate::users;
 use futures::FutureExt as _;
 use futures::future::join_all;
 use passquorum_domain::authentication::lockout::LockoutSettings;
-use passquorum_domain::config::RealmConfig;
+use passquorum_domain::config::{DomainConnection, RealmConfig};
 use passquorum_domain::directory::{DomainLockout, LockoutPolicy, UserRef};
 use passquorum_domain::ports::DirectoryError;
+use passquorum_domain::types::finding::{Finding, FindingCode};
 use passquorum_domain::types::ids::{ConnectionId, Revision};
 use passquorum_domain::types::time::{Span, Timestamp};
 use std::collections::BTreeMap;
@@ -84,6 +85,32 @@ async fn read_strictest(
         }
     }
     Ok(lockouts.into_iter().reduce(DomainLockout::stricter))
+}
+
+/// A notice for each PSO that lowers everybody's limit.
+pub async fn list_notices(
+    ports: &Ports,
+    config: &RealmConfig,
+    connection: &DomainConnection,
+) -> Vec<Finding> {
+    let mut notices = Vec::new();
+    if !config.general.attempts.one_password_counter || !connection.has_users() {
+        return notices;
+    }
+    let Ok(directory) = ports.directories.open(connection.id).await else { return notices };
+    for policy in directory.lockouts().await.unwrap_or_default() {
+        if let Some(pso) = &policy.pso
+            && is_relevant(ports, config, &policy).boxed().await
+        {
+            let message = format!(
+                "The PSO {pso} locks after {} wrong passwords and may apply to served users or staff, so the sites keep everybody within its limit.",
+                policy.lockout.threshold
+            );
+            let remedy = "If that is too strict, relax the PSO, or apply it only to accounts that are neither served nor staff.";
+            notices.push(Finding::new(FindingCode::StrictLockout, message, remedy).about(pso.as_str()));
+        }
+    }
+    notices
 }
 
 async fn is_relevant(ports: &Ports, config: &RealmConfig, policy: &LockoutPolicy) -> bool {
