@@ -104,8 +104,12 @@ fn has_sent_email(state: &RealmState) -> bool {
 
 fn operators_step(state: &RealmState, config: &RealmConfig) -> RolloutStep {
     let has_signed_in = state.audit().any(|record| record.event == AuditEvent::SignedIn(Site::Helpdesk));
-    let has_group = !config.helpdesk.is_empty()
-        || config.policies.iter().any(|policy| !policy.helpdesk.groups.is_empty());
+    let has_group =
+        config.policies.iter().flat_map(|policy| &policy.helpdesk.groups).chain(&config.helpdesk).any(
+            |role| {
+                state.known_objects(role.connection).get(&role.group).is_none_or(|group| !group.is_deleted)
+            },
+        );
     let domain =
         config.user_connections().next().map(|connection| connection.id.to_string()).unwrap_or_default();
     let mut step = RolloutStep::new(

@@ -226,3 +226,18 @@ async fn a_denied_group_is_adopted_under_its_last_name() {
     let adopted = tracking::adopt(&ports, Actor::Realm, CONNECTION, Some(&last), false).await.unwrap();
     assert!(adopted[0].effect.contains("no longer denied"));
 }
+
+#[tokio::test]
+async fn the_admin_site_follows_the_helpdesk_group() {
+    let world = tracked_realm().await;
+    let present = group("Desk").group;
+    crate::helpdesk::operator(&world).await;
+    let mut root = crate::staff::administrator(&world).await;
+    world.directory.rename(group("PQ Helpdesk").group.as_str(), present.as_str());
+    tracking::refresh(&world.ports()).await;
+    assert!(root.get("/admin/roles").await.html.contains("is now CN=Desk"));
+    assert!(crate::dashboard::is_ticked(&root.get("/admin/").await.html, "Operators"));
+    world.directory.delete(present.as_str());
+    tracking::refresh(&world.ports()).await;
+    assert!(!crate::dashboard::is_ticked(&root.get("/admin/").await.html, "Operators"));
+}
