@@ -126,6 +126,8 @@ pub async fn load_for_user(ports: &Ports, user: HistorySubject<'_>, limit: usize
     let row = |(entry, flat): &(HistoryEntry, Option<FlatRecord<'_>>)| {
         let threshold = user
             .threshold
+            // The attempts left may be those of the domain's lower limit.
+            .filter(|_| state.config().is_some_and(|config| !config.general.attempts.one_password_counter))
             .filter(|_| config_change.is_none_or(|config_change| config_change.seq < entry.seq));
         let mut description = describe_entry(entry, flat.as_ref(), &names, threshold);
         if let Some(flat) = flat {

@@ -30,6 +30,15 @@ async fn alice(browser: &mut Browser) -> Page {
 }
 
 #[tokio::test]
+async fn with_a_password_counter_only_the_attempts_left_are_known() {
+    let world = World::raised();
+    crate::identity::configure(&world, |config| config.general.attempts.one_password_counter = true);
+    lock_out(&world, "alice", "Alice-0ld-Secret").await;
+    let page = alice(&mut operator(&world).await).await;
+    assert!(sentences(&page).contains(&"Wrong answer, password or code: 1 attempt left"));
+}
+
+#[tokio::test]
 async fn each_thing_that_happened_is_one_sentence() {
     let world = World::raised();
     configure(&world, all());
