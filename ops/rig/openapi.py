@@ -685,6 +685,9 @@ class Recipes:
         self.on_top("putAccount", [400], account, lambda config: {"id": config["connections"][0]["id"]})
         self.on_top("putAccount", [404], account, lambda _: {"id": NOBODY})
 
+    def listRenames(self):
+        self.get("listRenames", [200])
+
     def adoptObjects(self):
         path = {"id": self.connection()["id"]}
         self.get("adoptObjects", [200], path=path, body={"all": True})

@@ -13,6 +13,7 @@ use passquorum_domain::types::ids::ConnectionId;
 use passquorum_sites_engine::configuration::legacy::{self, MirrorReport, PointListing};
 use passquorum_sites_engine::configuration::tracking;
 use serde::{Deserialize, Serialize};
+use std::collections::BTreeMap;
 
 /// `GET /api/v1/directory/points`.
 pub(super) async fn list_points(State(ports): State<ApiState>) -> Result<Json<PointListing>, ApiError> {
@@ -82,4 +83,20 @@ pub(super) async fn adopt(
     let adoptions = tracking::adopt(&ports, caller.actor, id, dn.as_ref(), force).await?;
     let (adopted, effects) = adoptions.into_iter().map(|adoption| (adoption.name, adoption.effect)).unzip();
     Ok(Json(AdoptResponse { adopted, effects }))
+}
+
+/// `GET /api/v1/directory/renames`: the present name for each configured one that differs.
+pub(super) async fn list_renames(
+    State(ports): State<ApiState>,
+) -> Result<Json<BTreeMap<String, String>>, ApiError> {
+    let state = ports.consensus.read(Consistency::Linearizable).await?;
+    let mut renames = BTreeMap::new();
+    for object in state.config().ok_or_else(super::config::no_realm)?.named_objects() {
+        let known = state.known_objects(object.connection);
+        let present = known.present_name(object.name);
+        if present != object.name {
+            renames.insert(object.name.to_string(), present.to_string());
+        }
+    }
+    Ok(Json(renames))
 }

@@ -1585,6 +1585,19 @@ paths:
         '502': {$ref: '#/components/responses/Directory'}
         '503': {$ref: '#/components/responses/Unavailable'}
         '504': {$ref: '#/components/responses/UnknownOutcome'}
+  /api/v1/directory/renames:
+    get:
+      operationId: listRenames
+      tags: [directory]
+      summary: The configured groups and OUs that were renamed or moved.
+      security: [{token: [read]}]
+      x-body-limit: 65536
+      responses:
+        '200': {description: The present name for each configured one., content: {application/json: {schema: {$ref: '#/components/schemas/Renames'}}}}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
   /api/v1/directory/mirror:
     get:
       operationId: showMirror
@@ -4479,6 +4492,7 @@ components:
                   - {type: object, additionalProperties: false, required: [answer], properties: {answer: {enum: [knows_no_levels, silent]}}}
 
     # The directory.
+    Renames: {type: object, additionalProperties: {type: string}}
     AdoptRequest:
       type: object
       additionalProperties: false

@@ -187,6 +187,9 @@ pub const ROUTES: &[ApiRoute] = &[
     route(Method::POST, "/api/v1/directory/points/remove", CONFIG_SCOPE, DEFAULT_BODY_LIMIT, || {
         routing::post(directory::remove_point)
     }),
+    route(Method::GET, "/api/v1/directory/renames", READ_SCOPE, DEFAULT_BODY_LIMIT, || {
+        routing::get(directory::list_renames)
+    }),
     route(Method::GET, "/api/v1/directory/mirror", READ_SCOPE, DEFAULT_BODY_LIMIT, || {
         routing::get(directory::get_mirror)
     }),

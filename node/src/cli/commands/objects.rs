@@ -3,12 +3,13 @@
 
 use super::show::find_one;
 use super::table::format_table;
-use super::{CliError, data_dir, escape_controls, print_line};
+use super::{CliError, data_dir, eprint_line, escape_controls, print_line};
 use crate::cli::args::{ObjectArgs, OutputArgs};
 use crate::cli::client::LocalClient;
 use crate::config_tree::{self, ConfigTree};
 use passquorum_domain::config::RealmConfig;
 use serde::Serialize;
+use std::collections::BTreeMap;
 use std::iter::once;
 use toml::{Table, Value};
 
@@ -145,7 +146,9 @@ impl ObjectKind {
             let cells = once(name).chain(self.columns().iter().map(|(_, path)| text_at(&settings, path)));
             rows.push(cells.map(|cell| escape_controls(if cell.is_empty() { "-" } else { &cell })).collect());
         }
-        print_line(&format_table(&rows))
+        let table = format_table(&rows);
+        print_line(&table)?;
+        print_renames(output, &table).await
     }
 
     pub(super) async fn show(self, args: &ObjectArgs) -> Result<(), CliError> {
@@ -156,8 +159,19 @@ impl ObjectKind {
             return print_line(&serde_json::to_string(object)?);
         }
         let text = config_tree::to_text("", &object.settings)?;
-        text.lines().try_for_each(|line| print_line(&escape_controls(line)))
+        text.lines().try_for_each(|line| print_line(&escape_controls(line)))?;
+        print_renames(&args.output, &text).await
     }
+}
+
+/// Writes to standard error, so that scripts read the same output. An older node lacks the route.
+async fn print_renames(output: &OutputArgs, shown: &str) -> Result<(), CliError> {
+    let client = LocalClient::new(data_dir(&output.local.dir)?);
+    let renames: BTreeMap<String, String> = client.get("/api/v1/directory/renames").await.unwrap_or_default();
+    for (name, present) in renames.iter().filter(|(name, _)| shown.contains(name.as_str())) {
+        eprint_line(&escape_controls(&format!("{name} is now {present}.")));
+    }
+    Ok(())
 }
 
 /// A tree leaves out a file that would be empty.

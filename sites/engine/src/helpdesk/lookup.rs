@@ -34,6 +34,7 @@ use passquorum_domain::authentication::revocation::PasswordDate;
 use passquorum_domain::directory::{LoginName, UserRef};
 use passquorum_domain::policy::helpdesk::HelpdeskTask;
 use passquorum_domain::policy::helpdesk::MustChangeMode;
+use passquorum_domain::policy::scope::ScopePart;
 use passquorum_domain::ports::logon_state::ExpectedState;
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::outcome::Rejection;
@@ -102,7 +103,7 @@ pub async fn find_user(context: &OperatorContext, query: UserQuery<'_>) -> Resul
 async fn load_status(
     context: &OperatorContext,
     state: &RealmState,
-    ServingPolicy { policy, matched, admitted_by }: ServingPolicy<'_, '_>,
+    ServingPolicy { policy, matched, mut admitted_by }: ServingPolicy<'_, '_>,
     standing: UserStanding,
     operator: &DirectoryMatches,
     is_realm_operator: bool,
@@ -112,6 +113,8 @@ async fn load_status(
     let config = state.config().ok_or(Rejection::NoRealm)?;
     let DirectoryMatch { record, directory } = matched;
     let subject = users::subject(ports, &record.user)?;
+    let (ScopePart::Group(scope_name) | ScopePart::Ou(scope_name)) = &mut admitted_by;
+    *scope_name = state.known_objects(record.user.connection).present_name(scope_name).clone();
     let guid = record.user.guid;
     let stored = profile_store::read(ports, &**directory, &record.user).await?;
     // Below feature level 9 the realm does not remember an operator by an issuer's claim.

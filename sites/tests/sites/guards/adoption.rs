@@ -241,3 +241,17 @@ async fn the_admin_site_follows_the_helpdesk_group() {
     tracking::refresh(&world.ports()).await;
     assert!(!crate::dashboard::is_ticked(&root.get("/admin/").await.html, "Operators"));
 }
+
+#[tokio::test]
+async fn the_helpdesk_shows_the_present_name() {
+    let world = tracked_realm().await;
+    let name = group("PQ Helpdesk").group;
+    configure(&world, |config| {
+        config.policies[0].scope[0].allowed_ous.clear();
+        config.policies[0].scope[0].allowed_groups = vec![name.clone()];
+    });
+    world.directory.rename(name.as_str(), group("Desk").group.as_str());
+    tracking::refresh(&world.ports()).await;
+    let page = crate::helpdesk::operator(&world).await.submit("/helpdesk/find", &[("name", "hilda")]).await;
+    assert!(page.html.contains("CN=Desk"), "{}", page.html);
+}
