@@ -120,7 +120,7 @@ pub(crate) const ROWS: &[Row] = &[
         rig: Rig::OpenLdap,
         quick: false,
         code: "missing-scope",
-        remedy: "Correct the names",
+        remedy: "Remove or replace the entry",
         ask: &[1, 4],
         resets_work: false,
         cause: |w| Box::pin(lose_scope(w)),
