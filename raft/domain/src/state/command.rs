@@ -34,7 +34,7 @@ use crate::state::controllers::DomainStatus;
 use crate::state::daily_task::{DailyTask, TaskStep};
 use crate::state::id_owner::OwnerRecord;
 use crate::state::instance::NodeRole;
-use crate::state::known_objects::ObjectChange;
+use crate::state::known_objects::TrackingChange;
 use crate::state::label::{LabelCondition, LabelKey};
 use crate::state::offline::OfflineChange;
 use crate::state::placement::PlacementChange;
@@ -439,7 +439,7 @@ pub enum Action {
     Approval(ApprovalChange),
     Call(KeyedHash, CallStep),
     Trust(KeyedHash, Box<TrustChange>),
-    TrackObject(ConnectionId, DistinguishedName, Box<JsonDocument<ObjectChange>>),
+    TrackObject(ConnectionId, DistinguishedName, Box<JsonDocument<TrackingChange>>),
 }
 
 impl Action {

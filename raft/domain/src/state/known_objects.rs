@@ -41,7 +41,7 @@ impl KnownObject {
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub enum ObjectChange {
+pub enum TrackingChange {
     /// Refused if the name stands for another id.
     Observe(KnownObject),
     /// An administrator gives the name to another object.

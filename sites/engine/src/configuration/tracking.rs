@@ -11,7 +11,7 @@ use passquorum_domain::projections::findings::FindingCode;
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::Action;
-use passquorum_domain::state::known_objects::{KnownObject, ObjectChange};
+use passquorum_domain::state::known_objects::{KnownObject, TrackingChange};
 use passquorum_domain::state::outcome::Rejection;
 use passquorum_domain::types::document::JsonDocument;
 use passquorum_domain::types::error_code::ErrorCode;
@@ -82,7 +82,8 @@ pub async fn refresh(ports: &Ports) {
     track_all(ports, MemberRefresh::AllGroups).await;
     let unused = unused_records(&ports.consensus.local_state());
     for (connection, name) in unused {
-        if let Err(error) = ports.commit(Actor::Realm, action(connection, &name, ObjectChange::Forget)).await
+        if let Err(error) =
+            ports.commit(Actor::Realm, action(connection, &name, TrackingChange::Forget)).await
         {
             tracing::debug!(%error, %name, "cannot forget an unused group or OU now");
         }
@@ -156,7 +157,7 @@ pub async fn adopt(
             let note =
                 format!("domain {}: {name} is {} instead of {}. {effect}", domain.alias, new.id, old.id);
             let detail = Some(ports.seal_detail(&note)?);
-            let adoption = action(connection, &name, ObjectChange::Adopt(new));
+            let adoption = action(connection, &name, TrackingChange::Adopt(new));
             ports.commit_with_detail(actor.clone(), adoption, detail).await?;
             adopted.push(Adoption { name, effect });
         }
@@ -299,7 +300,7 @@ async fn try_track(
         }
         if stored != Some(&object) {
             ports
-                .commit(Actor::Realm, action(connection, name, ObjectChange::Observe(object.clone())))
+                .commit(Actor::Realm, action(connection, name, TrackingChange::Observe(object.clone())))
                 .await?;
         }
         let is_due = stored.is_none() || members == MemberRefresh::AllGroups;
@@ -330,7 +331,7 @@ async fn record_foreign_members(ports: &Ports, connection: ConnectionId) -> Resu
         if let Some(object) = state.object_record(connection, &name)
             && object.foreign_members != foreign_members
         {
-            let change = ObjectChange::Observe(KnownObject { foreign_members, ..object.clone() });
+            let change = TrackingChange::Observe(KnownObject { foreign_members, ..object.clone() });
             ports.commit(Actor::Realm, action(connection, &name, change)).await?;
         }
     }
@@ -351,7 +352,7 @@ async fn record_members(
     // The list went by name, so it counts only if the group still has that name.
     let found = directory.locate_objects(&[object.id], None).await?;
     if found.get(&object.id).is_some_and(|present| present.is_same(&object.name)) {
-        let change = ObjectChange::Observe(KnownObject { members, ..object });
+        let change = TrackingChange::Observe(KnownObject { members, ..object });
         ports.commit(Actor::Realm, action(connection, name, change)).await?;
     }
     Ok(())
@@ -374,6 +375,6 @@ async fn list_members(
     Ok(Some(members))
 }
 
-fn action(connection: ConnectionId, name: &DistinguishedName, change: ObjectChange) -> Action {
+fn action(connection: ConnectionId, name: &DistinguishedName, change: TrackingChange) -> Action {
     Action::TrackObject(connection, name.clone(), Box::new(JsonDocument(change)))
 }

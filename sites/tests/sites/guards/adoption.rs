@@ -13,7 +13,7 @@ use passquorum_domain::policy::password_policy::{PasswordPolicy, PasswordScope};
 use passquorum_domain::projections::mirror::MirrorDocument;
 use passquorum_domain::state::audit::{Actor, AuditEvent};
 use passquorum_domain::state::command::Action;
-use passquorum_domain::state::known_objects::{KnownObject, ObjectChange};
+use passquorum_domain::state::known_objects::{KnownObject, TrackingChange};
 use passquorum_domain::types::document::JsonDocument;
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::finding::Severity;
@@ -59,7 +59,7 @@ async fn only_an_adoption_gives_a_name_to_a_new_group() {
     assert_eq!(tracking::adopt(&ports, Actor::Realm, CONNECTION, None, false).await.unwrap().len(), 1);
     assert!(notices::list(&ports).await.is_empty());
     assert!(world.consensus.state().audit().any(|record| record.event == AuditEvent::ObjectAdopted));
-    let late = Action::TrackObject(CONNECTION, name, Box::new(JsonDocument(ObjectChange::Observe(old))));
+    let late = Action::TrackObject(CONNECTION, name, Box::new(JsonDocument(TrackingChange::Observe(old))));
     assert!(ports.commit(Actor::Realm, late).await.is_err());
 }
 
@@ -123,7 +123,7 @@ async fn nobody_gets_the_password_rules_of_a_deleted_group_with_unknown_members(
     tracking::refresh(&ports).await;
     let record = world.consensus.state().object_record(CONNECTION, &name).unwrap().clone();
     world.directory.delete(name.as_str());
-    let change = ObjectChange::Observe(KnownObject { members: None, ..record });
+    let change = TrackingChange::Observe(KnownObject { members: None, ..record });
     ports
         .commit(Actor::Realm, Action::TrackObject(CONNECTION, name, Box::new(JsonDocument(change))))
         .await

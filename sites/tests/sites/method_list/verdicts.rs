@@ -304,6 +304,6 @@ async fn the_verdict_names_an_account_outside_the_delegation() {
     let world = World::raised();
     crate::browser::register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
     world.directory.edit("alice", |user| user.is_read_only = true);
-    let page = look_up(&mut crate::staff::administrator(&world).await, "alice").await;
+    let page = look_up(&mut administrator(&world).await, "alice").await;
     assert!(verdict(&page).contains("delegation and inheritance"), "{}", verdict(&page));
 }

@@ -4,7 +4,7 @@ use super::ApplyContext;
 use crate::directory::DistinguishedName;
 use crate::state::CellKey;
 use crate::state::audit::AuditEvent;
-use crate::state::known_objects::ObjectChange;
+use crate::state::known_objects::TrackingChange;
 use crate::state::outcome::{CommandEffect, CommandOutcome, Rejection};
 use crate::types::ids::ConnectionId;
 use std::sync::Arc;
@@ -14,17 +14,17 @@ impl ApplyContext<'_> {
         &mut self,
         connection: ConnectionId,
         name: DistinguishedName,
-        change: ObjectChange,
+        change: TrackingChange,
     ) -> CommandOutcome {
         let object = match change {
-            ObjectChange::Observe(object) => {
+            TrackingChange::Observe(object) => {
                 if self.state.known_objects(connection).get(&name).is_some_and(|known| known.id != object.id)
                 {
                     return Err(Rejection::ConditionFailed { current: None });
                 }
                 object
             }
-            ObjectChange::Adopt(object) => {
+            TrackingChange::Adopt(object) => {
                 let mut replaced: Vec<_> = self.state.object_keys().cloned().collect();
                 replaced.retain(|(owner, other)| {
                     other.is_same(&name) && self.state.shares_objects(*owner, connection)
@@ -35,7 +35,7 @@ impl ApplyContext<'_> {
                 self.audit(AuditEvent::ObjectAdopted, None);
                 object
             }
-            ObjectChange::Forget => {
+            TrackingChange::Forget => {
                 self.forget_object(connection, name);
                 return Ok(CommandEffect::Done);
             }
