@@ -3,13 +3,15 @@
 use super::reminders::{CandidateList, ReminderCandidate, UserWork};
 use crate::error::AppError;
 use crate::ports::Ports;
-use crate::profiles::user_count;
+use crate::profiles::{user_count, user_methods};
 use crate::users;
 use crate::users::objects;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::directory::{ListedUser, ObjectGuid};
+use passquorum_domain::policy::workflow::{Activity, WorkflowKind};
 use passquorum_domain::ports::history::{CensusRegistration, CensusUser};
 use passquorum_domain::ports::{Directory, UserFilter};
+use passquorum_domain::state::RealmState;
 use passquorum_domain::state::daily_task::{Invitee, ProfileGap, TaskRun};
 use passquorum_domain::state::invitation::{Invitation, InvitationStatus};
 use passquorum_domain::types::ids::{ConnectionId, KeyedHash, PolicyId};
@@ -102,11 +104,24 @@ fn record_without_email(
         .map(|_| Invitation::next(None, InvitationStatus::NotInvited, now))
 }
 
-fn registration_gap(user: &CensusUser) -> Option<ProfileGap> {
+/// A custom *Register* may ask for more methods than a reset needs.
+fn has_too_few_methods(config: &RealmConfig, state: &RealmState, user: &CensusUser) -> bool {
+    let Some(policy) = user.policy.and_then(|id| config.policy(id)) else { return false };
+    let mut steps =
+        policy.workflow(WorkflowKind::Register).into_iter().flat_map(|workflow| &workflow.activities);
+    policy.methods.is_none()
+        && steps.any(|step| matches!(step, Activity::RegisterMethods(settings) if settings.min_count > 1))
+        && !user_methods::has_enough_methods(policy, state, user.subject, true)
+}
+
+fn registration_gap(config: &RealmConfig, state: &RealmState, user: &CensusUser) -> Option<ProfileGap> {
     match user.registration {
         CensusRegistration::Missing | CensusRegistration::InsideOnly => Some(ProfileGap::Missing),
         CensusRegistration::Outdated => Some(ProfileGap::Outdated),
-        CensusRegistration::Current | CensusRegistration::Disabled => None,
+        CensusRegistration::Current => {
+            has_too_few_methods(config, state, user).then_some(ProfileGap::Missing)
+        }
+        CensusRegistration::Disabled => None,
     }
 }
 
@@ -118,7 +133,7 @@ async fn take_census(
     let state = ports.consensus.local_state();
     let mut census = InvitationCensus::default();
     let on_user = |user: CensusUser| {
-        let gap = registration_gap(&user);
+        let gap = registration_gap(config, &state, &user);
         if let Some((policy, gap)) = user.policy.zip(gap) {
             census.pending.insert(user.subject, (policy, gap, user.registration));
         } else if gap.is_none()
@@ -134,7 +149,7 @@ async fn take_census(
             && config.connection(connection).is_some_and(|own| own.may_share_users(other));
         if overlaps && !census.finished.is_empty() {
             let keep_open = |user: CensusUser| {
-                if user.policy.is_some() && registration_gap(&user).is_some() {
+                if user.policy.is_some() && registration_gap(config, &state, &user).is_some() {
                     census.finished.remove(&user.subject);
                 }
             };
