@@ -7,6 +7,9 @@ use passquorum_domain::ports::{Directory, DirectoryError};
 use passquorum_domain::state::known_objects::{KnownObject, KnownObjects};
 use std::collections::{BTreeMap, BTreeSet};
 
+/// How often one request follows a rename.
+const MAX_RENAMES: usize = 2;
+
 /// The present name for each configured one. Deleted objects are left out.
 pub type PresentNames = BTreeMap<DistinguishedName, DistinguishedName>;
 
@@ -90,8 +93,17 @@ pub async fn read_memberships(
     )
     .await;
     let mut answer = answer?;
-    let query = MembershipQuery::new(known, &present?, groups, ous);
-    if query.groups != recorded.groups || query.ous != recorded.ous {
+    let mut present = present?;
+    let mut query = recorded;
+    for _ in 0..MAX_RENAMES {
+        // An object that has an id and is not found by its name may have been renamed between the two lookups.
+        if present.iter().any(|(name, now)| known.get(name).is_some() && answer.not_found.contains(now)) {
+            present = locate_at(known, directory, &names, Some(user.user.dc.as_str())).await?;
+        }
+        let asked = std::mem::replace(&mut query, MembershipQuery::new(known, &present, groups, ous));
+        if query.groups == asked.groups && query.ous == asked.ous {
+            break;
+        }
         answer = directory.read_memberships(user, &query.groups, &query.ous).await?;
     }
     let mut memberships = query.interpret(user.user.guid, &answer);

@@ -41,6 +41,8 @@ pub(crate) struct FakeHost {
     domain: Mutex<MemoryDomain>,
     controller: Mutex<Controller>,
     bind_answer: Mutex<Option<Result<PasswordCheck, DirectoryError>>>,
+    /// Happens just before the next read of memberships.
+    pub(crate) pending_event: Mutex<Option<DirectoryEvent>>,
     /// Changing calls that reached the controller, in order.
     pub(crate) changes: Mutex<Vec<&'static str>>,
     /// The domain controllers that visitors' computers have named.
@@ -83,6 +85,7 @@ impl FakeHost {
         MemoryDirectory(Self {
             domain: Mutex::new(domain),
             bind_answer: Mutex::default(),
+            pending_event: Mutex::default(),
             controller: Mutex::new(Controller::Up),
             changes: Mutex::new(Vec::new()),
             near: Mutex::default(),
@@ -227,6 +230,9 @@ impl DomainHost for FakeHost {
             lock(&self.slow_by).iter().for_each(|clock| clock.forward(PersonQuery::SCAN_TIMEOUT));
         }
         let mut domain = self.domain();
+        if let Some(event) = lock(&self.pending_event).take_if(|_| operation == "read groups") {
+            domain.apply(&event);
+        }
         action(&mut domain, NOW).map_err(|reason| Self::error(operation, reason, RetrySafety::Pointless))
     }
 

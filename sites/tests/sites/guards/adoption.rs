@@ -6,6 +6,7 @@ use crate::fakes::{CONNECTION, SECOND, World};
 use crate::identity::{configure, connect};
 use crate::sign_in::second_factor::group;
 use http::StatusCode;
+use passquorum_ad_sync::memory::DirectoryEvent;
 use passquorum_domain::config::passwords::ControllerSettings;
 use passquorum_domain::config::{DirectoryEndpoint, RealmConfig};
 use passquorum_domain::directory::DistinguishedName;
@@ -254,4 +255,16 @@ async fn the_helpdesk_shows_the_present_name() {
     tracking::refresh(&world.ports()).await;
     let page = crate::helpdesk::operator(&world).await.submit("/helpdesk/find", &[("name", "hilda")]).await;
     assert!(page.html.contains("CN=Desk"), "{}", page.html);
+}
+
+#[tokio::test]
+async fn a_rename_in_the_middle_of_a_request_changes_nothing() {
+    let world = tracked_realm().await;
+    let [from, to] = ["Guests", "Visitors"].map(|name| group(name).group);
+    world.directory.create_group(from.as_str());
+    configure(&world, |config| config.policies[0].scope[0].denied_groups.push(from.clone()));
+    tracking::refresh(&world.ports()).await;
+    *world.directory.pending_event.lock().unwrap() = Some(DirectoryEvent::Rename { from, to });
+    assert_eq!(explain(&world, "alice").await["policies"][0]["serves"], true);
+    assert!(world.directory.pending_event.lock().unwrap().is_none());
 }
