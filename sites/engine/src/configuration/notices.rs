@@ -166,7 +166,9 @@ fn check_scope(policy: &ManagementPolicy, missing: &[MissingGroup]) -> Option<Fi
         impact = FindingCode::MissingScope.impact();
         sentences.insert(0, format!("The policy {} serves nobody.", policy.name));
     }
-    let finding = Finding::new(FindingCode::MissingScope, sentences.join(" "), worst.remedy());
+    let mut remedies: Vec<_> = lost.iter().map(|group| group.remedy()).collect();
+    remedies.dedup();
+    let finding = Finding::new(FindingCode::MissingScope, sentences.join(" "), remedies.join(" "));
     let finding = Finding { impact: impact.to_owned(), ..finding };
     Some(finding.about(policy.name.as_str()).with_severity(severity))
 }

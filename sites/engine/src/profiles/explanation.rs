@@ -124,6 +124,18 @@ fn with_present_name(known: &KnownObjects, mut decision: ScopeDecision) -> Scope
     decision
 }
 
+/// The user may not be in the object that a decision names.
+fn membership_caveat(known: &KnownObjects, decision: &ScopeDecision) -> String {
+    let (ScopeDecision::Allowed(part) | ScopeDecision::Denied(part)) = decision else { return String::new() };
+    let (ScopePart::Group(name) | ScopePart::Ou(name)) = part;
+    let Some(record) = known.get(name) else { return String::new() };
+    let deletion = if record.is_deleted { " (last known member of a deleted group)" } else { "" };
+    if record.has_namesake && matches!(decision, ScopeDecision::Denied(_)) {
+        return format!("{deletion}, or in the object that is now called {name}");
+    }
+    deletion.to_owned()
+}
+
 fn describe_decision(decision: &ScopeDecision, serves: bool, missing: &[MissingGroup]) -> String {
     if let ScopeDecision::Protected(part) = decision
         && let Some(group) = missing.iter().find(|group| group.purpose == ObjectPurpose::Protected)
@@ -218,7 +230,10 @@ pub async fn explain(ports: &Ports, name: &LoginName) -> Result<PolicyExplanatio
                 id: policy.id,
                 name: policy.name.clone(),
                 why: skip_reason.map_or_else(
-                    || describe_decision(&with_present_name(&known, decision.clone()), serves, &missing),
+                    || {
+                        describe_decision(&with_present_name(&known, decision.clone()), serves, &missing)
+                            + &membership_caveat(&known, &decision)
+                    },
                     |reason| describe_skip(reason, is_unknown).to_owned(),
                 ),
                 decision,

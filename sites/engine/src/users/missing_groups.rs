@@ -128,6 +128,23 @@ impl MissingGroup {
     }
 
     pub(crate) fn remedy(&self) -> String {
+        let repair = self.repair();
+        match (self.purpose, self.members) {
+            (ObjectPurpose::Allowed(_), Some(count @ 1..)) => {
+                format!(
+                    "{repair} Its last known members ({count}) then lose the policy, unless another group or OU admits them."
+                )
+            }
+            (ObjectPurpose::Denied(_), Some(count @ 1..)) => {
+                format!(
+                    "{repair} Its last known members ({count}) are then no longer denied, unless another group or OU denies them."
+                )
+            }
+            _ => repair,
+        }
+    }
+
+    fn repair(&self) -> String {
         if let Some(namesake) = &self.namesake {
             format!(
                 "Another object has its name, {namesake}. If that one replaces it, run {}.",
@@ -137,7 +154,7 @@ impl MissingGroup {
             "Restore the group, or name another with passquorum access set.".to_owned()
         } else {
             format!(
-                "Remove or replace the entry in the settings of {}, or restore the object and let the access account read it.",
+                "Remove or replace the entry in the settings of {}, unless the object is only hidden from the access account.",
                 self.owner
             )
         }

@@ -268,3 +268,17 @@ async fn a_rename_in_the_middle_of_a_request_changes_nothing() {
     assert_eq!(explain(&world, "alice").await["policies"][0]["serves"], true);
     assert!(world.directory.pending_event.lock().unwrap().is_none());
 }
+
+#[tokio::test]
+async fn the_repair_of_a_deleted_group_names_its_consequence() {
+    let world = tracked_realm().await;
+    let name = group("PQ Helpdesk").group;
+    configure(&world, |config| config.policies[0].scope[0].denied_groups.push(name.clone()));
+    world.directory.delete(name.as_str());
+    world.directory.create_group(name.as_str());
+    tracking::refresh(&world.ports()).await;
+    let notices = notices::list(&world.ports()).await;
+    assert!(notices.iter().any(|notice| notice.remedy.contains("no longer denied")), "{notices:?}");
+    let why = explain(&world, "hilda").await["policies"][0]["why"].to_string();
+    assert!(why.contains("last known member") && why.contains("is now called"), "{why}");
+}
