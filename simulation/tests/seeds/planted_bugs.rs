@@ -42,40 +42,40 @@ macro_rules! caught {
 
 caught! {
     ack_before_flush: "commit-durable", 2, "--unmixed";
-    answer_again: "answered-once", 91, "--unmixed";
+    answer_again: "answered-once", 1958, "--unmixed";
     any_code: "nobody-elses-code", 27, "--unmixed";
     apply_reads_clock: "state-match", 0, "--unmixed";
     approve_own_task: "bulk-exact", 2, "--unmixed";
     bulk_skips_user: "bulk-exact", 2, "--unmixed";
-    challenge_of_any_run: "factor-once", 33, "--unmixed";
-    code_of_any_run: "code-in-its-run", 7, "--unmixed";
+    challenge_of_any_run: "factor-once", 1958, "--unmixed";
+    code_of_any_run: "code-in-its-run", 520, "--unmixed";
     copy_skips_entry: "history-complete", 0, "--unmixed";
     count_after_check: "guesses-bounded", 62, "--unmixed";
     demote_keeps_vote: "membership", 0;
     drop_ca_early: "mutual-trust", 0;
-    endless_codes: "codes-bounded", 7, "--unmixed";
-    forget_ends: "ended-runs", 14;
-    forget_passwords: "no-password-twice", 91, "--unmixed";
+    endless_codes: "codes-bounded", 4949, "--unmixed";
+    forget_ends: "ended-runs", 723;
+    forget_passwords: "no-password-twice", 4949, "--unmixed";
     ignore_learner_role: "liveness", 12, "--unmixed";
     ignore_recovered_learner: "one-realm", 0;
     keep_erased_notes: "history-complete", 0, "--unmixed";
     keep_revoked_proofs: "safeguards-hold", 1;
     lose_log_tail: "liveness", 1, "--unmixed";
     lose_mail: "mails-delivered", 62, "--unmixed";
-    mirror_without_fence: "mirror-fenced", 0, "--unmixed";
-    no_request_dedup: "at-most-once", 91, "--unmixed";
+    mirror_without_fence: "mirror-fenced", 1045, "--unmixed";
+    no_request_dedup: "at-most-once", 1080, "--unmixed";
     panic_in_request: "no-panic", 0;
     promote_learner: "learners-refused", 0, "--unmixed";
-    read_without_read_index: "linearizability", 30, "--unmixed";
-    repeat_exchange: "asked-once", 7, "--unmixed";
-    replay_ticket: "one-change-per-ticket", 91, "--unmixed";
-    reset_by_name: "reset-of-the-proved", 94, "--unmixed";
-    reuse_app_code: "factor-once", 33, "--unmixed";
-    reuse_code: "code-in-its-run", 63, "--unmixed";
-    reuse_passcode: "passcode-once", 91, "--unmixed";
-    reuse_recovery_code: "factor-once", 10, "--unmixed";
+    read_without_read_index: "linearizability", 1206, "--unmixed";
+    repeat_exchange: "asked-once", 1958, "--unmixed";
+    replay_ticket: "one-change-per-ticket", 1958, "--unmixed";
+    reset_by_name: "reset-of-the-proved", 24976, "--unmixed";
+    reuse_app_code: "factor-once", 1958, "--unmixed";
+    reuse_code: "code-in-its-run", 4949, "--unmixed";
+    reuse_passcode: "passcode-once", 1958, "--unmixed";
+    reuse_recovery_code: "factor-once", 1958, "--unmixed";
     send_unclaimed: "mails-delivered", 1;
-    skip_vote_flush: "election-safety", 47, "--unmixed";
+    skip_vote_flush: "election-safety", 1561, "--unmixed";
     snapshot_without_membership: "membership", 0, "--unmixed";
 }
 
