@@ -169,7 +169,7 @@ async fn the_verdict_names_methods_that_are_not_enough_alone_outside() {
     add_codes(&mut browser).await;
     edit_policy(&world, |policy| policy.safeguards.outside_methods = Some(2));
     let mut operator = hilda(&world).await;
-    let text = "each of these needs another method too";
+    let text = "work only in combination";
     assert!(!find(&mut operator, "alice").await.html.contains(text));
     set_networks(&world);
     assert!(find(&mut operator, "alice").await.html.contains(text));
