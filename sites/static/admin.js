@@ -1,7 +1,7 @@
 // Refreshes a part of a page with a fragment from the server, unless the keyboard focus is inside that part.
 // Without scripts the cluster page reloads itself.
 
-import { labelCells } from "./lists.js?v=059ee367ad0d19a4";
+import { labelCells } from "./lists.js?v=d8122137dc4165da";
 
 const PAUSE = 2000;
 const shown = new Map();

@@ -60,7 +60,7 @@ function addList(list) {
   for (const heading of headings) {
     const cell = (row) => row.cells[heading.cellIndex];
     if (rows.some((row) => cell(row).querySelector("a, button"))) continue;
-    const key = (row) => cell(row).querySelector("time")?.dateTime ?? cell(row).textContent;
+    const key = (row) => cell(row).textContent;
     heading.replaceChildren(button(heading.textContent, () => {
       const sign = heading.ariaSort === "ascending" ? -1 : 1;
       for (const other of headings) other.ariaSort = null;
