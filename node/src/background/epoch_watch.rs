@@ -138,7 +138,7 @@ fn is_leader(cluster: &Cluster) -> bool {
 fn no_place_notice() -> Finding {
     Finding::new(
         FindingCode::NoEpochMark,
-        "No directory lets the realm write its epoch mark, which stops the old nodes after a recovery or restore.",
+        "No directory lets passquorum write its epoch mark, which stops the old nodes after a recovery or restore.",
         "Let the service account read and write one attribute of its own entry: `url` in Active Directory and AD LDS, \
          `description` in other directories.",
     )

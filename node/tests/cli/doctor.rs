@@ -37,6 +37,9 @@ impl First {
             &free_address(),
         ]);
         assert_eq!(made.code, 0, "{made:?}");
+        for term in [" realm", " voter", " token", "--role", "--recipient"] {
+            assert!(!made.out.contains(term), "{term} means nothing to a new administrator: {made:?}");
+        }
         let process = start_node(&path);
         let first = Self { process, dir: path, _folder: folder };
         until("the node is ready", || async { (first.typed("status --ready").code == 0).then_some(()) })

@@ -44,7 +44,7 @@ pub(super) fn next_step(config: &RealmConfig) -> Option<NextStep> {
         let command = "passquorum connection set --alias NAME --server ldaps://HOST --base DN --authorities FILE \
                        --bind-name ACCOUNT";
         return Some(NextStep {
-            description: "The realm is not connected to a domain yet. passquorum access link prints a link to set it up in a browser. Or else:",
+            description: "No domain is connected yet. passquorum access link prints a link to the set-up in a browser. Or run this, with the domain's short name as its alias:",
             command: command.to_owned(),
         });
     };
@@ -53,7 +53,7 @@ pub(super) fn next_step(config: &RealmConfig) -> Option<NextStep> {
     if config.policies.is_empty() {
         let command =
             format!("passquorum policy add --name Everyone --alias {alias} --ou DN --preset standard");
-        return Some(NextStep { description: "The realm has no policy yet, so it serves no user.", command });
+        return Some(NextStep { description: "There is no policy yet, so no user can reset.", command });
     }
     config.administrators.is_empty().then(|| NextStep {
         description: "No group may sign in to the Admin site yet.",

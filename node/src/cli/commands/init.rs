@@ -12,7 +12,6 @@ use crate::keys::node_keys::{KeyFolder, NewKeys};
 use crate::server::compose;
 use passquorum_domain::config::{ConfigChange, RealmConfig};
 use passquorum_domain::ports::{Clock as _, Consensus as _, UpgradeAdmin as _, random_uuid};
-use passquorum_domain::projections::backups::SCHEDULE_COMMANDS;
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::{Action, Command};
 use passquorum_domain::state::placement::PlacementChange;
@@ -29,9 +28,11 @@ pub(super) async fn run(args: InitArgs) -> Result<(), CliError> {
     let keyring = create_realm(&config, RealmConfig::empty(), ca).await?;
     let link = setup::first_link(&keyring, config.site_url.as_str(), SystemClock.now())?;
     let start = config.data.start_command();
-    print_line(&format!("the realm is created, and this host is its node 1; start it with: {start}"))?;
     print_line(&format!(
-        "then set the realm up in a browser, with this link that works once and for a day: {link}"
+        "this host is now node 1, the first server that runs passquorum; start it with: {start}"
+    ))?;
+    print_line(&format!(
+        "then set it up in a browser, with this link that works once and for a day: {link}"
     ))?;
     if let Some(advice) = first_steps::direct_link_advice(&config, &link) {
         // Scripts take the only link on standard output.
@@ -40,8 +41,7 @@ pub(super) async fn run(args: InitArgs) -> Result<(), CliError> {
     print_line(
         "the browser will warn about this node's own certificate until you install one that it trusts",
     )?;
-    print_line("then create a token for each further node: passquorum token create --role voter")?;
-    print_line(&format!("then schedule backups: {SCHEDULE_COMMANDS}"))?;
+    print_line("after the set-up, the dashboard lists what is left to do, such as backups and more nodes")?;
     print_line("at any time, this names the next step: passquorum status")
 }
 

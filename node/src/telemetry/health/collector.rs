@@ -181,8 +181,12 @@ fn state_findings(state: &RealmState, status: &NodeStatus) -> Vec<Finding> {
         Finding::new(FindingCode::IdlePolicy, message, remedy).about(policy)
     }));
     if state.config().is_some_and(|config| config.policies.is_empty()) {
-        let remedy = "Finish the set-up. On a voter, passquorum status names the next step.";
-        all.push(Finding::new(FindingCode::SetupUnfinished, "The realm has no policy yet.", remedy));
+        let remedy = "Finish the set-up. On the first node, passquorum status names the next step.";
+        all.push(Finding::new(
+            FindingCode::SetupUnfinished,
+            "The set-up is not finished: there is no policy yet.",
+            remedy,
+        ));
     }
     all
 }

@@ -9,7 +9,7 @@ use crate::types::utc;
 /// When a backup is old in a realm without a schedule.
 pub const MAX_MANUAL_AGE: Span = Span::days(7);
 /// The commands that start scheduled backups.
-pub const SCHEDULE_COMMANDS: &str =
+const SCHEDULE_COMMANDS: &str =
     "passquorum backup keygen FILE, then passquorum backup schedule set --history --recipient KEY";
 
 impl BackupStatus {

@@ -12,10 +12,10 @@ use passquorum_sites_engine::configuration::setup::SETUP_PATH;
 
 const MAX_TERMS: usize = 12;
 
-/// The 29 terms on these pages in release 0.3.0, and the new names of two. Each matches the beginning of a word.
+/// The terms that a new administrator may not know. Each matches the beginning of a word.
 const TERMS: &str = "realm, cluster, node, voter, leader, dmz node, access account, alias, polic, standard, strict, \
     classic, method, strong method, second factor, passkey, passcode, recovery code, safeguard, workflow, staff, \
-    operator, inside, protected account, approval, api token, attempt counting, daily task, recipient, \
+    operator, inside, protected account, approval, token, role, attempt counting, daily task, recipient, \
     service account, temporary access code";
 
 /// What the first page with a term must say.
@@ -53,9 +53,17 @@ fn unfolded_tags(page: &Page) -> Vec<(&str, &str)> {
     tags
 }
 
+/// Without the menu's pages and the shortcuts, which take a click to see.
+fn header_tags(page: &Page) -> Vec<(&str, &str)> {
+    let header = page.html.split_once("<header").unwrap().1.split_once("</header>").unwrap().0;
+    let tags = header.split('<').filter_map(|part| part.split_once('>'));
+    tags.filter(|(tag, _)| !tag.starts_with("a href=\"/admin/") && !tag.starts_with("p aria-hidden"))
+        .collect()
+}
+
 /// In lower case, each after one space.
 fn words(page: &Page) -> String {
-    let texts = unfolded_tags(page).into_iter().map(|(_, text)| text);
+    let texts = header_tags(page).into_iter().chain(unfolded_tags(page)).map(|(_, text)| text);
     let words = texts.flat_map(|text| text.split(|letter: char| !letter.is_alphanumeric()));
     words.filter(|word| !word.is_empty()).flat_map(|word| [" ", word]).collect::<String>().to_lowercase()
 }
@@ -110,7 +118,12 @@ async fn pages_after_the_domain() -> Vec<Page> {
 
     let result = root.submit("/admin/setup/finish", &[("name", "alice")]).await;
     assert!(result.html.contains("self-service works"), "{}", result.html);
-    pages.extend([result, root.get("/admin/").await]);
+    let mut dashboard = root.get("/admin/").await;
+    // Whoever reads a finding opens its remedy. Its code is a key to the manual, not a term.
+    let remedy = "<details><summary>What to do";
+    assert!(dashboard.html.contains(remedy), "{}", dashboard.html);
+    dashboard.html = dashboard.html.replace(remedy, "<details open><summary>").replace("voter-count", "");
+    pages.extend([result, dashboard]);
     pages
 }
 
@@ -144,4 +157,5 @@ async fn without_the_search_the_form_shows_every_field_that_a_domain_needs() {
     for name in ["alias", "kind", "servers", "base", "ca_file", "bind_name", "bind_password"] {
         assert!(tags.iter().any(|(tag, _)| tag.contains(&format!(" name=\"{name}\""))), "{name}");
     }
+    assert!(words(&page).contains("short name usually its netbios name"), "the alias is not explained");
 }
