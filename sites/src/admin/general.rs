@@ -99,7 +99,7 @@ fn mirror_section(config: &RealmConfig) -> FormSection {
                 &settings::MIRROR_CONNECTION,
                 InputControl::Line(alias),
             )
-            .append_hint("Enter its alias. Leave empty for the first Active Directory domain."),
+            .append_hint("Enter the domain's alias. Leave empty for the first Active Directory domain."),
         ],
     )
 }
@@ -114,10 +114,10 @@ fn daily_tasks_section(general: &GeneralSettings) -> FormSection {
     inputs.extend(TaskKind::ALL.map(|kind| {
         let hint = match kind {
             TaskKind::Registration => {
-                "Such as mon-fri 07:00. Emails that are due on another day go out on the next of these days."
+                "Such as mon-fri 07:00. An email that is due on another day goes out later: in this example, Saturday's on Monday."
             }
             TaskKind::PasswordExpiry => {
-                "Such as mon-fri 07:00. Reminders that are due on another day go out on the last of these days before it. If you choose fewer days than before, also press Run now under Daily tasks, so that users who are due before the next run get their reminder."
+                "Such as mon-fri 07:00. A reminder that is due on another day goes out earlier: in this example, Saturday's on Friday. If you choose fewer days than before, also press Run now under Daily tasks, so that users who are due before the next run get their reminder."
             }
             TaskKind::Statistics => "Such as 22:30.",
             TaskKind::Leavers => "Such as sun 04:00.",
@@ -127,7 +127,7 @@ fn daily_tasks_section(general: &GeneralSettings) -> FormSection {
         let schedule = general.schedules.get(&kind).map(ToString::to_string).unwrap_or_default();
         EditInput::line(schedule_field(kind), tasks::task_label(kind), hint, &schedule)
     }));
-    let note = "Each task starts every day at the default start time. You can give a task its own days (mon wed-fri), its own time, or both. A task that misses its time starts later that day, or in the night after an evening time. Otherwise it waits for its next day. A task that has started runs until it is done. Enter “never” to run a task only when an administrator presses Run now under Daily tasks.";
+    let note = "Each task starts every day at the default start time. You can give a task its own days (mon wed-fri), its own time, or both. A task that misses its time starts later that day, or after midnight if it is less than six hours late. Otherwise it waits for its next day. A task that has started runs until it is done. Enter “never” to run a task only when an administrator presses Run now under Daily tasks.";
     FormSection::new("Daily tasks", note, inputs)
 }
 

@@ -78,7 +78,7 @@ fn creation_form(policy: &ManagementPolicy, config: &RealmConfig, app: &App) -> 
         .find(|stored| stored.scope.iter().any(|scope| covers_all_users(config, scope)));
     let hint = match catch_all {
         Some(catch_all) => format!(
-            "The policy {} serves everybody in its domain. After it, the new policy would serve nobody there.",
+            "The policy {} serves everybody in its domain. If placed after that policy, the new policy would serve nobody there.",
             catch_all.name
         ),
         None => "The first matching policy applies.".to_owned(),

@@ -38,7 +38,7 @@ const DEFAULT_TTL_DAYS: u64 = 90;
 /// The scopes that this page offers, with their descriptions.
 const SCOPE_OPTIONS: [(ApiScope, &str); 8] = [
     (ApiScope::Read, "See the status, the configuration and the audit log."),
-    (ApiScope::Labels, "Read and write labels."),
+    (ApiScope::Labels, "Read and write labels: short named values that are stored in the realm."),
     (ApiScope::Config, "Change the configuration, including the administrators of the realm."),
     (
         ApiScope::Profiles,

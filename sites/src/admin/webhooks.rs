@@ -37,7 +37,7 @@ pub(super) const PAGE_PATH: &str = "/admin/webhooks";
 /// The prefix of every webhook's path, in the configuration and in the form.
 const FIELD_PREFIX: &str = "general.webhooks[";
 
-const NEW_WEBHOOK_NOTE: &str = "The realm sends each audit record of the selected event types to this address, such as that of a SIEM. It starts with the record of this change. For a secret, press Generate a secret before you fill in the form.";
+const NEW_WEBHOOK_NOTE: &str = "The realm sends each audit record of the selected event types to this address, such as that of a SIEM. Records from before you add the webhook are not sent. If you need a signing secret, press Generate a secret before you fill in the form.";
 const REMOVE_CREDENTIAL_FIELD: &str = "without_credential";
 const LEAVE_EMPTY_NOTE: &str = "Leave name and address empty for no webhook.";
 

@@ -3218,7 +3218,7 @@ components:
         max_account_days: {type: integer, title: 'Maximum account age, in days', description: '1 to 180. The account must also never have logged on, and have no method.'}
         valid_days: {type: integer, title: 'Link lifetime, in days', description: '1 to 14.'}
         provider: {type: [string, 'null'], title: 'Text message provider', description: 'The name of a provider of text messages on the Strong methods page. Without it links go by email only.'}
-        address: {type: [string, 'null'], title: 'External site URL', description: 'Where new employees reach the Self-Service site from home, such as https://pw.example.com. Without it the link has the URL of a node. Links for objections and approvals use it too.'}
+        address: {type: [string, 'null'], title: 'External site URL', description: 'Where new employees reach the Self-Service site from home, such as https://pw.example.com. Without it the link has the URL of a node. “This was not me” links and approval links use this URL too.'}
     LinkRequest:
       type: object
       additionalProperties: false
@@ -3247,19 +3247,19 @@ components:
         protected_groups: {type: array, items: {$ref: '#/components/schemas/RoleScope'}, title: 'Exceptions', description: 'Protected accounts in these groups are not excluded, provided that the policy applies to them. All members count as privileged users.'}
         require_notification: {type: boolean, title: 'No reset without a notification', description: 'Requires a mail server and the policy''s setting “Notify the user”. Users need an email address in the directory, or a private one.'}
         separate_counters: {type: boolean, title: 'Protect users from guessing and lockout attacks', description: 'An attacker''s wrong guesses do not block passkeys, recovery codes, temporary access codes, or a browser in which the user was verified before.'}
-        max_failures: {type: [integer, 'null'], title: 'Maximum consecutive failures per method', description: '10 to 1000. The method is then blocked until the user enters a temporary access code. It still works in browsers in which they were verified before.'}
+        max_failures: {type: [integer, 'null'], title: 'Maximum consecutive failures per method', description: '10 to 1000. After this many failures, the method is blocked until the user enters a temporary access code. It still works in browsers in which they were verified before.'}
         registration_inside_only: {type: boolean, title: 'First registration only on the company network', description: 'Elsewhere, users who never had a strong method need a temporary access code to register.'}
         registration_days: {type: [integer, 'null'], title: 'Registration deadline, in days', description: '1 to 365. Counts from each user''s first invitation or, until they are invited, from the day they first had to register. After the deadline, their password is no longer enough for a first registration.'}
         registration_until: {type: [string, 'null'], title: 'Registration deadline, as a date', description: 'After this day (UTC), users who never had a strong method need a temporary access code or a link for a first password.'}
-        outside_methods: {type: [integer, 'null'], title: 'More methods outside the company network', description: 'The number of methods required there for a reset or unlock: 2 or more. A passkey alone is still enough if it is enough on the company network.'}
+        outside_methods: {type: [integer, 'null'], title: 'More methods outside the company network', description: 'How many methods a reset or unlock requires outside the company network: 2 or more. A passkey alone is still enough if it is enough on the company network.'}
         inside_only_tasks: {type: array, items: {enum: [forgot-password, unlock-account, manage-passwords, register, manage-profile, use-passcode, notifications, custom]}, title: 'Workflows restricted to the company network'}
         verify_by_number: {type: boolean, title: 'Verify callers with their own methods', description: 'The operator gives the caller a number. The caller enters it on the Self-Service site and uses one of their methods. Requires “Operators must verify the caller first” in the policy.'}
         approvers: {type: array, items: {enum: [staff, manager]}, title: 'Approval for callers without a method', description: 'Approval is needed only when the operator verifies a caller manually. One approval is enough. Without approvers, or if the policy does not require caller verification, operators act alone.'}
-        send_passcodes: {type: boolean, title: 'Email temporary access codes', description: 'Operators do not see the code. It goes only to an address that a stolen password cannot change once the user has a strong method. Users without such an address get no code.'}
-        passcode_delay: {$ref: '#/components/schemas/Span', title: 'Delay temporary access codes', description: 'A code from the helpdesk works only after this time, so that the user can object. 1 minute to 72 hours, or 0 for no delay.'}
+        send_passcodes: {type: boolean, title: 'Email temporary access codes', description: 'Operators do not see the code. It goes to a private address that the user confirmed after registering a strong method, or else to their Active Directory address if they cannot edit it. Users without such an address get no code.'}
+        passcode_delay: {$ref: '#/components/schemas/Span', title: 'Delay temporary access codes', description: 'A code from the helpdesk works only after this time, so that the user has time to report an impostor. 1 minute to 72 hours, or 0 for no delay.'}
         objection_link: {type: boolean, title: '“This was not me” link in notifications', description: 'The link blocks the user''s self-service for a day, suspends the methods involved and alerts the administrators.'}
         limit_links: {type: boolean, title: 'Limit links for a first password', description: 'At most three links a day per account. Each one also sends a notification to the account''s mailbox.'}
-        exclude_protected: {type: boolean, title: 'Exclude protected accounts', description: 'These are members of Domain Admins and similar groups, accounts with adminCount 1, and members of the protected groups of the connection.'}
+        exclude_protected: {type: boolean, title: 'Exclude protected accounts', description: 'These are members of Domain Admins and similar groups, accounts with adminCount 1, and members of the protected groups that you list for the domain on the Domains page.'}
         allow_smart_card_passwords: {type: boolean, title: 'Allow passwords for smart-card accounts', description: 'Otherwise neither users nor operators can set a password for an account that requires a smart card. Such a password never expires, and works for network logons.'}
     Notices:
       description: 'Who gets a mail when a workflow has ended. The setting of a workflow replaces that of its policy.'
@@ -3306,7 +3306,7 @@ components:
         questions: {type: integer, minimum: 0, title: 'Number of questions', description: '0 turns verification by questions off.'}
         valid_for: {$ref: '#/components/schemas/Span', title: 'Verification lifetime', description: 'At most an hour.'}
         from: {enum: [mandatory, helpdesk, both], default: mandatory, title: 'Question type'}
-        how: {oneOf: [{enum: [operator-types, operator-sees]}, {type: object, additionalProperties: false, required: [characters], properties: {characters: {type: integer, minimum: 1, maximum: 8}}}], default: operator-types, title: 'How the answers are compared', description: 'To check single characters or show the answer, it must be stored. Answers to helpdesk questions always are; for mandatory questions, turn this on under Advanced, Questions. An operator who sees an answer could misuse it.'}
+        how: {oneOf: [{enum: [operator-types, operator-sees]}, {type: object, additionalProperties: false, required: [characters], properties: {characters: {type: integer, minimum: 1, maximum: 8}}}], default: operator-types, title: 'How the answers are compared', description: 'Checking single characters or showing the answer works only if the answer itself is stored, not just its hash. Answers to helpdesk questions are always stored; for mandatory questions, turn storing on under Advanced, Questions. An operator who sees an answer could misuse it.'}
     HelpdeskTask: {enum: [unlock-profile, assign-passcode, enforce-update, reset-password, force-change, unlock-account, enable-account, remove-method, send-first-password-link]}
     HelpdeskWorkflow:
       description: Tasks that an operator does in one go, whether or not they may be done one by one. It ends with the first that fails. `first` is what the operator is asked before; its script and command are told their logon name as `values.operator`, and what is entered in a field `note`, or set as `note` by the script, goes into the audit.
@@ -3334,7 +3334,7 @@ components:
         min_answer_length: {type: integer, title: 'Minimum answer length', description: 'Characters.'}
         reject_same_answer: {type: boolean, title: 'Refuse the same answer to two questions'}
         reject_answer_in_question: {type: boolean, title: 'Refuse an answer that its question contains'}
-        keep_mandatory_answers: {type: boolean, default: false, title: 'Store the answers to mandatory questions for the helpdesk', description: 'Operators can then see these answers, or ask the caller for single characters. If a workflow asks for nothing but these answers, an operator who has seen them could reset the password. Helpdesk questions are safer. Users are informed and must register again. If you turn this off later, they must register again wherever a workflow asks for nothing else.'}
+        keep_mandatory_answers: {type: boolean, default: false, title: 'Store the answers to mandatory questions for the helpdesk', description: 'Operators can then see these answers, or ask the caller for single characters. If a workflow asks for nothing but these answers, an operator who has seen them could reset the password. Helpdesk questions are safer. Users are informed and must register again. If you turn this off later, users must register again before they can use a workflow that asks only for these answers.'}
     Translations: {type: object, maxProperties: 50, additionalProperties: {type: string}, description: 'The same text in other languages, by language tag such as de or pt-br.'}
     PasswordRule:
       type: object
@@ -3377,7 +3377,7 @@ components:
       additionalProperties: false
       required: [longest]
       properties:
-        longest: {type: integer, title: 'Maximum sequence length', description: '2 refuses ABC and 321.'}
+        longest: {type: integer, title: 'Maximum sequence length', description: 'For example, a maximum of 2 refuses ABC and 321.'}
         case_sensitive: {type: boolean, default: false, title: 'Sequences: treat uppercase and lowercase letters as different'}
     SymmetryRule:
       type: object
@@ -3400,7 +3400,7 @@ components:
       required: [properties, shortest]
       properties:
         properties: {type: array, items: {enum: [account-name, display-name, principal-name, mail]}, title: 'Details of the user to refuse'}
-        shortest: {type: integer, title: 'Shortest part to refuse', description: 'Characters. Names and addresses are split at every character that is not a letter or a digit.'}
+        shortest: {type: integer, title: 'Shortest part to refuse', description: 'Names and addresses are split into parts at every character that is not a letter or a digit. Parts with fewer characters than this are allowed in a password.'}
     Passwords:
       type: object
       additionalProperties: false
@@ -3427,8 +3427,8 @@ components:
       required: [connection]
       properties:
         connection: {$ref: '#/components/schemas/Id'}
-        ous: {type: array, items: {$ref: '#/components/schemas/Name'}, title: 'In one of these OUs or their sub-OUs', description: 'Without OUs, the members of the groups count wherever they are.'}
-        groups: {type: array, items: {$ref: '#/components/schemas/Name'}, title: 'And in one of these groups', description: 'Nested members count. Without groups, all users below the OUs count. Without both, the whole domain counts.'}
+        ous: {type: array, items: {$ref: '#/components/schemas/Name'}, title: 'In one of these OUs or their sub-OUs', description: 'If you choose no OU, the policy applies to the members of the groups in any OU.'}
+        groups: {type: array, items: {$ref: '#/components/schemas/Name'}, title: 'And in one of these groups', description: 'Includes nested members. If you choose no group, the policy applies to all users in the OUs. With neither groups nor OUs, it applies to the whole domain.'}
     PolicyRule:
       type: object
       additionalProperties: false
@@ -3443,7 +3443,7 @@ components:
       additionalProperties: false
       required: [text]
       properties:
-        text: {type: string, title: 'Message', description: 'Users read it below the rules. It checks nothing.'}
+        text: {type: string, title: 'Message', description: 'Users see this text below the rules. It does not affect which passwords are accepted.'}
         texts: {$ref: '#/components/schemas/Translations'}
         hides_rules: {type: boolean, default: false, title: 'Show the message instead of the rules', description: 'Users then read only the message, also when a password is refused.'}
     Rule:
@@ -3496,7 +3496,7 @@ components:
       additionalProperties: false
       required: [longest]
       properties:
-        longest: {type: integer, title: 'Maximum adjacent keys', description: '3 refuses qwer and 1qaz.'}
+        longest: {type: integer, title: 'Maximum adjacent keys', description: 'For example, a maximum of 3 refuses qwer and 1qaz.'}
         layouts: {type: array, items: {enum: [qwerty, qwertz, azerty]}, title: 'Keyboards'}
     WordRule:
       type: object
@@ -3505,7 +3505,7 @@ components:
         words: {type: array, items: {type: string}, title: 'Words to refuse', description: 'At most 5000 words of 3 to 50 characters. Uppercase and lowercase letters are treated alike.'}
         lists: {type: array, items: {type: string}, title: 'Word lists to refuse', description: 'The names of word lists on the Passwords page.'}
         anywhere: {type: boolean, default: false, title: 'Refuse these words anywhere in a password', description: 'Otherwise only a password that is exactly one of these words is refused.'}
-        beginning: {type: [integer, 'null'], title: 'Maximum leading characters of a word', description: '5 accepts passw and refuses passwo. Otherwise only whole words count.'}
+        beginning: {type: [integer, 'null'], title: 'Maximum leading characters of a word', description: 'For the word “password”, a maximum of 5 accepts passw and refuses passwo. If empty, only whole words are refused.'}
         reversed: {type: boolean, default: false, title: 'Also when written backwards'}
         substitutions: {type: boolean, default: false, title: 'Also with character substitutions', description: 'Such as p@ssw0rd.'}
     AttributeRule:
@@ -3514,7 +3514,7 @@ components:
       required: [attributes, shortest]
       properties:
         attributes: {type: array, items: {type: string}, title: 'Attributes to refuse', description: 'LDAP names of attributes that the service account can read, such as sn or telephoneNumber.'}
-        shortest: {type: integer, title: 'Shortest part to refuse', description: 'Characters. Names and addresses are split at every character that is not a letter or a digit.'}
+        shortest: {type: integer, title: 'Shortest part to refuse', description: 'Names and addresses are split into parts at every character that is not a letter or a digit. Parts with fewer characters than this are allowed in a password.'}
         reversed: {type: boolean, default: false, title: 'Also when written backwards'}
         substitutions: {type: boolean, default: false, title: 'Also with character substitutions', description: 'Such as p@ssw0rd.'}
     SimilarityRule:
@@ -3533,8 +3533,8 @@ components:
       type: object
       additionalProperties: false
       properties:
-        least_days: {type: [integer, 'null'], title: 'Minimum password age, in days', description: 'A reset is always possible.'}
-        most_days: {type: [integer, 'null'], title: 'Maximum password age, in days', description: 'A daily task then requires a change at the next logon. Its first run does so for every password that is already older.'}
+        least_days: {type: [integer, 'null'], title: 'Minimum password age, in days', description: 'Applies only to password changes. A reset is always possible.'}
+        most_days: {type: [integer, 'null'], title: 'Maximum password age, in days', description: 'When a password is older, a daily task makes the user change it at the next logon. The task''s first run affects every password that is already too old.'}
         by_length: {type: array, items: {type: object, additionalProperties: false, required: [length, days], properties: {length: {type: integer}, days: {type: integer}}}, title: 'Maximum age by password length', description: 'Pairs of a length and an age in days. Applies only to passwords that were set through passquorum.'}
     ControllerSettings:
       type: object
@@ -3544,7 +3544,7 @@ components:
         connection: {$ref: '#/components/schemas/Id'}
         container: {$ref: '#/components/schemas/Name', title: 'DN of the rules object', description: 'Such as CN=passquorum-rules,CN=One Identity,CN=System,DC=corp,DC=example. The leader creates it; its parent must exist.'}
         on_failure: {enum: [open, closed], title: 'When a controller cannot use its rules'}
-        without_proof: {type: boolean, default: false, title: 'Do not check that the controllers enforce the rules', description: 'The check needs NTLM and the RPC ports. Without it, only the agents'' reports are known.'}
+        without_proof: {type: boolean, default: false, title: 'Do not check that the controllers enforce the rules', description: 'The check needs NTLM and the RPC ports. Without the check, the realm relies on what the agent on each domain controller reports.'}
 
     ConnectedSystem:
       type: object
@@ -3571,10 +3571,10 @@ components:
       required: [url, token, excluded_groups]
       properties:
         url: {type: string, maxLength: 1000, title: 'Base URL', description: 'Without /Users, such as https://scim.example.com/v2.'}
-        token: {$ref: '#/components/schemas/Sealed', title: 'Bearer token', description: 'It is stored for this URL only.'}
-        authorities: {type: string, title: 'Trusted CAs', description: 'PEM certificates of the CAs that sign the service''s certificate. Without them, those that the node''s operating system trusts.'}
+        token: {$ref: '#/components/schemas/Sealed', title: 'Bearer token', description: 'Enter it again if you change the base URL.'}
+        authorities: {type: string, title: 'Trusted CAs', description: 'PEM certificates of the CAs that sign the service''s certificate. Leave empty to use the CAs that the node''s operating system trusts.'}
         attribute: {enum: [userName, externalId], default: userName, title: 'Target attribute', description: 'It must equal the source attribute for exactly one account in the connected system.'}
-        excluded_groups: {type: array, maxItems: 100, items: {type: string}, title: 'Excluded groups', description: 'Display names. Passwords of their members are never synchronised. Add the system''s administrator groups.'}
+        excluded_groups: {type: array, maxItems: 100, items: {type: string}, title: 'Excluded groups', description: 'The groups'' display names in the SCIM service. Passwords of their members are never synchronised. Add the system''s administrator groups.'}
 
     NewConnectedSystem:
       type: object
@@ -3858,7 +3858,7 @@ components:
         methods: {type: integer, minimum: 1, default: 1, title: 'Methods required', description: 'How many different methods a user needs to verify their identity.'}
         strong: {type: integer, minimum: 0, default: 0, title: 'Strong methods required', description: 'Questions, the password and a code by email are not strong methods.'}
         phishing_resistant: {type: boolean, title: 'Require a passkey', description: 'A passkey does not work on a phishing site.'}
-        passkey_suffices: {type: boolean, title: 'A passkey alone is enough', description: 'The required numbers of methods then apply only to users without a passkey.'}
+        passkey_suffices: {type: boolean, title: 'A passkey alone is enough', description: '“Methods required” and “Strong methods required” then apply only to users without a passkey.'}
     Privileged:
       type: object
       additionalProperties: false
@@ -3903,7 +3903,7 @@ components:
         attempts: {$ref: '#/components/schemas/AttemptSettings'}
         languages: {$ref: '#/components/schemas/LanguageSettings'}
         leavers: {type: array, items: {$ref: '#/components/schemas/UserScope'}, description: 'Users who have left: their profiles are removed once a day. At most one entry for each domain.'}
-        leaver_days: {type: [integer, 'null'], minimum: 1, maximum: 3650, title: 'Remove leavers'' methods, after days', description: '1 to 3650. Accounts that have been disabled or deleted for this long lose their methods, private addresses and password hashes. Missing accounts and large removals wait for your confirmation under Daily tasks.'}
+        leaver_days: {type: [integer, 'null'], minimum: 1, maximum: 3650, title: 'Remove leavers'' methods, after days', description: '1 to 3650. Accounts that have been disabled or deleted for this long lose their methods, private addresses and password hashes. If an account is no longer found, or unusually many are affected, you must first confirm the removal under Daily tasks.'}
         schedules: {type: object, propertyNames: {$ref: '#/components/schemas/DailyTaskName'}, additionalProperties: {$ref: '#/components/schemas/Schedule'}, description: The sorts of daily tasks that have days or a time of their own.}
     LanguageSettings:
       type: object
@@ -3916,9 +3916,9 @@ components:
       additionalProperties: false
       properties:
         source_counts_only_failures: {type: boolean, title: 'Count only failed attempts per IP address', description: 'An office that shares one address is then limited only by its failed attempts.'}
-        one_password_counter: {type: boolean, title: 'Wrong passwords never lock an account in the domain', description: 'All sites share one counter per user. It blocks further attempts just before the lowest account lockout threshold of your domains is reached.'}
+        one_password_counter: {type: boolean, title: 'Wrong passwords never lock an account in the domain', description: 'Each user''s wrong passwords are counted across all passquorum sites. Further attempts are blocked just before the lowest account lockout threshold of your domains is reached.'}
         staff_separate_counters: {type: boolean, title: 'Protect administrators and operators from lockout attacks', description: 'An attacker''s wrong guesses do not block passkeys, recovery codes, or a browser that has signed in before.'}
-        staff_max_failures: {type: [integer, 'null'], title: 'Maximum consecutive failures for administrators and operators', description: '10 to 1000. The method is then blocked until they enter a temporary access code from an administrator. It still works in browsers that have signed in before.'}
+        staff_max_failures: {type: [integer, 'null'], title: 'Maximum consecutive failures for administrators and operators', description: '10 to 1000. After this many failures with one method, that method is blocked until they enter a temporary access code from an administrator. It still works in browsers that have signed in before.'}
     ReportSettings:
       type: object
       additionalProperties: false
@@ -3926,7 +3926,7 @@ components:
         mailed: {type: array, items: {enum: [policies, served-users, must-register, registrations, user-actions, helpdesk-actions, operators, most-locked, most-helped, expiring-passwords, resets, user-methods, audit, staff]}, title: 'Reports to email', description: 'An email has the first 50 rows of its report at most, and a link to the rest.'}
         recipients: {type: array, maxItems: 10, items: {type: string}, title: 'Recipients of reports', description: 'At most 10 email addresses. Recipients see user names without signing in.'}
         days: {type: integer, minimum: 1, maximum: 366, default: 7, title: 'Report period, in days', description: 'Counted back from the day of the email, or forward for expiring passwords.'}
-        allowance: {type: [integer, 'null'], minimum: 0, title: 'User limit', description: 'The number of users that your licence or budget covers. With more, administrators see a warning after each sign-in. Nothing is blocked.'}
+        allowance: {type: [integer, 'null'], minimum: 0, title: 'User limit', description: 'The number of users that your licence or budget covers. If there are more users, administrators see a warning after each sign-in. Nothing is blocked.'}
     OfflineSettings:
       type: object
       additionalProperties: false
@@ -4078,7 +4078,7 @@ components:
       description: 'Where the leader shows the realm to legacy clients.'
       required: [connection, container]
       properties:
-        connection: {$ref: '#/components/schemas/Id', title: 'Domain', description: 'The domain that contains it.'}
+        connection: {$ref: '#/components/schemas/Id', title: 'Domain', description: 'The domain that contains the storage container.'}
         container: {$ref: '#/components/schemas/Name', title: 'Storage container', description: 'Its distinguished name, such as CN=_QPMStorageContainer,CN=System,DC=corp,DC=example. Its parent must exist.'}
     Logon:
       type: object
@@ -4131,12 +4131,12 @@ components:
         url: {$ref: '#/components/schemas/WebhookUrl', title: 'Address', description: 'It must start with https://, or with syslog+tls:// for a syslog server. Path and query may contain a token, so only administrators who may change them can see them.'}
         secret: {$ref: '#/components/schemas/Sealed', title: 'Signing secret', description: 'The receiver must know the same secret: whsec_ and 24 to 64 random bytes in base64. Syslog needs none.'}
         events: {$ref: '#/components/schemas/EventGroups', title: 'Audit records to send'}
-        format: {$ref: '#/components/schemas/RecordFormat', title: 'Format', description: 'Syslog, names and notes need a format other than the native one.'}
+        format: {$ref: '#/components/schemas/RecordFormat', title: 'Format', description: 'The native format cannot be sent to a syslog server, and cannot include names or notes.'}
         details: {$ref: '#/components/schemas/RecordDetails', title: 'Personal data to send'}
-        credential: {$ref: '#/components/schemas/Sealed', title: 'Authorization header or client secret', description: 'The whole value of the header, such as Splunk TOKEN. With a token URL it is the client''s secret instead. It is stored for these servers only.'}
+        credential: {$ref: '#/components/schemas/Sealed', title: 'Authorization header or client secret', description: 'The whole value of the header, such as Splunk TOKEN. With a token URL, enter the client secret instead. Enter it again if you change the server in the address or the token URL.'}
         authorities: {type: string, title: 'Trusted CAs', description: 'PEM certificates of the CAs that sign the server''s certificate. Leave empty to use those that the node''s operating system trusts.'}
         line_feed: {type: boolean, title: 'End each syslog message with a line feed', description: 'For receivers that do not read the length before a message, such as a TCP input of Splunk.'}
-        token_url: {type: [string, 'null'], title: 'Token URL', description: 'For receivers that need an OAuth token, such as Microsoft Sentinel. The leader gets it by client credentials.'}
+        token_url: {type: [string, 'null'], title: 'Token URL', description: 'For receivers that need an OAuth token, such as Microsoft Sentinel. The token is requested with the client ID and secret.'}
         token_client: {type: string, title: 'OAuth client ID'}
         token_scope: {type: string, title: 'OAuth scope'}
     Factors:
@@ -4145,7 +4145,7 @@ components:
       additionalProperties: false
       properties:
         sites: {type: array, maxItems: 8, items: {type: string, pattern: '^https://'}, title: 'Site URLs', description: 'Where browsers reach the sites, such as https://reset.corp.example, with the path prefix if there is one. Passkeys work only there, and identity providers send users back there.'}
-        passkey_domain: {type: [string, 'null'], title: 'Passkey domain', description: 'Every site must be in it. Write an international name in its xn-- form. If it is empty, the host of the first site is the domain. Changing the domain makes all registered passkeys useless.'}
+        passkey_domain: {type: [string, 'null'], title: 'Passkey domain', description: 'The DNS domain that contains the host of every site URL, such as corp.example. Write an international name in its xn-- form. If empty, the host of the first site URL is used. Changing the domain makes all registered passkeys useless.'}
         radius: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/Radius'}]}
         providers: {type: array, maxItems: 8, items: {$ref: '#/components/schemas/Provider'}}
         issuers: {type: array, maxItems: 8, items: {$ref: '#/components/schemas/Issuer'}}
@@ -4158,8 +4158,8 @@ components:
       required: [label, user_attribute, nas_identifier, servers]
       properties:
         label: {type: string, maxLength: 100, title: 'Display name'}
-        user_attribute: {$ref: '#/components/schemas/UserAttribute', title: 'User name attribute', description: 'The servers get its value as User-Name. Usually sAMAccountName or userPrincipalName.'}
-        nas_identifier: {type: string, maxLength: 63, title: 'NAS identifier', description: 'The servers know the realm by this name.'}
+        user_attribute: {$ref: '#/components/schemas/UserAttribute', title: 'User name attribute', description: 'The directory attribute that is sent to the RADIUS servers as User-Name. Usually sAMAccountName or userPrincipalName.'}
+        nas_identifier: {type: string, maxLength: 63, title: 'NAS identifier', description: 'The name by which passquorum identifies itself to the RADIUS servers.'}
         servers: {type: array, minItems: 1, maxItems: 8, items: {$ref: '#/components/schemas/RadiusServer'}}
         fixed_passcode: {type: [string, 'null'], title: 'Push keyword', description: 'Sent instead of a token code, such as “push” for Duo. Users then press a button and type nothing.'}
     RadiusServer:
@@ -4168,7 +4168,7 @@ components:
       required: [address, timeout]
       properties:
         address: {type: string, title: 'Address', description: 'Host and port, such as nps.corp.example:1812.'}
-        secret: {$ref: '#/components/schemas/ServiceSecret', title: 'Shared secret', description: 'It is stored for this address only.'}
+        secret: {$ref: '#/components/schemas/ServiceSecret', title: 'Shared secret', description: 'Enter it again if you change the address.'}
         timeout: {$ref: '#/components/schemas/Span', title: 'Timeout', description: 'At most 45 seconds, or 120 for a server that sends push notifications. NPS needs 60 or more.'}
         accept_unsigned: {type: boolean, title: 'Accept answers without Message-Authenticator', description: 'An attacker on the network can forge such answers (Blast-RADIUS).'}
         pushes: {type: boolean, title: 'This server sends push notifications', description: 'Requests are not retried, and do not fail over to another server while this one has not answered.'}
@@ -4181,19 +4181,19 @@ components:
         name: {$ref: '#/components/schemas/Identifier', title: 'Short name', description: 'Policies refer to it by this name. Use lowercase letters, digits and underscores.'}
         label: {type: string, maxLength: 100, title: 'Display name'}
         channel: {enum: [sms, call, push], title: 'Delivery channel'}
-        user: {type: string, title: 'Account at the provider', description: 'Requests contain it as %USER%.'}
-        password: {$ref: '#/components/schemas/ServiceSecret', title: 'Password or key', description: 'Requests contain it as %PASS%. It is stored for the servers of these requests only. Do not put a key into a request: other administrators and the history would show it.'}
+        user: {type: string, title: 'Account at the provider', description: 'Replaces %USER% in the requests to the provider.'}
+        password: {$ref: '#/components/schemas/ServiceSecret', title: 'Password or key', description: 'Replaces %PASS% in the requests to the provider. Enter it again if you change the server of a request. Do not type the key itself into a request: other administrators and the history would show it.'}
         basic_authentication: {type: boolean, title: 'Send account and password by HTTP basic authentication'}
-        sender_id: {type: string, title: 'Sender', description: 'Requests contain it as %SENDERID%.'}
+        sender_id: {type: string, title: 'Sender', description: 'Replaces %SENDERID% in the requests to the provider.'}
         authorities: {type: string, title: 'Trusted CAs', description: 'PEM certificates of the CAs that sign the server''s certificate. Leave empty to use those that the node''s operating system trusts.'}
         timeout: {$ref: '#/components/schemas/Span', title: 'Timeout', description: 'For each request; at most 20 seconds.'}
-        user_attribute: {$ref: '#/components/schemas/UserAttribute', title: 'User ID attribute', description: 'Requests contain its value as %ACCOUNT%.'}
+        user_attribute: {$ref: '#/components/schemas/UserAttribute', title: 'User ID attribute', description: 'The directory attribute whose value replaces %ACCOUNT% in the requests to the provider.'}
         phone_attributes: {type: array, items: {$ref: '#/components/schemas/UserAttribute'}, title: 'Phone number attributes', description: 'In order of preference, such as mobile and otherMobile.'}
         registered_numbers: {type: boolean, title: 'Prefer the phone number that the user has registered'}
-        number_format: {enum: [plus, plain, zeros, raw], default: plus, title: 'Phone number format', description: 'Requests contain the number as %TO%.'}
+        number_format: {enum: [plus, plain, zeros, raw], default: plus, title: 'Phone number format', description: 'The number replaces %TO% in the requests to the provider.'}
         country_code: {type: [integer, 'null'], title: 'Country code', description: 'For numbers that are written without one, such as 49.'}
         allowed_prefixes: {type: array, items: {type: string}, title: 'Allowed phone number prefixes', description: 'Such as +49. If there are none, any number can get a message at your cost.'}
-        message: {type: string, title: 'Message', description: 'Requests contain it as %MESSAGE%. %CODE% in it stands for the code. If it is empty, users get a text in their language.'}
+        message: {type: string, title: 'Message', description: 'Replaces %MESSAGE% in the requests to the provider. Write %CODE% where the code belongs. If empty, users get a text in their language.'}
         digits: {type: integer, minimum: 6, maximum: 10, title: 'Code length', description: '6 to 10.'}
         life: {$ref: '#/components/schemas/Span', title: 'Code or notification lifetime'}
         start: {$ref: '#/components/schemas/ProviderRequest'}
@@ -4210,10 +4210,10 @@ components:
         headers: {type: array, items: {type: string}, title: 'Headers', description: 'Each as Name: value.'}
         body: {type: string, title: 'Body'}
         encoding: {enum: [form, json, xml, plain], default: form, title: 'Body format', description: 'It decides the content type, and how values are escaped.'}
-        statuses: {type: array, items: {type: string}, title: 'Expected HTTP status codes', description: 'If there are none, 200 to 299. Any other status in this list, such as 401, is a refusal.'}
-        accepted: {type: string, title: 'Success pattern', description: 'A regular expression. It matches if the message was sent, the user approved or the code is right.'}
-        refused: {type: string, title: 'Refusal pattern', description: 'A regular expression. It matches if the provider or the user refused.'}
-        reference: {type: string, title: 'Reference ID pattern', description: 'A regular expression. Later requests contain its first group as %REFERENCE%.'}
+        statuses: {type: array, items: {type: string}, title: 'Expected HTTP status codes', description: 'If empty, 200 to 299. Any unlisted status is an error. Without a refusal pattern, a listed status of 400 or more means that the provider or the user refused.'}
+        accepted: {type: string, title: 'Success pattern', description: 'A regular expression. It must match the response when the message was sent, the user approved or the code is right.'}
+        refused: {type: string, title: 'Refusal pattern', description: 'A regular expression. It must match the response when the provider or the user refused.'}
+        reference: {type: string, title: 'Reference ID pattern', description: 'A regular expression. Its first capture group replaces %REFERENCE% in later requests.'}
     Issuer:
       type: object
       additionalProperties: false
@@ -4221,18 +4221,18 @@ components:
       properties:
         name: {$ref: '#/components/schemas/Identifier', title: 'Short name', description: 'Policies refer to it by this name. Use lowercase letters, digits and underscores.'}
         label: {type: string, maxLength: 100, title: 'Display name'}
-        url: {type: string, maxLength: 1000, title: 'Issuer', description: 'Its URL, exactly as it appears in its tokens. Discovery starts there.'}
-        client: {type: string, title: 'Client ID', description: 'The ID under which you registered this realm there.'}
-        secret: {$ref: '#/components/schemas/ServiceSecret', title: 'Client secret', description: 'A public client has none. It is stored for this issuer and client id only.'}
+        url: {type: string, maxLength: 1000, title: 'Issuer', description: 'The provider''s URL, exactly as in the iss claim of its tokens. Its OpenID configuration is read from below this URL.'}
+        client: {type: string, title: 'Client ID', description: 'The ID under which you registered passquorum at the provider.'}
+        secret: {$ref: '#/components/schemas/ServiceSecret', title: 'Client secret', description: 'A public client has none. Enter it again if you change the issuer or the client ID.'}
         scopes: {type: array, items: {type: string}, title: 'Scopes', description: 'In addition to openid, such as email.'}
-        claim: {type: string, title: 'User claim', description: 'Choose one that users cannot change there.'}
+        claim: {type: string, title: 'User claim', description: 'The claim in the ID token that identifies the user. Choose one that users cannot change at the provider.'}
         attribute: {type: string, title: 'Matching directory attribute', description: 'The directory attribute that must have the claim''s value, such as userPrincipalName.'}
         authorities: {type: string, title: 'Trusted CAs', description: 'PEM certificates of the CAs that sign the server''s certificate. Leave empty to use those that the node''s operating system trusts.'}
         assurance_claim: {enum: [acr, amr, acrs], default: acr, title: 'Authentication strength claim'}
-        assurance_values: {type: array, items: {type: string, maxLength: 128}, title: 'Required claim values', description: 'The ID token must have one of them, such as mfa in amr or c1 in acrs. A context in acrs proves nothing unless a Conditional Access policy demands MFA for it, for all users.'}
-        independent: {type: boolean, default: false, title: 'This provider is independent of the domain password', description: 'Users cannot sign in there with that password alone.'}
-        sign_in_only: {type: boolean, default: false, title: 'Use only for the sign-in of administrators and operators', description: 'It then does not count as a strong method for anybody.'}
-        groups_claim: {type: [string, 'null'], title: 'Groups claim', description: 'Without it, roles come from group membership in the directory.'}
+        assurance_values: {type: array, items: {type: string, maxLength: 128}, title: 'Required claim values', description: 'The ID token must have one of these values, such as mfa in the claim amr or c1 in the claim acrs. An authentication context in acrs proves nothing unless a Conditional Access policy demands MFA for it, for all users.'}
+        independent: {type: boolean, default: false, title: 'This provider is independent of the domain password', description: 'Select this only if the domain password alone cannot sign a user in at the provider.'}
+        sign_in_only: {type: boolean, default: false, title: 'Use only for the sign-in of administrators and operators', description: 'The provider then does not count as a strong method for anybody.'}
+        groups_claim: {type: [string, 'null'], title: 'Groups claim', description: 'The claim in the ID token that lists the user''s groups or roles. If empty, roles come from group membership in the directory.'}
         groups: {type: array, items: {$ref: '#/components/schemas/ClaimedGroup'}, title: 'Group mapping', description: 'Maps a value of the groups claim to a directory group. Whoever signs in with that value gets the group''s roles.'}
     ClaimedGroup:
       type: object
@@ -4257,13 +4257,13 @@ components:
         single_sign_on_only: {type: boolean, title: 'Disable password sign-in', description: 'Members of the emergency groups can still use their password.'}
         emergency: {type: array, items: {$ref: '#/components/schemas/RoleScope'}, title: 'Emergency groups', description: 'Their members may always sign in with a password, also while the identity provider is unavailable.'}
         second_factor_roles: {type: array, items: {enum: [full, read-only, auditor, responder, policy-administrator, helpdesk]}, title: 'Second factor for administrators and operators'}
-        second_factors: {type: array, maxItems: 8, items: {$ref: '#/components/schemas/Factor'}, title: 'Second factor', description: 'Administrators and operators who have none register an app or a passkey at sign-in, with a temporary access code from an administrator.'}
+        second_factors: {type: array, maxItems: 8, items: {$ref: '#/components/schemas/Factor'}, title: 'Second factor', description: 'Administrators and operators who have no second factor register an app or a passkey at sign-in, with a temporary access code from an administrator.'}
         passkeys: {type: boolean, title: 'Sign-in with a passkey alone'}
         fresh_for: {$ref: '#/components/schemas/Span', title: 'Require reauthentication after', description: 'After this time an administrator must sign in again before they change anything but texts and appearance. At most an hour.'}
         bulk_approval: {type: boolean, title: 'A second administrator approves each bulk task', description: 'Two-person approval for the tasks of full administrators on the After a breach page. Tasks of responders always need an approval.'}
         passcode_needs_password: {type: boolean, title: 'Administrators and operators need their password with a temporary access code', description: 'Applies to roles that need a second factor. The code then lasts at most an hour, and the Self-Service site refuses it.'}
         max_token_days: {type: [integer, 'null'], minimum: 1, maximum: 3650, title: 'Maximum lifetime of API tokens, in days', description: '1 to 3650. A token that is created without a lifetime gets this one. Existing tokens keep theirs.'}
-        first_factor_needs_passcode: {type: boolean, title: 'These roles need a temporary access code for their first registration', description: 'Otherwise a stolen password is enough to register a method on the Self-Service site. It has no effect alone: also choose the roles that need a second factor, and their methods.'}
+        first_factor_needs_passcode: {type: boolean, title: 'These roles need a temporary access code for their first registration', description: 'Otherwise a stolen password is enough to register a method on the Self-Service site. This setting has no effect alone: also choose the roles that need a second factor, and their methods.'}
     WebhookUrl: {type: string, maxLength: 1000, examples: ['https://siem.corp.example/in'], description: 'Over http:// only an address of the node''s own host. `syslog+tls://HOST:PORT` names a syslog server, whose secret is empty. From feature level 7 a caller without the scope `config` reads `/(kept)` instead of path and query, which may contain a token. If you send `/(kept)`, the stored path and query stay.'}
     RecordFormat: {enum: [native, flat, ocsf-1.8, cef], default: native, description: 'Any other than `native` needs feature level 7. Over HTTP, `ocsf-1.8` comes as a JSON array and `cef` as lines of text.'}
     RecordDetails: {type: array, uniqueItems: true, items: {enum: [person, operator, note]}}
@@ -4289,8 +4289,8 @@ components:
       type: object
       additionalProperties: false
       properties:
-        sender: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/MailAddress'}], title: 'Sender', description: 'Without it the sender of the realm applies. The mail servers must accept this address.'}
-        sender_name: {type: [string, 'null'], title: 'Sender''s name', description: 'Without it the name in the email settings applies.'}
+        sender: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/MailAddress'}], title: 'Sender', description: 'If empty, the sender in the email settings applies. The mail servers must accept this address.'}
+        sender_name: {type: [string, 'null'], title: 'Sender''s name', description: 'If empty, the name in the email settings applies.'}
         logo: {oneOf: [{type: 'null'}, {type: string, contentEncoding: base64}], title: 'Logo in emails', description: 'PNG or JPEG, at most 200 KiB. Without it emails have the logo of the pages, unless that is an SVG.'}
         texts: {type: array, items: {type: object, additionalProperties: false, required: [template, language, subject, body], properties: {template: {type: string}, language: {type: string}, subject: {type: string}, body: {type: string}}}}
     MailServer:

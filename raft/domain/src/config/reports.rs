@@ -89,7 +89,7 @@ impl ReportKind {
             Self::HelpdeskActions => "What operators did, and for whom.",
             Self::Operators => "How many resets, unlocks and temporary access codes each operator handled.",
             Self::TopLocked => {
-                "The users with the most lockouts and failed attempts. Many can mean an attack."
+                "The users with the most lockouts and failed attempts. A high number can indicate an attack."
             }
             Self::TopHelped => "The users who needed the helpdesk most.",
             Self::ExpiringPasswords => "Whose password expires soon, earliest first.",

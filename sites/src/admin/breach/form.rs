@@ -42,7 +42,7 @@ pub(super) fn sections(config: &RealmConfig) -> Vec<FormSection> {
         EditInput::checkbox(
             "force_change",
             "Force a password change",
-            "Windows asks for a new password at the next logon. Until then the old password is enough to set it.",
+            "Windows asks for a new password at the next logon. Until then, anyone who knows the old password can choose the new one.",
             false,
         ),
         EditInput::checkbox(

@@ -147,7 +147,7 @@ pub(super) fn general_inputs(workflow: &Workflow, languages: &TranslationLanguag
     let description = Workflow::current_wording(&workflow.description);
     inputs.push(EditInput::line("description", "Description", description_hint, description));
     inputs.extend(languages.line_inputs("descriptions", "Description", &workflow.descriptions));
-    let enabled_hint = "Otherwise no user can start it.";
+    let enabled_hint = "If this is off, no user can start the workflow.";
     inputs.push(EditInput::checkbox("enabled", "Offered to users", enabled_hint, workflow.enabled));
     inputs.push(EditInput::checkbox(
         "hidden",
@@ -160,7 +160,7 @@ pub(super) fn general_inputs(workflow: &Workflow, languages: &TranslationLanguag
     inputs.push(EditInput::choice(
         "notices",
         "Email when it ends",
-        "Replaces the setting of the policy.",
+        "Overrides the policy's notification settings for this workflow.",
         selected.map_or("", |(key, ..)| key),
         &options,
     ));

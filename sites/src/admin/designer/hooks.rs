@@ -25,7 +25,7 @@ pub fn inputs(prefix: &str, activity: &Activity) -> Vec<EditInput> {
         EditInput::line(
             format!("{prefix}.around.command"),
             "Command to run first",
-            "A name from [commands] in the node.toml of every node that is not in the DMZ. It runs after the script and may refuse the step. It runs at each attempt, so it must be safe to repeat. Administrators with the full role see its standard error on the Scripts page. Leave empty for no command.",
+            "A name from [commands] in the node.toml of every node that is not in the DMZ. The command runs after the script and may refuse the step. It runs at each attempt, so it must be safe to repeat. Administrators with the full role see its standard error on the Scripts page. Leave empty for no command.",
             hooks.command.as_ref().map_or("", Identifier::as_str),
         ),
     ]

@@ -41,12 +41,12 @@ pub(super) fn question_inputs(
         EditInput::number(
             format!("{prefix}.count"),
             "Number of random questions",
-            "Used for random questions.",
+            "Applies only if questions are drawn at random.",
             count,
         ),
     ];
     inputs.extend(QUESTION_KIND_OPTIONS.iter().map(|(category, key, label)| {
-        let hint = "Used for random questions. If you select none of the three, all kinds are used.";
+        let hint = "Applies only if questions are drawn at random. If you select no kind of question, all three kinds are used.";
         EditInput::checkbox(format!("{prefix}.from.{key}"), label, hint, settings.from.contains(category))
     }));
     inputs.extend([

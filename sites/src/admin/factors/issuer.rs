@@ -21,7 +21,7 @@ use serde_json::json;
 const FIELD_PREFIX: &str = "issuer";
 const REDIRECT_URI_HINT: &str =
     "At the provider, add each site URL followed by /openid/return as a redirect URI.";
-const STRENGTH_HINT: &str = "If the domain password alone signs a user in there, anyone who steals that password also passes this method. \
+const STRENGTH_HINT: &str = "If the domain password alone signs a user in at the provider, anyone who steals that password also passes this method. \
     Require a strong sign-in, or state why none is needed.";
 const NO_ASSURANCE_MESSAGE: &str =
     "enter the values that show a strong sign-in, or select one of the two checkboxes below";

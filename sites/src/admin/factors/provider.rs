@@ -17,11 +17,9 @@ use passquorum_sites_engine::configuration::settings::factors::{
 
 const FIELD_PREFIX: &str = "provider";
 
-const START_HINT: &str = "It sends the message, places the call or pushes the notification. Leave the address empty if users read the code from a token. Requests may also contain %CODE%, %REQUESTID%, and %NUMBER%: two digits that the page shows too.";
-const POLL_HINT: &str =
-    "It asks whether the user has approved. Leave the address empty if users type a code.";
-const CHECK_HINT: &str =
-    "It checks a code that the provider generated. Leave the address empty if this realm generates the code.";
+const START_HINT: &str = "This request sends the message, places the call or pushes the notification. Leave the address empty if users read the code from a token. Requests may also contain %CODE%, %REQUESTID%, and %NUMBER%: two digits that the page shows too.";
+const POLL_HINT: &str = "This request asks the provider whether the user has approved. Leave the address empty if users type a code.";
+const CHECK_HINT: &str = "This request checks a code that the provider generated. Leave the address empty if this realm generates the code.";
 
 pub(super) struct ProviderForm {
     provider: MessageProvider,

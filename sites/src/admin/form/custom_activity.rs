@@ -59,7 +59,7 @@ pub(in crate::admin) fn inputs(
         EditInput::line(
             format!("{prefix}.command"),
             "Command",
-            "A name from [commands] in the node.toml of every node that is not in the DMZ. It runs last and decides whether the step succeeds. Administrators with the full role see its standard error on the Scripts page: write no secrets there. Leave empty for no command.",
+            "A name from [commands] in the node.toml of every node that is not in the DMZ. The command runs after the script and decides whether the step succeeds. Administrators with the full role see its standard error on the Scripts page: write no secrets there. Leave empty for no command.",
             activity.command.as_ref().map_or("", Identifier::as_str),
         ),
     ]);

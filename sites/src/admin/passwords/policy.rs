@@ -101,7 +101,7 @@ pub(super) fn edit_form(
     inputs.extend(setting_inputs::inputs("message", &[settings::HIDES_RULES], &message));
     let section = FormSection::new("Custom message", "", inputs).in_tab("Rules");
     sections.push(if policy.message.is_some() { section } else { section.collapsible() });
-    let hint = "Before anything is saved, you see how many of its members would get which rules.";
+    let hint = "Before anything is saved, you see how many of the group's members would get which rules.";
     sections.push(FormSection::new(
         "What would change",
         "",

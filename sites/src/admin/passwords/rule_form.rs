@@ -150,7 +150,7 @@ fn section_note(rule: &Rule) -> &'static str {
             "Each node checks passwords against its own list (site.breached_passwords in node.toml, built with passquorum breaches build). A node without a list refuses every new password."
         }
         Rule::Common(_) => {
-            "Those on a built-in list, also with numbers or symbols appended. Domain controllers do not check this rule."
+            "Refuses the passwords on a built-in list, also with numbers or symbols appended. Domain controllers do not check this rule."
         }
         _ if rule.is_controller_enforceable() => "",
         _ => {
@@ -215,7 +215,9 @@ impl EditableRule for PolicyRule {
                 &settings::MAX_AGE_BY_LENGTH,
                 InputControl::Lines(lines.join("\n")),
             );
-            inputs.push(input.append_hint("One per line, such as 16 = 365."));
+            inputs.push(input.append_hint(
+                "One per line: 16 = 365 lets a password of 16 or more characters last 365 days.",
+            ));
         }
         let basic_count = inputs.len();
         if self.rule.is_controller_enforceable() {

@@ -69,7 +69,7 @@ impl SystemForm {
         });
         let inputs =
             name.into_iter().chain(setting_inputs::inputs("", settings::SYSTEM_SETTINGS, system)).collect();
-        let note = "It gets the new passwords of the policies that select it under Advanced, Password rules.";
+        let note = "This system gets a user's new password only if their policy selects it under Advanced, Password rules.";
         let target = match &system.target {
             SystemTarget::Ldap(ldap) => FormSection::new(
                 "Directory",

@@ -46,7 +46,7 @@ pub(super) fn expiry_section(rules: &EnforcementRules, config: &RealmConfig) -> 
         days_input(
             PASSWORD_EXPIRY_PREFIX,
             "Expiry reminders, in days",
-            "Days before the password expires, such as 14, 3, 1. A reminder never comes later than that.",
+            "Days before the password expires, such as 14, 3, 1. If the daily task does not run on such a day, the reminder is sent earlier.",
             rules.password_expiry.as_ref(),
             &DEFAULT_DAYS_BEFORE_EXPIRY,
         ),

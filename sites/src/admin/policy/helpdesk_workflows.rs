@@ -63,7 +63,7 @@ fn inputs(
         EditInput::checkbox(
             field_name(index, "enabled"),
             "Offered to operators",
-            "Otherwise no operator can use it.",
+            "If this is off, no operator can use the workflow.",
             workflow.is_none_or(|workflow| workflow.enabled),
         ),
         EditInput::line(

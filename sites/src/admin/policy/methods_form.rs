@@ -121,14 +121,14 @@ pub(super) fn upgrade_section(
         EditInput { label: format!("{}: {}", PROTECTED_GROUPS.label, input.label), ..input }
             .append_hint(PROTECTED_GROUPS.hint)
     }));
-    let note = "Once the upgrade is finalised, these are only under Safeguards of this policy.";
+    let note = "Once the upgrade is finalised, these settings move to the page Safeguards of this policy.";
     Some(FormSection::new("Safeguards", note, inputs).full_role_only().in_tab("Verification"))
 }
 
 fn methods_note(policy: &ManagementPolicy, context: &MethodsContext) -> String {
     let mut note = OFFERED_METHODS.hint.to_owned();
     if policy.methods.is_none() {
-        note.push_str(" Each workflow still has its own methods; these are the ones of Forgot my password. Once you change them here, the built-in workflows and the helpdesk follow this list.");
+        note.push_str(" Each workflow still has its own methods; this list shows those of Forgot my password. Once you change them here, the built-in workflows and the helpdesk follow this list.");
     }
     let overriding: Vec<_> = policy.overriding_workflows().map(Workflow::display_name).collect();
     if !overriding.is_empty() {

@@ -16,8 +16,7 @@ const FIELD_PREFIX: &str = "general.reports";
 
 pub(in crate::admin) fn edit_form(config: &RealmConfig) -> EditForm {
     let reports = &config.general.reports;
-    let note =
-        "The daily task Scheduled reports sends them, every day unless you give it other days under General.";
+    let note = "The daily task Scheduled reports emails the selected reports, every day unless you give it other days under General.";
     EditForm {
         title: "Scheduled reports and user limit".to_owned(),
         menu_path: super::PAGE_PATH,

@@ -156,7 +156,7 @@ async fn the_audit_log_continues_into_the_history() {
     let html = root.get("/admin/audit").await.html;
     assert!(html.contains("Realm created") && html.contains("older records may be missing"), "{html}");
     let html = root.post("/admin/audit", &[("name", "alice")]).await.html;
-    assert!(html.contains("unknown whether others had it before"), "{html}");
+    assert!(html.contains("unknown whether others had the name before"), "{html}");
 }
 
 #[tokio::test]

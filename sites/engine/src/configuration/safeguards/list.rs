@@ -54,7 +54,7 @@ pub(super) const SAFEGUARDS: [Safeguard; 19] = [
     Safeguard {
         name: "attempt-counting",
         title: "Protect sign-ins from guessing and lockout attacks",
-        effect: "Administrators and operators get the same protection as users. Wrong passwords stop before the domain locks the account, and only failures count against an IP address.",
+        effect: "A stranger's guesses cannot lock administrators and operators out of a browser that they have used before. Password attempts are blocked before the domain would lock the account, and only failures count towards the limit per IP address.",
         prerequisites: &[],
         edit: SafeguardEdit::Realm(|general| {
             let recommended = AttemptSettings::RECOMMENDED;
@@ -111,7 +111,7 @@ pub(super) const SAFEGUARDS: [Safeguard; 19] = [
     Safeguard {
         name: "verify-callers",
         title: "Verify callers with their own methods",
-        effect: "Operators must verify each caller, and can give them a number to enter on the Self-Service site. Turning this off removes only the number.",
+        effect: "Operators must verify each caller, and can give them a number to enter on the Self-Service site. If you turn this off, operators must still verify callers, but cannot use such a number.",
         prerequisites: &[],
         edit: SafeguardEdit::EachPolicy(|policy, _| {
             policy.safeguards.verify_by_number = !always_needs_approval(policy);
@@ -146,7 +146,7 @@ pub(super) const SAFEGUARDS: [Safeguard; 19] = [
     Safeguard {
         name: "objection-link",
         title: "“This was not me” link in notifications",
-        effect: "The link blocks the user's self-service, suspends the methods involved and alerts the administrators. Operators are allowed to reset passwords and remove methods.",
+        effect: "The link blocks the user's self-service, suspends the methods involved and alerts the administrators. Turning this on also lets operators reset passwords and remove methods, so that they can secure the account.",
         prerequisites: &[Prerequisite::MailServer, Prerequisite::AlertAddress],
         edit: SafeguardEdit::EachPolicy(|policy, _| {
             notify_user(policy);
@@ -168,7 +168,7 @@ pub(super) const SAFEGUARDS: [Safeguard; 19] = [
     Safeguard {
         name: SEND_PASSCODES,
         title: "Email temporary access codes",
-        effect: "Operators do not see the code. It goes to an address that the password alone cannot change once the user has a strong method. Users without such an address get no code.",
+        effect: "Operators do not see the code. It goes to a private address that the user confirmed after registering a strong method, or else to their Active Directory address if they cannot edit it. Users without such an address get no code.",
         prerequisites: &[Prerequisite::MailServer],
         edit: SafeguardEdit::EachPolicy(|policy, _| policy.safeguards.send_passcodes = true),
         undo: SafeguardEdit::EachPolicy(|policy, _| policy.safeguards.send_passcodes = false),
@@ -187,7 +187,7 @@ pub(super) const SAFEGUARDS: [Safeguard; 19] = [
     Safeguard {
         name: "staff-second-factor",
         title: "Second factor for administrators and operators",
-        effect: "Sessions without a second factor end, yours too. Those who have none need a temporary access code from an administrator to register one.",
+        effect: "Everyone who signed in without a second factor is signed out, and that applies to you too. Those who have no second factor need a temporary access code from an administrator to register one.",
         prerequisites: &[Prerequisite::AdministratorAccess],
         edit: SafeguardEdit::Realm(|general| require_second_factor(&mut general.factors)),
         undo: SafeguardEdit::Realm(|general| {
@@ -216,7 +216,7 @@ pub(super) const SAFEGUARDS: [Safeguard; 19] = [
     Safeguard {
         name: CLEAR_LEAVERS,
         title: "Remove leavers' methods",
-        effect: "An account that has been disabled or deleted for 90 days loses its methods, private address and password hashes. You confirm missing accounts and large removals.",
+        effect: "An account that has been disabled or deleted for 90 days loses its methods, private address and password hashes. If an account is no longer found, or unusually many are affected, you must first confirm the removal under Daily tasks.",
         prerequisites: &[],
         edit: SafeguardEdit::Realm(|general| {
             general.leaver_days.get_or_insert(90);

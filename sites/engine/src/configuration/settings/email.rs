@@ -40,13 +40,13 @@ pub const POLICY_EMAIL: &[Setting] = &[
     setting(
         "sender",
         "Sender",
-        "Without it the sender of the realm applies. The mail servers must accept this address.",
+        "If empty, the sender in the email settings applies. The mail servers must accept this address.",
         SettingInput::OptionalLine,
     ),
     setting(
         "sender_name",
         "Sender's name",
-        "Without it the name in the email settings applies.",
+        "If empty, the name in the email settings applies.",
         SettingInput::OptionalLine,
     ),
     POLICY_LOGO,
@@ -109,7 +109,7 @@ pub const WEBHOOK_SETTINGS: &[Setting] = &[
     setting(
         "format",
         "Format",
-        "Syslog, names and notes need a format other than the native one.",
+        "The native format cannot be sent to a syslog server, and cannot include names or notes.",
         SettingInput::Choice(FORMAT_OPTIONS),
     ),
     setting("details", "Personal data to send", "", SettingInput::MultiChoice(DETAIL_OPTIONS)),
@@ -122,7 +122,7 @@ pub const WEBHOOK_SETTINGS: &[Setting] = &[
     setting(
         "token_url",
         "Token URL",
-        "For receivers that need an OAuth token, such as Microsoft Sentinel. The leader gets it by client credentials.",
+        "For receivers that need an OAuth token, such as Microsoft Sentinel. The token is requested with the client ID and secret.",
         SettingInput::OptionalLine,
     ),
     setting("token_client", "OAuth client ID", "", SettingInput::Line),
@@ -133,7 +133,7 @@ pub const WEBHOOK_SETTINGS: &[Setting] = &[
 pub const WEBHOOK_CREDENTIAL: Setting = setting(
     "credential",
     "Authorization header or client secret",
-    "The whole value of the header, such as Splunk TOKEN. With a token URL it is the client's secret instead. It is stored for these servers only.",
+    "The whole value of the header, such as Splunk TOKEN. With a token URL, enter the client secret instead. Enter it again if you change the server in the address or the token URL.",
     SettingInput::Custom,
 );
 

@@ -13,7 +13,7 @@ pub const SITE_SETTINGS: &[Setting] = &[
     setting(
         "passkey_domain",
         "Passkey domain",
-        "Every site must be in it. Write an international name in its xn-- form. If it is empty, the host of the first site is the domain. Changing the domain makes all registered passkeys useless.",
+        "The DNS domain that contains the host of every site URL, such as corp.example. Write an international name in its xn-- form. If empty, the host of the first site URL is used. Changing the domain makes all registered passkeys useless.",
         SettingInput::OptionalLine,
     ),
 ];
@@ -31,13 +31,13 @@ pub const RADIUS_SETTINGS: &[Setting] = &[
     setting(
         "user_attribute",
         "User name attribute",
-        "The servers get its value as User-Name. Usually sAMAccountName or userPrincipalName.",
+        "The directory attribute that is sent to the RADIUS servers as User-Name. Usually sAMAccountName or userPrincipalName.",
         SettingInput::Line,
     ),
     setting(
         "nas_identifier",
         "NAS identifier",
-        "The servers know the realm by this name.",
+        "The name by which passquorum identifies itself to the RADIUS servers.",
         SettingInput::Line,
     ),
     setting(
@@ -72,7 +72,7 @@ pub const RADIUS_SERVER_SETTINGS: &[Setting] = &[
 ];
 
 pub const SHARED_SECRET: Setting =
-    setting("secret", "Shared secret", "It is stored for this address only.", SettingInput::Custom);
+    setting("secret", "Shared secret", "Enter it again if you change the address.", SettingInput::Custom);
 
 pub const PROVIDER_SETTINGS: &[Setting] = &[
     SHORT_NAME,
@@ -83,7 +83,12 @@ pub const PROVIDER_SETTINGS: &[Setting] = &[
         "",
         SettingInput::Choice(&[option("sms", "Text message"), option("call", "Call"), option("push", "App")]),
     ),
-    setting("user", "Account at the provider", "Requests contain it as %USER%.", SettingInput::Line),
+    setting(
+        "user",
+        "Account at the provider",
+        "Replaces %USER% in the requests to the provider.",
+        SettingInput::Line,
+    ),
     PROVIDER_PASSWORD,
     setting(
         "basic_authentication",
@@ -98,7 +103,12 @@ pub const PROVIDER_SETTINGS: &[Setting] = &[
         SettingInput::OptionalLine,
     ),
     setting("token_scope", "OAuth scope", "", SettingInput::Line),
-    setting("sender_id", "Sender", "Requests contain it as %SENDERID%.", SettingInput::Line),
+    setting(
+        "sender_id",
+        "Sender",
+        "Replaces %SENDERID% in the requests to the provider.",
+        SettingInput::Line,
+    ),
     setting("timeout", "Timeout", "For each request; at most 20 seconds.", SettingInput::Seconds),
     TRUSTED_CAS,
 ];
@@ -106,7 +116,7 @@ pub const PROVIDER_SETTINGS: &[Setting] = &[
 pub const PROVIDER_PASSWORD: Setting = setting(
     "password",
     "Password or key",
-    "Requests contain it as %PASS%. It is stored for the servers of these requests only. Do not put a key into a request: other administrators and the history would show it.",
+    "Replaces %PASS% in the requests to the provider. Enter it again if you change the server of a request. Do not type the key itself into a request: other administrators and the history would show it.",
     SettingInput::Custom,
 );
 
@@ -114,7 +124,7 @@ pub const RECIPIENT_SETTINGS: &[Setting] = &[
     setting(
         "user_attribute",
         "User ID attribute",
-        "Requests contain its value as %ACCOUNT%.",
+        "The directory attribute whose value replaces %ACCOUNT% in the requests to the provider.",
         SettingInput::Line,
     ),
     setting(
@@ -132,7 +142,7 @@ pub const RECIPIENT_SETTINGS: &[Setting] = &[
     setting(
         "number_format",
         "Phone number format",
-        "Requests contain the number as %TO%.",
+        "The number replaces %TO% in the requests to the provider.",
         SettingInput::Choice(&[
             option("plus", "+4930123456"),
             option("plain", "4930123456"),
@@ -160,7 +170,7 @@ pub const CODE_SETTINGS: &[Setting] = &[
     setting(
         "message",
         "Message",
-        "Requests contain it as %MESSAGE%. %CODE% in it stands for the code. If it is empty, users get a text in their language.",
+        "Replaces %MESSAGE% in the requests to the provider. Write %CODE% where the code belongs. If empty, users get a text in their language.",
         SettingInput::Line,
     ),
     setting("digits", "Code length", "6 to 10.", SettingInput::Number),
@@ -196,25 +206,25 @@ pub const REQUEST_SETTINGS: &[Setting] = &[
     setting(
         "statuses",
         "Expected HTTP status codes",
-        "If there are none, 200 to 299. Any other status in this list, such as 401, is a refusal.",
+        "If empty, 200 to 299. Any unlisted status is an error. Without a refusal pattern, a listed status of 400 or more means that the provider or the user refused.",
         SettingInput::Lines,
     ),
     setting(
         "accepted",
         "Success pattern",
-        "A regular expression. It matches if the message was sent, the user approved or the code is right.",
+        "A regular expression. It must match the response when the message was sent, the user approved or the code is right.",
         SettingInput::Line,
     ),
     setting(
         "refused",
         "Refusal pattern",
-        "A regular expression. It matches if the provider or the user refused.",
+        "A regular expression. It must match the response when the provider or the user refused.",
         SettingInput::Line,
     ),
     setting(
         "reference",
         "Reference ID pattern",
-        "A regular expression. Later requests contain its first group as %REFERENCE%.",
+        "A regular expression. Its first capture group replaces %REFERENCE% in later requests.",
         SettingInput::Line,
     ),
 ];
@@ -225,13 +235,23 @@ pub const ISSUER_SETTINGS: &[Setting] = &[
     setting(
         "url",
         "Issuer",
-        "Its URL, exactly as it appears in its tokens. Discovery starts there.",
+        "The provider's URL, exactly as in the iss claim of its tokens. Its OpenID configuration is read from below this URL.",
         SettingInput::Line,
     ),
-    setting("client", "Client ID", "The ID under which you registered this realm there.", SettingInput::Line),
+    setting(
+        "client",
+        "Client ID",
+        "The ID under which you registered passquorum at the provider.",
+        SettingInput::Line,
+    ),
     CLIENT_SECRET,
     setting("scopes", "Scopes", "In addition to openid, such as email.", SettingInput::Lines),
-    setting("claim", "User claim", "Choose one that users cannot change there.", SettingInput::Line),
+    setting(
+        "claim",
+        "User claim",
+        "The claim in the ID token that identifies the user. Choose one that users cannot change at the provider.",
+        SettingInput::Line,
+    ),
     setting(
         "attribute",
         "Matching directory attribute",
@@ -255,19 +275,19 @@ pub const ASSURANCE_SETTINGS: &[Setting] = &[
     setting(
         "assurance_values",
         "Required claim values",
-        "The ID token must have one of them, such as mfa in amr or c1 in acrs. A context in acrs proves nothing unless a Conditional Access policy demands MFA for it, for all users.",
+        "The ID token must have one of these values, such as mfa in the claim amr or c1 in the claim acrs. An authentication context in acrs proves nothing unless a Conditional Access policy demands MFA for it, for all users.",
         SettingInput::Lines,
     ),
     setting(
         "independent",
         "This provider is independent of the domain password",
-        "Users cannot sign in there with that password alone.",
+        "Select this only if the domain password alone cannot sign a user in at the provider.",
         SettingInput::Checkbox,
     ),
     setting(
         "sign_in_only",
         "Use only for the sign-in of administrators and operators",
-        "It then does not count as a strong method for anybody.",
+        "The provider then does not count as a strong method for anybody.",
         SettingInput::Checkbox,
     ),
 ];
@@ -275,14 +295,14 @@ pub const ASSURANCE_SETTINGS: &[Setting] = &[
 pub const CLIENT_SECRET: Setting = setting(
     "secret",
     "Client secret",
-    "A public client has none. It is stored for this issuer and client id only.",
+    "A public client has none. Enter it again if you change the issuer or the client ID.",
     SettingInput::Custom,
 );
 
 pub const GROUPS_CLAIM: Setting = setting(
     "groups_claim",
     "Groups claim",
-    "Without it, roles come from group membership in the directory.",
+    "The claim in the ID token that lists the user's groups or roles. If empty, roles come from group membership in the directory.",
     SettingInput::OptionalLine,
 );
 
@@ -337,14 +357,14 @@ pub const SECOND_FACTOR_ROLES: Setting = setting(
 pub const SECOND_FACTORS: Setting = setting(
     "second_factors",
     "Second factor",
-    "Administrators and operators who have none register an app or a passkey at sign-in, with a temporary access code from an administrator.",
+    "Administrators and operators who have no second factor register an app or a passkey at sign-in, with a temporary access code from an administrator.",
     SettingInput::Custom,
 );
 
 pub const FIRST_FACTOR: Setting = setting(
     "first_factor_needs_passcode",
     "These roles need a temporary access code for their first registration",
-    "Otherwise a stolen password is enough to register a method on the Self-Service site. It has no effect alone: also choose the roles that need a second factor, and their methods.",
+    "Otherwise a stolen password is enough to register a method on the Self-Service site. This setting has no effect alone: also choose the roles that need a second factor, and their methods.",
     SettingInput::Checkbox,
 );
 
@@ -399,7 +419,7 @@ pub const REQUIREMENT_SETTINGS: &[Setting] = &[
     setting(
         "passkey_suffices",
         "A passkey alone is enough",
-        "The required numbers of methods then apply only to users without a passkey.",
+        "“Methods required” and “Strong methods required” then apply only to users without a passkey.",
         SettingInput::Checkbox,
     ),
 ];

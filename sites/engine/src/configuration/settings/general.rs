@@ -29,7 +29,7 @@ pub const NETWORK_SETTINGS: &[Setting] = &[setting(
 pub const LEAVER_SETTINGS: &[Setting] = &[setting(
     "leaver_days",
     "Remove leavers' methods, after days",
-    "1 to 3650. Accounts that have been disabled or deleted for this long lose their methods, private addresses and password hashes. Missing accounts and large removals wait for your confirmation under Daily tasks.",
+    "1 to 3650. Accounts that have been disabled or deleted for this long lose their methods, private addresses and password hashes. If an account is no longer found, or unusually many are affected, you must first confirm the removal under Daily tasks.",
     SettingInput::OptionalNumber,
 )];
 
@@ -97,7 +97,7 @@ pub const ATTEMPT_SETTINGS: &[Setting] = &[
     setting(
         "one_password_counter",
         "Wrong passwords never lock an account in the domain",
-        "All sites share one counter per user. It blocks further attempts just before the lowest account lockout threshold of your domains is reached.",
+        "Each user's wrong passwords are counted across all passquorum sites. Further attempts are blocked just before the lowest account lockout threshold of your domains is reached.",
         SettingInput::Checkbox,
     ),
     setting(
@@ -109,7 +109,7 @@ pub const ATTEMPT_SETTINGS: &[Setting] = &[
     setting(
         "staff_max_failures",
         "Maximum consecutive failures for administrators and operators",
-        "10 to 1000. The method is then blocked until they enter a temporary access code from an administrator. It still works in browsers that have signed in before.",
+        "10 to 1000. After this many failures with one method, that method is blocked until they enter a temporary access code from an administrator. It still works in browsers that have signed in before.",
         SettingInput::OptionalNumber,
     ),
 ];
@@ -122,7 +122,7 @@ pub const MIRROR_CONTAINER: Setting = setting(
     SettingInput::Custom,
 );
 pub const MIRROR_CONNECTION: Setting =
-    setting("connection", "Domain", "The domain that contains it.", SettingInput::Custom);
+    setting("connection", "Domain", "The domain that contains the storage container.", SettingInput::Custom);
 
 pub const OFFLINE_SETTINGS: &[Setting] = &[
     setting(

@@ -51,7 +51,7 @@ const TASK_OPTIONS: &[SettingOption] = &[
     option_with_hint(
         "force-change",
         "Require a new password at the next logon",
-        "A user who cannot change a password at logon can no longer sign in.",
+        "Until the password is changed, the user cannot sign in to anything that offers no password change at logon.",
     ),
     option_with_hint(
         "unlock-account",
@@ -120,6 +120,6 @@ pub const VERIFICATION_SETTINGS: &[Setting] = &[
 pub const ANSWER_COMPARISON: Setting = setting(
     "how",
     "How the answers are compared",
-    "To check single characters or show the answer, it must be stored. Answers to helpdesk questions always are; for mandatory questions, turn this on under Advanced, Questions. An operator who sees an answer could misuse it.",
+    "Checking single characters or showing the answer works only if the answer itself is stored, not just its hash. Answers to helpdesk questions are always stored; for mandatory questions, turn storing on under Advanced, Questions. An operator who sees an answer could misuse it.",
     SettingInput::Custom,
 );

@@ -39,7 +39,12 @@ pub const REPETITION_RULE: &[Setting] = &[
 ];
 
 pub const SEQUENCE_RULE: &[Setting] = &[
-    setting("longest", "Maximum sequence length", "2 refuses ABC and 321.", SettingInput::Number),
+    setting(
+        "longest",
+        "Maximum sequence length",
+        "For example, a maximum of 2 refuses ABC and 321.",
+        SettingInput::Number,
+    ),
     setting(
         "case_sensitive",
         "Sequences: treat uppercase and lowercase letters as different",
@@ -99,7 +104,7 @@ pub const USER_PROPERTY_RULE: &[Setting] = &[
 const MIN_PART_LEN: Setting = setting(
     "shortest",
     "Shortest part to refuse",
-    "Characters. Names and addresses are split at every character that is not a letter or a digit.",
+    "Names and addresses are split into parts at every character that is not a letter or a digit. Parts with fewer characters than this are allowed in a password.",
     SettingInput::Number,
 );
 
@@ -124,14 +129,14 @@ const MODE_OPTIONS: &[SettingOption] = &[
 pub const SCOPE_OUS: Setting = setting(
     "ous",
     "In one of these OUs or their sub-OUs",
-    "Without OUs, the members of the groups count wherever they are.",
+    "If you choose no OU, the policy applies to the members of the groups in any OU.",
     SettingInput::Custom,
 );
 
 pub const SCOPE_GROUPS: Setting = setting(
     "groups",
     "And in one of these groups",
-    "Nested members count. Without groups, all users below the OUs count. Without both, the whole domain counts.",
+    "Includes nested members. If you choose no group, the policy applies to all users in the OUs. With neither groups nor OUs, it applies to the whole domain.",
     SettingInput::Custom,
 );
 
@@ -145,8 +150,12 @@ pub const SITES_ONLY: Setting = setting(
 pub const CUSTOM_TEXT: Setting =
     setting("text", "Custom text", "Shown instead of the built-in text.", SettingInput::Line);
 
-pub const CUSTOM_MESSAGE: Setting =
-    setting("text", "Message", "Users read it below the rules. It checks nothing.", SettingInput::Custom);
+pub const CUSTOM_MESSAGE: Setting = setting(
+    "text",
+    "Message",
+    "Users see this text below the rules. It does not affect which passwords are accepted.",
+    SettingInput::Custom,
+);
 
 pub const HIDES_RULES: Setting = setting(
     "hides_rules",
@@ -203,7 +212,12 @@ pub const DISALLOWED_CHARS_RULE: &[Setting] = &[
 ];
 
 pub const KEYBOARD_RULE: &[Setting] = &[
-    setting("longest", "Maximum adjacent keys", "3 refuses qwer and 1qaz.", SettingInput::Number),
+    setting(
+        "longest",
+        "Maximum adjacent keys",
+        "For example, a maximum of 3 refuses qwer and 1qaz.",
+        SettingInput::Number,
+    ),
     setting("layouts", "Keyboards", "", SettingInput::MultiChoice(LAYOUT_OPTIONS)),
 ];
 
@@ -233,7 +247,7 @@ pub const WORD_RULE: &[Setting] = &[
     setting(
         "beginning",
         "Maximum leading characters of a word",
-        "5 accepts passw and refuses passwo. Otherwise only whole words count.",
+        "For the word “password”, a maximum of 5 accepts passw and refuses passwo. If empty, only whole words are refused.",
         SettingInput::OptionalNumber,
     ),
     MATCH_ANYWHERE,
@@ -271,13 +285,13 @@ pub const AGE_RULE: &[Setting] = &[
     setting(
         "least_days",
         "Minimum password age, in days",
-        "A reset is always possible.",
+        "Applies only to password changes. A reset is always possible.",
         SettingInput::OptionalNumber,
     ),
     setting(
         "most_days",
         "Maximum password age, in days",
-        "A daily task then requires a change at the next logon. Its first run does so for every password that is already older.",
+        "When a password is older, a daily task makes the user change it at the next logon. The task's first run affects every password that is already too old.",
         SettingInput::OptionalNumber,
     ),
 ];
@@ -306,7 +320,7 @@ pub const CONTROLLER_SETTINGS: &[Setting] = &[
     setting(
         "without_proof",
         "Do not check that the controllers enforce the rules",
-        "The check needs NTLM and the RPC ports. Without it, only the agents' reports are known.",
+        "The check needs NTLM and the RPC ports. Without the check, the realm relies on what the agent on each domain controller reports.",
         SettingInput::Checkbox,
     ),
 ];
@@ -368,7 +382,7 @@ pub const SCIM_URL: Setting =
     setting("url", "Base URL", "Without /Users, such as https://scim.example.com/v2.", SettingInput::Line);
 
 pub const SCIM_TOKEN: Setting =
-    setting("token", "Bearer token", "It is stored for this URL only.", SettingInput::Custom);
+    setting("token", "Bearer token", "Enter it again if you change the base URL.", SettingInput::Custom);
 
 pub const SCIM_TARGET: &[Setting] = &[
     Setting {
@@ -376,14 +390,14 @@ pub const SCIM_TARGET: &[Setting] = &[
         ..ACCOUNT_ATTRIBUTE
     },
     Setting {
-        hint: "Display names. Passwords of their members are never synchronised. Add the system's administrator groups.",
+        hint: "The groups' display names in the SCIM service. Passwords of their members are never synchronised. Add the system's administrator groups.",
         input: SettingInput::Lines,
         ..EXCLUDED_GROUPS
     },
     setting(
         "authorities",
         "Trusted CAs",
-        "PEM certificates of the CAs that sign the service's certificate. Without them, those that the node's operating system trusts.",
+        "PEM certificates of the CAs that sign the service's certificate. Leave empty to use the CAs that the node's operating system trusts.",
         SettingInput::Block,
     ),
 ];

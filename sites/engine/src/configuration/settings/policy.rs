@@ -36,7 +36,7 @@ pub const SAFEGUARD_SETTINGS: &[Setting] = &[
     setting(
         "exclude_protected",
         "Exclude protected accounts",
-        "These are members of Domain Admins and similar groups, accounts with adminCount 1, and members of the protected groups of the connection.",
+        "These are members of Domain Admins and similar groups, accounts with adminCount 1, and members of the protected groups that you list for the domain on the Domains page.",
         SettingInput::Checkbox,
     ),
     setting(
@@ -57,7 +57,7 @@ pub const GUESS_LIMIT_SETTINGS: &[Setting] = &[
     setting(
         "max_failures",
         "Maximum consecutive failures per method",
-        "10 to 1000. The method is then blocked until the user enters a temporary access code. It still works in browsers in which they were verified before.",
+        "10 to 1000. After this many failures, the method is blocked until the user enters a temporary access code. It still works in browsers in which they were verified before.",
         SettingInput::OptionalNumber,
     ),
 ];
@@ -84,7 +84,7 @@ pub const LOCATION_SETTINGS: &[Setting] = &[
     setting(
         "outside_methods",
         "More methods outside the company network",
-        "The number of methods required there for a reset or unlock: 2 or more. A passkey alone is still enough if it is enough on the company network.",
+        "How many methods a reset or unlock requires outside the company network: 2 or more. A passkey alone is still enough if it is enough on the company network.",
         SettingInput::OptionalNumber,
     ),
     setting(
@@ -124,20 +124,20 @@ pub const IMPOSTOR_SETTINGS: &[Setting] = &[
             option_with_hint(
                 "manager",
                 "Approval for callers without a method: by the user's manager",
-                "This covers the same callers. If both are ticked, one approval is enough.",
+                "Applies when the operator verifies a caller manually. If a second operator or an administrator may also approve, one approval is enough.",
             ),
         ]),
     ),
     setting(
         "send_passcodes",
         "Email temporary access codes",
-        "Operators do not see the code. It goes only to an address that a stolen password cannot change once the user has a strong method. Users without such an address get no code.",
+        "Operators do not see the code. It goes to a private address that the user confirmed after registering a strong method, or else to their Active Directory address if they cannot edit it. Users without such an address get no code.",
         SettingInput::Checkbox,
     ),
     setting(
         "passcode_delay",
         "Delay temporary access codes",
-        "A code from the helpdesk works only after this time, so that the user can object. 1 minute to 72 hours, or 0 for no delay.",
+        "A code from the helpdesk works only after this time, so that the user has time to report an impostor. 1 minute to 72 hours, or 0 for no delay.",
         SettingInput::Seconds,
     ),
     setting(
@@ -184,7 +184,7 @@ pub const FIRST_PASSWORD: &[Setting] = &[
     setting(
         "address",
         "External site URL",
-        "Where new employees reach the Self-Service site from home, such as https://pw.example.com. Without it the link has the URL of a node. Links for objections and approvals use it too.",
+        "Where new employees reach the Self-Service site from home, such as https://pw.example.com. Without it the link has the URL of a node. “This was not me” links and approval links use this URL too.",
         SettingInput::OptionalLine,
     ),
 ];
@@ -230,7 +230,7 @@ pub const QUESTION_SETTINGS: &[Setting] = &[
     setting(
         "keep_mandatory_answers",
         "Store the answers to mandatory questions for the helpdesk",
-        "Operators can then see these answers, or ask the caller for single characters. If a workflow asks for nothing but these answers, an operator who has seen them could reset the password. Helpdesk questions are safer. Users are informed and must register again. If you turn this off later, they must register again wherever a workflow asks for nothing else.",
+        "Operators can then see these answers, or ask the caller for single characters. If a workflow asks for nothing but these answers, an operator who has seen them could reset the password. Helpdesk questions are safer. Users are informed and must register again. If you turn this off later, users must register again before they can use a workflow that asks only for these answers.",
         SettingInput::Checkbox,
     ),
 ];

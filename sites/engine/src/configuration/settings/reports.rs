@@ -38,6 +38,6 @@ pub const EMAILED_REPORTS: &[Setting] = &[
 pub const ALLOWANCE_SETTINGS: &[Setting] = &[setting(
     "allowance",
     "User limit",
-    "The number of users that your licence or budget covers. With more, administrators see a warning after each sign-in. Nothing is blocked.",
+    "The number of users that your licence or budget covers. If there are more users, administrators see a warning after each sign-in. Nothing is blocked.",
     SettingInput::OptionalNumber,
 )];
