@@ -149,7 +149,11 @@ async fn an_erased_user_leaves_no_note(realm: &Realm, id: u64, server: &Postgres
     assert_ne!(server.sql("one", ABOUT_ALICE).unwrap(), "0");
 
     let dir = realm.data_dir(id);
-    assert_eq!(run(&["history", "erase", "alice", "--dir", &dir]).code, 64, "it wants a confirmation");
+    for (name, exists) in [("alice", true), ("nobody-at-all", false)] {
+        let unconfirmed = run(&["history", "erase", name, "--dir", &dir]);
+        assert_eq!(unconfirmed.code, 64, "it wants a confirmation");
+        assert_eq!(unconfirmed.err.contains("exists today"), exists, "{unconfirmed:?}");
+    }
     // This names her in a record that has no subject.
     let unregistered =
         run(&["profiles", "unregister", "--alias", "DEMO", "--user", "alice", "--yes", "--dir", &dir]);

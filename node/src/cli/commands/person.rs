@@ -1,6 +1,8 @@
 //! `person`: shows and erases what the realm holds about a person.
 
-use super::{CliError, confirm, data_dir, format_date, print_response, print_warnings};
+use super::{
+    CliError, confirm, data_dir, eprint_line, escape_controls, format_date, print_response, print_warnings,
+};
 use crate::cli::args::{EraseArgs, OutputArgs, PersonCommand};
 use crate::cli::client::LocalClient;
 use passquorum_sites_engine::personal_data::PersonalDataReport;
@@ -17,10 +19,23 @@ pub(super) async fn run(command: PersonCommand) -> Result<(), CliError> {
 
 pub(super) async fn erase(path: &str, EraseArgs { output, user, yes }: &EraseArgs) -> Result<(), CliError> {
     if !yes {
+        // Once a leaver is erased, nothing shows that the name had an earlier holder.
+        if has_account(output, user).await {
+            eprint_line(&format!(
+                "warning: the account {} exists today. This erases the data of its present owner, not of a leaver who had the name.",
+                escape_controls(user)
+            ));
+        }
         confirm::require_name("the user's name", user, "--yes")?;
     }
     let heading = "The erasure is committed. A stopped node follows when it starts. This remains:";
     print_report(path, output, user, heading).await
+}
+
+/// Asks only the directory, since `person show` reads the whole history. A failure must not prevent an erasure.
+async fn has_account(output: &OutputArgs, user: &str) -> bool {
+    let Ok(dir) = data_dir(&output.local.dir) else { return false };
+    LocalClient::new(dir).post::<Value>("/api/v1/methods/list", &json!({ "name": user })).await.is_ok()
 }
 
 async fn print_report(path: &str, output: &OutputArgs, user: &str, heading: &str) -> Result<(), CliError> {
@@ -31,7 +46,7 @@ async fn print_report(path: &str, output: &OutputArgs, user: &str, heading: &str
         let status = if report.is_deleted {
             " (no connection shows the account, so it counts as deleted)"
         } else {
-            ""
+            " (the account counts as existing)"
         };
         let mut lines = vec![format!("Subject {}{status}", report.subject), heading.to_owned()];
         for place in report.places {

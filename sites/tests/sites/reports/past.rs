@@ -97,6 +97,8 @@ async fn a_reused_name_lists_its_holders() {
             assert!(refusal.contains(&holder.to_hex()), "{refusal}");
             assert_eq!(find(&holder.to_hex()).await, Ok(holder));
         }
+        let html = root.submit("/admin/personal-data", &[("name", holders[0].to_hex().as_str())]).await.html;
+        assert_eq!(html.contains("its present owner"), !is_deleted, "{html}");
     }
 }
 
