@@ -164,8 +164,9 @@ async fn render_page(
         }
     }
     // The history is masked and its reading is audited, as in reports. The window's details show names in any case.
-    let recent_names = OperatorNames::resolve(ports, &state, &recent, PersonalData::Shown).await;
-    let stored_names = OperatorNames::resolve(ports, &state, &stored, ports.personal_data()).await;
+    let mut recent_names = OperatorNames::resolve(ports, &state, &recent, PersonalData::Shown).await;
+    let mut stored_names = OperatorNames::resolve(ports, &state, &stored, ports.personal_data()).await;
+    recent_names.mark_namesakes(&mut stored_names);
     if let Some(first) = stored.last()
         && ports.has_level(FeatureLevel::SEVENTH)
     {

@@ -99,6 +99,17 @@ async fn a_reused_name_lists_its_holders() {
         }
         let html = root.submit("/admin/personal-data", &[("name", holders[0].to_hex().as_str())]).await.html;
         assert_eq!(html.contains("its present owner"), !is_deleted, "{html}");
+
+        for holder in holders {
+            ports
+                .record_audit(Actor::Helpdesk(holder), AuditEvent::PeopleSearched, None, "carol")
+                .await
+                .unwrap();
+        }
+        let html = root.get("/admin/audit").await.html;
+        for holder in holders {
+            assert_eq!(html.contains(&format!("alice ({holder})")), is_deleted, "{html}");
+        }
     }
 }
 

@@ -9,6 +9,7 @@ use passquorum_domain::ports::history::HistoryEntry;
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::{Actor, AuditEvent};
 use passquorum_domain::types::ids::KeyedHash;
+use passquorum_text::fold_case;
 use std::collections::{BTreeMap, BTreeSet};
 
 pub struct OperatorNames(BTreeMap<KeyedHash, String>);
@@ -84,6 +85,19 @@ impl OperatorNames {
             }
         }
         Self(names)
+    }
+
+    /// Adds the start of the subject to each name that several people in the two lists have.
+    pub fn mark_namesakes(&mut self, other: &mut Self) {
+        let mut holders = BTreeMap::<_, BTreeSet<KeyedHash>>::new();
+        for (person, name) in self.0.iter().chain(&other.0) {
+            holders.entry(fold_case(name)).or_default().insert(*person);
+        }
+        for (person, name) in self.0.iter_mut().chain(&mut other.0) {
+            if holders.get(&fold_case(name)).is_some_and(|people| people.len() > 1) {
+                *name = format!("{name} ({person})");
+            }
+        }
     }
 
     pub(super) fn insert(&mut self, person: KeyedHash, name: String) {
