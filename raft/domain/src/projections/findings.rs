@@ -306,7 +306,7 @@ fn fault_tolerance_finding(status: &ClusterStatus) -> Option<Finding> {
             "With two servers, or after an interrupted switch, keep one voter: passquorum node switch --to ID. Otherwise let \
              one more node join: passquorum token create --role voter"
         }
-        1 => "Let two more nodes join (manual: nodes.md).",
+        1 => "Let two more nodes join: passquorum token create --role voter",
         even if even % 2 == 0 => "Let one more node join: passquorum token create --role voter",
         _ => "Enough nodes have joined: each gets its vote once it runs and is in sync.",
     };

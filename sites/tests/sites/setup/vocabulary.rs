@@ -135,8 +135,11 @@ async fn the_first_reset_takes_few_fields_and_few_terms_and_each_term_is_explain
     let fields: Vec<_> = pages.iter().take(6).map(count_fields).collect();
     assert_eq!(fields, [2, 2, 2, 3, 1, 3]);
 
-    // The host name is not a term.
-    let texts: Vec<_> = pages.iter().map(|page| words(page).replace(" node 1 example com", "")).collect();
+    // Host names and commands are not terms.
+    let texts: Vec<_> = pages
+        .iter()
+        .map(|page| words(page).replace(" node 1 example com", "").replace(" token create role voter", ""))
+        .collect();
     let mut used = Vec::new();
     let mut unexplained = Vec::new();
     for term in TERMS.split(", ") {
