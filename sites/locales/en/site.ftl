@@ -554,7 +554,7 @@ fact-status = Status
 # The distinguished name of the account.
 fact-object = Object
 locked-for = Locked for { $span }
-lock-imposed = An administrator has locked self-service for this user, perhaps after a breach. Others may know the answers. Ask the administrators before you unlock it.
+lock-imposed = An administrator has locked self-service for this user, perhaps after a breach. Others may know the answers. Ask the administrators before you unlock self-service.
 locked-until = until { $at }
 not-locked = Not locked
 locked-in-part = Locked for the password or in one browser
@@ -678,7 +678,7 @@ reset-change-inside-only = On the Self-Service site, the user can change it only
 reset-done-cannot-change = The new password is set. The user keeps it, because this account has “User cannot change password”.
 reset-too-many-guesses = Too many typed passwords were refused for this user within the last hour. Use a generated password.
 reset-needs-enabling = The account must be enabled before it can get a new password.
-reset-unknown = The domain did not answer: this password may be set, or not. Try it, or set another.
+reset-unknown = The domain did not answer: this password may or may not have been set. Try it, or set another.
 events = Latest events
 events-none = None.
 events-earlier = Show earlier events

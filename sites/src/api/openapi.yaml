@@ -3744,7 +3744,7 @@ components:
       properties:
         unlock: {type: boolean, title: 'Unlock the account too', description: 'Otherwise an account that the domain has locked stays locked until the domain unlocks it.'}
         must_change: {type: boolean, title: 'Require another change at the next logon', description: 'The new password then works for one logon only.'}
-        offline: {type: boolean, title: 'Allow users to reset passwords offline', description: 'The user gets a response that a computer away from the network accepts with the new password. Name the groups of computers under General.'}
+        offline: {type: boolean, title: 'Allow users to reset passwords offline', description: 'The user gets a response code to type on a computer that cannot reach the domain. That computer then accepts the new password. Name the groups of these computers on the page General.'}
         around: {$ref: '#/components/schemas/Around'}
     Captcha:
       type: object
@@ -3752,7 +3752,7 @@ components:
       required: [difficulty, pause]
       properties:
         difficulty: {type: integer, title: 'Difficulty (bits)', description: '8 to 22. Each additional bit doubles the work of the browser. Users do not notice 16 bits. 22 bits take a slow phone half a minute.'}
-        pause: {$ref: '#/components/schemas/Span', title: 'Wait time without JavaScript', description: 'How long a user has to wait before they can answer a question instead. At most a minute.'}
+        pause: {$ref: '#/components/schemas/Span', title: 'Wait time without JavaScript', description: 'A browser without JavaScript shows a question instead of the automatic check. The user must wait this long before answering. At most a minute.'}
     SubscribeToNotifications:
       type: object
       additionalProperties: false
@@ -3827,7 +3827,7 @@ components:
       properties:
         digits: {type: integer, title: 'Code length', description: '6 to 10.'}
         life: {$ref: '#/components/schemas/Span', title: 'Code lifetime', description: '1 to 30 minutes. Email may take a minute or two.'}
-        to: {enum: [directory, private, private-or-directory], title: 'Send the code to', description: 'Users register a private address in a workflow that contains the activity for it.'}
+        to: {enum: [directory, private, private-or-directory], title: 'Send the code to', description: 'Users register a private address in a workflow that contains the activity “Register private email address”.'}
     Factor: {type: string, pattern: '^(app|passkey|recovery-code|radius|(provider|identity):[a-z][a-z0-9_]{0,31})$'}
     FactorAuthentication:
       type: object
@@ -3841,7 +3841,7 @@ components:
       required: [offered]
       properties:
         offered: {type: array, minItems: 1, items: {enum: [passkey, app, phone, recovery-codes, private-address, questions]}, title: 'What users can register'}
-        least: {type: integer, minimum: 0, maximum: 6, title: 'Minimum methods to register', description: 'With fewer they cannot continue.'}
+        least: {type: integer, minimum: 0, maximum: 6, title: 'Minimum methods to register', description: 'Users cannot continue until they have this many methods.'}
     AuthenticationMethods:
       type: object
       additionalProperties: false

@@ -394,7 +394,7 @@ async fn result_is_shown_despite_a_failed_user_lookup() {
     find(&mut browser, "alice").await;
     world.directory.set_controller(Controller::Mute);
     let page = act(&mut browser, "/helpdesk/reset", &named(&world, "alice", "1"), &[("how", "made")]).await;
-    assert!(page.html.contains("this password may be set, or not"), "{}", page.html);
+    assert!(page.html.contains("this password may or may not have been set"), "{}", page.html);
     assert!(
         page.html.contains(&world.directory.user("alice").password),
         "it holds, and nobody else knows it"

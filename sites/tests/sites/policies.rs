@@ -39,7 +39,7 @@ async fn a_copy_keeps_denials_and_the_review_names_limits_that_do_not_hold() {
     for text in [
         "Copy of Everyone may serve users of CN=Contractors",
         "also help users of other policies",
-        "Everyone keeps the users of",
+        "Everyone still applies to the users of",
     ] {
         assert!(warnings(&ports, &current, &next).await.concat().contains(text), "{text}");
         assert!(!warnings(&ports, &next, &next).await.concat().contains(text), "{text}");

@@ -109,7 +109,10 @@ async fn the_link_of_init_leads_to_the_first_reset_and_its_report_though_the_lea
     browser.wait_for_text("Test with one user").await.unwrap();
     let audit = realm.passquorum(other, &["policy", "audit", "--check"]).await.unwrap();
     assert!(audit.contains("Administrators and operators without a strong method  no way found"), "{audit}");
-    assert!(audit.contains("Outside the company network, the password alone opens no way."), "{audit}");
+    assert!(
+        audit.contains("Outside the company network, the password alone opens no way into an account."),
+        "{audit}"
+    );
     assert!(audit.contains("in your DMZ count as external"), "{audit}");
 
     realm.cluster.restart(leader).await.unwrap();

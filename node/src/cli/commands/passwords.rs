@@ -43,7 +43,7 @@ async fn explain(ExplainArgs { output, user }: &ExplainArgs) -> Result<(), CliEr
                     format!("  {} (from {}, {scope}{effect})", rule.text, rule.from)
                 });
                 let shadow = shadow.map(|name| {
-                    format!("The policy {name} is in shadow mode, and would take over if it were on.")
+                    format!("The policy {name} is in shadow mode. If it were enforced, it would be this user's password policy.")
                 });
                 Ok(std::iter::once(dn).chain(rules).chain(shadow).chain(remarks).collect())
             }

@@ -50,7 +50,7 @@ impl ActivityHandler for Captcha {
                 setting(
                     "pause",
                     "Wait time without JavaScript",
-                    "How long a user has to wait before they can answer a question instead. At most a minute.",
+                    "A browser without JavaScript shows a question instead of the automatic check. The user must wait this long before answering. At most a minute.",
                     SettingInput::Seconds,
                 ),
             ]

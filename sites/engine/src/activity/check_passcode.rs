@@ -39,7 +39,7 @@ impl ActivityHandler for PasscodeAuthentication {
     }
 
     fn effect(&self, _: &UserRecord) -> Option<String> {
-        Some("Would use up the passcode.".to_owned())
+        Some("Would use up the temporary access code.".to_owned())
     }
 
     fn show<'a>(
@@ -123,7 +123,7 @@ impl ActivityHandler for PasscodeAuthentication {
             let state = ports.current_state().await?;
             let has_passcode =
                 state.passcode(context.subject(), ports.now()).is_some_and(|stored| stored.link.is_none());
-            Ok((!has_passcode).then_some("The user currently has no passcode."))
+            Ok((!has_passcode).then_some("The user currently has no temporary access code."))
         })
     }
 }

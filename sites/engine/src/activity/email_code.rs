@@ -70,7 +70,7 @@ impl ActivityHandler for EmailCodeAuthentication {
                 setting(
                     "to",
                     "Send the code to",
-                    "Users register a private address in a workflow that contains the activity for it.",
+                    "Users register a private address in a workflow that contains the activity “Register private email address”.",
                     SettingInput::Choice(ADDRESS_OPTIONS),
                 ),
             ]

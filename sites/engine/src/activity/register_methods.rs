@@ -34,10 +34,14 @@ const METHOD_OPTIONS: &[SettingOption] = &[
     option_with_hint(
         "passkey",
         "Passkeys",
-        "They need the address of the sites, on the Strong methods page.",
+        "Passkeys work only if the address of the sites is set on the Strong methods page.",
     ),
     option("app", "Authenticator apps"),
-    option_with_hint("phone", "A phone number", "It needs a provider that sends to registered numbers."),
+    option_with_hint(
+        "phone",
+        "A phone number",
+        "Needs a message provider that sends to the numbers that users register.",
+    ),
     option("recovery-codes", "Recovery codes"),
     option_with_hint("private-address", "A private email address", "It needs a mail server."),
     option("questions", "Security questions"),
@@ -63,7 +67,7 @@ impl ActivityHandler for RegisterMethods {
                 setting(
                     "least",
                     "Minimum methods to register",
-                    "With fewer they cannot continue.",
+                    "Users cannot continue until they have this many methods.",
                     SettingInput::Number,
                 ),
             ]

@@ -55,7 +55,7 @@ impl ActivityHandler for ResetPassword {
                 setting(
                     "offline",
                     "Allow users to reset passwords offline",
-                    "The user gets a response that a computer away from the network accepts with the new password. Name the groups of computers under General.",
+                    "The user gets a response code to type on a computer that cannot reach the domain. That computer then accepts the new password. Name the groups of these computers on the page General.",
                     SettingInput::Checkbox,
                 ),
             ]

@@ -241,7 +241,9 @@ impl PolicyAudit {
         if matters(AttackAsset::InsideAccess)
             && paths().all(|path| path.needs.iter().ne([&AttackAsset::Password]))
         {
-            sentences.push("Outside the company network, the password alone opens no way.".to_owned());
+            sentences.push(
+                "Outside the company network, the password alone opens no way into an account.".to_owned(),
+            );
         }
         sentences.extend(self.location_advice.clone().filter(|_| matters(AttackAsset::InsideAccess)));
         sentences

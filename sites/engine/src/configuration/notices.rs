@@ -148,7 +148,7 @@ fn check_filters(policy: &ManagementPolicy, emptied: &[&DomainConnection]) -> Op
     }
     let severity = if aliases.len() == policy.scope.len() { Severity::Bad } else { Severity::Note };
     let message = format!(
-        "The policy {} serves nobody of {}, whose filters leave no enabled user.",
+        "The policy {} serves nobody in {}, because the connection's filters leave no enabled user.",
         policy.name,
         aliases.join(", ")
     );

@@ -148,7 +148,7 @@ fn location_warnings(config: &RealmConfig) -> Vec<String> {
         });
         messages.extend(closed.map(|workflow| {
             let reason = if policy.allows_tasks_of(workflow, Location::Outside) {
-                "it resets with methods of its own. To make it available, let it authenticate with the policy's methods"
+                "the workflow has its own list of methods for a reset. To make it available, use the activity “Authenticate with the policy's methods”"
             } else {
                 "one of its steps performs a task that the policy allows only on the company network"
             };
@@ -234,7 +234,7 @@ fn helpdesk_reset_warning(current: &RealmConfig, policy: &ManagementPolicy) -> O
     let (name, tasks) = (&policy.name, &policy.helpdesk.tasks);
     match (was_allowed, tasks.contains(&HelpdeskTask::ResetPassword)) {
         (false, true) if policy.safeguards.objection_link => Some(format!(
-            "This allows operators to set new passwords in the policy {name}, so that they can answer a “This was not me” report. The policy forbids that today."
+            "This allows operators to set new passwords in the policy {name}, so that they can secure an account after a “This was not me” report. The policy forbids that today."
         )),
         (true, false) if tasks.contains(&HelpdeskTask::AssignPasscode) && policy.accepts_passcodes() => {
             Some(format!(
@@ -254,7 +254,7 @@ fn overlap_warnings(config: &RealmConfig) -> Vec<String> {
                 let scopes = policy.scope.iter().filter(|scope| scope.connection == outer.connection);
                 messages.extend(scopes.flat_map(|scope| kept_names(config, outer, scope)).map(|name| {
                     format!(
-                        "The earlier policy {} keeps the users of {name}, except any that it denies. To give them the policy {}, put that one first.",
+                        "The earlier policy {} still applies to the users of {name}, except any that it denies. To change that, move the policy {} above it.",
                         earlier.name, policy.name
                     )
                 }));

@@ -96,7 +96,7 @@ pub async fn explain(ports: &Ports, name: &LoginName) -> Result<RulesExplanation
         controllers.any(|domain| config.is_same_domain(domain.connection, record.user.connection));
     if !is_on_controllers && !policy.rules.is_empty() {
         remarks.push(
-            "The controllers of this domain do not get the realm's rules, so these apply at the sites only."
+            "The domain controllers do not get passquorum's password rules, so those rules apply only to passwords set through passquorum."
                 .to_owned(),
         );
     }

@@ -153,7 +153,7 @@ fn describe_decision(decision: &ScopeDecision, serves: bool, missing: &[MissingG
         ScopeDecision::Denied(part) => format!("denied: {part}"),
         ScopeDecision::NotNamed => "not in its scope".to_owned(),
         ScopeDecision::Undecided(part) => format!(
-            "undecided: it depends on who is {part}, but the directory has no such entry. Correct it or remove it"
+            "undecided: it depends on who is {part}, but the directory has no such entry. Correct or remove that group or OU in the policy"
         ),
     }
 }
@@ -161,15 +161,15 @@ fn describe_decision(decision: &ScopeDecision, serves: bool, missing: &[MissingG
 fn describe_skip(reason: SkipReason, is_unknown: bool) -> &'static str {
     match reason {
         SkipReason::Delegated if is_unknown => {
-            "passed over: it has administrators of its own, and a group of administrators is missing"
+            "passed over: this policy is delegated to policy administrators. A group of administrators is missing from the directory, so the user may be an administrator"
         }
         SkipReason::Delegated => {
-            "passed over: it has administrators of its own, so it serves no staff and no protected account"
+            "passed over: this policy is delegated to policy administrators, so it serves no administrator, operator or protected account"
         }
         SkipReason::RequiresNoFactor => {
-            "passed over: after a policy with administrators of its own, only one that requires a strong method serves this user"
+            "passed over: this policy requires no strong method. An earlier, delegated policy was passed over, so this user needs a policy that requires one"
         }
-        SkipReason::AccessAccount => "passed over: no policy serves an access account",
+        SkipReason::AccessAccount => "passed over: no policy serves a connection's service account",
     }
 }
 

@@ -71,6 +71,6 @@ async fn a_filter_that_leaves_nobody_gets_a_warning_and_a_finding() {
         policy.scope[0].connection = SECOND;
         api.consensus.configure(ConfigChange::PutPolicy(Box::new(policy)));
         let notices = api.call("GET", "/api/v1/notices", &[], "").await.json().to_string();
-        assert_eq!(notices.contains("serves nobody of LINUX"), is_disabled, "{notices}");
+        assert_eq!(notices.contains("serves nobody in LINUX"), is_disabled, "{notices}");
     }
 }

@@ -225,7 +225,10 @@ fn a_denied_group_does_not_keep_out_staff_by_claim() {
     factors.issuers[0].groups =
         vec![ClaimedGroup { value: "admins".into(), connection: CONNECTION, group: admins }];
     assert!(serves_staff(&config, POLICY));
-    assert_contains(&audit(&config, POLICY).notes().concat(), "It is unknown who is staff by a claim of IdP");
+    assert_contains(
+        &audit(&config, POLICY).notes().concat(),
+        "It is unknown who is an administrator or operator by a claim of IdP",
+    );
 }
 
 #[test]

@@ -36,7 +36,7 @@ impl Remedy {
 
     pub(super) fn label(self) -> String {
         match self {
-            Self::Deadline => "Nothing to do: it closes when the grace period ends".to_owned(),
+            Self::Deadline => "Nothing to do: this attack path closes when the grace period ends".to_owned(),
             Self::Safeguard(safeguard) => format!("Safeguards: {}", safeguard.title),
             Self::NoEmailCode => format!("{}: no code by email", OFFERED_METHODS.label),
             Self::OneMoreMethod => "Methods required: one more".to_owned(),

@@ -65,7 +65,10 @@ impl AttackRow {
         let remedy = if needs_role {
             "Roles: no policy administrators".to_owned()
         } else {
-            remedy.map_or_else(|| "None of the usual settings closes it".to_owned(), Remedy::label)
+            remedy.map_or_else(
+                || "None of the usual settings closes this attack path".to_owned(),
+                Remedy::label,
+            )
         };
         Self {
             who,

@@ -30,13 +30,13 @@ pub(super) fn describe_settings(config: &RealmConfig, policy: &ManagementPolicy)
     let mut clauses: BTreeSet<_> = factors.filter_map(|factor| describe_factor(config, factor)).collect();
     clauses.extend(sources.iter().filter(|source| !scripted_workflows(source).is_empty()).map(|source| {
         format!(
-            "what the scripts and commands of the policy {} do, whose passwords reach these accounts",
+            "what the scripts and commands of the policy {} do (that policy also sets the passwords of these accounts)",
             source.name
         )
     }));
     clauses.extend(claiming_issuers(config).map(|issuer| {
         format!(
-            "who is staff by a claim of {}: until the realm remembers them, the ways of users apply",
+            "who is an administrator or operator by a claim of {}: until the realm has recorded their role, the attack paths of ordinary users apply to them",
             issuer.label
         )
     }));
@@ -56,7 +56,7 @@ fn describe_factor(config: &RealmConfig, factor: &Factor) -> Option<String> {
             let provider = settings.provider(name)?;
             (provider.uses(ProviderParameter::To) && !provider.phone_attributes.is_empty()).then(|| {
                 format!(
-                    "whether a user's password can change the number that {} reads from the directory",
+                    "whether somebody with a user's password can change the phone number that {} reads from the directory",
                     provider.label
                 )
             })
