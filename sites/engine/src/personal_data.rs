@@ -17,14 +17,17 @@ use passquorum_domain::state::command::Action;
 use passquorum_domain::state::personal_data::Place;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::feature_level::FeatureLevel;
+use passquorum_domain::types::ids::KeyedHash;
 use passquorum_domain::types::time::Timestamp;
 use person::{Person, find_subject, suggest_subject};
 use serde::{Deserialize, Serialize};
 use std::time::Duration;
-use tokio::time::timeout;
+use tokio::time::{Instant, timeout, timeout_at};
 
 /// Half the time limit of a request.
 const LOOKUP_TIMEOUT: Duration = Duration::from_secs(30);
+/// Nodes, proxies and the command line all end a request after a minute.
+const RESPONSE_TIMEOUT: Duration = Duration::from_secs(55);
 const UNKNOWN_SUBJECT: &str =
     "Nothing is held about this subject, so nothing was erased. Check its 64 digits.";
 
@@ -79,7 +82,8 @@ pub enum ErasureScope {
 pub async fn show(ports: &Ports, actor: Actor, name: &str) -> Result<PersonalDataReport, AppError> {
     let name = name.trim();
     let mut person = Person::new(ports, find_subject(ports, name).await?)?;
-    person.find_account(ports, name).await?;
+    // A large directory cannot be listed within a request. The report warns if the account was not checked.
+    timeout(LOOKUP_TIMEOUT, person.find_account(ports, name)).await.unwrap_or(Ok(()))?;
     let note = format!("personal data of user {}", person.removal.subject);
     ports.record_audit(actor, AuditEvent::ReportRead, None, &note).await?;
     let notes = PersonNotes::read(ports, &person).await?;
@@ -99,28 +103,40 @@ pub async fn erase(
     name: &str,
     scope: ErasureScope,
 ) -> Result<PersonalDataReport, AppError> {
-    let ports = ports.clone();
-    let name = name.trim().to_owned();
-    request_state::invalidate();
-    tokio::spawn(async move { erase_places(&ports, actor, &name, scope).await })
-        .await
-        .map_err(AppError::internal)?
-}
-
-/// The name goes last, so an erasure that fails can be repeated.
-async fn erase_places(
-    ports: &Ports,
-    actor: Actor,
-    name: &str,
-    scope: ErasureScope,
-) -> Result<PersonalDataReport, AppError> {
-    let permit = ChangePermit::for_staff(&actor)?;
+    let deadline = Instant::now() + RESPONSE_TIMEOUT;
+    let name = name.trim();
     let subject = match find_subject(ports, name).await {
         Err(error) if error.code == ErrorCode::HistoryUnavailable && scope == ErasureScope::History => {
             return Err(suggest_subject(ports, name, error).await);
         }
         found => found?,
     };
+    let ports = ports.clone();
+    let name = name.to_owned();
+    request_state::invalidate();
+    let erasure = tokio::spawn(async move {
+        erase_places(&ports, actor, subject, &name, scope).await.inspect_err(|error| {
+            tracing::warn!(%subject, failure = %error, cause = error.cause.as_deref(), "cannot finish an erasure");
+        })
+    });
+    let Ok(result) = timeout_at(deadline, erasure).await else {
+        return Err(AppError::new(ErrorCode::UnknownOutcome).with_message(format!(
+            "The erasure is still running. In a few minutes, check what remains under Erase a leaver, or run: passquorum person show {}",
+            subject.to_hex()
+        )));
+    };
+    result.map_err(AppError::internal)?
+}
+
+/// The name goes last, so an erasure that fails can be repeated.
+async fn erase_places(
+    ports: &Ports,
+    actor: Actor,
+    subject: KeyedHash,
+    name: &str,
+    scope: ErasureScope,
+) -> Result<PersonalDataReport, AppError> {
+    let permit = ChangePermit::for_staff(&actor)?;
     if actor.person() == Some(subject) {
         return Err(AppError::bad_input("This is your own account. Ask another administrator."));
     }
@@ -193,11 +209,13 @@ async fn build_report(
     let profile = describe_profile(ports, person).await?;
     let state = ports.current_state().await?;
     let subject = person.removal.subject;
+    let is_unchecked = person.account.is_none() && !person.removal.is_deleted;
     let mut places = Vec::new();
     for &place in Place::ALL {
         let cells = state.cells_at(place, &person.removal);
         let cell_count = cells.as_ref().map(Vec::len);
         let (count, items) = match place {
+            Place::Profile if is_unchecked => (None, Vec::new()),
             Place::Profile => (Some(profile.len()), profile.clone()),
             Place::History => (Some(notes.own_count), notes.own.clone()),
             Place::Mentions => {
@@ -226,14 +244,14 @@ async fn build_report(
             });
         }
     }
-    let unchecked = (person.account.is_none() && !person.removal.is_deleted).then(|| {
+    let unchecked = is_unchecked.then(|| {
         format!(
-            "The account could not be looked up, so it counts as existing. If it was deleted, run: passquorum person erase {}",
+            "The search for the account did not finish, so it counts as existing, and this list may be incomplete. A full erasure searches again, and treats an account that it cannot find as deleted. For that, choose Erase on the Admin site, or run: passquorum person erase {}",
             subject.to_hex()
         )
     });
     let maybe_hidden = person.removal.is_deleted.then(|| {
-        "A permission, a filter or a move may only hide this account. An erasure still takes its locks, its objections and the mark that it had a strong method.".to_owned()
+        "Check that this account was really deleted: it also looks deleted if it was moved, or if a permission or filter hides it. In either case, an erasure removes its locks, its objections and the record that it once had a strong method.".to_owned()
     });
     Ok(PersonalDataReport {
         subject: subject.to_hex(),

@@ -64,6 +64,7 @@ pub(crate) struct FakeHost {
     pub(crate) unproven_groups: Mutex<Vec<DistinguishedName>>,
     /// A clock that each search without an index moves forward by its time limit.
     pub(crate) slow_by: Mutex<Option<Arc<FakeClock>>>,
+    pub(crate) listing_delay: Mutex<Option<std::time::Duration>>,
 }
 
 impl FakeHost {
@@ -100,6 +101,7 @@ impl FakeHost {
             is_self_written: Mutex::default(),
             unproven_groups: Mutex::default(),
             slow_by: Mutex::default(),
+            listing_delay: Mutex::default(),
         })
     }
 
@@ -221,6 +223,10 @@ impl DomainHost for FakeHost {
         T: Send + 'static,
         F: FnOnce(&mut MemoryDomain, Timestamp) -> MemoryResult<T> + Send + 'static,
     {
+        let delay = lock(&self.listing_delay).filter(|_| operation == "list users");
+        if let Some(delay) = delay {
+            tokio::time::sleep(delay).await;
+        }
         if let ReadKind::Lookup { near: Some(near), .. } = &kind {
             lock(&self.near).push(near.as_str().to_owned());
         }

@@ -19,6 +19,8 @@ use passquorum_sites_engine::profiles::census;
 use serde_json::json;
 use std::collections::BTreeSet;
 use std::sync::atomic::Ordering;
+use std::time::Duration;
+use tokio::time::{sleep, timeout};
 
 const DISPLAY_NAME: &str = "Zyxwv Marker";
 
@@ -128,7 +130,7 @@ async fn the_next_holder_of_a_name_loses_nothing() {
     let before = notes(&scene, hired_at);
 
     let report = json_of(&assert_ok(scene.api("person/erase", json!({ "name": leaver.to_hex() })).await));
-    assert!(report["warnings"].to_string().contains("may only hide"), "{report}");
+    assert!(report["warnings"].to_string().contains("really deleted"), "{report}");
     assert_eq!(notes(&scene, hired_at), before);
     assert_eq!(scene.credentials(Person::User, CredentialKind::App).len(), 1);
     assert_eq!(world.consensus.state().credentials(leaver).count(), 0);
@@ -161,6 +163,40 @@ async fn holders_whom_no_census_saw_are_told_apart() {
         assert_ok(scene.api("person/erase", json!({ "name": erased })).await);
         assert_eq!(show(&other).await, kept);
         assert_eq!(notes(&scene, 0).iter().filter(|(event, _)| event == "session.sign-in").count(), 1);
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_listing_that_outlasts_the_request_still_tells_deleted_from_renamed() {
+    const PAGE: &str = "/admin/personal-data";
+    const REQUEST_TIMEOUT: Duration = Duration::from_secs(60);
+    for is_deleted in [true, false] {
+        let scene = Scene::new(FeatureLevel::TENTH).await;
+        let world = &scene.world;
+        let key = subject(world, "alice");
+        take_census(&scene).await;
+        let mut admin =
+            Session::open(&scene, Person::SecondAdministrator, StaffEntrance::Admin).await.browser;
+        admin.get(PAGE).await;
+        if is_deleted {
+            world.directory.remove("alice");
+        } else {
+            world.directory.edit("alice", |user| user.record.account = "alice.new".to_owned());
+        }
+        *world.directory.listing_delay.lock().unwrap() = Some(Duration::from_secs(80));
+
+        let html = timeout(REQUEST_TIMEOUT, admin.submit(PAGE, &[("name", "alice")])).await.unwrap().html;
+        assert!(html.contains("did not finish") && html.contains("<button>Erase"), "{html}");
+
+        let erasure = scene.api("person/erase", json!({ "name": "alice" }));
+        let problem = timeout(REQUEST_TIMEOUT, erasure).await.unwrap().html;
+        assert!(problem.contains("still running") && problem.contains(&key.to_hex()), "{problem}");
+
+        sleep(Duration::from_secs(200)).await;
+        let state = world.consensus.state();
+        assert!(state.audit().any(|record| record.event == AuditEvent::PersonErased));
+        assert_eq!(state.credentials(key).count(), 0);
+        assert_eq!(state.had_factor(key), !is_deleted);
     }
 }
 
