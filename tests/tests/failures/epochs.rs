@@ -70,12 +70,16 @@ pub(crate) const ROWS: &[Row] = &[
             Box::pin(async move {
                 recover(w, 3).await;
                 run_until_exit(w, 1).await;
+                // Otherwise the epoch mark could stop it after the fix.
+                run_until_exit(w, 2).await;
             })
         },
         fix: |w| {
             Box::pin(async move {
                 kill(w, &[3]).await;
-                w.run(1, &["node", "resume"], "").await;
+                for node in [1, 2] {
+                    w.run(node, &["node", "resume"], "").await;
+                }
                 start(w, &[1, 2]).await;
             })
         },
