@@ -101,6 +101,27 @@ async fn failed_messages_raise_a_finding_until_one_is_sent() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn mistyped_numbers_are_no_outage_of_the_provider() {
+    use passquorum_domain::projections::findings::FindingCode;
+    let (world, played) = world("provider:sms");
+    let password = Activity::AuthenticateWithPassword(PasswordAuthentication {});
+    world.set_steps(vec![password, registration(), reset()]);
+    let groups = world.directory.user("alice").groups;
+    world.directory.edit("olga", |user| user.groups.clone_from(&groups));
+    played.script().broken = Some(400);
+    for name in ["alice", "bob", "olga"] {
+        let password = world.directory.user(name).password;
+        let mut browser = begin(&world, name).await;
+        browser.post(STEP, &[("password", &password)]).await;
+        browser.post(STEP, &[("add-phone", "on")]).await;
+        browser.post(STEP, &[("number", "+49 171 3920099")]).await;
+    }
+    let findings = world.ports().consensus.board().list();
+    let finding = findings.iter().find(|finding| finding.code == FindingCode::ProviderFailing).unwrap();
+    assert_ne!(finding.impact, finding.code.impact());
+}
+
+#[tokio::test(start_paused = true)]
 async fn a_number_is_registered_by_its_code_and_then_comes_before_that_of_the_directory() {
     let (world, played) = world("provider:sms");
     let password = Activity::AuthenticateWithPassword(PasswordAuthentication {});

@@ -62,6 +62,8 @@ impl ProviderMethod<'_> {
     ) -> Result<(), AppError> {
         let attempt = self.check_limits(claim, id).await?;
         let mut lookup = RecipientLookup::new(claim.owner(), self.0).await?;
+        // A mistyped number must not lower the verdict.
+        let user = to.is_none().then_some(claim.subject);
         lookup.number_override = to.map(|to| (None, to)).or(lookup.number_override);
         let client = self.client(claim.app)?;
         let default_message = self.default_message(claim);
@@ -71,7 +73,6 @@ impl ProviderMethod<'_> {
         let texts = if self.0.message.is_empty() { &claim.texts } else { &claim.app.texts_in(None) };
         let language = voice_language(texts.language());
         let (ports, failures) = (claim.app.ports.clone(), claim.app.provider_failures.clone());
-        let user = claim.subject;
         let work = async move {
             let mut recipient = lookup.resolve().await.map_err(directory_cause)?;
             if let Ok(ProviderRecipient { values, .. }) = &mut recipient {
@@ -79,7 +80,7 @@ impl ProviderMethod<'_> {
                 let result = client
                     .start(values, code.as_ref().map_or("", EmailCodeText::expose), &default_message)
                     .await;
-                failures.record(&ports, &client.provider.name, Some(user), result.is_ok());
+                failures.record(&ports, &client.provider.name, user, result.is_ok());
                 values.reference = result.map_err(|error| provider_cause(&client, &error))?;
             }
             Ok(SendRecord { provider: client.provider.name, recipient, attempt })
