@@ -75,7 +75,7 @@ place_visitors() { # inside or outside, variant
 
 is_visitor_at() { # inside or outside
   local page=$work/location.html expected='Enter your password' request csrf
-  [ "$1" = inside ] || expected='This task is available only in'
+  [ "$1" = inside ] || expected='This task is available only on'
   request=(curl --silent --location --cacert "$haproxy_dir/ca.crt" --cookie "$work/cookies" --cookie-jar "$work/cookies"
     "$site/self-service/start/register")
   "${request[@]}" >"$page"
