@@ -103,7 +103,7 @@ fn with_a_systemd_credential_a_copy_of_the_disk_alone_starts_nothing() {
 }
 
 #[test]
-fn init_also_links_to_the_node_if_the_site_has_another_address() {
+fn init_names_the_nodes_address_and_keeps_the_key_out_of_logs() {
     let folder = tempfile::tempdir().unwrap();
     let links = |name: &str, more: &[&str]| -> Vec<String> {
         let ended = end(init(&folder.path().join(name), more));
@@ -112,7 +112,8 @@ fn init_also_links_to_the_node_if_the_site_has_another_address() {
         output.split_whitespace().filter(|word| word.starts_with("https://")).map(str::to_owned).collect()
     };
     assert_eq!(links("alone", &[]).len(), 1);
-    let both = links("balanced", &["--site-url", "https://pw.corp.example/reset"]);
-    let path = both[0].strip_prefix("https://pw.corp.example/reset").unwrap();
-    assert!(both[1].starts_with("https://127.") && both[1].ends_with(path), "{both:?}");
+    let printed = links("balanced", &["--site-url", "https://pw.corp.example/reset"]);
+    let [link, site, node] = printed.as_slice() else { panic!("{printed:?}") };
+    assert_eq!(site, "https://pw.corp.example/reset");
+    assert!(link.starts_with(site) && node.starts_with("https://127.") && !node.contains('?'), "{printed:?}");
 }

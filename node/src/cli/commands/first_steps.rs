@@ -19,6 +19,7 @@ use passquorum_sites_engine::configuration::default_policy;
 use passquorum_sites_engine::configuration::setup::SETUP_PATH;
 use serde_json::{Value, json};
 use std::fmt;
+use std::io::{IsTerminal as _, stderr, stdout};
 
 /// The configuration as this host's node has it. Reading it needs no majority.
 pub(super) const LOCAL_CONFIG_PATH: &str = "/api/v1/config?consistency=local";
@@ -148,7 +149,12 @@ pub(super) fn direct_link_advice(node: &NodeConfig, link: &str) -> Option<String
     let (site, query) = link.split_once(SETUP_PATH)?;
     let direct = node.direct_url();
     (site.parse::<SiteUrl>().ok()?.origin() != direct.origin()).then(|| {
-        format!("if there is no load balancer yet, use this link instead: {direct}{SETUP_PATH}{query}")
+        // A script that keeps standard output secret may still log standard error.
+        if stdout().is_terminal() && stderr().is_terminal() {
+            format!("if there is no load balancer yet, use this link instead: {direct}{SETUP_PATH}{query}")
+        } else {
+            format!("if there is no load balancer yet, replace {site} in the link with {direct}")
+        }
     })
 }
 
