@@ -206,7 +206,7 @@ pub const REQUEST_SETTINGS: &[Setting] = &[
     setting(
         "statuses",
         "Expected HTTP status codes",
-        "If empty, 200 to 299. Any unlisted status is an error. Without a refusal pattern, a listed status of 400 or more means that the provider or the user refused.",
+        "If empty, 200 to 299. Any other status is an error, and so is every redirect. Without a refusal pattern, a listed status of 400 or more means that the provider or the user refused.",
         SettingInput::Lines,
     ),
     setting(
@@ -281,7 +281,7 @@ pub const ASSURANCE_SETTINGS: &[Setting] = &[
     setting(
         "independent",
         "This provider is independent of the domain password",
-        "Select this only if the domain password alone cannot sign a user in at the provider.",
+        "Select this only if the domain password alone cannot sign a user in at the provider. A password-only sign-in there then counts as a strong method.",
         SettingInput::Checkbox,
     ),
     setting(
@@ -371,7 +371,7 @@ pub const FIRST_FACTOR: Setting = setting(
 pub const REAUTH_INTERVAL: Setting = setting(
     "fresh_for",
     "Require reauthentication after",
-    "After this time an administrator must sign in again before they change anything but texts and appearance. At most an hour.",
+    "1 minute to 1 hour. An administrator whose last sign-in is older must sign in again before most changes. Changes to texts and appearance are among the exceptions.",
     SettingInput::Seconds,
 );
 
@@ -407,7 +407,7 @@ pub const REQUIREMENT_SETTINGS: &[Setting] = &[
     setting(
         "strong",
         "Strong methods required",
-        "Questions, the password and a code by email are not strong methods.",
+        "How many of the required methods must be strong. Questions, the password and a code by email are not strong methods.",
         SettingInput::Number,
     ),
     setting(
@@ -419,7 +419,7 @@ pub const REQUIREMENT_SETTINGS: &[Setting] = &[
     setting(
         "passkey_suffices",
         "A passkey alone is enough",
-        "“Methods required” and “Strong methods required” then apply only to users without a passkey.",
+        "A user who verifies with a passkey needs no other method. Anybody else must meet “Methods required” and “Strong methods required”, even if they own a passkey.",
         SettingInput::Checkbox,
     ),
 ];

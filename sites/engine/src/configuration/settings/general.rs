@@ -84,7 +84,12 @@ pub const DAILY_TASKS: Setting = setting(
 pub const LOCKOUT_SETTINGS: &[Setting] = &[
     setting("threshold", "Lockout threshold", "", SettingInput::Number),
     setting("duration", "Lockout duration", "", SettingInput::Seconds),
-    setting("reset_after", "Reset the counter after", "", SettingInput::Seconds),
+    setting(
+        "reset_after",
+        "Reset the counter after",
+        "For a user, counted from the last failure. For an IP address, from the last attempt, or from the first failure if only failures count.",
+        SettingInput::Seconds,
+    ),
 ];
 
 pub const ATTEMPT_SETTINGS: &[Setting] = &[
@@ -96,20 +101,20 @@ pub const ATTEMPT_SETTINGS: &[Setting] = &[
     ),
     setting(
         "one_password_counter",
-        "Wrong passwords never lock an account in the domain",
-        "Each user's wrong passwords are counted across all passquorum sites. Further attempts are blocked just before the lowest account lockout threshold of your domains is reached.",
+        "Stop wrong passwords before the domain locks the account",
+        "Each user's wrong passwords are counted across all passquorum sites. Further attempts are blocked just before the lowest account lockout threshold of your domains is reached. The domain can still lock an account, for example after wrong passwords outside passquorum.",
         SettingInput::Checkbox,
     ),
     setting(
         "staff_separate_counters",
         "Protect administrators and operators from lockout attacks",
-        "An attacker's wrong guesses do not block passkeys, recovery codes, or a browser that has signed in before.",
+        "An attacker's wrong guesses do not block passkeys or recovery codes. Administrators and operators can still use any other method in a browser in which they have passed or registered it.",
         SettingInput::Checkbox,
     ),
     setting(
         "staff_max_failures",
         "Maximum consecutive failures for administrators and operators",
-        "10 to 1000. After this many failures with one method, that method is blocked until they enter a temporary access code from an administrator. It still works in browsers that have signed in before.",
+        "10 to 1000. After this many failures with one method, that method is blocked until they enter a temporary access code from an administrator. It still works in a browser in which they have passed or registered it.",
         SettingInput::OptionalNumber,
     ),
 ];

@@ -22,7 +22,7 @@ pub const TASK_SETTINGS: &[Setting] = &[
     setting(
         "passcode_hours",
         "Maximum lifetime of temporary access codes, in hours",
-        "1 to 168. If it is not set, operators choose up to 168, and the default is 24. Codes from administrators are not affected.",
+        "1 to 168. This is also the default lifetime. If it is not set, operators choose up to 168, and the default is 24. Codes from administrators are not affected.",
         SettingInput::OptionalNumber,
     ),
 ];

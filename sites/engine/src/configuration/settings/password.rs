@@ -11,7 +11,7 @@ pub const COMPLEXITY_RULE: &[Setting] = &[
     setting(
         "min_kinds",
         "Character types",
-        "Out of four: uppercase, lowercase, numbers and symbols.",
+        "1 to 4 of these five: uppercase letters, lowercase letters, letters without case, numbers and symbols.",
         SettingInput::Number,
     ),
     setting("forbid_names", "Refuse the display name and user name", "", SettingInput::Checkbox),
@@ -327,7 +327,7 @@ pub const CONTROLLER_SETTINGS: &[Setting] = &[
 
 const FAILURE_MODE_OPTIONS: &[SettingOption] = &[
     option("open", "Accept what the domain's own rules accept"),
-    option("closed", "Refuse every password of a user"),
+    option("closed", "Refuse all new user passwords"),
 ];
 
 pub const SYSTEM_NAME: Setting = setting(

@@ -51,13 +51,13 @@ pub const GUESS_LIMIT_SETTINGS: &[Setting] = &[
     setting(
         "separate_counters",
         "Protect users from guessing and lockout attacks",
-        "An attacker's wrong guesses do not block passkeys, recovery codes, temporary access codes, or a browser in which the user was verified before.",
+        "An attacker's wrong guesses do not block passkeys, recovery codes or temporary access codes of at least 10 characters. Users can still use any other method in a browser in which they have passed or registered it.",
         SettingInput::Checkbox,
     ),
     setting(
         "max_failures",
         "Maximum consecutive failures per method",
-        "10 to 1000. After this many failures, the method is blocked until the user enters a temporary access code. It still works in browsers in which they were verified before.",
+        "10 to 1000. After this many failures, the method is blocked until the user enters a temporary access code. It still works in a browser in which they have passed or registered it.",
         SettingInput::OptionalNumber,
     ),
 ];
