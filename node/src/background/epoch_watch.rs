@@ -3,6 +3,8 @@
 
 use crate::realm::directories::RealmDirectories;
 use crate::realm::epoch_mark::{EpochMark, MIN_LEVEL};
+use futures::future::join_all;
+use passquorum_domain::config::DomainConnection;
 use passquorum_domain::ports::epoch_marks::EpochMarkStore;
 use passquorum_domain::ports::{Consensus as _, Consistency, DirectoryError, DirectoryProvider as _};
 use passquorum_domain::state::RealmState;
@@ -42,19 +44,28 @@ impl EpochWatcher {
             let Some(config) = state.config().filter(|_| state.level() >= MIN_LEVEL) else { continue };
             stores.retain(|id, _| config.connection(*id).is_some());
             for connection in &config.connections {
-                let watched = stores.entry(connection.id).or_default();
-                if is_due(watched.read_at, READ_INTERVAL)
-                    && self.may_ask(connection.id)
-                    && !self.directories.lacks_key(connection)
-                {
-                    watched.read_at = Some(Instant::now());
-                    if let Err(error) = self.check(connection.id, watched).await {
-                        tracing::warn!(%error, directory = %connection.alias, "cannot check the epoch marks");
-                    }
-                }
+                stores.entry(connection.id).or_default();
             }
+            let mut checks = Vec::new();
+            for (id, watched) in &mut stores {
+                checks
+                    .extend(config.connection(*id).map(|connection| self.check_if_due(connection, watched)));
+            }
+            join_all(checks).await;
             let has_no_place = !stores.is_empty() && stores.values().all(|store| store.lacks_right);
             self.cluster.board().set("epoch_watch", Vec::from_iter(has_no_place.then(no_place_notice)));
+        }
+    }
+
+    async fn check_if_due(&self, connection: &DomainConnection, watched: &mut WatchedStore) {
+        if is_due(watched.read_at, READ_INTERVAL)
+            && self.may_ask(connection.id)
+            && !self.directories.lacks_key(connection)
+        {
+            watched.read_at = Some(Instant::now());
+            if let Err(error) = self.check(connection.id, watched).await {
+                tracing::warn!(%error, directory = %connection.alias, "cannot check the epoch marks");
+            }
         }
     }
 

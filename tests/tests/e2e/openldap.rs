@@ -59,6 +59,12 @@ async fn the_set_up_detects_openldap_and_a_user_resets_there_though_the_leader_d
     register_and_reset(&browser, &site).await;
     staff::a_bulk_task_forces_a_change(&browser, &site, &server).await;
     assert!(server.bind_works("alice", FORGOTTEN).await.unwrap());
+    wait::until("the service account is reported to lack a place for the epoch mark", TIMEOUT, || async {
+        let status = realm.status(1).await.ok()?;
+        status["findings"].as_array()?.iter().any(|finding| finding["code"] == "no-epoch-mark").then_some(())
+    })
+    .await
+    .unwrap();
 
     prove(&browser, &site).await;
     let leader = wait::until("a leader is known", TIMEOUT, || realm.leader(1)).await.unwrap();
