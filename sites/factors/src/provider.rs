@@ -68,6 +68,20 @@ pub enum ProviderError {
     Token(#[from] AccessTokenError),
 }
 
+impl ProviderError {
+    /// Whether one user's number or account can cause it. Some providers refuse a number in an answer with status 200.
+    #[must_use]
+    pub fn may_concern_recipient(&self) -> bool {
+        match self {
+            Self::Status(status) | Self::Refused(status) | Self::Unmatched(status) => {
+                matches!(status, 200..=299 | 400 | 404 | 409 | 410 | 422)
+            }
+            Self::Address | Self::NoReference => true,
+            Self::Service(_) | Self::Redirect(_) | Self::Settings | Self::Token(_) => false,
+        }
+    }
+}
+
 /// An answer with an expected status.
 struct ProviderResponse {
     status: u16,

@@ -54,6 +54,17 @@ fn a_call_spells_its_code_and_carries_the_account() {
 }
 
 #[tokio::test]
+async fn a_refusal_with_status_200_may_concern_the_recipient() {
+    for (template, body) in [
+        (ProviderTemplate::VonageSms, r#"{"status": "7"}"#),
+        (ProviderTemplate::InfobipSms, r#"{"groupName": "REJECTED"}"#),
+    ] {
+        let result = client(template, 200, body).start(&ProviderVariables::default(), "1", "").await;
+        assert!(result.unwrap_err().may_concern_recipient(), "{body}");
+    }
+}
+
+#[tokio::test]
 async fn only_an_expected_answer_is_a_yes() {
     use ProviderError::{NoReference, Redirect, Status, Unmatched};
     use ProviderTemplate::{StarlingCode, StarlingPush, VonageSms};

@@ -101,6 +101,35 @@ async fn failed_messages_raise_a_finding_until_one_is_sent() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn failed_texts_to_three_users_lower_the_verdict_only_in_an_outage() {
+    use passquorum_domain::projections::findings::FindingCode;
+    for (status, is_outage) in
+        [(400, false), (404, false), (401, true), (402, true), (429, true), (503, true)]
+    {
+        let (world, played) = world("provider:sms");
+        let groups = world.directory.user("alice").groups;
+        for (name, number) in [("bob", "+49 171 3920013"), ("olga", "+49 171 3920014")] {
+            world.directory.edit(name, |user| {
+                user.groups.clone_from(&groups);
+                user.record.email = Some(number.into());
+            });
+        }
+        played.script().broken = Some(status);
+        let node = world.node("n1");
+        for name in ["alice", "bob", "olga"] {
+            let mut browser = Browser::new(node.clone());
+            start(&mut browser, "forgot-password", name).await;
+            browser.post(STEP, &SEND).await;
+            played::pass(Span::seconds(30)).await;
+        }
+        let findings = world.ports().consensus.board().list();
+        let finding = findings.iter().find(|finding| finding.code == FindingCode::ProviderFailing).unwrap();
+        // The verdict counts only a finding that has the impact of its code.
+        assert_eq!(finding.impact == finding.code.impact(), is_outage, "{status}");
+    }
+}
+
+#[tokio::test(start_paused = true)]
 async fn mistyped_numbers_are_no_outage_of_the_provider() {
     use passquorum_domain::projections::findings::FindingCode;
     let (world, played) = world("provider:sms");

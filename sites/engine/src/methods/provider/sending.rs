@@ -80,6 +80,8 @@ impl ProviderMethod<'_> {
                 let result = client
                     .start(values, code.as_ref().map_or("", EmailCodeText::expose), &default_message)
                     .await;
+                // Any visitor can name users whom the provider refuses.
+                let user = user.filter(|_| !result.as_ref().is_err_and(ProviderError::may_concern_recipient));
                 failures.record(&ports, &client.provider.name, user, result.is_ok());
                 values.reference = result.map_err(|error| provider_cause(&client, &error))?;
             }
