@@ -138,9 +138,11 @@ async fn mistyped_numbers_are_no_outage_of_the_provider() {
     let groups = world.directory.user("alice").groups;
     world.directory.edit("olga", |user| user.groups.clone_from(&groups));
     played.script().broken = Some(400);
+    let node = world.node("n1");
     for name in ["alice", "bob", "olga"] {
         let password = world.directory.user(name).password;
-        let mut browser = begin(&world, name).await;
+        let mut browser = Browser::new(node.clone());
+        start(&mut browser, "forgot-password", name).await;
         browser.post(STEP, &[("password", &password)]).await;
         browser.post(STEP, &[("add-phone", "on")]).await;
         browser.post(STEP, &[("number", "+49 171 3920099")]).await;
