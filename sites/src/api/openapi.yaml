@@ -856,7 +856,7 @@ paths:
     put:
       operationId: putAccount
       tags: [config]
-      summary: Another access account for a connection, once a domain controller takes it.
+      summary: Replaces a connection's service account, if a domain controller accepts the new one.
       security: [{token: [config]}]
       x-body-limit: 65536
       parameters:
@@ -905,7 +905,7 @@ paths:
     post:
       operationId: checkRights
       tags: [config]
-      summary: Whether the access account may do what it has to. Nothing is changed.
+      summary: Checks the service account's permissions. Nothing is changed.
       security: [{token: [config]}]
       x-body-limit: 65536
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/Places'}}}}
@@ -3050,7 +3050,7 @@ components:
       required: [config, passwords]
       properties:
         config: {$ref: '#/components/schemas/RealmConfig'}
-        passwords: {type: object, description: Of the access accounts by the id of their connection., propertyNames: {format: uuid}, additionalProperties: {type: string}}
+        passwords: {type: object, description: The passwords of the service accounts by connection id., propertyNames: {format: uuid}, additionalProperties: {type: string}}
         dry_run: {type: boolean, description: 'Saves nothing. The response has the present revision and the plan.'}
     WorkflowExport:
       type: object
