@@ -3179,7 +3179,7 @@ components:
       properties:
         threshold: {type: integer, title: 'Lockout threshold'}
         duration: {$ref: '#/components/schemas/Span', title: 'Lockout duration'}
-        reset_after: {$ref: '#/components/schemas/Span', title: 'Reset the counter after'}
+        reset_after: {$ref: '#/components/schemas/Span', title: 'Reset the counter after', description: 'For a user, counted from the last failure. For an IP address, from the last attempt, or from the first failure if only failures count.'}
     Policy:
       type: object
       additionalProperties: false
@@ -3246,8 +3246,8 @@ components:
       properties:
         protected_groups: {type: array, items: {$ref: '#/components/schemas/RoleScope'}, title: 'Exceptions', description: 'Protected accounts in these groups are not excluded, provided that the policy applies to them. All members count as privileged users.'}
         require_notification: {type: boolean, title: 'No reset without a notification', description: 'Requires a mail server and the policy''s setting “Notify the user”. Users need an email address in the directory, or a private one.'}
-        separate_counters: {type: boolean, title: 'Protect users from guessing and lockout attacks', description: 'An attacker''s wrong guesses do not block passkeys, recovery codes, temporary access codes, or a browser in which the user was verified before.'}
-        max_failures: {type: [integer, 'null'], title: 'Maximum consecutive failures per method', description: '10 to 1000. After this many failures, the method is blocked until the user enters a temporary access code. It still works in browsers in which they were verified before.'}
+        separate_counters: {type: boolean, title: 'Protect users from guessing and lockout attacks', description: 'An attacker''s wrong guesses do not block passkeys, recovery codes or temporary access codes of at least 10 characters. Users can still use any other method in a browser in which they have passed or registered it.'}
+        max_failures: {type: [integer, 'null'], title: 'Maximum consecutive failures per method', description: '10 to 1000. After this many failures, the method is blocked until the user enters a temporary access code. It still works in a browser in which they have passed or registered it.'}
         registration_inside_only: {type: boolean, title: 'First registration only on the company network', description: 'Elsewhere, users who never had a strong method need a temporary access code to register.'}
         registration_days: {type: [integer, 'null'], title: 'Registration deadline, in days', description: '1 to 365. Counts from each user''s first invitation or, until they are invited, from the day they first had to register. After the deadline, their password is no longer enough for a first registration.'}
         registration_until: {type: [string, 'null'], title: 'Registration deadline, as a date', description: 'After this day (UTC), users who never had a strong method need a temporary access code or a link for a first password.'}
@@ -3297,7 +3297,7 @@ components:
         caller_factors: {type: array, maxItems: 8, items: {$ref: '#/components/schemas/Factor'}, title: 'Caller verification method', description: 'The caller reads out a code or approves a notification. If none is chosen, the policy''s methods apply.'}
         another_way: {type: boolean, title: 'Operators may verify a caller manually', description: 'For example, by calling back. The operator''s reason is audited, but not checked. The Safeguards page can require a second person''s approval.'}
         offline: {type: boolean, title: 'Operators may reset passwords offline', description: 'The operator reads out a response code, with which the caller''s offline computer accepts the new password. Choose the computer groups under General.'}
-        passcode_hours: {type: [integer, 'null'], title: 'Maximum lifetime of temporary access codes, in hours', description: '1 to 168. If it is not set, operators choose up to 168, and the default is 24. Codes from administrators are not affected.'}
+        passcode_hours: {type: [integer, 'null'], title: 'Maximum lifetime of temporary access codes, in hours', description: '1 to 168. This is also the default lifetime. If it is not set, operators choose up to 168, and the default is 24. Codes from administrators are not affected.'}
     Verification:
       type: object
       additionalProperties: false
@@ -3363,7 +3363,7 @@ components:
       additionalProperties: false
       required: [min_kinds, forbid_names]
       properties:
-        min_kinds: {type: integer, title: 'Character types', description: 'Out of four: uppercase, lowercase, numbers and symbols.'}
+        min_kinds: {type: integer, title: 'Character types', description: '1 to 4 of these five: uppercase letters, lowercase letters, letters without case, numbers and symbols.'}
         forbid_names: {type: boolean, title: 'Refuse the display name and user name'}
     RepetitionRule:
       type: object
@@ -3856,9 +3856,9 @@ components:
       additionalProperties: false
       properties:
         methods: {type: integer, minimum: 1, default: 1, title: 'Methods required', description: 'How many different methods a user needs to verify their identity.'}
-        strong: {type: integer, minimum: 0, default: 0, title: 'Strong methods required', description: 'Questions, the password and a code by email are not strong methods.'}
+        strong: {type: integer, minimum: 0, default: 0, title: 'Strong methods required', description: 'How many of the required methods must be strong. Questions, the password and a code by email are not strong methods.'}
         phishing_resistant: {type: boolean, title: 'Require a passkey', description: 'A passkey does not work on a phishing site.'}
-        passkey_suffices: {type: boolean, title: 'A passkey alone is enough', description: '“Methods required” and “Strong methods required” then apply only to users without a passkey.'}
+        passkey_suffices: {type: boolean, title: 'A passkey alone is enough', description: 'A user who verifies with a passkey needs no other method. Anybody else must meet “Methods required” and “Strong methods required”, even if they own a passkey.'}
     Privileged:
       type: object
       additionalProperties: false
@@ -3916,9 +3916,9 @@ components:
       additionalProperties: false
       properties:
         source_counts_only_failures: {type: boolean, title: 'Count only failed attempts per IP address', description: 'An office that shares one address is then limited only by its failed attempts.'}
-        one_password_counter: {type: boolean, title: 'Wrong passwords never lock an account in the domain', description: 'Each user''s wrong passwords are counted across all passquorum sites. Further attempts are blocked just before the lowest account lockout threshold of your domains is reached.'}
-        staff_separate_counters: {type: boolean, title: 'Protect administrators and operators from lockout attacks', description: 'An attacker''s wrong guesses do not block passkeys, recovery codes, or a browser that has signed in before.'}
-        staff_max_failures: {type: [integer, 'null'], title: 'Maximum consecutive failures for administrators and operators', description: '10 to 1000. After this many failures with one method, that method is blocked until they enter a temporary access code from an administrator. It still works in browsers that have signed in before.'}
+        one_password_counter: {type: boolean, title: 'Stop wrong passwords before the domain locks the account', description: 'Each user''s wrong passwords are counted across all passquorum sites. Further attempts are blocked just before the lowest account lockout threshold of your domains is reached. The domain can still lock an account, for example after wrong passwords outside passquorum.'}
+        staff_separate_counters: {type: boolean, title: 'Protect administrators and operators from lockout attacks', description: 'An attacker''s wrong guesses do not block passkeys or recovery codes. Administrators and operators can still use any other method in a browser in which they have passed or registered it.'}
+        staff_max_failures: {type: [integer, 'null'], title: 'Maximum consecutive failures for administrators and operators', description: '10 to 1000. After this many failures with one method, that method is blocked until they enter a temporary access code from an administrator. It still works in a browser in which they have passed or registered it.'}
     ReportSettings:
       type: object
       additionalProperties: false
@@ -4210,7 +4210,7 @@ components:
         headers: {type: array, items: {type: string}, title: 'Headers', description: 'Each as Name: value.'}
         body: {type: string, title: 'Body'}
         encoding: {enum: [form, json, xml, plain], default: form, title: 'Body format', description: 'It decides the content type, and how values are escaped.'}
-        statuses: {type: array, items: {type: string}, title: 'Expected HTTP status codes', description: 'If empty, 200 to 299. Any unlisted status is an error. Without a refusal pattern, a listed status of 400 or more means that the provider or the user refused.'}
+        statuses: {type: array, items: {type: string}, title: 'Expected HTTP status codes', description: 'If empty, 200 to 299. Any other status is an error, and so is every redirect. Without a refusal pattern, a listed status of 400 or more means that the provider or the user refused.'}
         accepted: {type: string, title: 'Success pattern', description: 'A regular expression. It must match the response when the message was sent, the user approved or the code is right.'}
         refused: {type: string, title: 'Refusal pattern', description: 'A regular expression. It must match the response when the provider or the user refused.'}
         reference: {type: string, title: 'Reference ID pattern', description: 'A regular expression. Its first capture group replaces %REFERENCE% in later requests.'}
@@ -4230,7 +4230,7 @@ components:
         authorities: {type: string, title: 'Trusted CAs', description: 'PEM certificates of the CAs that sign the server''s certificate. Leave empty to use those that the node''s operating system trusts.'}
         assurance_claim: {enum: [acr, amr, acrs], default: acr, title: 'Authentication strength claim'}
         assurance_values: {type: array, items: {type: string, maxLength: 128}, title: 'Required claim values', description: 'The ID token must have one of these values, such as mfa in the claim amr or c1 in the claim acrs. An authentication context in acrs proves nothing unless a Conditional Access policy demands MFA for it, for all users.'}
-        independent: {type: boolean, default: false, title: 'This provider is independent of the domain password', description: 'Select this only if the domain password alone cannot sign a user in at the provider.'}
+        independent: {type: boolean, default: false, title: 'This provider is independent of the domain password', description: 'Select this only if the domain password alone cannot sign a user in at the provider. A password-only sign-in there then counts as a strong method.'}
         sign_in_only: {type: boolean, default: false, title: 'Use only for the sign-in of administrators and operators', description: 'The provider then does not count as a strong method for anybody.'}
         groups_claim: {type: [string, 'null'], title: 'Groups claim', description: 'The claim in the ID token that lists the user''s groups or roles. If empty, roles come from group membership in the directory.'}
         groups: {type: array, items: {$ref: '#/components/schemas/ClaimedGroup'}, title: 'Group mapping', description: 'Maps a value of the groups claim to a directory group. Whoever signs in with that value gets the group''s roles.'}
@@ -4259,7 +4259,7 @@ components:
         second_factor_roles: {type: array, items: {enum: [full, read-only, auditor, responder, policy-administrator, helpdesk]}, title: 'Second factor for administrators and operators'}
         second_factors: {type: array, maxItems: 8, items: {$ref: '#/components/schemas/Factor'}, title: 'Second factor', description: 'Administrators and operators who have no second factor register an app or a passkey at sign-in, with a temporary access code from an administrator.'}
         passkeys: {type: boolean, title: 'Sign-in with a passkey alone'}
-        fresh_for: {$ref: '#/components/schemas/Span', title: 'Require reauthentication after', description: 'After this time an administrator must sign in again before they change anything but texts and appearance. At most an hour.'}
+        fresh_for: {$ref: '#/components/schemas/Span', title: 'Require reauthentication after', description: '1 minute to 1 hour. An administrator whose last sign-in is older must sign in again before most changes. Changes to texts and appearance are among the exceptions.'}
         bulk_approval: {type: boolean, title: 'A second administrator approves each bulk task', description: 'Two-person approval for the tasks of full administrators on the After a breach page. Tasks of responders always need an approval.'}
         passcode_needs_password: {type: boolean, title: 'Administrators and operators need their password with a temporary access code', description: 'Applies to roles that need a second factor. The code then lasts at most an hour, and the Self-Service site refuses it.'}
         max_token_days: {type: [integer, 'null'], minimum: 1, maximum: 3650, title: 'Maximum lifetime of API tokens, in days', description: '1 to 3650. A token that is created without a lifetime gets this one. Existing tokens keep theirs.'}
