@@ -1,8 +1,10 @@
 //! Questions about the past: times, retention, reused names and roles.
 
 use super::{SHOW, column, configure, reset_at};
+use crate::browser::Browser;
 use crate::fakes::World;
-use crate::staff::administrator;
+use crate::helpdesk_tasks::by_method::subject;
+use crate::staff::{administrator, sign_in};
 use passquorum_domain::config::{ConfigChange, RealmConfig};
 use passquorum_domain::ports::Clock;
 use passquorum_domain::state::audit::{Actor, AuditEvent};
@@ -68,6 +70,18 @@ async fn a_shorter_retention_is_counted_and_waits() {
     world.consensus.apply(Action::Record { event: AuditEvent::RetentionHoldEnded, subject: None }).unwrap();
     assert_eq!(after(0), 10);
     assert!(notices::pending_deletion(&world.ports()).is_none());
+}
+
+#[tokio::test]
+async fn a_sign_in_counter_is_no_namesake() {
+    let world = World::raised();
+    let ports = world.ports();
+    sign_in(&mut Browser::new(world.node("n1")), "helpdesk", "root", "Rita-0ld-Secret").await;
+    let html = administrator(&world).await.get("/admin/audit?each=on").await.html;
+    assert!(html.contains("root</a>") && !html.contains("root ("), "{html}");
+
+    let config = ports.current_config().await.unwrap();
+    assert_eq!(find_user(&ports, &config, "root").await.unwrap().ok(), Some(subject(&world, "root")));
 }
 
 #[tokio::test]

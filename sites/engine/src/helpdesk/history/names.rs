@@ -12,7 +12,11 @@ use passquorum_domain::types::ids::KeyedHash;
 use passquorum_text::fold_case;
 use std::collections::{BTreeMap, BTreeSet};
 
-pub struct OperatorNames(BTreeMap<KeyedHash, String>);
+pub struct OperatorNames {
+    names: BTreeMap<KeyedHash, String>,
+    /// The keys that count staff sign-ins. Each has its owner's name, but is not another person.
+    counter_keys: BTreeSet<KeyedHash>,
+}
 
 impl OperatorNames {
     /// Finds names for the actors and subjects of these entries. Where logon names are masked, an operator's display name in the notes
@@ -35,19 +39,19 @@ impl OperatorNames {
 
     /// Unmasked logon names, as reports have them, so that a person's name does not depend on which entries a page shows.
     pub async fn resolve_logon_names(ports: &Ports, state: &RealmState, entries: &[&HistoryEntry]) -> Self {
-        let mut names =
+        let mut resolved =
             Self::add_logon_names(ports, state, people_in(entries), PersonalData::Shown, BTreeMap::new())
                 .await;
         for (operator, name) in entries.iter().filter_map(|entry| parse_operator(entry)) {
-            names.0.entry(operator).or_insert_with(|| name.to_owned());
+            resolved.names.entry(operator).or_insert_with(|| name.to_owned());
         }
-        names
+        resolved
     }
 
     /// The logon names of these people. It is empty if the realm masks logon names.
     pub async fn resolve_people(ports: &Ports, state: &RealmState, people: BTreeSet<KeyedHash>) -> Self {
         if ports.personal_data() != PersonalData::Shown {
-            return Self(BTreeMap::new());
+            return Self { names: BTreeMap::new(), counter_keys: BTreeSet::new() };
         }
         Self::add_logon_names(ports, state, people, PersonalData::Shown, BTreeMap::new()).await
     }
@@ -72,6 +76,7 @@ impl OperatorNames {
                 unnamed.remove(&person);
             }
         }
+        let mut counter_keys = BTreeSet::new();
         for record in state.audit().rev() {
             let (Actor::User(person), AuditEvent::SignedIn(_) | AuditEvent::AttemptSucceeded) =
                 (&record.actor, &record.event)
@@ -80,32 +85,39 @@ impl OperatorNames {
             };
             if unnamed.remove(person) {
                 let note = audit_text::history_entry(&*ports.vault, &state.flatten_record(record)).note;
+                let is_staff_note = note.as_deref().is_some_and(|note| !note.starts_with('"'));
+                if is_staff_note && record.event == AuditEvent::AttemptSucceeded {
+                    counter_keys.insert(*person);
+                }
                 let name = note.as_deref().and_then(parse_login_name).map(|name| add_domain(state, name));
                 names.extend(name.map(|name| (*person, personal_data.account_name(&name).into_owned())));
             }
         }
-        Self(names)
+        Self { names, counter_keys }
     }
 
     /// Adds the start of the subject to each name that several people in the two lists have.
     pub fn mark_namesakes(&mut self, other: &mut Self) {
         let mut holders = BTreeMap::<_, BTreeSet<KeyedHash>>::new();
-        for (person, name) in self.0.iter().chain(&other.0) {
-            holders.entry(fold_case(name)).or_default().insert(*person);
+        for (person, name) in self.names.iter().chain(&other.names) {
+            if !self.counter_keys.contains(person) && !other.counter_keys.contains(person) {
+                holders.entry(fold_case(name)).or_default().insert(*person);
+            }
         }
-        for (person, name) in self.0.iter_mut().chain(&mut other.0) {
-            if holders.get(&fold_case(name)).is_some_and(|people| people.len() > 1) {
+        for (person, name) in self.names.iter_mut().chain(&mut other.names) {
+            if holders.get(&fold_case(name)).is_some_and(|people| people.len() > 1 && people.contains(person))
+            {
                 *name = format!("{name} ({person})");
             }
         }
     }
 
     pub(super) fn insert(&mut self, person: KeyedHash, name: String) {
-        self.0.insert(person, name);
+        self.names.insert(person, name);
     }
 
     pub fn get(&self, person: KeyedHash) -> Option<&String> {
-        self.0.get(&person)
+        self.names.get(&person)
     }
 
     /// The actor, if it is a person.
