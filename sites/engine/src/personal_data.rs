@@ -81,7 +81,7 @@ pub enum ErasureScope {
 
 pub async fn show(ports: &Ports, actor: Actor, name: &str) -> Result<PersonalDataReport, AppError> {
     let name = name.trim();
-    let mut person = Person::new(ports, find_subject(ports, name).await?)?;
+    let mut person = Person::new(ports, find_subject(ports, name, ErrorCode::BadInput).await?)?;
     // A large directory cannot be listed within a request. The report warns if the account was not checked.
     timeout(LOOKUP_TIMEOUT, person.find_account(ports, name)).await.unwrap_or(Ok(()))?;
     let note = format!("personal data of user {}", person.removal.subject);
@@ -105,7 +105,12 @@ pub async fn erase(
 ) -> Result<PersonalDataReport, AppError> {
     let deadline = Instant::now() + RESPONSE_TIMEOUT;
     let name = name.trim();
-    let subject = match find_subject(ports, name).await {
+    let shared_name_code = match scope {
+        ErasureScope::Everything => ErrorCode::BadInput,
+        // Scripts may rely on the released code of `history erase`.
+        ErasureScope::History => ErrorCode::NotFound,
+    };
+    let subject = match find_subject(ports, name, shared_name_code).await {
         Err(error) if error.code == ErrorCode::HistoryUnavailable && scope == ErasureScope::History => {
             return Err(suggest_subject(ports, name, error).await);
         }

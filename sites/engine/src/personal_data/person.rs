@@ -21,14 +21,23 @@ pub(super) struct Person {
     pub(super) is_name_reused: bool,
 }
 
-pub(super) async fn find_subject(ports: &Ports, input: &str) -> Result<KeyedHash, AppError> {
+/// Fails with `shared_name_code` if several people have had the name.
+pub(super) async fn find_subject(
+    ports: &Ports,
+    input: &str,
+    shared_name_code: ErrorCode,
+) -> Result<KeyedHash, AppError> {
     if let Some(subject) = KeyedHash::from_hex(input) {
         return Ok(subject);
     }
     LoginName::parse(input).map_err(|error| AppError::bad_input(format!("Name: {error}.")))?;
     let config = ports.current_config().await?;
     let found = filters::find_user(ports, &config, input).await?;
-    found.map_err(|error| AppError::new(ErrorCode::NotFound).with_message(error.message))
+    found.map_err(|error| {
+        let is_unknown = filters::listed_holders(&error.message).is_empty();
+        AppError::new(if is_unknown { ErrorCode::NotFound } else { shared_name_code })
+            .with_message(error.message)
+    })
 }
 
 /// Without the history, an erasure by name could hit a leaver's namesake. The refusal gives the command that works.

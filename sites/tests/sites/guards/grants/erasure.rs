@@ -155,8 +155,16 @@ async fn holders_whom_no_census_saw_are_told_apart() {
         let newcomer = subject(world, "alice").to_hex();
         scene.register(Person::User, &mut scene.open_methods(Person::User).await).await;
         sign_in(&mut scene.browser(), "admin", "alice", "A-Wrong-Guess").await;
-        let refusal = scene.api("person/erase", json!({ "name": "alice" })).await.html;
-        assert!(refusal.contains(&leaver) && refusal.contains(&newcomer), "{refusal}");
+        for (path, code) in [
+            ("person/show", "PQ-BAD-INPUT"),
+            ("person/erase", "PQ-BAD-INPUT"),
+            ("history/erase", "PQ-NOT-FOUND"),
+        ] {
+            let refusal = scene.api(path, json!({ "name": "alice" })).await.html;
+            assert!(refusal.contains(&leaver) && refusal.contains(&newcomer), "{refusal}");
+            assert!(refusal.contains(code), "{refusal}");
+            assert_eq!(scene.api(path, json!({ "name": "nobody" })).await.status, 404);
+        }
 
         let (erased, other) = if erases_leaver { (leaver, newcomer) } else { (newcomer, leaver) };
         let kept = show(&other).await;
