@@ -43,13 +43,12 @@ pub(super) async fn run(command: HistoryCommand) -> Result<(), CliError> {
 
 fn format_status(status: HistoryStatus) -> Result<Vec<String>, CliError> {
     let HistoryStatus { retention_days, hold, last_record, copied, embedded, database } = status;
-    let mut lines = vec![format!(
-        "The history keeps entries for {retention_days} days. The last record is {last_record}."
-    )];
+    let days = hold.as_ref().map_or(retention_days, |hold| hold.days);
+    let mut lines =
+        vec![format!("The history keeps entries for {days} days. The last record is {last_record}.")];
     lines.extend(hold.map(|hold| {
         format!(
-            "The former {} days apply until {} UTC. To delete at once: passquorum history expire --now",
-            hold.days,
+            "On {} UTC this drops to {retention_days} days. To delete at once: passquorum history expire --now",
             format_date(hold.until)
         )
     }));
@@ -73,7 +72,7 @@ fn format_store(
 ) -> impl Iterator<Item = String> {
     let extent_line = extent.map(|StoreExtent { entries, users, first, last }| match first.zip(last) {
         Some((first, last)) => format!(
-            "  {entries} entries, from record {} of {} to record {} of {}; {users} users",
+            "  {entries} entries, from record {} of {} UTC to record {} of {} UTC; {users} users",
             first.seq,
             format_date(first.at),
             last.seq,
@@ -161,4 +160,20 @@ async fn move_history(args: &MoveHistoryArgs) -> Result<(), CliError> {
             "A database that it used before is left as it is, and gets no more erasures.".to_owned(),
         ])
     })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_status_opens_with_the_retention_that_applies() {
+        let status = json!({
+            "retention_days": 30, "hold": { "days": 400, "until": 0 },
+            "last_record": 1, "copied": 0, "embedded": { "location": "file" },
+        });
+        let text = format_status(serde_json::from_value(status).unwrap()).unwrap().join(" ");
+        assert!(text.starts_with("The history keeps entries for 400 days."), "{text}");
+        assert!(text.contains("On 1970-01-01 UTC this drops to 30 days."), "{text}");
+    }
 }

@@ -73,7 +73,11 @@ fn format_run(run: &RunView) -> String {
         (None, Some(code)) => format!("waiting ({code}), started {}", utc::format(run.started_at)),
         (None, None) => format!("running since {}", utc::format(run.started_at)),
     };
-    let note = run.note.as_ref().map(|note| format!(". {}", escape_controls(note))).unwrap_or_default();
+    let note = run
+        .note
+        .as_ref()
+        .map(|note| format!(". {}", escape_controls(note.trim_end_matches('.'))))
+        .unwrap_or_default();
     format!("{status}: {people} users, {without_address} without an email address, {failed} failed{note}")
 }
 

@@ -164,7 +164,7 @@ pub(super) async fn describe(
     let status = match user {
         _ if is_current => "has the name now".to_owned(),
         Some(user) => format!(
-            "last seen as {} on {}",
+            "last seen as {} on {} {calendar}",
             ports.personal_data().account_name(&user.name),
             calendar.day(user.seen)
         ),
@@ -172,7 +172,7 @@ pub(super) async fn describe(
     };
     let records = match entries.last().zip(entries.first()) {
         Some(((_, first), (_, last))) => {
-            format!("records from {} to {}", calendar.day(first.at), calendar.day(last.at))
+            format!("records from {} to {} {calendar}", calendar.day(first.at), calendar.day(last.at))
         }
         None => "no records".to_owned(),
     };

@@ -103,6 +103,10 @@ async fn a_reused_name_lists_its_holders() {
         world.clock.forward(Span::minutes(1));
         census::refresh(&ports, Span(0)).await.unwrap();
         let refusal = find("alice").await.unwrap_err();
+        assert!(
+            refusal.contains(&format!(" {}, ", passquorum_reports::Calendar::from_config(&config))),
+            "{refusal}"
+        );
         let mut root = administrator(&world).await;
         root.get("/admin/personal-data").await;
         let html = root.submit("/admin/personal-data", &[("name", "alice")]).await.html;
