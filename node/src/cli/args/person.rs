@@ -18,6 +18,6 @@ pub struct ShowPersonArgs {
     /// Which node to ask, and the form of the answer.
     #[command(flatten)]
     pub output: OutputArgs,
-    /// The user's logon name, or their `subject` id from the audit log (64 hexadecimal digits).
+    /// The user's logon name, or their subject: the 64 digits that end their link on the page Audit.
     pub user: String,
 }

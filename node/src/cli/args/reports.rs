@@ -39,7 +39,7 @@ pub struct ReportArgs {
     /// Only the users in this OU or below it. A unique short name works too.
     #[arg(long, value_name = "DN")]
     pub ou: Option<String>,
-    /// Only this user or operator, by name or by the `subject` id from the audit log.
+    /// Only this user or operator, by name or by subject: the 64 digits that end their link on the page Audit.
     #[arg(long)]
     pub user: Option<String>,
     /// Only this action, such as reset or unlock.

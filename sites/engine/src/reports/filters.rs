@@ -14,7 +14,7 @@ use std::fmt::Display;
 
 /// The length of a period that the reader leaves open.
 const DEFAULT_PERIOD_DAYS: u16 = 30;
-const UNKNOWN_NAME: &str = "No user has this name, or several have it. Enter the logon name as DOMAIN\\name, or all 64 digits of the subject. An email address may not find a deleted account.";
+const UNKNOWN_NAME: &str = "No user has this name, or several have it. Enter the logon name as DOMAIN\\name, or all 64 digits of the subject, which end the link to the user on the page Audit. An email address may not find a deleted account.";
 const SEVERAL_HOLDERS: &str = "Several people have had this name. Enter one of these subjects instead: ";
 
 /// An empty text is no filter.
