@@ -37,6 +37,8 @@ use zeroize::Zeroizing;
 /// How often a password is generated at most. One that happens to contain the user's name is rejected.
 const MAX_GENERATION_TRIES: usize = 20;
 
+pub(crate) const CONTRADICTORY_RULES: &str = "No password can meet the rules: the policy and the directory together need more characters than they allow.";
+
 pub struct UserRules {
     enforced: PasswordPolicy,
     shadow: Option<PasswordPolicy>,
@@ -165,6 +167,23 @@ impl UserRules {
             .effective_requirements(self.domain_rules())
             .into_iter()
             .filter(|effective| effective.is_strictest)
+    }
+
+    /// Whether a requirement needs more characters than the maximum length allows.
+    pub(crate) fn is_contradictory(&self) -> bool {
+        let mut needed = 0;
+        let mut allowed = rule::MAX_PASSWORD_LEN;
+        for effective in self.strictest_requirements() {
+            match effective.requirement {
+                PasswordRequirement::MaxLength(max) => allowed = allowed.min(max),
+                PasswordRequirement::MinLength(min)
+                | PasswordRequirement::MinOfKind { min, .. }
+                | PasswordRequirement::Different(min) => needed = min.max(needed),
+                PasswordRequirement::Kinds(min) => needed = u32::from(min).max(needed),
+                _ => {}
+            }
+        }
+        needed > allowed
     }
 
     /// Fails if the rules need a list that this node cannot read. Called before a user types a password.

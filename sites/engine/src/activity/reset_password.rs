@@ -10,7 +10,7 @@ use crate::offline;
 use crate::offline::{
     CHALLENGE_FIELD, COMPUTER_FIELD, OfflineChallenge, OfflineRequester, PendingResponse, PreparedResponse,
 };
-use crate::passwords::{AcceptedPassword, UserRules};
+use crate::passwords::{AcceptedPassword, CONTRADICTORY_RULES, UserRules};
 use crate::run::{RunContext, StepResult, TicketedOutcome, prepare_change};
 use crate::visitor::FormData;
 use crate::visitor::step_form::{Legend, StepField, StepFieldGroup, StepForm, TextInputKind};
@@ -86,6 +86,16 @@ impl ActivityHandler for ResetPassword {
             };
             let page = new_password::show(context, false, &rules, &context.texts()).await?;
             Ok(with_offline_fields(self, context, page, challenge).prefill(input))
+        })
+    }
+
+    fn obstacle<'a>(
+        &'a self,
+        context: &'a RunContext<'_>,
+    ) -> BoxFuture<'a, Result<Option<&'static str>, AppError>> {
+        Box::pin(async move {
+            let rules = new_password::load_rules(context).await?;
+            Ok(rules.is_contradictory().then_some(CONTRADICTORY_RULES))
         })
     }
 

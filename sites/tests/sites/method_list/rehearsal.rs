@@ -2,6 +2,7 @@
 
 use super::*;
 use crate::fakes::Controller;
+use passquorum_domain::policy::password_rules::{LengthRule, PasswordRule};
 use passquorum_domain::projections::findings::{self, FindingCode, RealmVerdict};
 use passquorum_sites_engine::self_service::rehearsal::Rehearser;
 use std::time::Duration;
@@ -115,6 +116,27 @@ async fn a_rehearsal_finds_a_fault_before_any_user_does() {
             "{words}: {found:?}"
         );
     }
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_maximum_length_below_the_minimum_of_the_domain_lowers_the_verdict() {
+    let world = world(PolicyPreset::Standard);
+    let domain_min = *world.directory.minimum_length.lock().unwrap();
+    let set_max = |max| {
+        edit_policy(&world, |policy| {
+            policy.password_rules = vec![PasswordRule::Length(LengthRule { min: 4, max })]
+        })
+    };
+    let mut rehearser = rehearser(&world);
+    set_max(domain_min);
+    assert_eq!(rehearse(&world, &mut rehearser).await, [GREEN; 6]);
+    set_max(domain_min - 1);
+    rehearse(&world, &mut rehearser).await;
+    let found = verdict(&world);
+    assert!(
+        found.summary.ends_with("cannot reset") && found.evidence.contains("password rules"),
+        "{found:?}"
+    );
 }
 
 #[tokio::test(start_paused = true)]

@@ -23,12 +23,13 @@ const HOST_FAULTS: [(&str, Fault); 4] = [
     ("process frozen", Fault::FrozenProcess),
     ("clock ahead", Fault::ClockAhead),
 ];
-const MISTAKES: [(&str, Fault); 5] = [
+const MISTAKES: [(&str, Fault); 6] = [
     ("no mistake", Fault::Nothing),
     ("wrong password", Fault::WrongPassword),
     ("user filter", Fault::UserFilter),
     ("wrong OU", Fault::WrongOu),
     ("workflow off", Fault::WorkflowOff),
+    ("password rules", Fault::PasswordRules),
 ];
 
 #[derive(Clone, Copy)]
@@ -60,6 +61,7 @@ pub(super) enum Fault {
     UserFilter,
     WrongOu,
     WorkflowOff,
+    PasswordRules,
 }
 
 pub(super) struct Cell {
@@ -115,6 +117,9 @@ impl Cell {
                 realm.set_in_policy("/scope/0/allowed_ous/0", json!(format!("ou=Groups,{BASE}"))).await
             }
             Fault::WorkflowOff => realm.set_in_policy("/workflows/0/enabled", json!(false)).await,
+            Fault::PasswordRules => {
+                realm.set_in_policy("/password_rules", json!([{ "Length": { "min": 4, "max": 6 } }])).await
+            }
         }
         Vec::new()
     }

@@ -2,6 +2,7 @@
 
 use crate::app::App;
 use crate::error::AppError;
+use crate::passwords::CONTRADICTORY_RULES;
 use crate::ports::request_state;
 use crate::run::RunSubject;
 use crate::self_service::dry_run::{DryRunRequest, DryRunStep, simulate_run};
@@ -22,6 +23,8 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 const LACKS_RIGHT: &str = "the service account may not set their passwords (PQ-DIRECTORY-REFUSED)";
+const NO_VALID_PASSWORD: &str =
+    "the password rules of the policy and the directory together need more characters than they allow";
 
 pub(super) enum TrialOutcome {
     /// Every step works. The user may still have to register.
@@ -138,6 +141,9 @@ fn judge_steps(steps: Vec<DryRunStep>) -> Result<TrialOutcome, AppError> {
         let is_uncertain = lacks_input && (is_custom || step.activity.hooks().is_some());
         lacks_input |= is_custom;
         let Some(blocker) = step.blocker.filter(|_| !is_uncertain) else { continue };
+        if blocker == CONTRADICTORY_RULES {
+            return Ok(TrialOutcome::Refused(NO_VALID_PASSWORD));
+        }
         let error = match step.view {
             Some(Err(error)) => error,
             _ => AppError::new(ErrorCode::Forbidden).with_cause(blocker),
