@@ -32,6 +32,7 @@ pub(crate) async fn new_policy(browser: &mut Browser, name: &str) -> String {
     let action = page.html.split("action=\"/admin/policies/").nth(1).unwrap().split('"').next().unwrap();
     let path = format!("/admin/policies/{action}");
     let mut fields = fields_of(&page);
+    fields.retain(|(field, _)| field != "first");
     set(&mut fields, "name", name);
     set(&mut fields, &format!("scope.{CONNECTION}.allowed_ous"), "OU=People,DC=example");
     let saved = send(browser, &path, &fields).await;

@@ -194,7 +194,7 @@ async fn a_new_policy_behind_one_for_everybody_says_so_and_can_go_first() {
     let made = config(&world).policies[0].clone();
     assert_eq!((made.name.as_str(), made.password_rules.len()), ("Desk", 2));
     crate::admin::new_policy(&mut browser, "Third").await;
-    assert_eq!(config(&world).policies[1].qa.questions, made.qa.questions, "same text, same question");
+    assert_eq!(config(&world).policies[2].qa.questions, made.qa.questions, "same text, same question");
 }
 
 #[tokio::test(start_paused = true)]
@@ -252,4 +252,15 @@ async fn a_page_leads_to_its_part_of_the_manual_which_shows_no_markup() {
     assert!(page.html.contains("<h3 id=\"policy-administrators\">") && page.html.contains("<td>"));
     assert!(!page.html.contains('`') && !page.html.contains("]("), "{}", page.html);
     assert_eq!(browser.get("/admin/manual?on=../README").await.heading(), "The Admin site");
+}
+
+#[tokio::test]
+async fn a_new_policy_goes_first_by_default() {
+    let world = World::raised();
+    let mut browser = administrator(&world).await;
+    let groups = format!("scope.{CONNECTION}.allowed_groups");
+    let values = [("name", "Desk"), (groups.as_str(), "PQ Helpdesk")];
+    let fields = typed(&mut browser, "/admin/policies/new", &values).await;
+    send(&mut browser, "/admin/policies/00000000-0000-0000-0000-000000000777", &fields).await;
+    assert_eq!(config(&world).policies[0].name, "Desk");
 }
