@@ -13,7 +13,7 @@ use super::tasks;
 use crate::extract::CsrfCheckedForm;
 use crate::page_error::PageError;
 use axum::response::Response;
-use passquorum_domain::config::daily_time::{DailyTime, ParseDailyTimeError};
+use passquorum_domain::config::daily_time::DailyTime;
 use passquorum_domain::config::schedule::{Schedule, TaskKind};
 use passquorum_domain::config::{ConfigChange, ConfigProblem, GeneralSettings, MirrorSettings, RealmConfig};
 use passquorum_domain::directory::DistinguishedName;
@@ -29,14 +29,22 @@ const ATTEMPTS_PREFIX: &str = "general.attempts";
 const MIRROR_PREFIX: &str = "general.mirror";
 const OFFLINE_PREFIX: &str = "general.offline";
 const HISTORY_PREFIX: &str = "general.history";
+const DAILY_TASKS_FIELD: &str = "general.daily_tasks";
+const ZONE_FIELD: &str = "general.time_zone";
+
+/// What follows the time of day if a start time names its zone.
+const ZONE_SEPARATORS: [char; 3] = [' ', '+', '-'];
+
+pub(super) const UNKNOWN_ZONE: &str = "enter a time zone such as Europe/Berlin, UTC or UTC+01:00";
 
 fn sections(config: &RealmConfig) -> Vec<FormSection> {
     let general = &config.general;
     let section = |title: &str, note: &str, settings| {
         FormSection::new(title, note, setting_inputs::inputs(FIELD_PREFIX, settings, general))
     };
-    let mut sections =
-        vec![section("Organisation", "", settings::ORGANISATION_SETTINGS).in_tab("Organisation")];
+    let mut organisation = section("Organisation", "", settings::ORGANISATION_SETTINGS);
+    organisation.inputs.push(zone_input(ZONE_FIELD, general));
+    let mut sections = vec![organisation.in_tab("Organisation")];
     let [names, identity, search] = user_settings::sections(general);
     sections.extend([
         names.in_tab("Organisation"),
@@ -80,6 +88,11 @@ fn sections(config: &RealmConfig) -> Vec<FormSection> {
     sections
 }
 
+pub(super) fn zone_input(field: &str, general: &GeneralSettings) -> EditInput {
+    let hint = "Such as Europe/Berlin. Pages, reports and emails show times in it.";
+    EditInput::line(field, "Time zone", hint, &general.daily_tasks.zone().to_string())
+}
+
 fn mirror_section(config: &RealmConfig) -> FormSection {
     let mirror = config.general.mirror.as_ref();
     let container = mirror.map_or("", |mirror| mirror.container.as_str()).to_owned();
@@ -109,8 +122,10 @@ fn schedule_field(kind: TaskKind) -> String {
 }
 
 fn daily_tasks_section(general: &GeneralSettings) -> FormSection {
-    let time = InputControl::Line(general.daily_tasks.to_string());
-    let mut inputs = vec![setting_inputs::custom_input(FIELD_PREFIX, &settings::DAILY_TASKS, time)];
+    let start = general.daily_tasks.to_string();
+    let time = start.split(ZONE_SEPARATORS).next().unwrap_or_default();
+    let time_hint = "Such as 03:00, in the time zone that is set under Organisation.";
+    let mut inputs = vec![EditInput::line(DAILY_TASKS_FIELD, settings::DAILY_TASKS.label, time_hint, time)];
     inputs.extend(TaskKind::ALL.map(|kind| {
         let hint = match kind {
             TaskKind::Registration => {
@@ -176,11 +191,20 @@ fn read_mirror(fields: &mut FormReader, current: &RealmConfig) -> Option<MirrorS
 }
 
 fn read_daily_time(fields: &mut FormReader, current: DailyTime) -> DailyTime {
-    const DAILY_TASKS_FIELD: &str = "general.daily_tasks";
+    let mut time = fields.text(DAILY_TASKS_FIELD);
+    let zone = fields.text(ZONE_FIELD);
+    if !time.contains(ZONE_SEPARATORS) && !zone.is_empty() {
+        // A newer node may have stored a zone that this one does not know.
+        if zone != current.zone().to_string() && current.in_zone(&zone).is_none() {
+            fields.add_problem(ZONE_FIELD, UNKNOWN_ZONE);
+            return current;
+        }
+        time = format!("{time} {zone}");
+    }
     // Pages write an offset as UTC+01:00.
-    let time = fields.text(DAILY_TASKS_FIELD).replace(" UTC+", "+").replace(" UTC-", "-");
-    time.parse().unwrap_or_else(|error: ParseDailyTimeError| {
-        fields.add_problem(DAILY_TASKS_FIELD, &error.to_string());
+    let time = time.replace(" UTC+", "+").replace(" UTC-", "-");
+    time.parse().unwrap_or_else(|_| {
+        fields.add_problem(DAILY_TASKS_FIELD, "this is not a time of day; use one such as 03:00");
         current
     })
 }

@@ -264,3 +264,22 @@ async fn a_new_policy_goes_first_by_default() {
     send(&mut browser, "/admin/policies/00000000-0000-0000-0000-000000000777", &fields).await;
     assert_eq!(config(&world).policies[0].name, "Desk");
 }
+
+#[tokio::test]
+async fn the_time_zone_has_its_own_field_and_the_start_time_may_name_one() {
+    let world = World::raised();
+    let mut browser = administrator(&world).await;
+    for (field, value, stored) in [
+        ("general.time_zone", "Europe/Berlin", "03:00 Europe/Berlin"),
+        ("general.daily_tasks", "04:00", "04:00 Europe/Berlin"),
+        ("general.time_zone", "UTC-02:00", "04:00-02:00"),
+        ("general.daily_tasks", "05:00 Asia/Tokyo", "05:00 Asia/Tokyo"),
+    ] {
+        edit(&mut browser, "/admin/general", &[(field, value)]).await;
+        assert_eq!(config(&world).general.daily_tasks.to_string(), stored);
+    }
+    let page = edit(&mut browser, "/admin/general", &[("general.time_zone", "Europe/Berln")]).await;
+    assert!(page.html.contains("enter a time zone such as"), "{}", page.html);
+    let found = browser.get("/admin/search?q=time+zone").await.html;
+    assert!(found.contains("/admin/general#f-general-time-zone"), "{found}");
+}

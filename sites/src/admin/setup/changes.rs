@@ -9,6 +9,7 @@ use super::forms::{
 use crate::admin::directory::connection_form;
 use crate::admin::form::fields::FormReader;
 use crate::admin::form::preset;
+use crate::admin::general::UNKNOWN_ZONE;
 use passquorum_domain::config::{
     ConfigChange, DirectoryEndpoint, DomainConnection, GeneralSettings, RealmConfig,
 };
@@ -41,7 +42,7 @@ pub(super) async fn read_step(
             let zone = fields.text(ZONE_FIELD);
             let daily_tasks = config.general.daily_tasks.in_zone(&zone);
             if daily_tasks.is_none() && !zone.is_empty() {
-                fields.add_problem(ZONE_FIELD, "enter a time zone such as Europe/Berlin, UTC or UTC+01:00");
+                fields.add_problem(ZONE_FIELD, UNKNOWN_ZONE);
             }
             let daily_tasks = daily_tasks.unwrap_or(config.general.daily_tasks);
             Some(ConfigChange::SetGeneral(GeneralSettings {

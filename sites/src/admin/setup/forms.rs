@@ -5,6 +5,7 @@ use crate::admin::directory::connection_form::{self, CA_CERTS_FIELD, CA_FILE_FIE
 use crate::admin::form::fields::FormReader;
 use crate::admin::form::inputs::{EditInput, FormSection, LookupKind};
 use crate::admin::form::preset::closest_preset;
+use crate::admin::general::zone_input;
 use passquorum_domain::config::{ConfigProblem, DirectoryEndpoint, DomainConnection, RealmConfig};
 use passquorum_domain::directory::DirectoryKind;
 use passquorum_domain::policy::ManagementPolicy;
@@ -55,12 +56,7 @@ pub(super) fn sections(
                     "Every page shows it.",
                     &config.general.organisation,
                 ),
-                EditInput::line(
-                    ZONE_FIELD,
-                    "Time zone",
-                    "Such as Europe/Berlin. Pages, reports and emails show times in it.",
-                    &config.general.daily_tasks.zone().to_string(),
-                ),
+                zone_input(ZONE_FIELD, &config.general),
             ],
         ),
         SetupStep::Domain => single_section("Service account", "", domain_inputs(connection, kind)),
