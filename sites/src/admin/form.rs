@@ -19,3 +19,8 @@ pub(super) mod scope_form;
 pub mod setting_inputs;
 pub mod translations;
 pub(super) mod upload;
+
+/// A directory's errors say "access account", because they are also released audit notes.
+pub(super) fn page_wording(error: &str) -> String {
+    error.replace("access account", "service account")
+}

@@ -182,6 +182,7 @@ async fn the_checklist_ticks_itself_off() {
         assert!(!is_ticked(&before, step) && is_ticked(&after, step), "{step}");
     }
     assert!(!is_ticked(&before, "Operators"), "nobody of the group has signed in");
+    assert!(!before.contains("Choose the group"), "{before}");
     assert!(!is_ticked(&after, "Invitations"));
 }
 

@@ -151,7 +151,7 @@ async fn a_domain_is_saved_only_if_a_controller_accepts_its_account() {
         ]
     };
     let refused = fill(&mut browser, &page, &domain("wrong")).await;
-    assert!(refused.html.contains("it does not accept the access account"), "{}", refused.html);
+    assert!(refused.html.contains("it does not accept the service account"), "{}", refused.html);
     assert!(refused.html.contains("placeholder=\"••") && !page.html.contains("placeholder=\"••"));
     assert!(!refused.html.contains("Planted") && present(&world).connections.is_empty());
     let page = fill(&mut browser, &refused, &domain("svc@corp.example")).await;
@@ -345,5 +345,19 @@ async fn the_set_up_browser_needs_a_passcode_after_a_loss_of_trust() {
         }
         sign_in(&mut later, "admin", "root", second_factor::PASSWORD).await;
         assert_eq!(later.get(FACTOR).await.heading(), "Enter your temporary access code");
+    }
+}
+
+#[tokio::test]
+async fn the_rights_page_says_how_far_the_script_reaches() {
+    for (users, reach) in [
+        (("groups", STAFF), "To narrow that, go back and choose only OUs"),
+        (("ous", "OU=Users,DC=example,DC=com"), "only in the OUs that you chose"),
+    ] {
+        let world = realm(RealmConfig { connections: config().connections, ..RealmConfig::empty() });
+        let (mut browser, _) = admitted(&world).await;
+        let page = browser.get(SETUP_PATH).await;
+        let page = fill(&mut browser, &page, &[users]).await;
+        assert!(page.html.contains(reach), "{}", page.html);
     }
 }

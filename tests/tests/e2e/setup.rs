@@ -43,7 +43,7 @@ async fn connect(browser: &Browser, domain: &Samba) {
     .await;
     look(browser, "setup-domain").await;
     browser.click("#f-fingerprints-match").await.unwrap();
-    send(browser, &[], "it does not accept the access account").await;
+    send(browser, &[], "it does not accept the service account").await;
     send(browser, &[("Password", samba::SERVICE_PASSWORD)], "is reachable and accepts the service account")
         .await;
 }
@@ -92,6 +92,7 @@ async fn the_link_of_init_leads_to_the_first_reset_and_its_report_though_the_lea
     browser.open(&format!("{site}/admin/setup")).await.unwrap();
     send(&browser, &[("Users in these OUs", &format!("OU=Outside,{BASE}"))], "The service account cannot: ")
         .await;
+    browser.wait_for_text("Checked at OU=Outside").await.unwrap();
     look(&browser, "setup-rights").await;
     browser.press("Back").await.unwrap();
     browser.wait_for_text("Who may use self-service?").await.unwrap();

@@ -115,8 +115,10 @@ fn operators_step(state: &RealmState, config: &RealmConfig) -> RolloutStep {
         "Operators",
         has_group && has_signed_in,
         "The members of a group help callers on the Helpdesk site, at /helpdesk/. Let one of them sign in.",
-    )
-    .with_link("Choose the group", format!("/admin/roles#f-helpdesk-{domain}"));
+    );
+    if !has_group {
+        step = step.with_link("Choose the group", format!("/admin/roles#f-helpdesk-{domain}"));
+    }
     let staff = &config.general.factors.staff;
     if !staff.first_factor_needs_passcode || !staff.second_factor_roles.contains(&StaffRole::Helpdesk) {
         return step;

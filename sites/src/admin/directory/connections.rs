@@ -293,7 +293,7 @@ fn describe_pushes(pushes: &PushReport) -> String {
 
 fn describe_error(error: &DirectoryError) -> String {
     let code = error.ad_code.map(|code| format!(" (code {code:#x})")).unwrap_or_default();
-    format!("{}{code}", error.explanation())
+    format!("{}{code}", crate::admin::form::page_wording(&error.explanation()))
 }
 
 fn test_notice(checks: &[ControllerCheck], pushes: Option<&PushReport>) -> PageNotice {

@@ -4,6 +4,7 @@ use super::confirm::{self, EditPreview};
 use super::edit::{EditRoute, FAILED_TEST_REMARK, MERGED_MESSAGE, SubmittedEdit, UnsavedEdit, review_change};
 use super::fields::EditStage;
 use super::lockout_warnings;
+use super::page_wording;
 use super::review::{ChangeReview, labels};
 use crate::admin::context::AdminContext;
 use crate::page_error::PageError;
@@ -140,7 +141,7 @@ impl AdminContext {
             review: ChangeReview::between(current, next),
             warnings,
             notes: plan.notes,
-            failed_tests: plan.failed_tests,
+            failed_tests: plan.failed_tests.iter().map(String::as_str).map(page_wording).collect(),
         })
     }
 

@@ -8,7 +8,7 @@ use super::forms::{
 };
 use crate::admin::directory::connection_form;
 use crate::admin::form::fields::FormReader;
-use crate::admin::form::preset;
+use crate::admin::form::{page_wording, preset};
 use crate::admin::general::UNKNOWN_ZONE;
 use passquorum_domain::config::{
     ConfigChange, DirectoryEndpoint, DomainConnection, GeneralSettings, RealmConfig,
@@ -86,7 +86,7 @@ async fn read_domain(
     if fields.is_valid() {
         let findings = service_checks::check_connection(ports, &connection).await;
         for failure in findings.iter().filter(|finding| finding.severity != Severity::Note) {
-            fields.add_problem("", &service_checks::describe(failure));
+            fields.add_problem("", &page_wording(&service_checks::describe(failure)));
         }
     }
     Ok(change)

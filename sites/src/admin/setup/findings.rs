@@ -2,6 +2,7 @@
 
 use super::SetupStep;
 use super::changes::delegation_bases;
+use crate::admin::form::page_wording;
 use passquorum_domain::config::{DomainConnection, RealmConfig};
 use passquorum_domain::ports::{CheckOutcome, ControllerCheck, RightStatus, RightsQuery, RightsReport};
 use passquorum_domain::projections::findings::FindingCode;
@@ -9,6 +10,7 @@ use passquorum_sites_engine::configuration::service_checks;
 use passquorum_sites_engine::error::AppError;
 use passquorum_sites_engine::ports::Ports;
 use passquorum_sites_engine::profiles::user_count;
+use std::collections::BTreeSet;
 use std::time::Duration;
 
 const COUNT_TIMEOUT: Duration = Duration::from_secs(5);
@@ -56,7 +58,9 @@ async fn check_controllers(
         CheckOutcome::Healthy => {
             Some(SetupFinding::passed(format!("{dc} is reachable and accepts the service account.")))
         }
-        CheckOutcome::Failed(error) => Some(SetupFinding::failed(format!("{dc}: {}.", error.explanation()))),
+        CheckOutcome::Failed(error) => {
+            Some(SetupFinding::failed(format!("{dc}: {}.", page_wording(&error.explanation()))))
+        }
         CheckOutcome::Skipped => None,
     };
     let mut findings: Vec<_> = checks.into_iter().filter_map(to_finding).collect();
@@ -120,8 +124,12 @@ pub(super) fn from_rights_report(report: &RightsReport) -> Vec<SetupFinding> {
     let complete = report
         .is_complete()
         .then(|| SetupFinding::passed("The service account has every right that it needs."));
-    let missing = rights_with_status(RightStatus::Missing)
-        .map(|rights| SetupFinding::failed(format!("The service account cannot: {rights}.")));
+    let missing = rights_with_status(RightStatus::Missing).map(|rights| {
+        let failed = report.checks.iter().filter(|check| check.status == RightStatus::Missing);
+        let places: BTreeSet<_> = failed.map(|check| check.object.as_str()).collect();
+        let places = places.into_iter().collect::<Vec<_>>().join("; ");
+        SetupFinding::failed(format!("The service account cannot: {rights}. Checked at {places}."))
+    });
     let unknown = rights_with_status(RightStatus::Unknown).map(|rights| {
         SetupFinding::failed(format!("The domain does not show whether the service account can: {rights}."))
     });

@@ -63,7 +63,7 @@ pub(super) fn sections(
         SetupStep::Users => {
             let scopes = || config.policies.first().into_iter().flat_map(|policy| &policy.scope);
             let hint = |kind: &str, name: &str| {
-                format!("One name per line, such as {name} or {kind}={name},{base}.")
+                format!("Such as {name} or {kind}={name},{base}.")
             };
             let inputs = vec![
                 EditInput::lines(
@@ -90,7 +90,13 @@ pub(super) fn sections(
         }
         SetupStep::Rights => {
             let account = connection.map(|connection| guess_account_name(ports, connection));
-            vec![rights_section(&account.unwrap_or_default(), kind)]
+            let mut scopes = config.policies.iter().flat_map(|policy| &policy.scope);
+            let reach = if scopes.any(|scope| !scope.allowed_groups.is_empty()) {
+                format!("for all users in {base}, because a group's members can be anywhere. To narrow that, go back and choose only OUs")
+            } else {
+                "only in the OUs that you chose".to_owned()
+            };
+            vec![rights_section(&account.unwrap_or_default(), kind, &reach)]
         }
         SetupStep::Administrators | SetupStep::Finish => single_section(
             "Who administers passquorum?",
@@ -133,15 +139,15 @@ pub(super) fn passkey_advice(config: &RealmConfig) -> String {
 /// Offers the presets by what they do, since their names mean nothing yet.
 fn preset_input(selected: PolicyPreset) -> EditInput {
     let options = [
-        (PolicyPreset::Standard, "One method; from home, a passkey or two (recommended)"),
+        (PolicyPreset::Standard, "One method (recommended)"),
         (PolicyPreset::Strict, "A passkey, or two other methods"),
         (PolicyPreset::Classic, "Security questions instead (weak)"),
     ];
-    let hint = "A method is how users prove who they are: an authenticator app, a passkey (fingerprint, face or PIN on their device) or a recovery code (from a printed list). The second choice also needs a mail server.";
+    let hint = "A method is how users prove who they are: an authenticator app, a passkey (fingerprint, face or PIN on their device) or a recovery code (from a printed list). From home, the first choice needs a passkey or two other methods. The second choice needs that everywhere, and a mail server.";
     EditInput::choice("preset", "What a password reset needs", hint, &selected.to_string(), &options)
 }
 
-fn rights_section(account: &str, kind: DirectoryKind) -> FormSection {
+fn rights_section(account: &str, kind: DirectoryKind, reach: &str) -> FormSection {
     let (administrator, hint) = if kind.is_windows_domain() {
         ("a domain administrator", "As DOMAIN\\name, with the NetBIOS name of the domain.")
     } else {
@@ -150,7 +156,7 @@ fn rights_section(account: &str, kind: DirectoryKind) -> FormSection {
     let is_known = !kind.is_windows_domain() || (account.contains('\\') && !account.contains('='));
     let name = if is_known { account } else { "the service account" };
     let note = format!(
-        "The script gives {name} only the rights that self-service needs for these users. Download it, have {administrator} run it once, and check again."
+        "The script gives {name} the rights that self-service needs, such as to reset passwords. It does so {reach}. Download the script, have {administrator} run it once, and check again."
     );
     let input = EditInput::line(ACCOUNT_FIELD, "Service account", hint, account);
     FormSection::new("Delegate rights to the service account", note, vec![input]).with_advanced(|_| is_known)
