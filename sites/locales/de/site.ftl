@@ -578,7 +578,7 @@ locked-for = Sperre endet in { $span }
 lock-imposed = Ein Administrator hat den Self-Service für diesen Benutzer gesperrt, vielleicht nach einem Sicherheitsvorfall. Andere könnten die Antworten kennen. Fragen Sie die Administratoren, bevor Sie die Sperre aufheben.
 locked-until = bis { $at }
 not-locked = Nicht gesperrt
-locked-in-part = Für das Kennwort oder in einem Browser gesperrt
+locked-in-part = Self-Service ist nach Fehlversuchen teilweise gesperrt
 fact-methods-off = Deaktiviert
 methods-off-remedy = Es gab zu viele Fehlversuche in Folge. Sobald ein Zugriffscode verwendet wird, ist die Methode wieder aktiviert.
 off-email-code = Code per E‑Mail
@@ -622,7 +622,7 @@ invitation-deadline = { $invitation }. Registrierungsfrist: { $date }
 verdict-needs-passcode = Kann nicht zurücksetzen: Der Benutzer hat seine Methoden verloren und braucht einen Zugriffscode, um sich erneut zu registrieren
 verdict-unreadable = Kann nicht zurücksetzen: Das Profil im Verzeichnis ist nicht lesbar
 verdict-methods-blocked = Kann in einem neuen Browser nicht zurücksetzen: Methoden sind nach Fehlversuchen gesperrt oder deaktiviert
-verdict-others-blocked = { $verdict }. Andere Methoden sind gesperrt oder deaktiviert
+verdict-others-blocked = { $verdict }. Andere Methoden sind nach Fehlversuchen nicht verfügbar
 verdict-missing = { $verdict }. Sie verlangt noch { $count } von diesen: { $methods }
 verdict-missing-outside = { $verdict }. Von außerhalb braucht es noch { $count } davon: { $methods }
 verdict-combined-outside = { $verdict }. Außerhalb ist dazu jeweils eine weitere Methode nötig: { $methods }
@@ -1090,6 +1090,7 @@ lost-method-removed = Die Methode wurde entfernt.
 lost-method-last = Dies ist die letzte Methode. Ohne Ersatz braucht der Benutzer einen Zugriffscode, um sich erneut zu registrieren.
 lost-method-removed-last = Die Methode wurde entfernt. Es war die letzte: Ohne Ersatz braucht der Benutzer einen Zugriffscode, um sich erneut zu registrieren.
 lost-method-gone = Der Benutzer hat diese Methode nicht mehr.
+lost-method-instead = Gerät verloren? Weisen Sie einen Zugriffscode zu. Damit kann der Benutzer die Methode im Self-Service entfernen. Auch ein Administrator kann sie entfernen.
 
 ## Offline reset
 

@@ -557,7 +557,7 @@ locked-for = Locked for { $span }
 lock-imposed = An administrator has locked self-service for this user, perhaps after a breach. Others may know the answers. Ask the administrators before you unlock self-service.
 locked-until = until { $at }
 not-locked = Not locked
-locked-in-part = Locked for the password or in one browser
+locked-in-part = Self-service is partly locked after wrong attempts
 fact-methods-off = Turned off
 methods-off-remedy = There were too many wrong attempts in a row. Using a temporary access code turns it on again.
 off-email-code = Code by email
@@ -602,7 +602,7 @@ invitation-deadline = { $invitation }. Registration deadline: { $date }
 verdict-needs-passcode = Cannot reset: the user has lost their methods and needs a temporary access code to register again
 verdict-unreadable = Cannot reset: the profile in the directory cannot be read
 verdict-methods-blocked = Cannot reset in a new browser: methods are locked or turned off after wrong attempts
-verdict-others-blocked = { $verdict }. Other methods are locked or turned off
+verdict-others-blocked = { $verdict }. Other methods are unavailable after wrong attempts
 verdict-missing = { $verdict }. The user needs { $count } more of these: { $methods }
 verdict-missing-outside = { $verdict }. Outside the company network the user needs { $count } more of these: { $methods }
 verdict-combined-outside = { $verdict }. Outside the company network, these work only in combination: { $methods }
@@ -1071,6 +1071,7 @@ lost-method-removed = The method is removed.
 lost-method-last = This is the last one. With nothing in its place, the user needs a temporary access code to register again.
 lost-method-removed-last = The method is removed. It was the last one: with nothing in its place, the user needs a temporary access code to register again.
 lost-method-gone = The user does not have this method any more.
+lost-method-instead = Lost device? Assign a temporary access code. With it, the user can remove the method on the Self-Service site. An administrator can also remove it.
 
 ## Offline reset
 

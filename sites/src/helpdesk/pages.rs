@@ -185,7 +185,8 @@ impl HelpdeskUserPage {
     }
 
     fn primary_task_refusal(&self) -> Option<(MessageKey, Message)> {
-        self.user.refusal(self.user.suggested_task()?)
+        // With an approval, the operator has already chosen the tasks.
+        self.user.refusal(self.user.suggested_task().filter(|_| !self.user.is_approved())?)
     }
 
     fn link_validity(&self, from: &Timestamp, until: &Timestamp) -> String {

@@ -36,6 +36,13 @@ impl PersonStatus {
         ))
     }
 
+    /// Whether the operator cannot remove a method, but can assign a passcode with which the user does it.
+    pub fn needs_passcode_for_removal(&self) -> bool {
+        self.check_allowed(HelpdeskTask::RemoveMethod, None).is_err()
+            && !self.is_in_workflow(HelpdeskTask::RemoveMethod)
+            && self.check_allowed(HelpdeskTask::AssignPasscode, None).is_ok()
+    }
+
     fn is_in_workflow(&self, task: HelpdeskTask) -> bool {
         self.offered_workflows().any(|workflow| workflow.tasks.contains(task))
     }

@@ -87,6 +87,8 @@ async fn an_approval_allows_its_operator_the_named_task_once() {
     assert!(page.html.contains("Said it is") && !page.html.contains("<urgent>"), "{}", page.html);
     assert_eq!(decide(&mut second, "helpdesk", id, "approve").await, StatusCode::OK);
     assert_eq!(reset(&world, &mut second, "bob", "2").await, StatusCode::FORBIDDEN);
+    let html = find(&mut operator, "bob").await.html;
+    assert!(!html.contains("does not allow this action"), "{html}");
     let page = act(&mut operator, "/helpdesk/force-change", &named(&world, "bob", "3"), &[]).await;
     assert!(page.html.contains("does not allow this action"), "{}", page.html);
     assert_eq!(reset(&world, &mut operator, "bob", "4").await, StatusCode::OK);

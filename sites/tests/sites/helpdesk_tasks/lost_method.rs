@@ -208,3 +208,13 @@ fn removal_task_and_templates_require_a_finished_upgrade() {
         assert_eq!(ConfigChange::SetGeneral(general).required_level(), level);
     }
 }
+
+#[tokio::test]
+async fn an_operator_who_may_not_remove_a_method_is_told_the_next_step() {
+    for (helpdesk, has_advice) in [(HelpdeskPolicy::default(), true), (all(), false)] {
+        let world = realm(helpdesk, NoticeRecipients { user: true, administrators: false });
+        add_app(&world, "alice").await;
+        let html = find(&mut hilda(&world).await, "alice").await.html;
+        assert_eq!(html.contains("Lost device? Assign a temporary access code."), has_advice, "{html}");
+    }
+}

@@ -97,7 +97,7 @@ async fn the_verdict_leaves_out_methods_that_are_locked_or_turned_off() {
             by(&mut forgot(&world, name).await.0, APP, &[("code", "000000")]).await;
         }
         check("alice", BLOCKED).await;
-        check("bob", "Can reset with a passkey. Other methods are locked").await;
+        check("bob", "Can reset with a passkey. Other methods are unavailable").await;
         world.clock.forward(Span::days(2));
         check("alice", after_lock).await;
     }
