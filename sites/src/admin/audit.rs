@@ -19,7 +19,7 @@ use passquorum_domain::config::{PersonalData, RealmConfig};
 use passquorum_domain::directory::LoginName;
 use passquorum_domain::projections::findings::Finding;
 use passquorum_domain::state::RealmState;
-use passquorum_domain::state::audit::{AuditEvent, verify_chain};
+use passquorum_domain::state::audit::{Actor, AuditEvent, verify_chain};
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::KeyedHash;
@@ -65,6 +65,13 @@ struct AuditPage {
     failed_search: Option<(String, String)>,
 }
 
+impl AuditPage {
+    /// The heading of the column names the zone.
+    fn time_without_zone(&self, at: &Timestamp) -> String {
+        self.page.format_time(at).replace(&format!(" {}", self.page.texts().zone()), "")
+    }
+}
+
 struct FilterSelect {
     name: &'static str,
     label: &'static str,
@@ -103,6 +110,8 @@ struct AuditRow {
     actor_key: Option<KeyedHash>,
     /// The users whom it concerns, with their names where these are known.
     subjects: Vec<(KeyedHash, Option<String>)>,
+    /// A sign-in counter's key gets no link, because people copy subjects from the links.
+    is_about_counter: bool,
     detail: String,
 }
 
@@ -122,16 +131,17 @@ fn build_row(state: &RealmState, (entry, flat): &FoundRecord<'_>, names: &Operat
         !description.is_english && matches!(entry.event.as_str(), "password.reset" | "session.sign-in");
     let facts = entry.text.split_once("; ").filter(|_| lacks_facts).map(|(_, facts)| facts.to_owned());
     let details: Vec<_> = entry.note.clone().or(sealed).into_iter().chain(facts).collect();
+    let is_setup = matches!(entry.actor, Actor::Anonymous) && entry.event.as_str() == "config.change";
     AuditRow {
         seq: entry.seq,
         at: entry.at,
         description,
-        actor: actor_key
-            .and_then(|actor_key| names.get(actor_key))
-            .cloned()
-            .unwrap_or_else(|| audit_text::actor_name(state, &entry.actor)),
-        actor_key,
+        actor: actor_key.and_then(|actor_key| names.get(actor_key)).cloned().unwrap_or_else(|| {
+            if is_setup { "The set-up".to_owned() } else { audit_text::actor_name(state, &entry.actor) }
+        }),
+        actor_key: actor_key.filter(|key| !names.is_counter_key(*key)),
         subjects: subjects.into_iter().map(|person| (person, names.get(person).cloned())).collect(),
+        is_about_counter: entry.subject.is_some_and(|key| names.is_counter_key(key)),
         detail: details.join("; "),
     }
 }

@@ -30,6 +30,8 @@ async fn a_row_has_one_time_zone() {
     assert_eq!(column(&mut root, "resets", 2).await, ["Vérifié, until 2026-09-20 04:23 UTC-08:00"]);
     let html = root.get("/admin/history").await.html;
     assert!(html.contains(" UTC-08:00</td>") && !html.contains("data-browser-zone"), "{html}");
+    let html = root.get("/admin/audit").await.html;
+    assert!(html.contains("When (UTC-08:00)") && !html.contains("UTC-08:00</td><td><details"), "{html}");
 }
 
 #[tokio::test]
@@ -79,6 +81,8 @@ async fn a_sign_in_counter_is_no_namesake() {
     sign_in(&mut Browser::new(world.node("n1")), "helpdesk", "root", "Rita-0ld-Secret").await;
     let html = administrator(&world).await.get("/admin/audit?each=on").await.html;
     assert!(html.contains("root</a>") && !html.contains("root ("), "{html}");
+    let own = subject(&world, "root").to_hex();
+    assert!(html.split("/admin/audit?of=").skip(1).all(|link| link.starts_with(&own)), "{html}");
 
     let config = ports.current_config().await.unwrap();
     assert_eq!(find_user(&ports, &config, "root").await.unwrap().ok(), Some(subject(&world, "root")));

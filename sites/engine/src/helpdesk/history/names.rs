@@ -120,6 +120,10 @@ impl OperatorNames {
         self.names.get(&person)
     }
 
+    pub fn is_counter_key(&self, key: KeyedHash) -> bool {
+        self.counter_keys.contains(&key)
+    }
+
     /// The actor, if it is a person.
     pub fn actor_subject(actor: &Actor) -> Option<KeyedHash> {
         actor.person()
