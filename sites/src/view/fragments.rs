@@ -35,6 +35,8 @@ pub(crate) struct AdminNavigationHtml<'a> {
     page: &'a PageLayout,
     /// The path of the current entry of the menu.
     menu_path: &'a str,
+    /// The text in the search box.
+    query: &'a str,
 }
 
 impl HtmlSafe for AdminNavigationHtml<'_> {}
@@ -80,8 +82,12 @@ impl PageLayout {
         ShellHtml { page: self, part: ShellPart::DocumentEnd }
     }
 
-    pub(crate) fn admin_navigation<'a>(&'a self, menu_path: &'a str) -> AdminNavigationHtml<'a> {
-        AdminNavigationHtml { page: self, menu_path }
+    pub(crate) fn admin_navigation<'a>(
+        &'a self,
+        menu_path: &'a str,
+        query: &'a str,
+    ) -> AdminNavigationHtml<'a> {
+        AdminNavigationHtml { page: self, menu_path, query }
     }
 
     pub(crate) fn problem_summary<'a>(&'a self, problems: &'a FieldErrors) -> ProblemSummaryHtml<'a> {

@@ -137,6 +137,9 @@ async fn an_english_maintenance_notice_shows_in_every_language_until_it_is_empti
     let world = World::raised();
     let mut root = administrator(&world).await;
     let mut user = Browser::new(world.node("n2"));
+    let page = root.get("/admin/languages/en/texts/maintenance-notice").await;
+    assert_eq!(page.heading(), "Maintenance notice: English (en)");
+    assert!(!page.html.contains("-</textarea>"), "{}", page.html);
     for notice in ["Closed on Sunday", ""] {
         edit(&mut root, "/admin/languages/en/texts/maintenance-notice", &[("text", notice)]).await;
         let html = accepting(&mut user, HOME, "de").await.html;

@@ -51,6 +51,7 @@ async fn search_ignores_values_and_escapes_the_query() {
     let page = browser.get("/admin/search?q=Example+Works").await;
     assert!(page.html.contains("No setting contains “Example Works”."), "{}", page.html);
     assert!(page.html.contains("value=\"Example Works\">Find a user"));
+    assert!(page.html.contains("id=\"find\" name=\"q\" value=\"Example Works\""));
     let page = browser.get("/admin/search?q=%3Cscript%3E").await;
     assert!(page.html.contains("&#60;script&#62;") && !page.html.contains("<script>"));
     assert!(browser.get("/admin/search").await.html.contains("Type a word"));
@@ -74,6 +75,7 @@ async fn the_words_that_people_use_find_the_right_setting_first() {
         ("patching", "/admin/nodes#patching".to_owned()),
         ("certificate+expiry", "/admin/nodes#expiry".to_owned()),
         ("backup", "/admin/#backups".to_owned()),
+        ("who+changed+settings", "/admin/history".to_owned()),
         ("undo", "/admin/history".to_owned()),
         ("add+node", "/admin/manual?on=nodes#everyday-tasks".to_owned()),
         ("unregistered", "/admin/reports/show?report=must-register".to_owned()),

@@ -81,6 +81,14 @@ pub(crate) async fn list_texts(
     })
 }
 
+/// A catalogue cannot hold an empty text, so it has a dash for no notice.
+fn maintenance_section(texts: &Texts, text: &str) -> FormSection {
+    let hint =
+        "The start page shows it. Leave it empty for none. Languages without their own show the English one.";
+    let input = EditInput::text(TEXT_FIELD, "Text", hint, if text == "-" { "" } else { text });
+    FormSection::new(texts.name(), "", vec![input])
+}
+
 fn edit_form(texts: &Texts, key: &str) -> Result<EditForm, AppError> {
     let found = Texts::english().all_patterns().remove(key).zip(texts.all_patterns().remove(key));
     let (english, text) = found.ok_or_else(|| AppError::new(ErrorCode::NotFound))?;
@@ -99,14 +107,17 @@ fn edit_form(texts: &Texts, key: &str) -> Result<EditForm, AppError> {
         &text,
     );
     let list_path = format!("{PAGE_PATH}/{}", texts.language());
+    let (title, sections) = if key == "maintenance-notice" {
+        ("Maintenance notice".to_owned(), vec![maintenance_section(texts, &text)])
+    } else {
+        let section = FormSection::new(texts.name(), "", vec![input.append_hint(&values)]);
+        (format!("Text {key}"), vec![FormSection::note("In English", &english), section])
+    };
     Ok(EditForm {
-        title: format!("Text {key}: {}", language_label(texts)),
+        title: format!("{title}: {}", language_label(texts)),
         menu_path: PAGE_PATH,
         action: format!("{list_path}/texts/{key}"),
-        sections: vec![
-            FormSection::note("In English", &english),
-            FormSection::new(texts.name(), "", vec![input.append_hint(&values)]),
-        ],
+        sections,
         related_links: vec![(list_path, "All texts of this language".to_owned())],
         buttons: Vec::new(),
     })

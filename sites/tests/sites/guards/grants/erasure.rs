@@ -194,7 +194,7 @@ async fn a_listing_that_outlasts_the_request_still_tells_deleted_from_renamed() 
         *world.directory.listing_delay.lock().unwrap() = Some(Duration::from_secs(80));
 
         let html = timeout(REQUEST_TIMEOUT, admin.submit(PAGE, &[("name", "alice")])).await.unwrap().html;
-        assert!(html.contains("did not finish") && html.contains("<button>Erase"), "{html}");
+        assert!(html.contains("did not finish") && html.contains(">Erase</button>"), "{html}");
 
         let erasure = scene.api("person/erase", json!({ "name": "alice" }));
         let problem = timeout(REQUEST_TIMEOUT, erasure).await.unwrap().html;
