@@ -93,9 +93,14 @@ pub struct NewCa {
     pub key: Zeroizing<Vec<u8>>,
 }
 
+/// Names the curve, because rcgen's default changes between its releases.
+pub(super) fn generate_key() -> Result<KeyPair, rcgen::Error> {
+    KeyPair::generate_for(&PKCS_ECDSA_P256_SHA256)
+}
+
 impl NewCa {
     pub fn create(realm: RealmId, now: Timestamp) -> Result<Self, CaError> {
-        let key = KeyPair::generate_for(&PKCS_ECDSA_P256_SHA256)?;
+        let key = generate_key()?;
         let certificate = realm_ca_params(realm, now).self_signed(&key)?.pem();
         Ok(Self { certificate, key: Zeroizing::new(key.serialize_der()) })
     }

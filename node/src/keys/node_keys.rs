@@ -140,7 +140,7 @@ impl KeyFolder {
 
 impl NewTlsKey {
     pub fn generate() -> Result<Self, KeysError> {
-        Ok(Self(KeyPair::generate().map_err(CaError::from)?))
+        Ok(Self(super::ca::generate_key().map_err(CaError::from)?))
     }
 
     pub fn signing_request(&self) -> Result<String, KeysError> {
@@ -270,6 +270,11 @@ mod tests {
     use passquorum_domain::types::ids::{NodeId, RealmId};
     use passquorum_domain::types::time::{Span, Timestamp};
     use std::sync::Arc;
+
+    #[test]
+    fn a_new_tls_key_is_p256() {
+        assert_eq!(NewTlsKey::generate().unwrap().0.algorithm(), &rcgen::PKCS_ECDSA_P256_SHA256);
+    }
 
     #[test]
     fn keys_are_sealed_at_the_first_start_with_a_credential_and_read_with_it_only() {

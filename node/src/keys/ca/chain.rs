@@ -97,7 +97,7 @@ pub fn check_host(ca: &str, node: NodeId, host: &str) -> Result<(), CaError> {
     let identity = PeerIdentity { realm: RealmId(uuid::Uuid::nil()), epoch: 1, node, role: NodeRole::Voter };
     let temporary = NewCa::create(identity.realm, validity.from)?;
     let signer = CertificateAuthority::open(&temporary.certificate, &temporary.key)?;
-    let csr = signing_request(&KeyPair::generate()?)?;
+    let csr = signing_request(&super::generate_key()?)?;
     let certificate = signer.sign(&csr, &identity, &[host.to_owned()], [1; 16], validity)?;
     let mut anchor = parse_anchor(&temporary.certificate)?;
     anchor.name_constraints = parse_anchor(ca)?.name_constraints;

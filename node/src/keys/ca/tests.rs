@@ -162,7 +162,7 @@ fn unusable_ca_is_rejected_with_the_reason() {
 
 #[test]
 fn a_ca_with_extended_key_usage_needs_server_auth() {
-    let key = KeyPair::generate().unwrap();
+    let key = generate_key().unwrap();
     let is_accepted = |usage| {
         let mut params = realm_ca_params(realm(), NOW);
         params.extended_key_usages = vec![usage];

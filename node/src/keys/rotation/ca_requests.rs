@@ -1,7 +1,9 @@
 //! Carries out an operator's requests for the replacement of the CA. A request whose step is already taken does nothing.
 
 use super::{KeyRotation, RotationStepError};
-use crate::keys::ca::{CaError, CertificateAuthority, NewCa, pin_of_pem, signing_request, verify};
+use crate::keys::ca::{
+    CaError, CertificateAuthority, NewCa, generate_key, pin_of_pem, signing_request, verify,
+};
 use crate::keys::certifier::{CertificateSubject, ca_key_context};
 use passquorum_domain::ports::{CaRequest, CompanyCa, Consistency, KeyAdminError, Vault as _};
 use passquorum_domain::state::audit::Actor;
@@ -12,7 +14,6 @@ use passquorum_domain::state::{Realm, RealmState};
 use passquorum_domain::types::sealed::KeyPurpose;
 use passquorum_domain::types::time::{Span, Timestamp};
 use passquorum_raft::PeerIdentity;
-use rcgen::KeyPair;
 
 const ALREADY_SWITCHED: &str =
     "a new CA already signs; finish that replacement first: passquorum keys rotate-ca --continue";
@@ -93,7 +94,7 @@ fn check_next_ca(ca: &NewCa, state: &RealmState, realm: &Realm, now: Timestamp) 
         ));
     }
     let signer = CertificateAuthority::open(&ca.certificate, &ca.key)?;
-    let csr = signing_request(&KeyPair::generate()?)?;
+    let csr = signing_request(&generate_key()?)?;
     let validity = signer.validity(now, Span::hours(1));
     for node in state.instances().filter(|node| node.is_active()) {
         let identity = PeerIdentity { realm: realm.id, epoch: realm.epoch, node: node.id, role: node.role };
