@@ -385,7 +385,7 @@ pub(crate) fn see_other_static(path: &'static str, cookie: Option<HeaderValue>) 
 
 /// Like [`see_other_static`], for a URL that is built at run time.
 pub(crate) fn see_other(url: &str, cookie: Option<HeaderValue>) -> Response {
-    let Ok(url) = HeaderValue::try_from(url) else {
+    let Ok(url) = HeaderValue::from_bytes(url.as_bytes()) else {
         return PageError(AppError::internal("an address that no header can hold")).into_response();
     };
     let mut response = StatusCode::SEE_OTHER.into_response();

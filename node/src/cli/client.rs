@@ -270,7 +270,7 @@ impl LocalClient {
             request = request.header(http::header::CONTENT_TYPE, "application/json");
         }
         for (name, value) in headers {
-            request = request.header(name, *value);
+            request = request.header(name, value.as_bytes());
         }
         let request = request.body(body).map_err(|error| ClientError::Mismatch(error.to_string()))?;
         if let Some(node) = RemoteNode::selected() {

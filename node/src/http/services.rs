@@ -87,7 +87,7 @@ async fn send_http(
     };
     let mut fields = HeaderMap::from_iter([(header::USER_AGENT, HeaderValue::from_static("passquorum"))]);
     for (name, value) in &headers {
-        let field = HeaderName::try_from(name).ok().zip(HeaderValue::try_from(value.as_str()).ok());
+        let field = HeaderName::try_from(name).ok().zip(HeaderValue::from_bytes(value.as_bytes()).ok());
         let (name, value) = field.ok_or_else(|| unreachable(format!("the header {name} is not valid")))?;
         fields.insert(name, value);
     }
@@ -131,4 +131,26 @@ impl DatagramSocket for ConnectedUdpSocket {
 
 fn unreachable(cause: impl ToString) -> ServiceError {
     ServiceError::Unreachable(cause.to_string())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[tokio::test]
+    async fn a_header_keeps_its_umlauts() {
+        let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap();
+        let url = format!("http://{}/", listener.local_addr().unwrap());
+        let echo = async |headers: HeaderMap| headers["x-sender"].as_bytes().to_vec();
+        tokio::spawn(axum::serve(listener, axum::Router::new().fallback(echo)).into_future());
+        let request = HttpRequest {
+            method: HttpMethod::Get,
+            url: url.parse().unwrap(),
+            headers: vec![("X-Sender".to_owned(), "Müller AG".to_owned().into())],
+            body: Zeroizing::default(),
+            ca_pem: String::new(),
+            timeout: Span::minutes(1),
+        };
+        assert_eq!(send_http(request, None).await.unwrap().body.as_slice(), "Müller AG".as_bytes());
+    }
 }
