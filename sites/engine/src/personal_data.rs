@@ -30,7 +30,6 @@ const LOOKUP_TIMEOUT: Duration = Duration::from_secs(30);
 const RESPONSE_TIMEOUT: Duration = Duration::from_secs(55);
 const UNKNOWN_SUBJECT: &str =
     "Nothing is held about this subject, so nothing was erased. Check its 64 digits.";
-const ERASED_AS_DELETED: &str = "The account counted as deleted, so the erasure also covers its locks, its objections and the record that it once had a strong method.";
 
 /// What one place holds about a person.
 #[derive(Serialize, Deserialize)]
@@ -186,8 +185,6 @@ async fn erase_places(
     report.places.iter_mut().for_each(|place| place.items.clear());
     if is_unknown {
         report.warnings = vec![UNKNOWN_SUBJECT.to_owned()];
-    } else if report.is_deleted {
-        report.warnings = vec![ERASED_AS_DELETED.to_owned()];
     }
     if uncertain_count > 0 {
         report.warnings.push(format!(

@@ -130,7 +130,7 @@ async fn the_next_holder_of_a_name_loses_nothing() {
     let before = notes(&scene, hired_at);
 
     let report = json_of(&assert_ok(scene.api("person/erase", json!({ "name": leaver.to_hex() })).await));
-    assert!(report["warnings"].to_string().contains("counted as deleted"), "{report}");
+    assert!(report["warnings"].to_string().contains("really deleted"), "{report}");
     assert_eq!(notes(&scene, hired_at), before);
     assert_eq!(scene.credentials(Person::User, CredentialKind::App).len(), 1);
     assert_eq!(world.consensus.state().credentials(leaver).count(), 0);
