@@ -8,12 +8,11 @@ use std::process::Command;
 const ABORTED: i32 = 6;
 
 /// A panic in a library that parses another system's answers is contained. Any other panic ends the process, as in a
-/// release build. To cause one, the test requests thread stacks so large that the host refuses them.
+/// release build. To cause one, the test asks tokio for no worker threads.
 #[test]
 fn a_panic_that_is_not_contained_ends_the_program() {
     let mut program = Command::new(binary().unwrap());
-    let ended =
-        program.args(["status", "--dir", "/nowhere"]).env("RUST_MIN_STACK", (1_u64 << 50).to_string());
+    let ended = program.args(["status", "--dir", "/nowhere"]).env("TOKIO_WORKER_THREADS", "0");
     let ended = ended.output().unwrap();
     assert_eq!(ended.status.signal(), Some(ABORTED), "{}", String::from_utf8_lossy(&ended.stderr));
     // If the profile aborted on panic, a panic that should be contained would end the process too.
