@@ -17,7 +17,7 @@ use super::{RigError, https};
 use crate::wait;
 
 /// From the start of the processes until all of them serve.
-const START: Duration = Duration::from_secs(60);
+const START: Duration = Duration::from_secs(120);
 const END: Duration = Duration::from_secs(20);
 /// Longer than `demo` waits before it kills a node.
 const DEMO_STOP_TIMEOUT: Duration = Duration::from_secs(60);
