@@ -59,7 +59,7 @@ impl StandingSummary {
         let labels = [
             standing.is_staff().then_some("staff"),
             standing.is_protected().then_some("protected account"),
-            standing.is_access_account().then_some("service account"),
+            standing.is_access_account().then_some("access account"),
             standing.is_unknown().then_some("unknown"),
             (!standing.may_be_privileged()).then_some(if missing.is_empty() {
                 "ordinary user"
