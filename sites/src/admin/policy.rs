@@ -81,7 +81,7 @@ fn creation_form(policy: &ManagementPolicy, config: &RealmConfig, app: &App) -> 
             "The policy {} serves everybody in its domain. If placed after that policy, the new policy would serve nobody there.",
             catch_all.name
         ),
-        None => "The first matching policy applies. If placed last, the new policy serves only users whom no other policy serves.".to_owned(),
+        None => "The first matching policy applies. If placed first, the new policy takes its users from all other policies, even stricter ones. If placed last, it serves only users whom no other policy serves.".to_owned(),
     };
     let insert_first =
         EditInput::checkbox(INSERT_FIRST_FIELD, "Put it before the other policies", &hint, true);
