@@ -10,8 +10,8 @@ use std::time::Duration;
 const MINUTE: Duration = Duration::from_secs(60);
 /// For the work that follows a start.
 const WARM_UP: Duration = Duration::from_secs(10);
-/// A ratio, because the difference in ticks depends on the host's speed.
-const MAX_IDLE_RATIO: f64 = 1.5;
+/// Linux counts 100 ticks a second, so this is 1% of a core.
+const MAX_TICKS_PER_MINUTE: u32 = 60;
 
 /// The controller sees one address for the three voters, so their binds are counted together.
 pub(crate) async fn count_binds(dir: PathBuf) {
@@ -63,7 +63,7 @@ async fn request_rates(log: &Path) -> [f64; 2] {
     [" method=128", " SRCH base="].map(|request| text.matches(request).count() as f64 / 2.0 / 3.0)
 }
 
-/// A realm of the release before idles beside ours.
+/// A realm of the release before idles beside ours, and shows what Raft alone costs.
 pub(crate) async fn compare_idle_time(dir: PathBuf) {
     let old_dir = dir.join("previous");
     std::fs::create_dir(&old_dir).unwrap();
@@ -84,8 +84,7 @@ pub(crate) async fn compare_idle_time(dir: PathBuf) {
     let measured =
         format!("ticks of 10 ms in an idle minute: {new_ticks:?}; the release before: {old_ticks:?}");
     eprintln!("{measured}");
-    let [old_sum, new_sum] = [old_ticks, new_ticks].map(|ticks| f64::from(ticks.iter().sum::<u32>()));
-    assert!(new_sum < old_sum * MAX_IDLE_RATIO, "{measured}");
+    assert!(old_ticks.iter().zip(new_ticks).all(|(old, new)| new < old + MAX_TICKS_PER_MINUTE), "{measured}");
 }
 
 /// Sorted, so that the leader comes last.
