@@ -7,9 +7,12 @@ use passquorum_domain::ports::DirectoryErrorKind;
 use std::fs::{self, File};
 use std::io::{self, Write as _};
 use std::path::{Path, PathBuf};
+use std::sync::{Arc, Mutex, PoisonError};
 
 pub(super) struct DemoStore {
     path: PathBuf,
+    /// The bytes of the last read, and their content. Probes and rehearsals read the file every second.
+    parsed: Mutex<Option<(Vec<u8>, Arc<DemoDomain>)>>,
 }
 
 #[derive(Debug)]
@@ -22,7 +25,7 @@ pub(super) enum DemoStoreError {
 
 impl DemoStore {
     pub(super) fn new(path: PathBuf) -> Self {
-        Self { path }
+        Self { path, parsed: Mutex::default() }
     }
 
     /// Runs `action` on the domain under the lock, and saves the changes if it succeeds.
@@ -32,9 +35,9 @@ impl DemoStore {
     ) -> Result<Result<T, DirectoryErrorKind>, DemoStoreError> {
         let _lock = self.lock().map_err(DemoStoreError::NotDone)?;
         let before = self.load().map_err(DemoStoreError::NotDone)?;
-        let mut after = before.clone();
+        let mut after = DemoDomain::clone(&before);
         let outcome = action(&mut after);
-        if outcome.is_ok() && after != before {
+        if outcome.is_ok() && after != *before {
             self.save(&after)?;
         }
         Ok(outcome)
@@ -61,8 +64,15 @@ impl DemoStore {
         Ok(file)
     }
 
-    fn load(&self) -> io::Result<DemoDomain> {
-        Ok(serde_json::from_slice(&fs::read(&self.path)?)?)
+    fn load(&self) -> io::Result<Arc<DemoDomain>> {
+        let bytes = fs::read(&self.path)?;
+        let mut parsed = self.parsed.lock().unwrap_or_else(PoisonError::into_inner);
+        let domain = match parsed.take() {
+            Some((known, domain)) if known == bytes => domain,
+            _ => Arc::new(serde_json::from_slice(&bytes)?),
+        };
+        *parsed = Some((bytes, Arc::clone(&domain)));
+        Ok(domain)
     }
 
     fn save(&self, domain: &DemoDomain) -> Result<(), DemoStoreError> {

@@ -58,7 +58,10 @@ impl ObjectTree {
     }
 
     pub(crate) fn add_parents(&mut self, dn: &DistinguishedName) {
-        if let Some(parent) = dn.parent() {
+        // Normalising a name costs more than looking for its exact spelling.
+        if let Some(parent) = dn.parent()
+            && self.objects.values().all(|object| object.dn.as_str() != parent.as_str())
+        {
             self.add(&parent, ObjectKind::Ou);
         }
     }

@@ -12,7 +12,6 @@ use futures::stream::FuturesUnordered;
 use passquorum_domain::config::DomainConnection;
 use passquorum_domain::ports::Clock as _;
 use passquorum_domain::ports::directory_probe::DirectoryProbe;
-use passquorum_domain::state::instance::NodeRole;
 use passquorum_domain::types::finding::{Finding, Severity};
 use passquorum_domain::types::finding_code::FindingCode;
 use passquorum_domain::types::ids::{ConnectionId, NodeId};
@@ -167,10 +166,11 @@ impl DirectoryProber {
     }
 
     fn key_holders(&self) -> Vec<NodeId> {
-        let members = self.directories.consensus.status().members.into_iter();
-        members
-            .filter(|member| member.joined_as.is_none_or(NodeRole::holds_keys))
-            .map(|member| member.id)
+        let state = self.directories.consensus.local_state();
+        state
+            .instances()
+            .filter(|node| !node.is_removed() && node.role.holds_keys())
+            .map(|node| node.id)
             .collect()
     }
 

@@ -200,12 +200,6 @@ impl SiteTls {
         self.site.as_ref().is_some_and(|site| site.pending.load().is_some())
     }
 
-    /// When the certificate for browsers expires.
-    #[must_use]
-    pub fn expires_at(&self) -> Option<Timestamp> {
-        self.validity().map(|validity| validity.until)
-    }
-
     /// The validity of the certificate for browsers.
     #[must_use]
     pub fn validity(&self) -> Option<ValidityPeriod> {
@@ -420,17 +414,17 @@ pub(crate) mod tests {
         write(&pair(Timestamp(MINUTE)));
         let (chain, key) = pair(Timestamp(5 * MINUTE));
         let tls = SiteTls::open(&chain, &key, Some(&files)).unwrap();
-        assert_eq!(tls.expires_at(), Some(Timestamp(MINUTE)));
+        assert_eq!(tls.validity().unwrap().until, Timestamp(MINUTE));
         assert!(!tls.reload(Timestamp(0)).unwrap());
 
         let next = pair(Timestamp(2 * MINUTE));
         secret_file::write(&files.certificate, next.0.as_bytes()).unwrap();
         assert!(tls.reload(Timestamp(0)).is_err(), "the key is still the old one's");
         assert!(!tls.reload(Timestamp(0)).unwrap());
-        assert_eq!(tls.expires_at(), Some(Timestamp(MINUTE)));
+        assert_eq!(tls.validity().unwrap().until, Timestamp(MINUTE));
         write(&next);
         assert!(tls.reload(Timestamp(0)).unwrap());
-        assert_eq!(tls.expires_at(), Some(Timestamp(2 * MINUTE)));
+        assert_eq!(tls.validity().unwrap().until, Timestamp(2 * MINUTE));
 
         let now = Timestamp(MINUTE + 1000);
         write(&pair(Timestamp(MINUTE)));
@@ -438,9 +432,9 @@ pub(crate) mod tests {
         assert!(!tls.reload(now).unwrap());
         write(&pair_valid(ValidityPeriod { from: Timestamp(2 * MINUTE), until: Timestamp(9 * MINUTE) }));
         assert!(matches!(tls.reload(now), Err(SiteTlsError::NotValidNow(_))));
-        assert_eq!(tls.expires_at(), Some(Timestamp(2 * MINUTE)));
+        assert_eq!(tls.validity().unwrap().until, Timestamp(2 * MINUTE));
         assert!(tls.reload(Timestamp(2 * MINUTE)).unwrap(), "it is used once its time has come");
-        assert_eq!(tls.expires_at(), Some(Timestamp(9 * MINUTE)));
+        assert_eq!(tls.validity().unwrap().until, Timestamp(9 * MINUTE));
     }
 
     #[test]

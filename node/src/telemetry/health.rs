@@ -193,15 +193,18 @@ impl HealthChecker {
     /// Whether the node should get requests, and if not, the reasons.
     #[must_use]
     pub fn readiness(&self) -> Readiness {
-        let status = self.consensus.status();
+        self.readiness_in(&self.consensus.status())
+    }
+
+    fn readiness_in(&self, status: &ClusterStatus) -> Readiness {
         let conditions = NodeConditions {
             probe_failure: (!self.consensus.is_keeping_up())
-                .then(|| explain_failed_probe(&status, &self.consensus.board())),
+                .then(|| explain_failed_probe(status, &self.consensus.board())),
             holds_key: self.keyring.has_keys() || !self.role.holds_keys(),
             is_draining: self.is_draining(),
             is_isolated: self.connected_voters.as_ref().is_some_and(|voters| voters.borrow().is_empty()),
         };
-        evaluate_readiness(&status, conditions)
+        evaluate_readiness(status, conditions)
     }
 
     /// A node that is behind leaves steps to the other voters. Without a quorum it takes them, so that users read that reason.
@@ -223,8 +226,7 @@ impl HealthChecker {
     pub(crate) async fn run_collector(self: Arc<Self>) {
         let mut was_ready = false;
         loop {
-            self.collect_findings();
-            let readiness = self.readiness();
+            let readiness = self.readiness_in(&self.collect_findings().cluster);
             if std::mem::replace(&mut was_ready, readiness.ready) != readiness.ready {
                 tracing::info!("the node is {readiness}");
             }
@@ -235,7 +237,12 @@ impl HealthChecker {
     fn collect_findings(&self) -> NodeStatus {
         let status = self.status_without_findings();
         let mut collector = self.collector.lock().unwrap_or_else(PoisonError::into_inner);
-        collector.collect(self.consensus.as_ref(), &status, &self.readiness(), SystemClock.now());
+        collector.collect(
+            self.consensus.as_ref(),
+            &status,
+            &self.readiness_in(&status.cluster),
+            SystemClock.now(),
+        );
         status
     }
 
@@ -245,6 +252,7 @@ impl HealthChecker {
         let expiry = |instance: &Instance| Some((instance.id, state.certificate_expiry(instance.id)?));
         let ca = state.realm().map(|realm| realm.authority.as_str());
         let idle = state.config().map(|config| config.idle_policies(state.statistics())).unwrap_or_default();
+        let site_validity = self.site_tls.validity();
         NodeStatus {
             idle_policies: idle.into_iter().map(|policy| policy.name.clone()).collect(),
             controllers: DomainControllers::from_state(&state),
@@ -257,9 +265,9 @@ impl HealthChecker {
             mirror: self.mirror_status.borrow().clone(),
             points: self.points_status.borrow().clone(),
             certificates: state.instances().filter_map(expiry).collect(),
-            site_certificate: self.site_tls.expires_at(),
+            site_certificate: site_validity.map(|validity| validity.until),
             site_certificate_unused: self.site_tls.has_unused_certificate(),
-            site_certificate_valid_from: self.site_tls.validity().map(|validity| validity.from),
+            site_certificate_valid_from: site_validity.map(|validity| validity.from),
             ca_valid_from: ca.and_then(validity_of_pem).map(|validity| validity.from),
             ca_fingerprint: ca.and_then(|ca| Some(signer_of_pem(ca).ok()?.fingerprint)),
             connected_voters: self.connected_voters.as_ref().map(|voters| voters.borrow().clone()),

@@ -159,7 +159,7 @@ async fn a_certificate_is_renewed_when_two_thirds_of_its_life_are_over_and_not_b
     world.clock.0.store(world.source.now.0, Ordering::SeqCst);
     requests.wait_for(|requests| *requests == 2).await.unwrap();
     assert_eq!(world.on_disk().tls.certificate, before.tls.certificate, "a failure changes nothing");
-    assert_eq!(world.renewal.site.expires_at(), Some(before.tls.validity.until));
+    assert_eq!(world.renewal.site.validity().unwrap().until, before.tls.validity.until);
 
     world.source.has_quorum.store(true, Ordering::SeqCst);
     requests.wait_for(|requests| *requests == 3).await.unwrap();
@@ -169,7 +169,7 @@ async fn a_certificate_is_renewed_when_two_thirds_of_its_life_are_over_and_not_b
     assert_ne!(after.tls.certificate, before.tls.certificate);
     assert_ne!(after.tls.key, before.tls.key, "the key is new too");
     assert!(after.tls.validity.until > before.tls.validity.until);
-    assert_eq!(world.renewal.site.expires_at(), Some(after.tls.validity.until));
+    assert_eq!(world.renewal.site.validity().unwrap().until, after.tls.validity.until);
     stopper.stop();
     running.await.unwrap();
 }
@@ -184,7 +184,10 @@ async fn temporary_certificate_covers_expiry_without_a_leader() {
     let (stopper, stop) = shutdown::channel();
     let running = tokio::spawn(Arc::clone(&world.renewal).run(Arc::new(SystemEntropy), stop));
     requests.wait_for(|requests| *requests == 2).await.unwrap();
-    assert!(world.renewal.site.expires_at() > Some(before.tls.validity.until), "peers accept it again");
+    assert!(
+        world.renewal.site.validity().unwrap().until > before.tls.validity.until,
+        "peers accept it again"
+    );
     assert_eq!(world.on_disk().tls.certificate, before.tls.certificate, "the realm knows of no other");
 
     world.source.has_quorum.store(true, Ordering::SeqCst);
