@@ -80,7 +80,7 @@ impl ReportKind {
             Self::Policies => "How many users each policy serves, and how many of them have registered.",
             Self::ServedUsers => "Each user by name, with the policy that serves them.",
             Self::MustRegister => {
-                "The users who cannot reset their own password yet, or must update their profile."
+                "The users who cannot reset their own password yet, or must update what they registered."
             }
             Self::Registrations => "Who registered, and who added or removed a method.",
             Self::UserActions => {
@@ -89,11 +89,11 @@ impl ReportKind {
             Self::HelpdeskActions => "What operators did, and for whom.",
             Self::Operators => "How many resets, unlocks and temporary access codes each operator handled.",
             Self::TopLocked => {
-                "The users with the most lockouts and failed attempts. A high number can indicate an attack."
+                "The users whom passquorum locked out most often after wrong attempts. Account lockouts in the domain are not counted. A high number can indicate an attack."
             }
             Self::TopHelped => "The users who needed the helpdesk most.",
             Self::ExpiringPasswords => "Whose password expires soon, earliest first.",
-            Self::Staff => "Who has each role today, and through which group.",
+            Self::Staff => "Who has each administrator or helpdesk role today, and through which group.",
             Self::Resets => "One row for each password reset, by the user or by the helpdesk.",
             Self::UserMethods => "The passkeys, apps and other methods that each user has registered.",
             Self::Audit => {

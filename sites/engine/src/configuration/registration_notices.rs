@@ -25,7 +25,7 @@ fn check_deadline(policy: &ManagementPolicy, now: Timestamp) -> Option<Finding> 
         "In the policy {}, registration with the password {verb} on {last}, also for new employees.",
         policy.name
     );
-    let remedy = "To give each user their own period, set Registration deadline, in days (registration_days) and remove the date (registration_until).";
+    let remedy = "To give each user their own period, set Registration deadline, in days from the first invitation (registration_days) and remove the date (registration_until).";
     Some(
         Finding::new(FindingCode::RegistrationDeadline, message, remedy)
             .about(format!("policy {}", policy.name)),

@@ -24,7 +24,7 @@ pub(super) const SAFEGUARDS: [Safeguard; 19] = [
     Safeguard {
         name: NO_QUESTIONS,
         title: "No security questions",
-        effect: "Users register an app, recovery codes or a passkey. Those who can reset with answers alone today have 30 more days to do so.",
+        effect: "Users register an app, recovery codes or a passkey. Those who can reset with answers alone today can keep using their answers for 30 more days.",
         prerequisites: &[],
         edit: SafeguardEdit::EachPolicy(replace_questions),
         undo: SafeguardEdit::EachPolicy(|policy, _| offer_questions(policy)),
@@ -74,7 +74,7 @@ pub(super) const SAFEGUARDS: [Safeguard; 19] = [
     Safeguard {
         name: "registration-deadline",
         title: "Registration deadline",
-        effect: "Users have 30 days from their invitation to register with their password. After that they need a temporary access code or a link for a first password.",
+        effect: "For 30 days from a user's first invitation, their password is enough to register a first method. After that they need a temporary access code or a link for a first password.",
         prerequisites: &[Prerequisite::Factors, Prerequisite::Passcodes],
         edit: SafeguardEdit::EachPolicy(|policy, defaults| {
             if defaults.level < FeatureLevel::TENTH {
@@ -91,7 +91,7 @@ pub(super) const SAFEGUARDS: [Safeguard; 19] = [
     Safeguard {
         name: "password-tasks-inside",
         title: "Change passwords only on the company network",
-        effect: "Elsewhere, users can neither change a password that they know nor turn emails off. This does not affect resets.",
+        effect: "Elsewhere, users can neither change a password that they know nor turn their notifications off. This does not affect resets.",
         prerequisites: &[],
         edit: SafeguardEdit::EachPolicy(|policy, _| {
             policy.safeguards.inside_only_tasks.extend(PASSWORD_TASKS);
@@ -103,7 +103,7 @@ pub(super) const SAFEGUARDS: [Safeguard; 19] = [
     Safeguard {
         name: "two-methods-outside",
         title: "More methods outside the company network",
-        effect: "A reset from home needs a passkey or two methods. Operators cannot verify a caller with a code by email.",
+        effect: "Outside the company network, a reset or unlock needs a passkey or two methods. Operators cannot verify a caller with a code by email.",
         prerequisites: &[Prerequisite::TwoMethods],
         edit: SafeguardEdit::EachPolicy(|policy, _| require_two_methods_outside(policy)),
         undo: SafeguardEdit::EachPolicy(|policy, _| policy.safeguards.outside_methods = None),
@@ -187,7 +187,7 @@ pub(super) const SAFEGUARDS: [Safeguard; 19] = [
     Safeguard {
         name: "staff-second-factor",
         title: "Second factor for administrators and operators",
-        effect: "Everyone who signed in without a second factor is signed out, and that applies to you too. Those who have no second factor need a temporary access code from an administrator to register one.",
+        effect: "Every administrator and operator who signed in without a second factor is signed out, and that applies to you too. Those who have no second factor need a temporary access code from an administrator to register one.",
         prerequisites: &[Prerequisite::AdministratorAccess],
         edit: SafeguardEdit::Realm(|general| require_second_factor(&mut general.factors)),
         undo: SafeguardEdit::Realm(|general| {
@@ -197,8 +197,8 @@ pub(super) const SAFEGUARDS: [Safeguard; 19] = [
     },
     Safeguard {
         name: "staff-passcodes",
-        title: "Administrators and operators need their password with a temporary access code",
-        effect: "If their role needs a second factor, their code lasts an hour, works only when they sign in, and cannot reset a password.",
+        title: "Administrators and operators cannot use a temporary access code without their password",
+        effect: "Applies to roles that need a second factor. They sign in with their password and then enter the code to register a second factor. The code lasts at most an hour and cannot reset a password.",
         prerequisites: &[],
         edit: SafeguardEdit::Realm(|general| general.factors.staff.passcode_needs_password = true),
         undo: SafeguardEdit::Realm(|general| general.factors.staff.passcode_needs_password = false),

@@ -385,7 +385,7 @@ pub const BULK_APPROVAL: Setting = setting(
 pub const STAFF_LIMITS: &[Setting] = &[
     setting(
         "passcode_needs_password",
-        "Administrators and operators need their password with a temporary access code",
+        "Administrators and operators cannot use a temporary access code without their password",
         "Applies to roles that need a second factor. The code then lasts at most an hour, and the Self-Service site refuses it.",
         SettingInput::Checkbox,
     ),

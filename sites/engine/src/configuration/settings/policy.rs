@@ -71,7 +71,7 @@ pub const LOCATION_SETTINGS: &[Setting] = &[
     ),
     setting(
         "registration_days",
-        "Registration deadline, in days",
+        "Registration deadline, in days from the first invitation",
         "1 to 365. Counts from each user's first invitation or, until they are invited, from the day they first had to register. After the deadline, their password is no longer enough for a first registration.",
         SettingInput::OptionalNumber,
     ),
