@@ -11,6 +11,8 @@ pub enum ReportCell {
     Text(String),
     Number(u64),
     Time(Timestamp),
+    /// The set-up as an actor. Files and the API call it a visitor, and scripts may rely on that.
+    Setup,
 }
 
 impl ReportCell {
@@ -122,13 +124,20 @@ impl ReportData {
         ))
     }
 
-    /// A cell as a reader sees it.
+    /// A cell as files and the API have it.
     #[must_use]
     pub fn format_cell<'c>(&self, cell: &'c ReportCell) -> Cow<'c, str> {
         match cell {
             ReportCell::Text(text) => text.into(),
             ReportCell::Number(number) => number.to_string().into(),
             ReportCell::Time(at) => self.calendar.format_time(*at).into(),
+            ReportCell::Setup => "A visitor".into(),
         }
+    }
+
+    /// A cell as a page or an email shows it.
+    #[must_use]
+    pub fn display_cell<'c>(&self, cell: &'c ReportCell) -> Cow<'c, str> {
+        if matches!(cell, ReportCell::Setup) { "The set-up".into() } else { self.format_cell(cell) }
     }
 }

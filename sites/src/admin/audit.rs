@@ -19,7 +19,7 @@ use passquorum_domain::config::{PersonalData, RealmConfig};
 use passquorum_domain::directory::LoginName;
 use passquorum_domain::projections::findings::Finding;
 use passquorum_domain::state::RealmState;
-use passquorum_domain::state::audit::{Actor, AuditEvent, verify_chain};
+use passquorum_domain::state::audit::{AuditEvent, verify_chain};
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::KeyedHash;
@@ -131,13 +131,16 @@ fn build_row(state: &RealmState, (entry, flat): &FoundRecord<'_>, names: &Operat
         !description.is_english && matches!(entry.event.as_str(), "password.reset" | "session.sign-in");
     let facts = entry.text.split_once("; ").filter(|_| lacks_facts).map(|(_, facts)| facts.to_owned());
     let details: Vec<_> = entry.note.clone().or(sealed).into_iter().chain(facts).collect();
-    let is_setup = matches!(entry.actor, Actor::Anonymous) && entry.event.as_str() == "config.change";
     AuditRow {
         seq: entry.seq,
         at: entry.at,
         description,
         actor: actor_key.and_then(|actor_key| names.get(actor_key)).cloned().unwrap_or_else(|| {
-            if is_setup { "The set-up".to_owned() } else { audit_text::actor_name(state, &entry.actor) }
+            if entry.is_by_setup() {
+                "The set-up".to_owned()
+            } else {
+                audit_text::actor_name(state, &entry.actor)
+            }
         }),
         actor_key: actor_key.filter(|key| !names.is_counter_key(*key)),
         subjects: subjects.into_iter().map(|person| (person, names.get(person).cloned())).collect(),

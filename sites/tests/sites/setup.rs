@@ -207,6 +207,9 @@ async fn the_set_up_leads_to_an_administrator_who_can_sign_in_and_then_it_is_ove
     assert_eq!(location(&enrol_app(&world, &mut browser, FACTOR).await), "/admin/recovery-codes");
     assert!(browser.get("/admin/recovery-codes").await.html.contains("href=\"/admin/setup/finish\""));
     assert!(browser.get("/admin/audit").await.html.contains("<td>The set-up</td>"));
+    assert!(browser.get("/admin/reports/show?report=audit").await.html.contains(">The set-up</td>"));
+    let file = browser.post("/admin/reports/show", &[("report", "audit"), ("as", "csv")]).await.html;
+    assert!(file.lines().any(|row| row.contains("config.change") && row.contains("A visitor")), "{file}");
     browser.get("/admin/setup/finish").await;
     let rita = browser.submit("/admin/setup/finish", &[("name", "root")]).await;
     assert!(

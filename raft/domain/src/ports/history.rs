@@ -33,6 +33,12 @@ impl HistoryEntry {
     pub fn is_by_manager(&self) -> bool {
         matches!((&self.actor, self.event.as_str()), (Actor::User(_), "caller.approve" | "caller.deny"))
     }
+
+    /// Only the set-up changes the configuration without a sign-in.
+    #[must_use]
+    pub fn is_by_setup(&self) -> bool {
+        matches!((&self.actor, self.event.as_str()), (Actor::Anonymous, "config.change"))
+    }
 }
 
 /// The place of an entry in one store. Later entries have higher places.

@@ -82,7 +82,7 @@ fn render_email(
     let mut row_count = 0;
     for cells in &table.rows {
         let (line, markup) =
-            render_row("td", &cells.iter().map(|cell| table.format_cell(cell)).collect::<Vec<_>>());
+            render_row("td", &cells.iter().map(|cell| table.display_cell(cell)).collect::<Vec<_>>());
         if text.len() + html.len() + line.len() + markup.len() > MAX_TABLE_BYTES {
             break;
         }
