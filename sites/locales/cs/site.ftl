@@ -924,6 +924,7 @@ credential-unused = Přidáno { $added }. Od té doby nepoužito.
 credentials-full = Dosáhli jste limitu. Nejprve některou položku odeberte.
 methods-own-title = Vaše metody
 methods-own-lead = Těmito metodami ověříte svou totožnost, když zapomenete heslo. Změny platí okamžitě.
+methods-added = Metoda byla přidána.
 methods-check-lead = Než budete pokračovat, zkontrolujte své metody. Pokud vám žádná nezbývá, nějakou přidejte, a odeberte všechna ztracená zařízení.
 methods-last = Pokud tuto metodu odeberete a nebudete za ni mít náhradu, budete k nové registraci potřebovat dočasný přístupový kód.
 methods-none-left = Než tuto stránku opustíte, přidejte metodu. Jinak budete k nové registraci potřebovat dočasný přístupový kód.

@@ -827,6 +827,7 @@ credential-unused = Tilføjet { $added }. Ikke brugt siden.
 credentials-full = Du har nået grænsen. Fjern først en.
 methods-own-title = Dine metoder
 methods-own-lead = Brug dem til at bekræfte din identitet, hvis du glemmer din adgangskode. Ændringer gælder med det samme.
+methods-added = Metoden er tilføjet.
 methods-check-lead = Kontrollér dine metoder, før du fortsætter. Tilføj en, hvis du ikke har nogen tilbage, og fjern de enheder, du har mistet.
 methods-last = Hvis du fjerner denne metode og ikke har en anden i stedet, skal du bruge en supportkode for at registrere dig igen.
 methods-none-left = Tilføj en metode, før du forlader denne side. Ellers skal du bruge en supportkode for at registrere dig igen.

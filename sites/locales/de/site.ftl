@@ -888,6 +888,7 @@ credential-unused = Hinzugefügt: { $added }. Seitdem nicht verwendet.
 credentials-full = Sie haben die Höchstzahl erreicht. Entfernen Sie zuerst einen Eintrag.
 methods-own-title = Ihre Methoden
 methods-own-lead = Mit diesen Methoden bestätigen Sie Ihre Identität, wenn Sie Ihr Kennwort vergessen haben. Änderungen gelten sofort.
+methods-added = Die Methode wurde hinzugefügt.
 methods-check-lead = Prüfen Sie Ihre Methoden, bevor Sie fortfahren. Fügen Sie eine hinzu, wenn Sie keine mehr haben, und entfernen Sie jedes Gerät, das Sie verloren haben.
 methods-last = Wenn Sie diese Methode entfernen und keinen Ersatz haben, brauchen Sie einen Zugriffscode, um sich erneut zu registrieren.
 methods-none-left = Fügen Sie eine Methode hinzu, bevor Sie diese Seite verlassen. Sonst brauchen Sie einen Zugriffscode, um sich erneut zu registrieren.

@@ -870,6 +870,7 @@ credential-unused = Added { $added }. Not used since.
 credentials-full = You have reached the limit. Remove one first.
 methods-own-title = Your methods
 methods-own-lead = Use these to verify your identity if you forget your password. Changes apply immediately.
+methods-added = The method has been added.
 methods-check-lead = Check your methods before you continue. Add one if you have none left, and remove any device that you have lost.
 methods-last = If you remove this and have nothing in its place, you will need a temporary access code to register again.
 methods-none-left = Add a method before you leave this page. Otherwise you will need a temporary access code to register again.

@@ -878,6 +878,7 @@ credential-unused = Se agregó el { $added }. No se ha usado desde entonces.
 credentials-full = Ha alcanzado el límite. Quite primero un elemento.
 methods-own-title = Sus métodos
 methods-own-lead = Úselos para verificar su identidad si olvida su contraseña. Los cambios se aplican de inmediato.
+methods-added = Se ha agregado el método.
 methods-check-lead = Revise sus métodos antes de continuar. Agregue uno si no le queda ninguno y quite los dispositivos que haya perdido.
 methods-last = Si quita este método y no tiene otro que lo sustituya, necesitará un código de acceso temporal para volver a registrarse.
 methods-none-left = Agregue un método antes de salir de esta página. De lo contrario, necesitará un código de acceso temporal para volver a registrarse.

@@ -880,6 +880,7 @@ credential-unused = Ajout : { $added }. Aucune utilisation depuis.
 credentials-full = Vous avez atteint la limite. Supprimez d’abord un élément.
 methods-own-title = Vos méthodes
 methods-own-lead = Elles servent à confirmer votre identité si vous oubliez votre mot de passe. Les modifications s’appliquent immédiatement.
+methods-added = La méthode a été ajoutée.
 methods-check-lead = Vérifiez vos méthodes avant de continuer. Ajoutez-en une s’il ne vous en reste aucune, et supprimez tout appareil que vous avez perdu.
 methods-last = Si vous supprimez cette méthode sans rien pour la remplacer, vous aurez besoin d’un code d’accès temporaire pour vous inscrire à nouveau.
 methods-none-left = Ajoutez une méthode avant de quitter cette page. Sinon, vous aurez besoin d’un code d’accès temporaire pour vous inscrire à nouveau.

@@ -883,6 +883,7 @@ credential-unused = Data di aggiunta: { $added }. Nessun utilizzo da allora.
 credentials-full = Ha raggiunto il limite. Rimuova prima un elemento.
 methods-own-title = I suoi metodi
 methods-own-lead = Li usi per confermare la sua identità se dimentica la password. Le modifiche hanno effetto immediato.
+methods-added = Il metodo è stato aggiunto.
 methods-check-lead = Controlli i suoi metodi prima di continuare. Ne aggiunga uno se non gliene restano e rimuova i dispositivi che ha smarrito.
 methods-last = Se rimuove questo metodo e non ne ha un altro che lo sostituisca, avrà bisogno di un codice di accesso temporaneo per registrarsi di nuovo.
 methods-none-left = Aggiunga un metodo prima di lasciare questa pagina. Altrimenti avrà bisogno di un codice di accesso temporaneo per registrarsi di nuovo.

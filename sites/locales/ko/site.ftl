@@ -785,6 +785,7 @@ credential-unused = { $added }에 추가됨. 이후 사용되지 않음.
 credentials-full = 한도에 도달했습니다. 먼저 하나를 제거하세요.
 methods-own-title = 내 인증 방법
 methods-own-lead = 암호를 잊었을 때 본인 확인에 사용합니다. 변경 내용은 즉시 적용됩니다.
+methods-added = 인증 방법이 추가되었습니다.
 methods-check-lead = 계속하기 전에 인증 방법을 확인하세요. 남은 방법이 없으면 하나를 추가하고, 분실한 장치는 제거하세요.
 methods-last = 이 인증 방법을 제거한 후 대신할 방법이 없으면 다시 등록할 때 임시 액세스 코드가 필요합니다.
 methods-none-left = 이 페이지를 나가기 전에 인증 방법을 추가하세요. 추가하지 않으면 다시 등록할 때 임시 액세스 코드가 필요합니다.

@@ -881,6 +881,7 @@ credential-unused = Toegevoegd op { $added }. Sindsdien niet gebruikt.
 credentials-full = U hebt het maximum bereikt. Verwijder er eerst een.
 methods-own-title = Uw methoden
 methods-own-lead = Hiermee verifieert u uw identiteit als u uw wachtwoord vergeet. Wijzigingen gaan direct in.
+methods-added = De methode is toegevoegd.
 methods-check-lead = Controleer uw methoden voordat u doorgaat. Voeg er een toe als u er geen meer hebt, en verwijder elk apparaat dat u kwijt bent.
 methods-last = Als u deze methode verwijdert en geen vervanging hebt, hebt u een toegangscode nodig om u opnieuw te registreren.
 methods-none-left = Voeg een methode toe voordat u deze pagina verlaat. Anders hebt u een toegangscode nodig om u opnieuw te registreren.

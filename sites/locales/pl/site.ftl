@@ -922,6 +922,7 @@ credential-unused = Dodano { $added }. Od tego czasu nie użyto.
 credentials-full = Osiągnięto limit. Najpierw usuń jedną z pozycji.
 methods-own-title = Twoje metody
 methods-own-lead = Za ich pomocą zweryfikujesz swoją tożsamość, jeśli zapomnisz hasła. Zmiany obowiązują od razu.
+methods-added = Metoda została dodana.
 methods-check-lead = Zanim przejdziesz dalej, sprawdź swoje metody. Dodaj metodę, jeśli nie masz już żadnej, i usuń każde utracone urządzenie.
 methods-last = Jeśli usuniesz tę metodę i nie będziesz mieć innej w jej miejsce, do ponownej rejestracji będzie potrzebny tymczasowy kod dostępu.
 methods-none-left = Zanim opuścisz tę stronę, dodaj metodę. W przeciwnym razie do ponownej rejestracji będzie potrzebny tymczasowy kod dostępu.

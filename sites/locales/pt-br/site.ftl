@@ -873,6 +873,7 @@ credential-unused = Adicionado em { $added }. Não foi usado desde então.
 credentials-full = Você atingiu o limite. Remova um primeiro.
 methods-own-title = Seus métodos
 methods-own-lead = Use-os para confirmar sua identidade se você esquecer a senha. As alterações valem imediatamente.
+methods-added = O método foi adicionado.
 methods-check-lead = Confira seus métodos antes de continuar. Adicione um se não restar nenhum e remova os dispositivos que você perdeu.
 methods-last = Se você remover este método e não tiver outro no lugar, precisará de um código de acesso temporário para se cadastrar novamente.
 methods-none-left = Adicione um método antes de sair desta página. Caso contrário, você precisará de um código de acesso temporário para se cadastrar novamente.

@@ -874,6 +874,7 @@ credential-unused = Adicionado em { $added }. Não foi utilizado desde então.
 credentials-full = Atingiu o limite. Remova primeiro um.
 methods-own-title = Os seus métodos
 methods-own-lead = Utilize-os para confirmar a sua identidade caso se esqueça da palavra-passe. As alterações têm efeito imediato.
+methods-added = O método foi adicionado.
 methods-check-lead = Reveja os seus métodos antes de continuar. Adicione um se já não tiver nenhum e remova qualquer dispositivo que tenha perdido.
 methods-last = Se remover este método e não tiver outro que o substitua, precisará de um código de acesso temporário para voltar a registar-se.
 methods-none-left = Adicione um método antes de sair desta página. Caso contrário, precisará de um código de acesso temporário para voltar a registar-se.

@@ -825,6 +825,7 @@ credential-unused = Lades till { $added }. Har inte använts sedan dess.
 credentials-full = Du har nått gränsen. Ta bort en först.
 methods-own-title = Dina metoder
 methods-own-lead = Använd dem för att verifiera din identitet om du glömmer ditt lösenord. Ändringar gäller direkt.
+methods-added = Metoden har lagts till.
 methods-check-lead = Kontrollera dina metoder innan du fortsätter. Lägg till en om du inte har någon kvar, och ta bort enheter som du har förlorat.
 methods-last = Om du tar bort den här metoden och inte har någon annan i stället behöver du en supportkod för att registrera dig igen.
 methods-none-left = Lägg till en metod innan du lämnar den här sidan. Annars behöver du en supportkod för att registrera dig igen.

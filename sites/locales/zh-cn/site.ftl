@@ -779,6 +779,7 @@ credential-unused = 添加于 { $added }。此后未使用。
 credentials-full = 已达到上限。请先删除一个。
 methods-own-title = 您的验证方式
 methods-own-lead = 如果忘记密码，可使用这些方式验证身份。更改会立即生效。
+methods-added = 已添加验证方式。
 methods-check-lead = 继续之前，请检查您的验证方式。如果已没有任何验证方式，请添加一种，并删除所有已丢失的设备。
 methods-last = 如果删除此验证方式且没有替代方式，您将需要临时访问码才能重新注册。
 methods-none-left = 离开此页面之前，请添加一种验证方式。否则，您将需要临时访问码才能重新注册。

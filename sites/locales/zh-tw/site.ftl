@@ -779,6 +779,7 @@ credential-unused = 新增於 { $added }。此後未使用。
 credentials-full = 已達上限。請先移除一個。
 methods-own-title = 您的驗證方法
 methods-own-lead = 忘記密碼時，可使用這些方法驗證身分。變更會立即生效。
+methods-added = 已新增驗證方法。
 methods-check-lead = 繼續之前，請檢查您的驗證方法。如果已沒有任何方法，請新增一種，並移除所有已遺失的裝置。
 methods-last = 如果移除此驗證方法且沒有替代方法，您將需要臨時存取碼才能重新註冊。
 methods-none-left = 離開此頁面之前，請新增一種驗證方法。否則，您將需要臨時存取碼才能重新註冊。

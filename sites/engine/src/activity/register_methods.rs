@@ -20,7 +20,7 @@ use crate::methods::guard::{ChangePermit, GuardDecision};
 use crate::methods::{MethodOutcome, credential_changes, credentials};
 use crate::run::{ActivityState, NestedDialogue, NextStep, RunContext, StepCompletion, StepResult};
 use crate::visitor::FormData;
-use crate::visitor::step_form::{StepButton, StepForm};
+use crate::visitor::step_form::{Paragraph, StepButton, StepForm};
 use futures::future::{BoxFuture, OptionFuture, join};
 use overview::{MethodOverview, OverviewAction};
 use passquorum_domain::authentication::credential::CredentialKind;
@@ -116,6 +116,9 @@ impl ActivityHandler for RegisterMethods {
                     && context.is_first_registration_refused().await?
                     && matches!(finish(context, &overview, self).await?.next, NextStep::Retry(_));
                 let mut page = overview.into_form(confirm_factors.as_deref(), factors, &texts);
+                if context.progress.activity_state.credential_added {
+                    page.text.insert(0, Paragraph::with_emphasis(String::new(), texts.text("methods-added")));
+                }
                 if is_blocked {
                     // Only the first group helps: it leads to a passcode.
                     page.groups.truncate(1);
@@ -160,7 +163,10 @@ impl ActivityHandler for RegisterMethods {
                         context,
                         outcome,
                         MethodStrength::for_credential_kind(kind),
-                        StepResult::after_ticket(NextStep::Stay(overview)),
+                        StepResult::after_ticket(NextStep::Stay(ActivityState {
+                            credential_added: true,
+                            ..overview
+                        })),
                     ))
                 }
                 Some(RegistrationTarget::Activity(activity)) => {

@@ -169,6 +169,9 @@ pub struct ActivityState {
     /// Where the user went from the overview of their methods.
     #[serde(rename = "detour", default, skip_serializing_if = "Option::is_none")]
     pub nested_dialogue: Option<NestedDialogue>,
+    /// Whether the user returned to that overview with a new credential.
+    #[serde(rename = "added", default, skip_serializing_if = "std::ops::Not::not")]
+    pub credential_added: bool,
     /// The number of submitted forms with errors. It makes the id of each form unique, so that none is processed twice.
     #[serde(default, skip_serializing_if = "is_zero")]
     pub tries: u32,

@@ -59,6 +59,15 @@ async fn a_user_adds_and_removes_one_method_at_a_time_and_needs_one_to_finish() 
 }
 
 #[tokio::test]
+async fn the_overview_confirms_an_added_app_but_not_an_abandoned_one() {
+    let (world, mut alice) = asking(Factor::App).await;
+    add_app(&world, &mut alice, 0).await;
+    assert!(alice.get(STEP).await.html.contains("The method has been added."));
+    press(&mut alice, "add-app").await;
+    assert!(!press(&mut alice, "back").await.html.contains("The method has been added."));
+}
+
+#[tokio::test]
 async fn a_password_alone_changes_nothing_for_a_user_who_has_a_credential() {
     let (world, mut alice) = asking(Factor::App).await;
     let (mut early, _) = overview(&world, "alice", "Alice-0ld-Secret").await;

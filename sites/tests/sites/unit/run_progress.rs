@@ -95,6 +95,7 @@ fn max_size_progress() -> RunProgress {
         activity_state: ActivityState {
             method: None,
             passed_methods: 0,
+            credential_added: false,
             pending: None,
             nested_dialogue: Some(NestedDialogue::Register(RegistrableMethod::PrivateAddress)),
             code_sent: true,
