@@ -463,4 +463,8 @@ impl<'a> RunContext<'a> {
     pub fn audit_note(&self) -> String {
         format!("{:?} from {}", self.progress.login_name, self.origin)
     }
+
+    pub(crate) fn remaining_activities(&self) -> &[Activity] {
+        self.run_config.activities().get(self.progress.position..).unwrap_or_default()
+    }
 }

@@ -619,7 +619,7 @@ invitation-held = Die Einladung wird zurückgehalten
 invitation-unreachable = Die Einladung konnte nicht gesendet werden
 invitation-none = Nicht eingeladen
 invitation-deadline = { $invitation }. Registrierungsfrist: { $date }
-verdict-needs-passcode = Kann nicht zurücksetzen: Der Benutzer hat seine Methoden verloren und braucht einen Zugriffscode, um sich erneut zu registrieren
+verdict-needs-passcode = Kann nicht zurücksetzen: Die Methoden des Benutzers wurden entfernt oder funktionieren nicht mehr
 verdict-unreadable = Kann nicht zurücksetzen: Das Profil im Verzeichnis ist nicht lesbar
 verdict-methods-blocked = Kann in einem neuen Browser nicht zurücksetzen: Methoden sind nach Fehlversuchen gesperrt oder deaktiviert
 verdict-others-blocked = { $verdict }. Andere Methoden sind nach Fehlversuchen nicht verfügbar
@@ -890,6 +890,8 @@ methods-own-title = Ihre Methoden
 methods-own-lead = Mit diesen Methoden bestätigen Sie Ihre Identität, wenn Sie Ihr Kennwort vergessen haben. Änderungen gelten sofort.
 methods-added = Die Methode wurde hinzugefügt.
 methods-check-lead = Prüfen Sie Ihre Methoden, bevor Sie fortfahren. Fügen Sie eine hinzu, wenn Sie keine mehr haben, und entfernen Sie jedes Gerät, das Sie verloren haben.
+methods-replace-lost = Wenn Sie ein Gerät aus dieser Liste verloren haben, entfernen Sie es und fügen Sie eine andere Methode hinzu. Bis es entfernt ist, könnte ein Finder es verwenden.
+methods-password-follows = Nach dieser Seite legen Sie ein neues Kennwort fest.
 methods-last = Wenn Sie diese Methode entfernen und keinen Ersatz haben, brauchen Sie einen Zugriffscode, um sich erneut zu registrieren.
 methods-none-left = Fügen Sie eine Methode hinzu, bevor Sie diese Seite verlassen. Sonst brauchen Sie einen Zugriffscode, um sich erneut zu registrieren.
 methods-confirm = Bestätigen Sie vor einer Änderung, dass Sie es sind
@@ -1092,6 +1094,10 @@ lost-method-last = Dies ist die letzte Methode. Ohne Ersatz braucht der Benutzer
 lost-method-removed-last = Die Methode wurde entfernt. Es war die letzte: Ohne Ersatz braucht der Benutzer einen Zugriffscode, um sich erneut zu registrieren.
 lost-method-gone = Der Benutzer hat diese Methode nicht mehr.
 lost-method-instead = Gerät verloren? Weisen Sie einen Zugriffscode zu. Damit kann der Benutzer die Methode im Self-Service entfernen. Auch ein Administrator kann sie entfernen.
+lost-method-verify = Gerät verloren? Verifizieren Sie zuerst die anrufende Person. Danach erscheint „{ $action }“ auf dieser Seite.
+lost-method-manual = Hat sie keine andere Methode, wählen Sie „{ $way }“.
+lost-method-approval = Wählen Sie dort „{ $action }“ aus und fordern Sie die Genehmigung an.
+lost-method-remains = Der Code entfernt kein verlorenes Gerät. Bitten Sie die anrufende Person, den Code im Self-Service einzugeben, dort verlorene Geräte zu entfernen und eine neue Methode hinzuzufügen.
 
 ## Offline reset
 

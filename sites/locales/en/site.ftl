@@ -599,7 +599,7 @@ invitation-held = The invitation is held
 invitation-unreachable = No invitation could be sent
 invitation-none = Not invited
 invitation-deadline = { $invitation }. Registration deadline: { $date }
-verdict-needs-passcode = Cannot reset: the user has lost their methods and needs a temporary access code to register again
+verdict-needs-passcode = Cannot reset: the user's methods were removed or no longer work
 verdict-unreadable = Cannot reset: the profile in the directory cannot be read
 verdict-methods-blocked = Cannot reset in a new browser: methods are locked or turned off after wrong attempts
 verdict-others-blocked = { $verdict }. Other methods are unavailable after wrong attempts
@@ -872,6 +872,8 @@ methods-own-title = Your methods
 methods-own-lead = Use these to verify your identity if you forget your password. Changes apply immediately.
 methods-added = The method has been added.
 methods-check-lead = Check your methods before you continue. Add one if you have none left, and remove any device that you have lost.
+methods-replace-lost = If a device in this list is lost, remove it and add another method. Until it is removed, whoever finds it may be able to use it.
+methods-password-follows = After this page, you set a new password.
 methods-last = If you remove this and have nothing in its place, you will need a temporary access code to register again.
 methods-none-left = Add a method before you leave this page. Otherwise you will need a temporary access code to register again.
 methods-confirm = Before you change anything, confirm that it is you
@@ -1073,6 +1075,10 @@ lost-method-last = This is the last one. With nothing in its place, the user nee
 lost-method-removed-last = The method is removed. It was the last one: with nothing in its place, the user needs a temporary access code to register again.
 lost-method-gone = The user does not have this method any more.
 lost-method-instead = Lost device? Assign a temporary access code. With it, the user can remove the method on the Self-Service site. An administrator can also remove it.
+lost-method-verify = Lost device? Verify the caller first. Then “{ $action }” appears on this page.
+lost-method-manual = If the caller has no other method, choose “{ $way }”.
+lost-method-approval = Select “{ $action }” there and ask for approval.
+lost-method-remains = The code does not remove a lost device. Tell the caller to enter the code on the Self-Service site, remove any lost device there and add a new method.
 
 ## Offline reset
 

@@ -189,6 +189,30 @@ impl HelpdeskUserPage {
         self.user.refusal(self.user.suggested_task().filter(|_| !self.user.is_approved())?)
     }
 
+    /// The steps from the present state of the call to a passcode.
+    fn lost_device_advice(&self) -> String {
+        let (page, user) = (&self.page, &self.user);
+        let action = || page.format_message(&Message::from(MessageKey("assign-passcode")));
+        if user.caller.allows_tasks() {
+            return match user.refusal(HelpdeskTask::AssignPasscode) {
+                Some((_, reason)) => format!("{}: {}", action(), page.format_message(&reason)),
+                None => page.format_message(&Message::from(MessageKey("lost-method-instead"))),
+            };
+        }
+        let mut steps = vec![MessageKey("lost-method-verify").with("action", action())];
+        if let Some(approval) = user.approval.as_ref().filter(|approval| approval.is_pending()) {
+            steps.push(MessageKey("approval-waiting").with("until", page.format_time(&approval.until)));
+        } else if user.offers_manual_verification() {
+            steps.push(
+                MessageKey("lost-method-manual").with("way", Message::from(MessageKey("another-way-title"))),
+            );
+            if user.needs_approval() {
+                steps.push(MessageKey("lost-method-approval").with("action", action()));
+            }
+        }
+        steps.iter().map(|step| page.format_message(step)).collect::<Vec<_>>().join(" ")
+    }
+
     fn link_validity(&self, from: &Timestamp, until: &Timestamp) -> String {
         self.page.format_message(
             &MessageKey("link-valid")

@@ -41,6 +41,7 @@ impl PersonStatus {
         self.check_allowed(HelpdeskTask::RemoveMethod, None).is_err()
             && !self.is_in_workflow(HelpdeskTask::RemoveMethod)
             && self.check_allowed(HelpdeskTask::AssignPasscode, None).is_ok()
+            && self.check_deliverable(HelpdeskTask::AssignPasscode).is_ok()
     }
 
     fn is_in_workflow(&self, task: HelpdeskTask) -> bool {

@@ -122,6 +122,21 @@ async fn every_reset_needs_approval_once_another_way_is_the_only_verification() 
 }
 
 #[tokio::test]
+async fn the_advice_on_a_lost_device_names_the_approval() {
+    let world = realm(ApproverKind::Staff);
+    take_methods(&world, 1);
+    add_app(&world, "alice").await;
+    edit_policy(&world, |policy| {
+        policy.helpdesk.tasks.remove(&HelpdeskTask::RemoveMethod);
+    });
+    let mut operator = hilda(&world).await;
+    let advice = "there and ask for approval";
+    assert!(find(&mut operator, "alice").await.html.contains(advice));
+    request(&world, &mut operator, "alice").await;
+    assert!(!find(&mut operator, "alice").await.html.contains(advice));
+}
+
+#[tokio::test]
 async fn password_rules_need_no_verification_or_approval() {
     let world = realm(ApproverKind::Staff);
     *world.directory.minimum_age.lock().unwrap() = Some(Span::days(1));

@@ -55,7 +55,7 @@ async fn only_a_passcode_replaces_the_last_factor_in_each_preset() {
         edit_policy(&world, |own| *own = policy(&super::world(preset)));
         enable_email(&world, NoticeRecipients::default());
         assert_needs_passcode(&world).await;
-        assert_contains(&find(&mut hilda(&world).await, "alice").await, "has lost their methods");
+        assert_contains(&find(&mut hilda(&world).await, "alice").await, "methods were removed");
 
         let (mut browser, _) = use_passcode(&world).await;
         let page = if preset == PolicyPreset::Classic {
@@ -92,11 +92,29 @@ async fn an_operator_is_warned_about_the_last_factor() {
 }
 
 #[tokio::test]
+async fn the_advice_on_a_lost_device_follows_the_call() {
+    let world = world(PolicyPreset::Standard);
+    add_app(&world, &mut alice(&world).await, 0).await;
+    let mut helpdesk = hilda(&world).await;
+    assert_contains(&find(&mut helpdesk, "alice").await, "Lost device? Verify the caller first.");
+    let reason = [("reason", "Showed her badge at the desk")];
+    act(&mut helpdesk, "/helpdesk/verify", &named(&world, "alice", "1"), &reason).await;
+    assert_contains(&find(&mut helpdesk, "alice").await, "Lost device? Assign a temporary access code.");
+    let fields = [("length", "10"), ("hours", "1")];
+    let page = act(&mut helpdesk, "/helpdesk/passcode", &named(&world, "alice", "2"), &fields).await;
+    assert_contains(&page, "The code does not remove a lost device.");
+    assert!(!page.html.contains("Lost device?"), "{}", page.html);
+}
+
+#[tokio::test]
 async fn a_passcode_asks_to_remove_the_lost_device() {
     let world = world(PolicyPreset::Standard);
     add_app(&world, &mut alice(&world).await, 0).await;
     let (mut browser, page) = use_passcode(&world).await;
     assert_contains(&page, "remove any device that you have lost");
+    assert_contains(&page, "remove it and add another method");
+    assert_contains(&page, "you set a new password");
+    assert!(!page.html.contains("You have enough methods"), "{}", page.html);
     press(&mut browser, &format!("remove-{}", between(&page, "name=\"remove-", "\""))).await;
     add_passkey(&mut browser, 1).await;
     assert_eq!(browser.post(STEP, &[]).await.heading(), NEW_PASSWORD);

@@ -17,7 +17,9 @@ use passquorum_domain::authentication::credential::CredentialKind;
 use passquorum_domain::config::factors::FactorSettings;
 use passquorum_domain::policy::methods::ListedMethod;
 use passquorum_domain::policy::qa::QaProfile;
-use passquorum_domain::policy::workflow::{Factor, RegisterMethods, RegistrableMethod, RegistrationGoal};
+use passquorum_domain::policy::workflow::{
+    Activity, Factor, RegisterMethods, RegistrableMethod, RegistrationGoal,
+};
 
 pub(super) struct MethodOverview<'s> {
     settings: &'s RegisterMethods,
@@ -26,6 +28,7 @@ pub(super) struct MethodOverview<'s> {
     accepted_passkeys: Option<StepField>,
     status: FactorStatus,
     may_have_lost_device: bool,
+    password_follows: bool,
     pub(super) ability: Option<ResetAbility>,
 }
 
@@ -46,6 +49,7 @@ impl<'s> MethodOverview<'s> {
             accepted_passkeys: None,
             status: FactorStatus::NeverHad,
             may_have_lost_device: false,
+            password_follows: false,
             ability: None,
         }
     }
@@ -67,6 +71,10 @@ impl<'s> MethodOverview<'s> {
         let status = context.factor_status(&state).await?;
         let may_have_lost_device = settings.goal == RegistrationGoal::PassListAgain
             || (context.has_passcode() && context.progress.link.is_none());
+        let password_follows = context
+            .remaining_activities()
+            .iter()
+            .any(|step| matches!(step, Activity::ResetPassword(_) | Activity::ChangePassword(_)));
         Ok(Self {
             settings,
             credentials,
@@ -74,6 +82,7 @@ impl<'s> MethodOverview<'s> {
             accepted_passkeys,
             status,
             may_have_lost_device,
+            password_follows,
             ability: None,
         })
     }
@@ -187,12 +196,21 @@ impl<'s> MethodOverview<'s> {
         let mut form = StepForm::new(REGISTRATION_FORM_KIND, texts.text("methods-own-title"), texts)
             .with_text(Paragraph::muted([lead]))
             .with_buttons([StepButton::new("", finish_label)]);
-        if let Some(MessageKey(key)) = self.ability.as_ref().and_then(describe_ability) {
+        let mut ability = self.ability.as_ref().and_then(describe_ability);
+        if self.may_have_lost_device && !self.credentials.is_empty() {
+            // "Enough methods" would count the lost device.
+            ability = ability.filter(|key| key.0 != "ability-ready");
+            form.text.push(Paragraph::with_emphasis(String::new(), texts.text("methods-replace-lost")));
+        }
+        if let Some(MessageKey(key)) = ability {
             form.text.push(Paragraph::with_emphasis(String::new(), texts.text(key)));
         }
         let useful = self.useful_methods(factors);
         if confirm_factors.is_none() && self.status == FactorStatus::Lost {
             form.text.push(texts.text("methods-none-left").into());
+        }
+        if self.password_follows {
+            form.text.push(texts.text("methods-password-follows").into());
         }
         form.groups.extend(
             confirm_factors.map(|confirm_factors| confirm::factor_buttons(confirm_factors, factors, texts)),
