@@ -30,6 +30,8 @@ const LOOKUP_TIMEOUT: Duration = Duration::from_secs(30);
 const RESPONSE_TIMEOUT: Duration = Duration::from_secs(55);
 const UNKNOWN_SUBJECT: &str =
     "Nothing is held about this subject, so nothing was erased. Check its 64 digits.";
+const ERASABLE_BEFORE_TENTH: [Place; 5] =
+    [Place::Methods, Place::Codes, Place::Browsers, Place::Profile, Place::History];
 
 /// What one place holds about a person.
 #[derive(Serialize, Deserialize)]
@@ -41,6 +43,9 @@ pub struct PlaceContent {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub count: Option<usize>,
     pub items: Vec<PlaceItem>,
+    /// Whether a full erasure empties the place.
+    #[serde(skip)]
+    pub is_erasable: bool,
 }
 
 #[derive(Clone, Serialize, Deserialize)]
@@ -66,6 +71,9 @@ pub struct PersonalDataReport {
     /// Whether no connection shows the account.
     #[serde(default)]
     pub is_deleted: bool,
+    /// Whether the account was found. After an unfinished search, it is neither found nor deleted.
+    #[serde(skip)]
+    pub is_found: bool,
     #[serde(default)]
     pub places: Vec<PlaceContent>,
     #[serde(default)]
@@ -246,12 +254,14 @@ async fn build_report(
                 retention: place.retention().to_owned(),
                 count,
                 items,
+                is_erasable: person.removal.places().any(|reached| reached == place)
+                    && (ports.has_level(FeatureLevel::TENTH) || ERASABLE_BEFORE_TENTH.contains(&place)),
             });
         }
     }
     let unchecked = is_unchecked.then(|| {
         format!(
-            "The search for the account did not finish, so it counts as existing, and this list may be incomplete. A full erasure searches again, and treats an account that it cannot find as deleted. For that, choose Erase on the Admin site, or run: passquorum person erase {}",
+            "The search for the account did not finish, so it may still exist, and this list may be incomplete or differ from what an erasure removes. A full erasure searches again, and treats an account that it cannot find as deleted. For that, choose Erase on the Admin site, or run: passquorum person erase {}",
             subject.to_hex()
         )
     });
@@ -262,6 +272,7 @@ async fn build_report(
         subject: subject.to_hex(),
         name: notes.name.clone(),
         is_deleted: person.removal.is_deleted,
+        is_found: person.account.is_some(),
         places,
         warnings: Vec::from_iter(unchecked.or(maybe_hidden)),
     })
@@ -276,6 +287,7 @@ fn describe_cell(key: &CellKey) -> Option<String> {
         CellKey::Objection(_) => "An objection".to_owned(),
         CellKey::ClaimedStaff(_) => "A role that an identity provider has claimed".to_owned(),
         CellKey::HadFactor(_) => "Had a strong method".to_owned(),
+        CellKey::ApproverCooldown(_) => "A waiting period before approving requests".to_owned(),
         CellKey::Counter(_) | CellKey::Streak(_) => "A count of attempts".to_owned(),
         _ => return None,
     })

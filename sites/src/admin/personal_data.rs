@@ -9,7 +9,7 @@ use axum::response::Response;
 use http::StatusCode;
 use passquorum_domain::directory::LoginName;
 use passquorum_domain::types::error_code::ErrorCode;
-use passquorum_sites_engine::personal_data::{self, ErasureScope, PersonalDataReport};
+use passquorum_sites_engine::personal_data::{self, ErasureScope, PersonalDataReport, PlaceContent};
 
 pub(crate) const PAGE_PATH: &str = "/admin/personal-data";
 
@@ -23,10 +23,23 @@ struct PersonalDataPage {
     result: Option<Result<PersonalDataReport, String>>,
 }
 
+struct PlaceTable<'a> {
+    is_kept: bool,
+    places: Vec<&'a PlaceContent>,
+}
+
 impl PersonalDataPage {
     fn new(context: &AdminContext) -> Result<Self, PageError> {
         let page = context.page_layout("Erase a leaver")?;
         Ok(Self { page, menu_path: PAGE_PATH, name: String::new(), is_erasure: false, result: None })
+    }
+
+    /// The places that will be erased, and those that stay. After an erasure, all that is listed has stayed.
+    fn tables(&self) -> Vec<PlaceTable<'_>> {
+        let Some(Ok(report)) = &self.result else { return Vec::new() };
+        let (erased, kept): (Vec<_>, Vec<_>) =
+            report.places.iter().partition(|place| place.is_erasable && !self.is_erasure);
+        vec![PlaceTable { is_kept: false, places: erased }, PlaceTable { is_kept: true, places: kept }]
     }
 }
 

@@ -44,9 +44,9 @@ async fn print_report(path: &str, output: &OutputArgs, user: &str, heading: &str
     print_warnings(&response);
     print_response(output, response, |report: PersonalDataReport| {
         let status = if report.is_deleted {
-            " (no connection shows the account, so it counts as deleted)"
+            " (no connection shows the account, so it is treated as deleted)"
         } else {
-            " (the account counts as existing)"
+            " (the account may still be in use; erasing does not disable it)"
         };
         let mut lines = vec![format!("Subject {}{status}", report.subject), heading.to_owned()];
         for place in report.places {

@@ -91,7 +91,7 @@ places! {
     Mentions: Reach::From(Removal::Erasure),
         "Notes of other records that name the person", "for the history's retention period";
     Protection: Reach::OnceDeleted,
-        "Locks, objections, claimed roles and the mark of a former strong method",
+        "Lockouts, objections, roles from an identity provider, and the record of having had a strong method",
         "while the account exists; erase again after its deletion";
     Memberships: Reach::OnceDeleted,
         "The account's id among the last known members of groups",
@@ -99,11 +99,11 @@ places! {
     Sessions: Reach::Never,
         "Records of recent tasks and ended sessions", "about a day";
     Pseudonyms: Reach::Never,
-        "A keyed hash of the account's id, on records, revisions, tokens and the owners of ids",
+        "The subject, without the name, in audit records, revisions, tokens and the list of each domain's accounts",
         "as long as each of these";
     AuditWindow: Reach::Never,
-        "Encrypted details in the audit window and the Raft log, shown nowhere after an erasure",
-        "until 10,000 newer records exist and the log is compacted";
+        "Encrypted details in recent audit records and the nodes' replication log, shown nowhere after an erasure",
+        "until 10,000 newer records exist and the log is truncated";
     OtherPeople: Reach::Never,
         "Name or id in other people's emails, passcodes and requests, in bulk tasks, and in groups of other domains",
         "until these expire, or the group is read again";
@@ -111,10 +111,10 @@ places! {
         "Free text, such as a reason on another user's record, a search by display name, a setting or a label",
         "for the history's retention period, or until you change it";
     Directory: Reach::Never,
-        "The account in the directory or its recycle bin; each census stores an existing account's name again",
+        "The account in the directory or its recycle bin; while it exists, its name is read again daily",
         "until the directory drops it";
     Backups: Reach::Never,
-        "Earlier backups, and PostgreSQL's journal and dead rows",
+        "Earlier backups, and deleted data still in PostgreSQL's files and transaction log",
         "until you delete them; erase again after a restore";
     Exports: Reach::Never,
         "What the SIEM, webhooks, logs, mailboxes and saved reports have received",

@@ -22,6 +22,7 @@ use std::sync::atomic::Ordering;
 use std::time::Duration;
 use tokio::time::{sleep, timeout};
 
+const PAGE: &str = "/admin/personal-data";
 const DISPLAY_NAME: &str = "Zyxwv Marker";
 
 /// The event and note of each record, as webhooks and the stores get them.
@@ -176,7 +177,6 @@ async fn holders_whom_no_census_saw_are_told_apart() {
 
 #[tokio::test(start_paused = true)]
 async fn a_listing_that_outlasts_the_request_still_tells_deleted_from_renamed() {
-    const PAGE: &str = "/admin/personal-data";
     const REQUEST_TIMEOUT: Duration = Duration::from_secs(60);
     for is_deleted in [true, false] {
         let scene = Scene::new(FeatureLevel::TENTH).await;
@@ -205,6 +205,37 @@ async fn a_listing_that_outlasts_the_request_still_tells_deleted_from_renamed() 
         assert!(state.audit().any(|record| record.event == AuditEvent::PersonErased));
         assert_eq!(state.credentials(key).count(), 0);
         assert_eq!(state.had_factor(key), !is_deleted);
+    }
+}
+
+#[tokio::test]
+async fn the_review_says_what_the_erasure_removes_and_leaves() {
+    fn rows(html: &str) -> BTreeSet<&str> {
+        html.split("data-label=\"Data\">").skip(1).filter_map(|cell| cell.split('<').next()).collect()
+    }
+    for level in [FeatureLevel::NINTH, FeatureLevel::TENTH] {
+        for is_deleted in [false, true] {
+            let scene = Scene::new(level).await;
+            let key = subject(&scene.world, "alice").to_hex();
+            sign_in(&mut scene.browser(), "admin", "alice", "A-Wrong-Guess").await;
+            take_census(&scene).await;
+            if is_deleted {
+                scene.world.directory.remove("alice");
+            }
+            let mut admin =
+                Session::open(&scene, Person::SecondAdministrator, StaffEntrance::Admin).await.browser;
+            admin.get(PAGE).await;
+            let review = admin.submit(PAGE, &[("name", key.as_str())]).await.html;
+            let result = admin.submit(PAGE, &[("name", key.as_str()), ("erase", "on")]).await.html;
+
+            let (erased, kept) = review.split_once("<h3>What stays</h3>").unwrap();
+            assert!(erased.contains("Apps, passkeys") && kept.contains("Earlier backups"), "{review}");
+            assert!(rows(erased).is_disjoint(&rows(&result)), "{review}{result}");
+            assert!(rows(kept).is_subset(&rows(&result)), "{review}{result}");
+            for html in [&review, &result] {
+                assert_eq!(html.contains("still exists, and erasing does not disable it"), !is_deleted);
+            }
+        }
     }
 }
 
@@ -277,7 +308,7 @@ async fn an_account_that_cannot_be_looked_up_loses_only_its_notes() {
         world.history.is_down.store(is_history_down, Ordering::SeqCst);
 
         let report = json_of(&assert_ok(scene.api("history/erase", json!({ "name": key.to_hex() })).await));
-        assert!(report["warnings"].to_string().contains("counts as existing"), "{report}");
+        assert!(report["warnings"].to_string().contains("may still exist"), "{report}");
         let state = world.consensus.state();
         assert!(state.audit().any(|record| record.event == AuditEvent::PersonErased));
         assert_ne!(state.credentials(key).count(), 0);
