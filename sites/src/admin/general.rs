@@ -35,6 +35,7 @@ const ZONE_FIELD: &str = "general.time_zone";
 /// What follows the time of day if a start time names its zone.
 const ZONE_SEPARATORS: [char; 3] = [' ', '+', '-'];
 
+pub(super) const ZONE_LABEL: &str = "Time zone";
 pub(super) const UNKNOWN_ZONE: &str = "enter a time zone such as Europe/Berlin, UTC or UTC+01:00";
 
 fn sections(config: &RealmConfig) -> Vec<FormSection> {
@@ -90,7 +91,7 @@ fn sections(config: &RealmConfig) -> Vec<FormSection> {
 
 pub(super) fn zone_input(field: &str, general: &GeneralSettings) -> EditInput {
     let hint = "Such as Europe/Berlin. Pages, reports and emails show times in it.";
-    EditInput::line(field, "Time zone", hint, &general.daily_tasks.zone().to_string())
+    EditInput::line(field, ZONE_LABEL, hint, &general.daily_tasks.zone().to_string())
 }
 
 fn mirror_section(config: &RealmConfig) -> FormSection {
@@ -121,11 +122,14 @@ fn schedule_field(kind: TaskKind) -> String {
     format!("general.schedules.{}", kind.name())
 }
 
+pub(super) fn time_of_day(start: DailyTime) -> String {
+    start.to_string().split(ZONE_SEPARATORS).next().unwrap_or_default().to_owned()
+}
+
 fn daily_tasks_section(general: &GeneralSettings) -> FormSection {
-    let start = general.daily_tasks.to_string();
-    let time = start.split(ZONE_SEPARATORS).next().unwrap_or_default();
+    let time = time_of_day(general.daily_tasks);
     let time_hint = "Such as 03:00, in the time zone that is set under Organisation.";
-    let mut inputs = vec![EditInput::line(DAILY_TASKS_FIELD, settings::DAILY_TASKS.label, time_hint, time)];
+    let mut inputs = vec![EditInput::line(DAILY_TASKS_FIELD, settings::DAILY_TASKS.label, time_hint, &time)];
     inputs.extend(TaskKind::ALL.map(|kind| {
         let hint = match kind {
             TaskKind::Registration => {

@@ -278,6 +278,13 @@ async fn the_time_zone_has_its_own_field_and_the_start_time_may_name_one() {
         edit(&mut browser, "/admin/general", &[(field, value)]).await;
         assert_eq!(config(&world).general.daily_tasks.to_string(), stored);
     }
+    let history = browser.get("/admin/history").await.html;
+    for text in [
+        "Time zone changed from UTC to Europe/Berlin",
+        "Daily tasks › Default start time changed from 03:00 UTC to 03:00 Europe/Berlin",
+    ] {
+        assert!(history.contains(text), "{history}");
+    }
     let page = edit(&mut browser, "/admin/general", &[("general.time_zone", "Europe/Berln")]).await;
     assert!(page.html.contains("enter a time zone such as"), "{}", page.html);
     let found = browser.get("/admin/search?q=time+zone").await.html;

@@ -4,6 +4,8 @@ use super::changes::{ReviewRow, ReviewedObject};
 use super::labels::FieldLabel;
 use super::roles::compare_roles;
 use super::values::{ValueFormatter, variant};
+use crate::admin::general::{ZONE_LABEL, time_of_day};
+use passquorum_domain::config::daily_time::DailyTime;
 use passquorum_domain::config::{ObjectChange, RealmConfig};
 use passquorum_sites_engine::configuration::settings::SettingInput;
 use serde::Serialize;
@@ -83,6 +85,11 @@ impl Comparison<'_> {
         }
         if versions.into_iter().any(Value::is_array) {
             return self.compare_lists(label, versions, is_whole);
+        }
+        if label.member == "daily_tasks"
+            && let Some(rows) = compare_zones(versions)
+        {
+            return rows;
         }
         let object_count = self.objects.len();
         let mut rows = self.compare_members(label, versions);
@@ -183,6 +190,20 @@ impl Comparison<'_> {
         }
         items
     }
+}
+
+/// The time zone has its own input, but is stored as a part of the default start time.
+fn compare_zones(versions: Versions<'_>) -> Option<Vec<ReviewRow>> {
+    let [before, after] = versions.map(|value| value.as_str()?.parse::<DailyTime>().ok());
+    let times = [before?, after?];
+    let zones = times.map(|time| Some(time.zone().to_string()));
+    let starts = times.map(|time| Some(format!("{} {}", time_of_day(time), time.zone())));
+    (before?.zone() != after?.zone()).then(|| {
+        vec![
+            ReviewRow::new(ZONE_LABEL.to_owned(), zones),
+            ReviewRow::new("Daily tasks › Default start time".to_owned(), starts),
+        ]
+    })
 }
 
 /// The keys that another list has too, in this list's order.
