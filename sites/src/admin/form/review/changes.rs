@@ -6,8 +6,10 @@ use passquorum_domain::config::ObjectChange;
 pub(super) const REPLACED: &str = "replaced";
 /// Shown instead of a secret.
 pub(super) const HIDDEN: &str = "hidden";
-/// A sentence leaves longer values out.
+/// A sentence does not compare longer values.
 const MAX_SENTENCE_VALUE_CHARS: usize = 40;
+/// A sentence cuts a first value off here, since it can be a whole script.
+const MAX_FIRST_VALUE_CHARS: usize = 120;
 
 #[derive(Debug)]
 pub struct ReviewedObject {
@@ -73,12 +75,30 @@ impl ReviewRow {
             (_, Some(REPLACED)) => "was replaced".to_owned(),
             (Some("No"), Some("Yes")) => "was turned on".to_owned(),
             (Some("Yes"), Some("No")) => "was turned off".to_owned(),
-            (None, Some(after)) if after != HIDDEN && is_short(after) => format!("was set to {after}"),
-            (None, _) | (_, Some(HIDDEN)) => "was set".to_owned(),
+            (_, Some(HIDDEN)) => "was set".to_owned(),
+            (None, Some(after)) => {
+                let start: String = after.chars().take(MAX_FIRST_VALUE_CHARS).collect();
+                let omission = if start == after { "" } else { " […]" };
+                format!("changed to {start}{omission}")
+            }
             (Some(before), Some(after)) if is_short(before) && is_short(after) => {
                 format!("changed from {before} to {after}")
             }
             _ => "changed".to_owned(),
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::ReviewRow;
+
+    #[test]
+    fn a_sentence_gives_a_first_value_or_its_start() {
+        let sentences =
+            |value: &str| ReviewRow::new("Texts".to_owned(), [None, Some(value.to_owned())]).sentences();
+        let value = "ä".repeat(120);
+        assert_eq!(sentences(&value), [format!("Texts changed to {value}")]);
+        assert_eq!(sentences(&value.repeat(2)), [format!("Texts changed to {value} […]")]);
     }
 }
