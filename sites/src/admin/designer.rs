@@ -1,7 +1,7 @@
 //! The workflow designer: the available activities on one side, the workflow's activities in order on the other.
 //!
 //! Invariants: everything works with buttons alone; the page's script only presses them. Nothing is stored before
-//! *Save*, which is an edit like any other. The list does not change while a field cannot be parsed.
+//! it is saved, which is an edit like any other. The list does not change while a field cannot be parsed.
 
 pub mod activity_inputs;
 pub mod draft;

@@ -149,7 +149,7 @@ async fn operators_see_it(domain: &Domain) {
     browser.fill("Minimum length", "14").await.unwrap();
     let everyone = format!("CN=Domain Users,CN=Users,{}", passquorum_tests::rig::samba::BASE);
     browser.fill("Show the effect on this group", &everyone).await.unwrap();
-    browser.press("Save").await.unwrap();
+    browser.press("Review changes").await.unwrap();
     browser
         .wait_for_text("2 users would keep the rules of Renamed. New: At least 14 characters.")
         .await

@@ -104,7 +104,7 @@ impl Designer {
         browser.choose("When you edit this activity", "Change it everywhere").await.unwrap();
         let script = "fn pre_load(run) { print(\"so far\"); shwo(`Hello ${run.user.displayName}.`); }";
         browser.fill("Script", script).await.unwrap();
-        browser.press("Save").await.unwrap();
+        browser.press("Review changes").await.unwrap();
         for changed in ["Workflow “Unlock my account”", "Workflow “Careful reset”"] {
             browser.wait_for_text(changed).await.unwrap();
         }
@@ -126,11 +126,11 @@ impl Designer {
         browser.wait_for_text("CN=SSPR-Helpdesk").await.unwrap();
         self.look("11-policy").await;
         browser.keys(search, &format!("{DOWN}{ENTER}")).await.unwrap();
-        browser.press("Save").await.unwrap();
+        browser.press("Review changes").await.unwrap();
         browser.wait_for_text("Lockout (error)").await.unwrap();
         browser.wait_for_text("Failed attempts are counted").await.unwrap();
         browser.fill("Lockout duration", "2 hours").await.unwrap();
-        browser.press("Save").await.unwrap();
+        browser.press("Review changes").await.unwrap();
         browser.wait_for_text("Denied groups not set CN=SSPR-Helpdesk").await.unwrap();
         browser.press("Save these changes").await.unwrap();
         browser.wait_for_text("Saved as revision").await.unwrap();
@@ -257,7 +257,7 @@ async fn a_workflow_is_composed_by_hand_and_by_keyboard_seen_tried_saved_taken_b
     browser.press("Back to the designer").await.unwrap();
 
     browser.wait_for_text("The workflow, in order").await.unwrap();
-    browser.press("Save").await.unwrap();
+    browser.press("Review changes").await.unwrap();
     browser.wait_for_text("Check your changes").await.unwrap();
     designer.look("6-confirm").await;
     browser.press("Save these changes").await.unwrap();
