@@ -104,6 +104,7 @@ struct SetupPage {
     /// The value of [`discovery::CA_SOURCE_FIELD`].
     ca_source: String,
     kind: DirectoryKind,
+    back: Option<SetupStep>,
 }
 
 /// A request that may set the realm up.
@@ -190,10 +191,13 @@ impl SetupContext {
         };
         let problems = problems.into_iter().map(summarize).collect();
         let page = PageLayout::new(&app, &request, Site::Admin, "Set up")?;
+        let follows_discovery =
+            step == SetupStep::Domain && !is_discovery && config.user_connections().next().is_none();
+        let back = if follows_discovery { Some(step) } else { step.previous() };
         let findings = findings::check_previous_step(step, &app.ports, &config).await;
         render_with_status(
             status,
-            &SetupPage { page, step, key, findings, sections, problems, is_discovery, ca_source, kind },
+            &SetupPage { page, step, key, findings, sections, problems, is_discovery, ca_source, kind, back },
         )
     }
 }

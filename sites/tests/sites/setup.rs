@@ -92,6 +92,9 @@ async fn a_link_lets_one_browser_in_once_and_nothing_else_does() {
     let welcome = owner.get(&first).await;
     let page = fill(&mut owner, &welcome, &[("general.organisation", "Corp")]).await;
     assert!(page.html.contains("Find your domain"), "{}", page.html);
+    assert!(page.html.contains("step=Name\">Back"), "{}", page.html);
+    let account = owner.get("/admin/setup?step=Domain&servers=").await.html;
+    assert!(account.contains("step=Domain\">Back"), "{account}");
     let late = fill(&mut outsider, &outsider_page, &[("general.organisation", "Mine")]).await;
     assert!(late.html.contains("passquorum access link"), "{}", late.html);
     assert_eq!(present(&world).general.organisation, "Corp");
