@@ -27,9 +27,9 @@ impl PolicyPreset {
     #[must_use]
     pub fn label(self) -> &'static str {
         match self {
-            Self::Standard => "Standard: passkey, app or recovery code",
-            Self::Strict => "Strict: a passkey, or two methods",
-            Self::Classic => "Classic: security questions (weak)",
+            Self::Standard => "Standard: one method",
+            Self::Strict => "Strict: passkey or two methods",
+            Self::Classic => "Classic: questions (weak)",
         }
     }
 

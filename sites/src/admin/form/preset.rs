@@ -8,7 +8,7 @@ use passquorum_domain::policy::preset::PolicyPreset;
 const PRESET_FIELD: &str = "preset";
 
 pub(crate) fn input(selected: PolicyPreset) -> EditInput {
-    let hint = "Standard and Strict refuse common passwords. Administrators and operators must use a passkey or two methods. Strict needs a mail server. You can change every part later.";
+    let hint = "A method is a passkey, an app or a recovery code. Standard and Strict refuse common passwords. Administrators and operators must use a passkey or two methods. Strict needs a mail server. You can change every part later.";
     let options = PolicyPreset::ALL.map(|preset| (preset, preset.label()));
     EditInput::choice(PRESET_FIELD, "How users prove who they are", hint, &selected.to_string(), &options)
 }
