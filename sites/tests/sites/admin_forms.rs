@@ -290,3 +290,13 @@ async fn the_time_zone_has_its_own_field_and_the_start_time_may_name_one() {
     let found = browser.get("/admin/search?q=time+zone").await.html;
     assert!(found.contains("/admin/general#f-general-time-zone"), "{found}");
 }
+
+#[tokio::test]
+async fn the_history_gives_a_long_first_value() {
+    let world = World::raised();
+    let mut browser = administrator(&world).await;
+    let networks = ["10.0.0.0/8", "172.16.0.0/12", "192.0.2.0/24", "198.51.100.0/24"];
+    edit(&mut browser, "/admin/general", &[("general.inside_networks", &networks.join("\n"))]).await;
+    let history = browser.get("/admin/history").await.html;
+    assert!(history.contains(&format!("Company networks changed to {}", networks.join(", "))), "{history}");
+}

@@ -88,17 +88,3 @@ impl ReviewRow {
         }
     }
 }
-
-#[cfg(test)]
-mod tests {
-    use super::ReviewRow;
-
-    #[test]
-    fn a_sentence_gives_a_first_value_or_its_start() {
-        let sentences =
-            |value: &str| ReviewRow::new("Texts".to_owned(), [None, Some(value.to_owned())]).sentences();
-        let value = "ä".repeat(120);
-        assert_eq!(sentences(&value), [format!("Texts changed to {value}")]);
-        assert_eq!(sentences(&value.repeat(2)), [format!("Texts changed to {value} […]")]);
-    }
-}
