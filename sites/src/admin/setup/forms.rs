@@ -156,7 +156,7 @@ fn rights_section(account: &str, kind: DirectoryKind, reach: &str) -> FormSectio
     let is_known = !kind.is_windows_domain() || (account.contains('\\') && !account.contains('='));
     let name = if is_known { account } else { "the service account" };
     let note = format!(
-        "The script gives {name} the rights that self-service needs, such as to reset passwords. It does so {reach}. If the checks above confirm every right, skip the script and continue. Otherwise download it, have {administrator} run it once, and check again."
+        "The script gives {name} the rights that self-service needs. It can then reset passwords {reach}. If the checks above confirm every right, skip the script and continue. Otherwise download it, have {administrator} run it once, and check again."
     );
     let input = EditInput::line(ACCOUNT_FIELD, "Service account", hint, account);
     FormSection::new("Delegate rights to the service account", note, vec![input]).with_advanced(|_| is_known)
