@@ -34,6 +34,7 @@ mod search;
 mod setup;
 mod shortcuts;
 mod tasks;
+mod time_zone;
 pub(crate) mod tokens;
 mod users;
 mod webhooks;

@@ -10,6 +10,7 @@ use super::form::fields::FormReader;
 use super::form::inputs::{EditInput, FormSection, InputControl, LookupKind};
 use super::form::{lookup, setting_inputs};
 use super::tasks;
+use super::time_zone::{ZONE_LABEL, ZONE_SEPARATORS, time_of_day};
 use crate::extract::CsrfCheckedForm;
 use crate::page_error::PageError;
 use axum::response::Response;
@@ -32,10 +33,6 @@ const HISTORY_PREFIX: &str = "general.history";
 const DAILY_TASKS_FIELD: &str = "general.daily_tasks";
 const ZONE_FIELD: &str = "general.time_zone";
 
-/// What follows the time of day if a start time names its zone.
-const ZONE_SEPARATORS: [char; 3] = [' ', '+', '-'];
-
-pub(super) const ZONE_LABEL: &str = "Time zone";
 pub(super) const UNKNOWN_ZONE: &str = "enter a time zone such as Europe/Berlin, UTC or UTC+01:00";
 
 fn sections(config: &RealmConfig) -> Vec<FormSection> {
@@ -120,10 +117,6 @@ fn mirror_section(config: &RealmConfig) -> FormSection {
 
 fn schedule_field(kind: TaskKind) -> String {
     format!("general.schedules.{}", kind.name())
-}
-
-pub(super) fn time_of_day(start: DailyTime) -> String {
-    start.to_string().split(ZONE_SEPARATORS).next().unwrap_or_default().to_owned()
 }
 
 fn daily_tasks_section(general: &GeneralSettings) -> FormSection {

@@ -4,7 +4,7 @@ use super::changes::{ReviewRow, ReviewedObject};
 use super::labels::FieldLabel;
 use super::roles::compare_roles;
 use super::values::{ValueFormatter, variant};
-use crate::admin::general::{ZONE_LABEL, time_of_day};
+use crate::admin::time_zone::{ZONE_LABEL, time_of_day};
 use passquorum_domain::config::daily_time::DailyTime;
 use passquorum_domain::config::{ObjectChange, RealmConfig};
 use passquorum_sites_engine::configuration::settings::SettingInput;
