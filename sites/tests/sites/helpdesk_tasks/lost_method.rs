@@ -215,6 +215,6 @@ async fn an_operator_who_may_not_remove_a_method_is_told_the_next_step() {
         let world = realm(helpdesk, NoticeRecipients { user: true, administrators: false });
         add_app(&world, "alice").await;
         let html = find(&mut hilda(&world).await, "alice").await.html;
-        assert_eq!(html.contains("Lost device?"), has_advice, "{html}");
+        assert_eq!(html.contains("Lost device? Assign a temporary access code."), has_advice, "{html}");
     }
 }
