@@ -11,9 +11,7 @@ use crate::transport::request::{MAX_COMMAND_BYTES, PeerRequestKind};
 use crate::wire::{ProposeResponse, WireMessage};
 use bytes::Bytes;
 use passquorum_domain::ports::{ProposeError, ReadError};
-use passquorum_domain::state::backups::BackupChange;
 use passquorum_domain::state::command::{Action, Command};
-use passquorum_domain::state::id_owner::OwnerRecord;
 use passquorum_domain::state::instance::NodeRole;
 use passquorum_domain::state::outcome::{CommandOutcome, Rejection};
 use passquorum_domain::types::error_code::ErrorCode;
@@ -25,69 +23,6 @@ use tokio::time::{Instant, timeout_at};
 
 /// The largest difference between a command's time and the leader's clock.
 const MAX_SKEW: Span = Span::seconds(60);
-
-/// The commands that a role may commit. Only the leader itself changes the status of a node. A site learner may
-/// commit what users and the helpdesk need, but no tokens, nodes or configuration, which would give somebody rights.
-/// A DMZ node commits nothing: voters do the work for its users.
-fn may_propose(role: NodeRole, action: &Action) -> bool {
-    if action.is_leader_only() {
-        return false;
-    }
-    match role {
-        NodeRole::Voter => true,
-        NodeRole::SiteLearner => matches!(
-            action,
-            Action::CountAttempt { .. }
-                | Action::DecideAttempt { .. }
-                | Action::LiftLock(_)
-                | Action::AssignPasscode { .. }
-                | Action::SpendPasscode { .. }
-                | Action::SendMailCode(_)
-                | Action::SpendMailCode { .. }
-                | Action::TurnOffNotifications { .. }
-                | Action::OpenTicket { .. }
-                | Action::CloseTicket { .. }
-                | Action::PutLabel { .. }
-                | Action::RemoveLabel { .. }
-                | Action::Record { .. }
-                | Action::ConfirmKey { .. }
-                | Action::EndSession { .. }
-                | Action::NoteTokenUse(_)
-                | Action::QueueMail { .. }
-                | Action::AddCredential { .. }
-                | Action::RemoveCredential { .. }
-                | Action::ChangeCredential { .. }
-                | Action::UseCredential { .. }
-                | Action::BeginExchange { .. }
-                | Action::EndExchange { .. }
-                | Action::RememberPasswords { .. }
-                | Action::RevokeProofs { .. }
-                | Action::IssuePasscode { .. }
-                | Action::IssueHelpdeskPasscode(_)
-                | Action::WithdrawPasscode(_)
-                | Action::FinishRun { .. }
-                | Action::StoreCookie { .. }
-                | Action::IssueFirstPasswordLink(_)
-                | Action::IssueLimitedLink(_)
-                | Action::CountMethodAttempt(_)
-                | Action::DecideMethodAttempt { .. }
-                | Action::RememberBrowser { .. }
-                | Action::TakeBackAttempts { .. }
-                | Action::SendMailCodeAfterProof(_)
-                | Action::SpendMailCodeAfterProof { .. }
-                | Action::NoteRadiusServer { .. }
-                | Action::RecordIdOwners(OwnerRecord::Owned { .. })
-                | Action::Object(_)
-                | Action::RememberClaimedStaff { .. }
-                | Action::Backup(BackupChange::Manual { .. } | BackupChange::Scheduled { .. })
-                | Action::Call(..)
-                | Action::Approval(_)
-                | Action::Trust(..)
-                | Action::MarkHadFactor(_)
-        ),
-        NodeRole::DmzLearner => false,
-    }
-}
 
 /// A node could otherwise stop another node's backups, by reporting them as done.
 fn reports_for_another(sender: NodeId, action: &Action) -> bool {
@@ -108,7 +43,7 @@ impl Member {
             Ok(payload) if payload.len() <= MAX_COMMAND_BYTES => payload,
             _ => return Ok(Err(Rejection::TooLarge)),
         };
-        if !may_propose(self.role(), &command.action) {
+        if !command.action.is_allowed_for(self.role()) {
             return Err(self.forbidden_error());
         }
         let deadline = Instant::now() + self.tuning.request_timeout;
@@ -196,7 +131,7 @@ impl Member {
         command: Command,
         size: usize,
     ) -> ProposeResponse {
-        if !may_propose(role, &command.action) || reports_for_another(sender, &command.action) {
+        if !command.action.is_allowed_for(role) || reports_for_another(sender, &command.action) {
             return ProposeResponse::Forbidden;
         }
         self.propose_as_leader(command, size, Instant::now() + self.tuning.request_timeout).await
@@ -257,9 +192,13 @@ mod tests {
     use super::*;
     use passquorum_domain::authentication::lockout::AttemptTarget;
     use passquorum_domain::config::{ConfigChange, RealmConfig};
+    use passquorum_domain::directory::ObjectGuid;
     use passquorum_domain::state::audit::{AuditEvent, Site};
+    use passquorum_domain::state::backups::BackupChange;
     use passquorum_domain::state::command::{AdmitNode, NewNode, TrustChange};
     use passquorum_domain::state::label::{LabelCondition, LabelKey};
+    use passquorum_domain::state::offline::OfflineChange;
+    use passquorum_domain::state::personal_data::{PersonRemoval, Removal};
     use passquorum_domain::state::ticket::{TicketKind, TicketResult};
     use passquorum_domain::state::token::{ApiToken, JoinToken};
     use passquorum_domain::types::blob::Blob;
@@ -274,7 +213,7 @@ mod tests {
     const HASH: KeyedHash = KeyedHash([0; 32]);
 
     fn may(action: &Action) -> [bool; 3] {
-        ROLES.map(|role| may_propose(role, action))
+        ROLES.map(|role| action.is_allowed_for(role))
     }
 
     #[test]
@@ -306,6 +245,7 @@ mod tests {
             Action::RemoveCredential { subject: HASH, id: CredentialId(Uuid::nil()) },
             Action::RevokeProofs { subject: HASH, by: None },
             Action::WithdrawPasscode(HASH),
+            Action::RemovePersonalData(Box::new(PersonRemoval::new(HASH, Removal::Methods))),
             Action::Trust(HASH, Box::new(TrustChange::ClearObjection)),
             Action::TurnOffNotifications { subject: HASH, events: BTreeSet::new() },
             Action::OpenTicket {
@@ -355,6 +295,7 @@ mod tests {
             Action::CreateApiToken(api),
             Action::RevokeApiToken(id),
             Action::ChangeConfig { base: Revision(1), change },
+            Action::Offline(OfflineChange::Reinstate(ObjectGuid([0; 16]))),
             Action::Sweep,
         ] {
             assert_eq!(may(&action), [true, false, false], "{action:?}");

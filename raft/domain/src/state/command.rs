@@ -3,6 +3,7 @@
 
 mod levels;
 mod nodes;
+mod roles;
 mod trust;
 
 pub use nodes::{AdmitNode, CreateRealm, NewNode, NewWraps};
@@ -461,20 +462,6 @@ impl Action {
             Self::ChangeConfig { base, .. } | Self::EditConfig { base, .. } => Some(*base),
             _ => None,
         }
-    }
-
-    /// Whether it changes a node's role, status or address, or the feature level. Only the leader proposes these
-    /// actions, in step with Raft's membership.
-    #[must_use]
-    pub fn is_leader_only(&self) -> bool {
-        matches!(
-            self,
-            Self::SetNodeRole(..)
-                | Self::RemoveNode(_)
-                | Self::BeginRemoval(_)
-                | Self::MoveNode(..)
-                | Self::RaiseLevel { .. }
-        )
     }
 
     /// Whether it leaves a record in the audit, also when it is refused. A command that advances a webhook

@@ -11,6 +11,7 @@ use passquorum_domain::state::RealmState;
 use passquorum_domain::state::apply::{FirstNode, NewEpoch};
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::{Action, Command};
+use passquorum_domain::state::instance::NodeRole;
 use passquorum_domain::state::outcome::CommandOutcome;
 use passquorum_domain::types::finding_board::FindingBoard;
 use passquorum_domain::types::ids::{NodeId, RequestId};
@@ -91,6 +92,14 @@ impl FakeConsensus {
     }
 }
 
+/// Users and operators reach site learners too, so every test of their pages checks this.
+fn assert_site_learner_could_serve(Command { actor, action, .. }: &Command) {
+    let is_setup = matches!((actor, action), (Actor::Anonymous, Action::EditConfig { .. }));
+    if matches!(actor, Actor::Anonymous | Actor::User(_) | Actor::Helpdesk(_)) && !is_setup {
+        assert!(action.is_allowed_for(NodeRole::SiteLearner), "a site learner refuses {action:?}");
+    }
+}
+
 #[async_trait]
 impl LeaderReads for FakeConsensus {
     async fn read_as_leader(&self) -> Result<LeaderRead, ReadError> {
@@ -102,6 +111,7 @@ impl LeaderReads for FakeConsensus {
 #[async_trait]
 impl Consensus for FakeConsensus {
     async fn propose(&self, command: Command) -> Result<CommandOutcome, ProposeError> {
+        assert_site_learner_could_serve(&command);
         let quorum = *lock(&self.quorum);
         match quorum {
             Quorum::Whole => {
