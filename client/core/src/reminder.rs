@@ -9,6 +9,7 @@ use crate::directory::{
     escape_filter_value,
 };
 use crate::language::UserLanguage;
+use crate::target_url::TargetUrl;
 use crate::texts::Text;
 use passquorum_text::chunks;
 use serde::Deserialize;
@@ -18,6 +19,13 @@ const MIRROR_FILTER: &str = "(&(objectClass=serviceConnectionPoint)(cn=_QPMStora
 const DOCUMENT_ATTRIBUTE: &str = "serviceBindingInformation";
 /// No computer, trust or managed service account.
 const USER_FILTER: &str = "(sAMAccountType=805306368)";
+
+/// Where a reminder leads. The logon screen's URL may offer nothing but a reset.
+#[must_use]
+pub fn registration_url(logon_url: &str) -> String {
+    TargetUrl::parse(logon_url)
+        .map_or_else(|| logon_url.to_owned(), |target| format!("{}/self-service/", target.base_url()))
+}
 
 /// What a client can report to its user.
 #[derive(Debug, Clone, PartialEq, Eq)]

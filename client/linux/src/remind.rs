@@ -5,7 +5,6 @@ use crate::ldap::{KerberosTickets, SRV_PLACEHOLDER};
 use crate::{ClientCommandError, print, site};
 use passquorum_client::language::UserLanguage;
 use passquorum_client::reminder;
-use passquorum_client::target_url::TargetUrl;
 use passquorum_client::texts::Text;
 use std::process::{Command, Stdio};
 
@@ -30,9 +29,7 @@ fn due_reminder(
     let realm = computer.settings.affinity.clone().or(computer.store.load_site_cache()?.realm);
     let registration = reminder::read_registration(&mut directory, &tickets.account, realm.as_deref())?;
     let Some(text) = registration.reminder_text(language) else { return Ok(None) };
-    // The path of the login screen's link may offer nothing but a reset.
-    let url = site::choose_url(computer)?;
-    let url = TargetUrl::parse(&url).map_or(url, |target| format!("{}/self-service/", target.base_url()));
+    let url = reminder::registration_url(&site::choose_url(computer)?);
     Ok(Some(DesktopReminder { text, url }))
 }
 

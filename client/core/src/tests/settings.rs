@@ -92,6 +92,12 @@ fn time_stamps_are_read_in_their_forms() {
 }
 
 #[test]
+fn a_reminder_leads_to_the_site_for_browsers() {
+    let url = crate::reminder::registration_url("https://pw.example/it/PMUser/");
+    assert_eq!(url, "https://pw.example/it/self-service/");
+}
+
+#[test]
 fn the_sites_lie_below_the_path_prefix_of_a_url() {
     let sites = |url| TargetUrl::parse(url).unwrap().base_url();
     assert_eq!(sites("https://pw.example/it/pwreset/PMUser/?x=/logon/"), "https://pw.example/it/pwreset");

@@ -58,7 +58,7 @@ fn remind_if_due(
     let urls = site_cache.urls(settings);
     let url = urls.first().ok_or_else(|| io::Error::other("the site is not known; run `status`"))?;
     if shell::notify(Text::Shortcut.localize(&language), text, duration)? {
-        shell::open_url(url)?;
+        shell::open_url(&reminder::registration_url(url))?;
     }
     Ok(true)
 }
