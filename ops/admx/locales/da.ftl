@@ -28,8 +28,8 @@ RealmAffinity = Bind klienter til ét realm
 RealmAffinity_Help =
     Hvis flere realms eller produkter udgiver tjenesteforbindelsespunkter i et domæne, bruger en klient det nyeste af dem alle.
 
-    Aktiveret: Klienten bruger kun punkterne fra dette realm. passquorum status viser realmets id.
-    Deaktiveret eller ikke konfigureret: Klienten bruger et hvilket som helst punkt. Ved offlinenulstilling holder den sig til det realm, den er tilmeldt, så længe det har et brugbart punkt.
+    Aktiveret: Klienten bruger kun punkterne fra dette realm. passquorum directory points list viser realmets id.
+    Deaktiveret eller ikke konfigureret: Klienten bruger et hvilket som helst punkt. Ved offlinenulstilling holder den sig til det realm, den er tilmeldt.
 ConnectionAttempts = Begræns antallet af forbindelsesforsøg
 ConnectionAttempts_Help =
     Hvor mange URL-adresser en klient prøver, før den viser en fejl.

@@ -29,8 +29,8 @@ RealmAffinity = Bind clients to one realm
 RealmAffinity_Help =
     If several realms or products publish service connection points in a domain, a client uses the newest of them all.
 
-    Enabled: the client uses only the points of this realm. passquorum status shows the realm's ID.
-    Disabled or not configured: the client uses any point. For offline reset it stays with the realm with which it enrolled, as long as that has a usable point.
+    Enabled: the client uses only the points of this realm. passquorum directory points list shows the realm's ID.
+    Disabled or not configured: the client uses any point. For offline reset it stays with the realm with which it enrolled.
 ConnectionAttempts = Limit the connection attempts
 ConnectionAttempts_Help =
     How many URLs a client tries before it shows an error.

@@ -28,8 +28,8 @@ RealmAffinity = Vincular los clientes a un solo realm
 RealmAffinity_Help =
     Si varios realms o productos publican puntos de conexión de servicio en un dominio, un cliente usa el más reciente de todos.
 
-    Habilitada: el cliente usa solo los puntos de este realm. El comando passquorum status muestra el identificador del realm.
-    Deshabilitada o no configurada: el cliente usa cualquier punto. Para el restablecimiento sin conexión, se mantiene en el realm en el que se inscribió, mientras este tenga un punto utilizable.
+    Habilitada: el cliente usa solo los puntos de este realm. El comando passquorum directory points list muestra el identificador del realm.
+    Deshabilitada o no configurada: el cliente usa cualquier punto. Para el restablecimiento sin conexión, se mantiene en el realm en el que se inscribió.
 ConnectionAttempts = Limitar los intentos de conexión
 ConnectionAttempts_Help =
     Número de URL que prueba un cliente antes de mostrar un error.

@@ -28,8 +28,8 @@ RealmAffinity = Lier les clients à un seul realm
 RealmAffinity_Help =
     Si plusieurs realms ou produits publient des points de connexion de service dans un domaine, un client utilise le plus récent de tous.
 
-    Activé : le client n’utilise que les points de ce realm. La commande passquorum status affiche l’ID du realm.
-    Désactivé ou non configuré : le client utilise n’importe quel point. Pour la réinitialisation hors connexion, il conserve le realm auprès duquel il s’est inscrit, tant que celui-ci a un point utilisable.
+    Activé : le client n’utilise que les points de ce realm. La commande passquorum directory points list affiche l’ID du realm.
+    Désactivé ou non configuré : le client utilise n’importe quel point. Pour la réinitialisation hors connexion, il conserve le realm auprès duquel il s’est inscrit.
 ConnectionAttempts = Limiter les tentatives de connexion
 ConnectionAttempts_Help =
     Nombre d’URL qu’un client essaie avant d’afficher une erreur.

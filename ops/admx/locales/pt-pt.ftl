@@ -28,8 +28,8 @@ RealmAffinity = Associar os clientes a um único realm
 RealmAffinity_Help =
     Se vários realms ou produtos publicarem pontos de ligação de serviço num domínio, o cliente utiliza o mais recente de todos.
 
-    Ativado: o cliente utiliza apenas os pontos deste realm. O comando passquorum status mostra o ID do realm.
-    Desativado ou não configurado: o cliente utiliza qualquer ponto. Para a reposição offline, mantém-se no realm em que se inscreveu, enquanto este tiver um ponto utilizável.
+    Ativado: o cliente utiliza apenas os pontos deste realm. O comando passquorum directory points list mostra o ID do realm.
+    Desativado ou não configurado: o cliente utiliza qualquer ponto. Para a reposição offline, mantém-se no realm em que se inscreveu.
 ConnectionAttempts = Limitar as tentativas de ligação
 ConnectionAttempts_Help =
     Quantos URLs um cliente experimenta antes de apresentar um erro.

@@ -3267,7 +3267,7 @@ components:
       additionalProperties: false
       required: [user, administrators]
       properties:
-        user: {type: boolean, title: 'Notify the user', description: 'At the email address in the directory.'}
+        user: {type: boolean, title: 'Notify the user', description: 'At the email address in the directory, and at the user''s confirmed private address.'}
         administrators: {type: boolean, title: 'Notify the administrators', description: 'At the addresses in the email settings.'}
     EnforcementRules:
       description: 'Which users the policy invites to register, and which it reminds. Leave out to write to no user.'
@@ -3304,7 +3304,7 @@ components:
       required: [questions, valid_for]
       properties:
         questions: {type: integer, minimum: 0, title: 'Number of questions', description: '0 turns verification by questions off.'}
-        valid_for: {$ref: '#/components/schemas/Span', title: 'Verification lifetime', description: 'At most an hour.'}
+        valid_for: {$ref: '#/components/schemas/Span', title: 'Verification lifetime', description: '1 minute to 1 hour.'}
         from: {enum: [mandatory, helpdesk, both], default: mandatory, title: 'Question type'}
         how: {oneOf: [{enum: [operator-types, operator-sees]}, {type: object, additionalProperties: false, required: [characters], properties: {characters: {type: integer, minimum: 1, maximum: 8}}}], default: operator-types, title: 'How the answers are compared', description: 'Checking single characters or showing the answer works only if the answer itself is stored, not just its hash. Answers to helpdesk questions are always stored; for mandatory questions, turn storing on under Advanced, Questions. An operator who sees an answer could misuse it.'}
     HelpdeskTask: {enum: [unlock-profile, assign-passcode, enforce-update, reset-password, force-change, unlock-account, enable-account, remove-method, send-first-password-link]}
@@ -3363,7 +3363,7 @@ components:
       additionalProperties: false
       required: [min_kinds, forbid_names]
       properties:
-        min_kinds: {type: integer, title: 'Character types', description: '1 to 4 of these five: uppercase letters, lowercase letters, letters without case, numbers and symbols.'}
+        min_kinds: {type: integer, title: 'Character types', description: '1 to 4 of these five: uppercase letters, lowercase letters, letters without case, numbers and symbols. Only ASCII numbers and symbols count.'}
         forbid_names: {type: boolean, title: 'Refuse the display name and user name'}
     RepetitionRule:
       type: object
@@ -3886,7 +3886,7 @@ components:
         session: {$ref: '#/components/schemas/Span', title: 'Self-service session timeout', description: 'From the user''s first step to the last.'}
         mirror: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/MirrorSettings'}]}
         inside_networks: {type: array, items: {type: string}, title: 'Company networks', description: 'Such as 10.0.0.0/8. Without a list, every address counts as the company network. Visitors of a DMZ node always count as outside. Nodes must see each visitor''s own IP address, not the load balancer''s.'}
-        monitors: {type: array, items: {type: string, description: An address or a network.}, title: 'Monitors', description: 'Addresses or networks that may read /status and /metrics without a token. The node''s own host and the nodes of the realm always may.'}
+        monitors: {type: array, items: {type: string, description: An address or a network.}, title: 'Monitors', description: 'Addresses or networks that may read /status and /metrics without a token. Except on DMZ nodes, loopback addresses and nodes whose cluster address is an IP address may too.'}
         logging: {type: array, items: {type: string, description: 'Such as `raft=debug` or `3:sites=trace`.'}, title: 'Log levels', description: '[NODE:][COMPONENT=]LEVEL, such as debug, raft=trace or 3:sites=debug. The last one that matches applies.'}
         certificate_life: {$ref: '#/components/schemas/Span', title: 'Node certificate lifetime', description: 'Applies to new certificates. Each node renews its certificate after about two thirds of this time.'}
         mail: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/Mail'}]}
@@ -4281,7 +4281,7 @@ components:
         sender: {$ref: '#/components/schemas/MailAddress', title: 'Sender', description: 'The address that appears as the sender.'}
         sender_name: {type: string, title: 'Sender''s name', description: 'The name that appears next to the sender''s address.'}
         administrators: {type: array, items: {$ref: '#/components/schemas/MailAddress'}, title: 'Administrators', description: 'Notifications for administrators go to these addresses.'}
-        language: {type: string, title: 'Language', description: 'The language of emails to users whose own language has no texts, such as en or de.'}
+        language: {type: string, title: 'Language', description: 'The language of emails and pages for users whose own language is unknown or not offered, such as en or de.'}
         max_per_minute: {type: [integer, 'null'], minimum: 1, maximum: 10000000, title: 'Server limit: emails per minute', description: 'A fifth of the limit is reserved for urgent emails, such as codes. Exchange Online accepts 30.'}
         max_per_day: {type: [integer, 'null'], minimum: 1, maximum: 10000000, title: 'Server limit: emails per day', description: 'Invitations and other bulk email use at most four fifths of the limit. Exchange Online accepts 10,000.'}
         texts: {type: array, items: {type: object, additionalProperties: false, required: [template, language, subject, body], properties: {template: {type: string}, language: {type: string}, subject: {type: string}, body: {type: string}}}}

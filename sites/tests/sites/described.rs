@@ -243,8 +243,8 @@ fn table<'s>(page: &mut String, settings: impl IntoIterator<Item = &'s Setting>)
 fn the_manual_has_the_words_of_the_admin_site() {
     let mut page = "# Settings of the realm\n\n\
         Use this page to find a setting in a tree of files or in the API by what the Admin site calls it, and the other way \
-        round.\nTimes have a unit on the Admin site (`15 min`) and in a tree (`15m`), and are in milliseconds in the API. \
-        *Find a setting* on the\nAdmin site searches the same words. [Configuration](configuration.md) says how to change \
+        round.\nTimes have a unit on the Admin site (`15 min`) and in a tree (`15m`), except in workflows. The API returns milliseconds.\n\
+        *Find a setting* on the Admin site searches the same words. [Configuration](configuration.md) says how to change \
         settings from files.\n"
         .to_owned();
     for item in ALL_SECTIONS {

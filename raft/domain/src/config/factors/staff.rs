@@ -36,7 +36,7 @@ pub struct StaffSignIn {
     pub first_factor_needs_passcode: bool,
     /// Let staff sign in with a passkey alone.
     pub passkeys: bool,
-    /// How long after a sign-in an administrator may change roles, tokens, nodes and sign-ins, or start bulk tasks.
+    /// How long after a sign-in an administrator may make changes without signing in again.
     pub fresh_for: Span,
     /// A second administrator has to approve each bulk task.
     pub bulk_approval: bool,

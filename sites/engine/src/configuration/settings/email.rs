@@ -19,7 +19,7 @@ pub const EMAIL_SETTINGS: &[Setting] = &[
     setting(
         "language",
         "Language",
-        "The language of emails to users whose own language has no texts, such as en or de.",
+        "The language of emails and pages for users whose own language is unknown or not offered, such as en or de.",
         SettingInput::Line,
     ),
     setting(

@@ -37,7 +37,7 @@ pub const MONITORING_SETTINGS: &[Setting] = &[
     setting(
         "monitors",
         "Monitors",
-        "Addresses or networks that may read /status and /metrics without a token. The node's own host and the nodes of the realm always may.",
+        "Addresses or networks that may read /status and /metrics without a token. Except on DMZ nodes, loopback addresses and nodes whose cluster address is an IP address may too.",
         SettingInput::Lines,
     ),
     setting(
@@ -55,7 +55,7 @@ pub const PERSONAL_DATA: &[Setting] = &[setting(
     SettingInput::Choice(&[
         option("shown", "The name as it was typed"),
         option("display-name", "Only the display name"),
-        option("hidden", "No name"),
+        option("hidden", "Only the first letters"),
     ]),
 )];
 

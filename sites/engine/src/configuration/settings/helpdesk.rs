@@ -114,7 +114,7 @@ pub const VERIFICATION_SETTINGS: &[Setting] = &[
         "0 turns verification by questions off.",
         SettingInput::Number,
     ),
-    setting("valid_for", "Verification lifetime", "At most an hour.", SettingInput::Seconds),
+    setting("valid_for", "Verification lifetime", "1 minute to 1 hour.", SettingInput::Seconds),
 ];
 
 pub const ANSWER_COMPARISON: Setting = setting(

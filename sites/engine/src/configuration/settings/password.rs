@@ -11,7 +11,7 @@ pub const COMPLEXITY_RULE: &[Setting] = &[
     setting(
         "min_kinds",
         "Character types",
-        "1 to 4 of these five: uppercase letters, lowercase letters, letters without case, numbers and symbols.",
+        "1 to 4 of these five: uppercase letters, lowercase letters, letters without case, numbers and symbols. Only ASCII numbers and symbols count.",
         SettingInput::Number,
     ),
     setting("forbid_names", "Refuse the display name and user name", "", SettingInput::Checkbox),

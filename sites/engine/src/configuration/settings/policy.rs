@@ -191,7 +191,12 @@ pub const FIRST_PASSWORD: &[Setting] = &[
 
 /// Who gets an email when a task has ended.
 pub const NOTIFICATION_SETTINGS: &[Setting] = &[
-    setting("user", "Notify the user", "At the email address in the directory.", SettingInput::Checkbox),
+    setting(
+        "user",
+        "Notify the user",
+        "At the email address in the directory, and at the user's confirmed private address.",
+        SettingInput::Checkbox,
+    ),
     setting(
         "administrators",
         "Notify the administrators",
