@@ -1,7 +1,7 @@
 //! A site learner as a real process: it serves every site, but cannot change tokens, nodes or the configuration.
 
 use crate::joined::Joined;
-use crate::program::run;
+use crate::program::{free_address, run};
 use crate::realm::Realm;
 use crate::visitor::Visitor;
 
@@ -29,12 +29,17 @@ async fn a_site_learner_serves_a_reset_and_has_power_only_while_it_is_a_voter() 
     let file = folder.path().join("config.json");
     let file = file.to_str().unwrap();
     assert_eq!(run(&["config", "export", "--dir", learner.data_dir(), file]).code, 0);
+    let (database, password) = (free_address(), tempfile::NamedTempFile::new().unwrap());
+    std::fs::write(&password, NEW).unwrap();
+    let password = password.path().to_str().unwrap();
     for verb in [
         vec!["token", "create", "--role", "voter"],
         vec!["token", "create", "--api", "--name", "x", "--scope", "nodes"],
         vec!["config", "import", file],
         vec!["node", "remove", "1"],
         vec!["replace", "1"],
+        vec!["tasks", "leavers", "--confirm", "5d1c0b7a9e3f2468"],
+        vec!["history", "move", "--to", &database, "--clear-text", "--password-file", password],
     ] {
         let ran = run(&[verb.as_slice(), &["--dir", learner.data_dir()]].concat());
         assert_eq!(ran.code, 1, "{verb:?}: {}", ran.out);

@@ -43,7 +43,10 @@ impl Member {
             for instance in state.instances() {
                 if instance.is_removed() {
                     self.board.remove_peer(instance.id);
-                } else if is_voter && instance.id != self.node {
+                } else if !is_voter {
+                    // A learner calls nobody, so what it saw as a voter would never be corrected.
+                    self.board.set_answered(instance.id, true);
+                } else if instance.id != self.node {
                     calls.push(self.exchange_health_with(instance.id, instance.role));
                 }
             }

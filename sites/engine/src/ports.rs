@@ -13,12 +13,13 @@ use passquorum_domain::ports::history::History;
 use passquorum_domain::ports::history_admin::HistoryAdmin;
 use passquorum_domain::ports::{
     BackupService, BreachList, BundleService, Clock, Consensus, Consistency, DirectoryProvider, Entropy,
-    ExtensionRunner, ExternalServices, KeyAdmin, MembershipAdmin, NodeAdmission, UpgradeAdmin, Vault,
-    VaultError, random_uuid,
+    ExtensionRunner, ExternalServices, KeyAdmin, MembershipAdmin, NodeAdmission, ProposeError, UpgradeAdmin,
+    Vault, VaultError, random_uuid,
 };
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::{Actor, AuditEvent};
 use passquorum_domain::state::command::{Action, Command};
+use passquorum_domain::state::instance::NodeRole;
 use passquorum_domain::state::outcome::{CommandEffect, Rejection};
 use passquorum_domain::types::address::IpNetwork;
 use passquorum_domain::types::feature_level::FeatureLevel;
@@ -194,6 +195,15 @@ impl Ports {
             return Ok(None);
         }
         Ok(self.current_state().await?.locked_until(target, now))
+    }
+
+    /// For work that has effects before the commit that a site learner would refuse.
+    pub fn require_voter(&self) -> Result<(), ProposeError> {
+        let state = self.consensus.local_state();
+        match state.instance(self.consensus.node_id()) {
+            Some(node) if node.role == NodeRole::Voter => Ok(()),
+            _ => Err(ProposeError::Forbidden { voters: state.voter_sites() }),
+        }
     }
 
     /// Writes an audit record. `note` (names, addresses) is sealed, so that only nodes with the realm key can read it.

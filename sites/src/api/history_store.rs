@@ -92,6 +92,7 @@ pub(super) async fn move_history(
     if database.is_none() && validated.current.general.history.database.is_none() {
         return Ok(Json(MoveStep { copied: 0, done: true }));
     }
+    ports.require_voter()?;
     let target = database.as_ref().map_or_else(|| "the embedded stores".to_owned(), HistoryDatabase::label);
     // The record comes first, since entries leave the realm even if the move is never finished.
     ports.record_audit(caller.actor.clone(), AuditEvent::HistoryMoved, None, &target).await?;

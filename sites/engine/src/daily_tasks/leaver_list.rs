@@ -71,6 +71,7 @@ pub async fn list_leavers(ports: &Ports, actor: Actor) -> Result<LeaverList, App
 /// Confirms the list with this id, and requests the run that clears its accounts. Returns their number.
 pub async fn confirm_leavers(ports: &Ports, actor: &Actor, id: &str) -> Result<usize, AppError> {
     let state = ports.current_state().await?;
+    ports.require_voter()?;
     if id != list_id(ports, &state)? {
         let message =
             "Nothing was confirmed, because this is not the current list of leavers. Check the list again.";

@@ -2,6 +2,7 @@
 
 use super::Action;
 use crate::state::backups::BackupChange;
+use crate::state::bulk_task::BulkStep;
 use crate::state::id_owner::OwnerRecord;
 use crate::state::instance::NodeRole;
 use crate::state::offline::OfflineChange;
@@ -64,6 +65,7 @@ impl Action {
                     | Self::MarkHadFactor(_)
                     | Self::Offline(OfflineChange::Answer { .. })
                     | Self::RemovePersonalData(_)
+                    | Self::BulkTask { step: BulkStep::Announce { .. }, .. }
             ),
             NodeRole::DmzLearner => false,
         }
