@@ -2,7 +2,7 @@
 //! shorter, and which translations no longer fit.
 
 use super::attack_paths::review::moves_users;
-use super::safeguards::lost_resets::LostResets;
+use super::safeguards::lost_resets::{LostResets, may_lose_resets};
 use crate::locale::Locales;
 use crate::ports::Ports;
 use passquorum_domain::config::RealmConfig;
@@ -13,6 +13,7 @@ use std::time::Duration;
 
 /// How long a review waits for the directory to list the users.
 const COUNT_TIMEOUT: Duration = Duration::from_secs(5);
+const UNCOUNTED_WARNING: &str = "It is unknown how many users could no longer reset, because this change also edits a domain connection. To find out, save the connection first.";
 /// The fields that users read. Their translations are in the field with the plural name.
 const TRANSLATED_FIELDS: [&str; 5] = ["name", "description", "text", "label", "instruction"];
 
@@ -22,7 +23,7 @@ pub async fn describe(ports: &Ports, current: &RealmConfig, next: &RealmConfig) 
     let mut warnings = if current.connections == next.connections {
         LostResets::find_within(COUNT_TIMEOUT, ports, current, next).await.summarize(next)
     } else {
-        Vec::new()
+        Vec::from_iter(may_lose_resets(ports, current, next).then(|| UNCOUNTED_WARNING.to_owned()))
     };
     for before in &current.policies {
         warnings.extend(next.policies.iter().filter_map(|after| {

@@ -1,6 +1,7 @@
 //! The answer to "can this user reset?" against real attempts, and in counts, reports and plans.
 
 use super::*;
+use crate::fakes::Controller;
 use crate::services::{NUMBER, play};
 use passquorum_domain::policy::workflow::WorkflowKind;
 use passquorum_sites::PeerAddress;
@@ -159,6 +160,24 @@ async fn a_user_who_gains_a_reset_hides_none_who_loses_it() {
         warnings,
         ["1 fewer user can reset their password with what they have registered: EXAMPLE\\alice."]
     );
+}
+
+#[tokio::test]
+async fn a_plan_says_when_it_could_not_count() {
+    let world = world(PolicyPreset::Standard);
+    let before = config(&world);
+    let mut after = before.clone();
+    after.connections[0].alias = "OTHER".into();
+    assert_eq!(consequences::describe(&world.ports(), &before, &after).await, [""; 0]);
+
+    after.policies[0].methods.as_mut().unwrap().offered = vec!["passkey".parse().unwrap()];
+    let warnings = consequences::describe(&world.ports(), &before, &after).await;
+    assert!(warnings[0].starts_with("It is unknown how many users"), "{warnings:?}");
+
+    after.connections.clone_from(&before.connections);
+    world.directory.set_controller(Controller::Down);
+    let warnings = consequences::describe(&world.ports(), &before, &after).await;
+    assert!(warnings[0].contains("more users may be unable to reset"), "{warnings:?}");
 }
 
 #[tokio::test]

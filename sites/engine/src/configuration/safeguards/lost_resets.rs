@@ -41,13 +41,10 @@ impl LostResets {
         current: &RealmConfig,
         next: &RealmConfig,
     ) -> Self {
-        let state = ports.consensus.local_state();
-        let starts_outside_rules = !has_outside_visitors(&state, current)
-            && has_outside_visitors(&state, next)
-            && next.policies.iter().any(|policy| policy.safeguards.has_location_rules());
-        if !starts_outside_rules && keeps_resets(current, next) {
+        if !may_lose_resets(ports, current, next) {
             return Self::default();
         }
+        let starts_outside_rules = starts_outside_rules(ports, current, next);
         let deadline = Instant::now() + limit;
         let (before, after) = join(
             user_count::list_abilities(limit, ports, current),
@@ -135,6 +132,17 @@ fn list_names(names: &BTreeSet<String>, limit: usize) -> String {
         0 => shown,
         count => format!("{shown} and {count} more"),
     }
+}
+
+pub(crate) fn may_lose_resets(ports: &Ports, current: &RealmConfig, next: &RealmConfig) -> bool {
+    starts_outside_rules(ports, current, next) || !keeps_resets(current, next)
+}
+
+fn starts_outside_rules(ports: &Ports, current: &RealmConfig, next: &RealmConfig) -> bool {
+    let state = ports.consensus.local_state();
+    !has_outside_visitors(&state, current)
+        && has_outside_visitors(&state, next)
+        && next.policies.iter().any(|policy| policy.safeguards.has_location_rules())
 }
 
 /// Whether the configurations alone show that nobody loses a reset.
