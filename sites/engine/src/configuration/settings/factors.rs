@@ -99,7 +99,7 @@ pub const PROVIDER_SETTINGS: &[Setting] = &[
     setting(
         "token_url",
         "Token URL",
-        "For providers that need an OAuth token. Account and password are then the client ID and secret, and go only to this URL.",
+        "For providers that need an OAuth token. Account and password are then the client ID and secret, and go only to this URL unless a request has %USER% or %PASS%.",
         SettingInput::OptionalLine,
     ),
     setting("token_scope", "OAuth scope", "", SettingInput::Line),

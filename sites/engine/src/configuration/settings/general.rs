@@ -51,7 +51,7 @@ pub const MONITORING_SETTINGS: &[Setting] = &[
 pub const PERSONAL_DATA: &[Setting] = &[setting(
     "personal_data",
     "User name shown on pages",
-    "A hidden name shows only its first letters: Sam Smith (CORP\\SSmith) becomes S** S**** (CORP\\S*****). A display name appears only after the user has proved who they are.",
+    "A hidden name shows only its first letters: Sam Smith (CORP\\SSmith) becomes S** S**** (CORP\\S*****). A display name appears only after the user has proved who they are. Hiding user names also hides notes in reports, and deletes them from a PostgreSQL history database.",
     SettingInput::Choice(&[
         option("shown", "The name as it was typed"),
         option("display-name", "Only the display name"),

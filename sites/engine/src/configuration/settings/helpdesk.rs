@@ -85,7 +85,7 @@ pub const VERIFICATION_REQUIRED: Setting = setting(
 pub const CALLER_FACTORS: Setting = setting(
     "caller_factors",
     "Caller verification method",
-    "The caller reads out a code or approves a notification. If none is chosen, the policy's methods apply.",
+    "The caller reads out a code or approves a notification. If none is chosen, the policy's strong methods apply, except passkeys and identity providers.",
     SettingInput::Custom,
 );
 

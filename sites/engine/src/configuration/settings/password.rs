@@ -291,7 +291,7 @@ pub const AGE_RULE: &[Setting] = &[
     setting(
         "most_days",
         "Maximum password age, in days",
-        "When a password is older, a daily task makes the user change it at the next logon. The task's first run affects every password that is already too old.",
+        "When a password is older, a daily task makes the user change it at the next logon. Its first run includes passwords that are already too old. It skips accounts whose password never expires or cannot be changed.",
         SettingInput::OptionalNumber,
     ),
 ];

@@ -8,7 +8,7 @@ pub const POLICY_SETTINGS: &[Setting] =
 pub const CONNECTED_SYSTEMS: Setting = setting(
     "connected_systems",
     "Connected systems",
-    "After a reset or change, these systems get the same password.",
+    "After a reset or change through passquorum, these systems get the same password. They do not get a temporary password from the helpdesk.",
     SettingInput::Custom,
 );
 
@@ -22,7 +22,7 @@ pub const OFFERED_METHODS: Setting = setting(
 pub const QUESTIONS_UNTIL: Setting = setting(
     "questions_until",
     "Last day for security questions",
-    "Applies once you stop offering security questions. Until the end of this day (UTC), users who never had a strong method can still answer them, and must then register a method. After it, or without a date, they need a temporary access code.",
+    "Applies once you stop offering security questions. Until the end of this day (UTC), users who never had a strong method can still pass with their answers alone, and must then register a method. After it, or without a date, users without a method need a temporary access code.",
     SettingInput::Date,
 );
 
@@ -66,7 +66,7 @@ pub const LOCATION_SETTINGS: &[Setting] = &[
     setting(
         "registration_inside_only",
         "First registration only on the company network",
-        "Elsewhere, users who never had a strong method need a temporary access code to register.",
+        "Elsewhere, users who never had a strong method need a temporary access code to register, unless the workflow verifies them by questions or a private address.",
         SettingInput::Checkbox,
     ),
     setting(
@@ -78,7 +78,7 @@ pub const LOCATION_SETTINGS: &[Setting] = &[
     setting(
         "registration_until",
         "Registration deadline, as a date",
-        "After this day (UTC), users who never had a strong method need a temporary access code or a link for a first password.",
+        "After this day (UTC), users who never had a strong method need a temporary access code or a link for a first password, unless the workflow verifies them by questions or a private address.",
         SettingInput::Date,
     ),
     setting(
@@ -250,6 +250,6 @@ pub const REGISTRATION_REMINDER: Setting = setting(
 pub const EXPIRY_REMINDER: Setting = setting(
     "password_expiry",
     "Remind users to change their password",
-    "The password rules of the domain decide when a password expires. Fine-grained password policies count too.",
+    "A password expires by the domain's rules, including fine-grained password policies, or by its maximum age in passquorum, whichever is earlier.",
     SettingInput::Custom,
 );
