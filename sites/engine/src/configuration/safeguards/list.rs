@@ -40,7 +40,7 @@ pub(super) const SAFEGUARDS: [Safeguard; 19] = [
     Safeguard {
         name: "guess-limits",
         title: "Protect users from guessing and lockout attacks",
-        effect: "A stranger's guesses cannot lock users out of a browser that they have used before. After too many failures in a row, other browsers need a temporary access code.",
+        effect: "A stranger's guesses cannot block a method in a browser where the user has passed or registered it. Too many failures in a row turn that method off in other browsers, until the user enters a temporary access code.",
         prerequisites: &[],
         edit: SafeguardEdit::EachPolicy(|policy, _| {
             policy.safeguards.separate_counters = true;
@@ -54,7 +54,7 @@ pub(super) const SAFEGUARDS: [Safeguard; 19] = [
     Safeguard {
         name: "attempt-counting",
         title: "Protect sign-ins from guessing and lockout attacks",
-        effect: "A stranger's guesses cannot lock administrators and operators out of a browser that they have used before. Password attempts are blocked before the domain would lock the account, and only failures count towards the limit per IP address.",
+        effect: "A stranger's guesses cannot block a method in a browser where the administrator or operator has passed or registered it. Password attempts are blocked before the domain would lock the account, and only failures count towards the limit per IP address.",
         prerequisites: &[],
         edit: SafeguardEdit::Realm(|general| {
             let recommended = AttemptSettings::RECOMMENDED;
@@ -74,7 +74,7 @@ pub(super) const SAFEGUARDS: [Safeguard; 19] = [
     Safeguard {
         name: "registration-deadline",
         title: "Registration deadline",
-        effect: "For 30 days from a user's first invitation, their password is enough to register a first method. After that they need a temporary access code or a link for a first password.",
+        effect: "For 30 days from a user's first invitation, their password is enough to register a first method. After that they need a temporary access code or a link for a first password. The period also runs for users who get no invitation.",
         prerequisites: &[Prerequisite::Factors, Prerequisite::Passcodes],
         edit: SafeguardEdit::EachPolicy(|policy, defaults| {
             if defaults.level < FeatureLevel::TENTH {
@@ -103,7 +103,7 @@ pub(super) const SAFEGUARDS: [Safeguard; 19] = [
     Safeguard {
         name: "two-methods-outside",
         title: "More methods outside the company network",
-        effect: "Outside the company network, a reset or unlock needs a passkey or two methods. Operators cannot verify a caller with a code by email.",
+        effect: "Outside the company network, a reset or unlock needs a passkey or two methods. Operators cannot verify a caller with a code sent to their work mailbox.",
         prerequisites: &[Prerequisite::TwoMethods],
         edit: SafeguardEdit::EachPolicy(|policy, _| require_two_methods_outside(policy)),
         undo: SafeguardEdit::EachPolicy(|policy, _| policy.safeguards.outside_methods = None),
@@ -168,7 +168,7 @@ pub(super) const SAFEGUARDS: [Safeguard; 19] = [
     Safeguard {
         name: SEND_PASSCODES,
         title: "Email temporary access codes",
-        effect: "Operators do not see the code. It goes to a private address that the user confirmed after registering a strong method, or else to their Active Directory address if they cannot edit it. Users without such an address get no code.",
+        effect: "Operators do not see the code. It goes to a private address that the user confirmed after registering a strong method, or else to their Active Directory address if they cannot edit it. Users without such an address get no code, unless they are verified by a number.",
         prerequisites: &[Prerequisite::MailServer],
         edit: SafeguardEdit::EachPolicy(|policy, _| policy.safeguards.send_passcodes = true),
         undo: SafeguardEdit::EachPolicy(|policy, _| policy.safeguards.send_passcodes = false),
