@@ -3199,7 +3199,7 @@ components:
         safeguards: {$ref: '#/components/schemas/Safeguards'}
         first_password: {$ref: '#/components/schemas/FirstPasswordSettings'}
         mail: {$ref: '#/components/schemas/PolicyMail'}
-        connected_systems: {type: array, items: {$ref: '#/components/schemas/Identifier'}, title: 'Connected systems', description: 'After a reset or change, these systems get the same password.'}
+        connected_systems: {type: array, items: {$ref: '#/components/schemas/Identifier'}, title: 'Connected systems', description: 'After a reset or change through passquorum, these systems get the same password. They do not get a temporary password from the helpdesk.'}
     MethodList:
       description: What the activities AuthenticateWithPolicyMethods and RegisterPolicyMethods stand for. It needs feature level 8.
       type: object
@@ -3209,7 +3209,7 @@ components:
         offered: {type: array, minItems: 1, maxItems: 15, items: {anyOf: [{enum: [questions, email-code]}, {$ref: '#/components/schemas/Factor'}]}, title: 'Offered methods', description: 'Users register these methods, and use them to verify their identity.'}
         needs: {$ref: '#/components/schemas/Requirement'}
         privileged: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/Privileged'}], title: 'Require more from privileged users', description: 'These are administrators, operators, protected accounts and the members of the privileged groups.'}
-        questions_until: {type: [string, 'null'], pattern: '^[0-9]{4}-[0-9]{2}-[0-9]{2}$', title: 'Last day for security questions', description: 'Applies once you stop offering security questions. Until the end of this day (UTC), users who never had a strong method can still answer them, and must then register a method. After it, or without a date, they need a temporary access code.'}
+        questions_until: {type: [string, 'null'], pattern: '^[0-9]{4}-[0-9]{2}-[0-9]{2}$', title: 'Last day for security questions', description: 'Applies once you stop offering security questions. Until the end of this day (UTC), users who never had a strong method can still pass with their answers alone, and must then register a method. After it, or without a date, users without a method need a temporary access code.'}
     FirstPasswordSettings:
       type: object
       additionalProperties: false
@@ -3248,9 +3248,9 @@ components:
         require_notification: {type: boolean, title: 'No reset without a notification', description: 'Requires a mail server and the policy''s setting “Notify the user”. Users need an email address in the directory, or a private one.'}
         separate_counters: {type: boolean, title: 'Protect users from guessing and lockout attacks', description: 'An attacker''s wrong guesses do not block passkeys, recovery codes or temporary access codes of at least 10 characters. Users can still use any other method in a browser in which they have passed or registered it.'}
         max_failures: {type: [integer, 'null'], title: 'Maximum consecutive failures per method', description: '10 to 1000. After this many failures, the method is blocked until the user enters a temporary access code. It still works in a browser in which they have passed or registered it.'}
-        registration_inside_only: {type: boolean, title: 'First registration only on the company network', description: 'Elsewhere, users who never had a strong method need a temporary access code to register.'}
+        registration_inside_only: {type: boolean, title: 'First registration only on the company network', description: 'Elsewhere, users who never had a strong method need a temporary access code to register, unless the workflow verifies them by questions or a private address.'}
         registration_days: {type: [integer, 'null'], title: 'Registration deadline, in days from the first invitation', description: '1 to 365. Counts from each user''s first invitation or, until they are invited, from the day they first had to register. After the deadline, their password is no longer enough for a first registration.'}
-        registration_until: {type: [string, 'null'], title: 'Registration deadline, as a date', description: 'After this day (UTC), users who never had a strong method need a temporary access code or a link for a first password.'}
+        registration_until: {type: [string, 'null'], title: 'Registration deadline, as a date', description: 'After this day (UTC), users who never had a strong method need a temporary access code or a link for a first password, unless the workflow verifies them by questions or a private address.'}
         outside_methods: {type: [integer, 'null'], title: 'More methods outside the company network', description: 'How many methods a reset or unlock requires outside the company network: 2 or more. A passkey alone is still enough if it is enough on the company network.'}
         inside_only_tasks: {type: array, items: {enum: [forgot-password, unlock-account, manage-passwords, register, manage-profile, use-passcode, notifications, custom]}, title: 'Workflows restricted to the company network'}
         verify_by_number: {type: boolean, title: 'Verify callers with their own methods', description: 'The operator gives the caller a number. The caller enters it on the Self-Service site and uses one of their methods. Requires “Operators must verify the caller first” in the policy.'}
@@ -3275,7 +3275,7 @@ components:
       additionalProperties: false
       properties:
         registration: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/ReminderRule'}], title: 'Invite users to register or to update their methods', description: 'Sends one invitation to each user who has not registered, or whose methods no longer meet the policy.'}
-        password_expiry: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/ReminderRule'}], title: 'Remind users to change their password', description: 'The password rules of the domain decide when a password expires. Fine-grained password policies count too.'}
+        password_expiry: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/ReminderRule'}], title: 'Remind users to change their password', description: 'A password expires by the domain''s rules, including fine-grained password policies, or by its maximum age in passquorum, whichever is earlier.'}
     ReminderRule:
       type: object
       additionalProperties: false
@@ -3294,7 +3294,7 @@ components:
         workflows: {type: array, maxItems: 20, items: {$ref: '#/components/schemas/HelpdeskWorkflow'}, description: What may be done in one go.}
         must_change: {enum: [always, operator-chooses], default: always, title: 'After an operator has set a password'}
         verification: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/Verification'}], title: 'Operators must verify the caller first', description: 'The caller uses a registered method. To help users who have none, also allow manual verification.'}
-        caller_factors: {type: array, maxItems: 8, items: {$ref: '#/components/schemas/Factor'}, title: 'Caller verification method', description: 'The caller reads out a code or approves a notification. If none is chosen, the policy''s methods apply.'}
+        caller_factors: {type: array, maxItems: 8, items: {$ref: '#/components/schemas/Factor'}, title: 'Caller verification method', description: 'The caller reads out a code or approves a notification. If none is chosen, the policy''s strong methods apply, except passkeys and identity providers.'}
         another_way: {type: boolean, title: 'Operators may verify a caller manually', description: 'For example, by calling back. The operator''s reason is audited, but not checked. The Safeguards page can require a second person''s approval.'}
         offline: {type: boolean, title: 'Operators may reset passwords offline', description: 'The operator reads out a response code, with which the caller''s offline computer accepts the new password. Choose the computer groups under General.'}
         passcode_hours: {type: [integer, 'null'], title: 'Maximum lifetime of temporary access codes, in hours', description: '1 to 168. This is also the default lifetime. If it is not set, operators choose up to 168, and the default is 24. Codes from administrators are not affected.'}
@@ -3534,7 +3534,7 @@ components:
       additionalProperties: false
       properties:
         least_days: {type: [integer, 'null'], title: 'Minimum password age, in days', description: 'Applies only to password changes. A reset is always possible.'}
-        most_days: {type: [integer, 'null'], title: 'Maximum password age, in days', description: 'When a password is older, a daily task makes the user change it at the next logon. The task''s first run affects every password that is already too old.'}
+        most_days: {type: [integer, 'null'], title: 'Maximum password age, in days', description: 'When a password is older, a daily task makes the user change it at the next logon. Its first run includes passwords that are already too old. It skips accounts whose password never expires or cannot be changed.'}
         by_length: {type: array, items: {type: object, additionalProperties: false, required: [length, days], properties: {length: {type: integer}, days: {type: integer}}}, title: 'Maximum age by password length', description: 'Pairs of a length and an age in days. Applies only to passwords that were set through passquorum.'}
     ControllerSettings:
       type: object
@@ -3891,7 +3891,7 @@ components:
         certificate_life: {$ref: '#/components/schemas/Span', title: 'Node certificate lifetime', description: 'Applies to new certificates. Each node renews its certificate after about two thirds of this time.'}
         mail: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/Mail'}]}
         daily_tasks: {$ref: '#/components/schemas/DailyTime', title: 'Default start time', description: 'Such as 03:00 Europe/Berlin, which follows daylight saving time. 03:00 alone means UTC, and 03:00+01:00 a fixed offset. Pages, reports and emails use this time zone too.'}
-        personal_data: {enum: [shown, display-name, hidden], title: 'User name shown on pages', description: 'A hidden name shows only its first letters: Sam Smith (CORP\SSmith) becomes S** S**** (CORP\S*****). A display name appears only after the user has proved who they are.'}
+        personal_data: {enum: [shown, display-name, hidden], title: 'User name shown on pages', description: 'A hidden name shows only its first letters: Sam Smith (CORP\SSmith) becomes S** S**** (CORP\S*****). A display name appears only after the user has proved who they are. Hiding user names also hides notes in reports, and deletes them from a PostgreSQL history database.'}
         logon: {$ref: '#/components/schemas/Logon'}
         looks: {$ref: '#/components/schemas/Looks'}
         webhooks: {type: array, maxItems: 8, items: {$ref: '#/components/schemas/Webhook'}}
@@ -4199,7 +4199,7 @@ components:
         start: {$ref: '#/components/schemas/ProviderRequest'}
         poll: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/ProviderRequest'}]}
         check: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/ProviderRequest'}]}
-        token_url: {type: [string, 'null'], title: 'Token URL', description: 'For providers that need an OAuth token. Account and password are then the client ID and secret, and go only to this URL.'}
+        token_url: {type: [string, 'null'], title: 'Token URL', description: 'For providers that need an OAuth token. Account and password are then the client ID and secret, and go only to this URL unless a request has %USER% or %PASS%.'}
         token_scope: {type: string, title: 'OAuth scope'}
     ProviderRequest:
       type: object
