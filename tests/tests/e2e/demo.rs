@@ -35,8 +35,9 @@ pub(crate) async fn put(cluster: &Cluster, resource: &str, change: impl FnOnce(&
     let revision = read.headers()["etag"].clone();
     let mut value = read.json().await.unwrap();
     change(&mut value);
-    let answer =
-        client.put(&url).bearer_auth(token).header("if-match", revision).json(&value).send().await.unwrap();
+    let request = client.put(&url).bearer_auth(token).header("if-match", revision).json(&value);
+    // On a busy host, an unoptimised node reviews a dozen policies for longer than the client waits by default.
+    let answer = request.timeout(Duration::from_secs(60)).send().await.unwrap();
     assert_eq!(answer.status(), 200, "{}", answer.text().await.unwrap());
 }
 
