@@ -197,7 +197,7 @@ impl Ports {
         Ok(self.current_state().await?.locked_until(target, now))
     }
 
-    /// For work that has effects before the commit that a site learner would refuse.
+    /// Refuses on a learner before the work has any effect, and names the voters.
     pub fn require_voter(&self) -> Result<(), ProposeError> {
         let state = self.consensus.local_state();
         match state.instance(self.consensus.node_id()) {

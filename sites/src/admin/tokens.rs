@@ -199,6 +199,7 @@ pub(super) async fn create_token(
 ) -> Result<Response, PageError> {
     let ports = &context.app.ports;
     let form = TokenForm::from_form(form_data);
+    ports.require_voter()?;
     let existing = list::api_tokens(ports, &*ports.current_state().await?);
     let config = context.config().await?;
     let token = match form.validate(&existing, &config.general.factors.staff) {

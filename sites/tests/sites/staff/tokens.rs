@@ -29,6 +29,16 @@ fn revoke(id: Uuid) -> String {
 }
 
 #[tokio::test]
+async fn a_site_learner_refers_to_the_voters() {
+    let world = World::raised();
+    let mut browser = administrator(&world).await;
+    browser.get(PATH).await;
+    make(&world, Actor::Realm, Action::SetNodeRole(world.consensus.node_id(), NodeRole::SiteLearner)).await;
+    let page = browser.post(PATH, &[("name", "nightly report")]).await;
+    assert!(page.html.contains("Use one of these servers"), "{}", page.html);
+}
+
+#[tokio::test]
 async fn tokens_are_listed_with_who_made_them_and_revoked() {
     let world = World::raised();
     let mut browser = administrator(&world).await;
