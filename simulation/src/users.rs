@@ -440,7 +440,10 @@ impl UserWorkloadContext {
         if self.sites.post.is_none() {
             return;
         }
-        let Some(person) = self.persons.anybody(&mut self.stage.generator()) else { return };
+        // Any other task of this user would replace the codes, or cause a lock.
+        let Some(person) = self.persons.reserve() else { return };
+        // Not every node has the workflow yet.
+        sleep(MAX_THINK_TIME).await;
         let walk = |manner| {
             WorkflowDriver::new(
                 &self,

@@ -67,6 +67,11 @@ impl UserPool {
         people.get(number).cloned()
     }
 
+    /// Takes a user out of the pool, so that nothing else chooses them.
+    pub(super) fn reserve(&self) -> Option<SimulatedUser> {
+        self.lock().pop()
+    }
+
     /// The victim of an attack: the first user, any other one, or an unknown name.
     pub(super) fn victim(&self, rng: &mut SmallRng) -> Option<SimulatedUser> {
         match rng.random_range(0..4) {

@@ -48,7 +48,7 @@ caught! {
     approve_own_task: "bulk-exact", 2, "--unmixed";
     bulk_skips_user: "bulk-exact", 2, "--unmixed";
     challenge_of_any_run: "factor-once", 1958, "--unmixed";
-    code_of_any_run: "code-in-its-run", 520, "--unmixed";
+    code_of_any_run: "code-in-its-run", 4949, "--unmixed";
     copy_skips_entry: "history-complete", 0, "--unmixed";
     count_after_check: "guesses-bounded", 62, "--unmixed";
     demote_keeps_vote: "membership", 0;
