@@ -177,7 +177,7 @@ const EVENT_OPTIONS: &[SettingOption] = &[
     option_with_hint(
         "accounts",
         "Passwords, accounts and profiles",
-        "What users and the helpdesk do, and how users prove who they are.",
+        "Resets, changes, unlocks, registrations and helpdesk actions. Right and wrong passwords, answers and codes are under Attempts and lockouts.",
     ),
     option_with_hint("lockouts", "Attempts and lockouts", "Each attempt that counts towards a lock."),
     option_with_hint("configuration", "Configuration", "Includes API tokens."),
