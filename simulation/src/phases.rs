@@ -210,8 +210,8 @@ async fn heal(stage: &Arc<SimContext>) -> Result<Arc<RealmState>, InvariantError
             };
             if stage.nodes().iter().all(votes) && membership::is_settled(&last) {
                 audit_complete::check(&last.state, &stage.history())?;
-                // A recovery has the actor that marks a learner's forbidden commands.
-                if !stage.plan.operation.is_some_and(RealmOperation::is_recovery) {
+                // A recovery and a switch to the standby have the actor that marks a rogue learner's commands. Their runs have no rogues.
+                if stage.plan.rogues {
                     learners_refused::check_state(&last.state)?;
                 }
                 stage.set_last(Arc::clone(&last.state));

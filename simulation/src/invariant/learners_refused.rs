@@ -10,7 +10,7 @@ use passquorum_raft::rogue::RogueResponse;
 
 const INVARIANT_NAME: &str = "learners-refused";
 
-/// The actor in the commands of a learner that an attacker took over. No other command in the simulation has such an actor.
+/// The actor in the commands of a learner that an attacker took over. No other command in such a run has such an actor.
 #[must_use]
 pub fn actor(node: NodeId) -> Actor {
     Actor::LocalOperator(node)
