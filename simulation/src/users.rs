@@ -16,6 +16,7 @@ pub mod form;
 mod helpdesk;
 pub mod injected_bugs;
 mod mailer;
+mod mixed_codes;
 mod offline_reset;
 mod realm;
 mod recording_consensus;
@@ -70,8 +71,6 @@ const MAX_THINK_TIME: Duration = Duration::from_millis(600);
 /// between two codes and the minute between two attempts to send an email. Spans that the code measures by its clock, such as the life
 /// of a ticket, are still much longer than the work within them.
 const CLOCK_DRIFT_PPM: i64 = 2_000_000;
-/// After this time a user may request another code, by these fast clocks.
-const CODE_RESEND_INTERVAL: Duration = Duration::from_secs(12);
 /// After the faults end, no email waits longer than this, not even one with a claim by a node whose clock was minutes ahead.
 const OUTBOX_TIMEOUT: Duration = Duration::from_secs(200);
 /// The tasks that attackers try.
@@ -432,34 +431,6 @@ impl UserWorkloadContext {
         } else {
             "use-passcode".to_owned()
         })
-    }
-
-    /// A user requests a code, requests another one for a second run as soon as that is allowed, and types the second code in the
-    /// first run.
-    async fn mix_codes_up(self: Arc<Self>) {
-        if self.sites.post.is_none() {
-            return;
-        }
-        // Any other task of this user would replace the codes, or cause a lock.
-        let Some(person) = self.persons.reserve() else { return };
-        // Not every node has the workflow yet.
-        sleep(MAX_THINK_TIME).await;
-        let walk = |manner| {
-            WorkflowDriver::new(
-                &self,
-                SimulatedBrowser::new(&self.stage, &self.sites),
-                person.clone(),
-                manner,
-            )
-        };
-        let mut first = walk(UserBehaviour::Late);
-        let mut second = walk(UserBehaviour::Flooding);
-        let task = realm::EMAIL_CODE_WORKFLOW.to_string();
-        join(first.through(&task, 4), async {
-            sleep(CODE_RESEND_INTERVAL).await;
-            second.through(&task, 4).await;
-        })
-        .await;
     }
 
     /// Waits until the outbox is empty, and checks the fate of each email.
