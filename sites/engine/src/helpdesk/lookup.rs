@@ -153,13 +153,14 @@ async fn load_status(
     let can_reset = reset_rules.counts_as_registered(&proofs, stored.has_answers() || has_other_methods);
     let objection = ObjectionStatus::read(state, subject, &stored, passcode.is_some(), now);
     let logon = directory.logon_state(&record.user, ExpectedState::default()).await?;
+    let may_enforce_change = logon.enforces_change != Some(false);
     let mut status = PersonStatus {
         may_change_password: directory.may_change_password(&record.user).await?,
         may_get_password: policy.safeguards.allows_password(record.status, state.level()),
-        may_enforce_change: logon.enforces_change != Some(false),
+        may_enforce_change,
         obstacles: logon.obstacles,
         verdict: ResetVerdict::evaluate(ports, state, policy, matched, &stored).await?,
-        password: PasswordDates::load(ports, config, matched).await?,
+        password: PasswordDates::load(ports, config, matched, may_enforce_change).await?,
         config: Arc::clone(config),
         policy: policy.clone(),
         admitted_by,

@@ -104,9 +104,11 @@ impl PasswordDates {
         ports: &Ports,
         config: &RealmConfig,
         matched: &DirectoryMatch,
+        may_enforce_change: bool,
     ) -> Result<Self, AppError> {
         let by_domain = matched.directory.password_expiry(&matched.record.user).await?;
-        let by_policy = enforced_expiry(ports, config, matched).await?;
+        let by_policy =
+            if may_enforce_change { enforced_expiry(ports, config, matched).await? } else { None };
         let expires_at = by_domain.into_iter().chain(by_policy).min();
         Ok(Self {
             set_at: matched.record.password_set,

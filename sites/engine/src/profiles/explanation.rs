@@ -205,6 +205,7 @@ pub async fn explain(ports: &Ports, name: &LoginName) -> Result<PolicyExplanatio
     let claimed = state.claimed_groups(subject, ports.now());
     let logon =
         matches.first.directory.logon_state(&matches.first.record.user, ExpectedState::default()).await;
+    let may_enforce_change = !logon.as_ref().is_ok_and(|logon| logon.enforces_change == Some(false));
     let limits = logon.map(|logon| logon.obstacles).unwrap_or_default();
     let mut standing = Box::new(StandingSummary::new(assessment.standing, limits, claimed, &missing));
     for name in namesakes {
@@ -260,7 +261,7 @@ pub async fn explain(ports: &Ports, name: &LoginName) -> Result<PolicyExplanatio
         name: config.logon_name(record.user.connection, &record.account),
         record: UserRecord::clone(record),
         subject,
-        password: PasswordDates::load(ports, config, matched).await?,
+        password: PasswordDates::load(ports, config, matched, may_enforce_change).await?,
     });
     let domain = config.connection(record.user.connection).ok_or(Rejection::NotFound)?.alias.clone();
     Ok(PolicyExplanation::One { dn: record.dn.to_string(), domain, standing, policies, verdict, account })

@@ -2,6 +2,8 @@
 
 use super::{DAY, email_counts, enforce, finish, leader};
 use crate::fakes::{Controller, World};
+use crate::helpdesk::operator;
+use crate::helpdesk_tasks::find;
 use crate::notify::enable_email;
 use crate::password_policies::{change, configure, policy};
 use passquorum_domain::email::NoticeRecipients;
@@ -107,12 +109,26 @@ async fn a_user_is_reminded_before_the_policy_ends_a_password_that_the_domain_wo
 }
 
 #[tokio::test]
-async fn the_report_of_expiring_passwords_knows_the_policys_age() {
+async fn the_report_and_a_users_pages_know_the_policys_age() {
     let world = World::raised();
     with_age(&world, "on");
     world.directory.edit("bob", |user| user.record.password_set = Some(world.clock.now()));
     let mut root = crate::staff::administrator(&world).await;
     assert_eq!(crate::reports::column(&mut root, "expiring-passwords", 1).await, ["EXAMPLE\\bob"]);
+
+    let mut helpdesk = operator(&world).await;
+    root.get("/admin/users").await;
+    for never_expires in [false, true] {
+        if never_expires {
+            world
+                .directory
+                .edit("bob", |user| user.edit_logon_state = |state| state.enforces_change = Some(false));
+        }
+        for page in [find(&mut helpdesk, "bob").await, root.submit("/admin/users", &[("name", "bob")]).await]
+        {
+            assert_eq!(page.html.contains("Password expires</dt><dd>Never"), never_expires, "{}", page.html);
+        }
+    }
 }
 
 #[tokio::test]
