@@ -29,7 +29,7 @@ use passquorum_domain::policy::methods::{ListedMethod, MethodList};
 use passquorum_domain::policy::scope::ScopeDecision;
 use passquorum_domain::policy::workflow::{Activity, RegistrableMethod, WorkflowKind};
 use passquorum_domain::state::RealmState;
-use passquorum_domain::state::audit::{Actor, AuditEvent};
+use passquorum_domain::state::audit::{Actor, AuditEvent, ProfileTask};
 use passquorum_domain::state::command::GrantStep;
 use passquorum_domain::state::personal_data::{PersonRemoval, Removal};
 use passquorum_domain::types::error_code::ErrorCode;
@@ -267,7 +267,8 @@ pub async fn remove(
     {
         removal.await?;
         let note = format!("{name}: suspended methods removed");
-        ports.record_audit(actor.clone(), AuditEvent::ProfileRewritten, Some(subject), &note).await?;
+        let event = AuditEvent::ProfileTaken(ProfileTask::Unregister);
+        ports.record_audit(actor.clone(), event, Some(subject), &note).await?;
         disputed.end_suspension(ports, actor, subject).await;
         disputed.report_removal(ports, actor, owner.user, subject).await;
         return Ok(UserMethods::new(name, &credentials, disputed.methods()));

@@ -14,6 +14,7 @@ use passquorum_domain::policy::workflow::{
     PasswordAuthentication, QuestionAuthentication, QuestionSelection, RegisterMethods,
     RegisterPrivateAddress, WorkflowKind,
 };
+use passquorum_domain::state::audit::{AuditEvent, ProfileTask};
 use passquorum_domain::state::command::Action;
 use passquorum_domain::state::token::{ApiScope, ApiToken};
 use passquorum_domain::types::ids::ApiTokenId;
@@ -372,6 +373,10 @@ async fn an_administrator_sees_and_removes_a_suspended_address_before_clearing()
         assert_eq!(listed["disputed_methods"], json!(["private-address"]));
         let removed = json!(user_methods::remove(&ports, &actor, &name, selection).await.unwrap());
         assert_eq!(removed["disputed_methods"], listed["disputed_methods"]);
+        let is_audited =
+            |event: AuditEvent| world.consensus.state().audit().any(|record| record.event == event);
+        assert!(is_audited(AuditEvent::ProfileTaken(ProfileTask::Unregister)));
+        assert!(!is_audited(AuditEvent::ProfileRewritten));
         assert!(letters(world).iter().any(|email| email.text.contains("Private email address")));
         user_methods::clear_objection(&ports, &actor, &name).await.unwrap();
         assert!(letters(world).iter().all(|email| email.to.as_str() != PRIVATE));
