@@ -65,7 +65,7 @@ pub(super) fn parse_elements(bytes: &[u8]) -> Result<Vec<XmlElement>, XmlReadErr
             return Err(XmlReadError::TooDeep);
         }
         let parent = open.last().map(|(_, number, _)| *number);
-        let tag = node.tag_name().name();
+        let tag = truncate_name(node.tag_name().name());
         let count = open.last_mut().map_or(1, |(.., counts)| {
             let count = counts.entry(tag).or_default();
             *count += 1;
@@ -74,7 +74,7 @@ pub(super) fn parse_elements(bytes: &[u8]) -> Result<Vec<XmlElement>, XmlReadErr
         let ancestor =
             parent.and_then(|parent| elements.get(parent)).map_or("", |ancestor: &XmlElement| &ancestor.path);
         let number = if count == 1 { String::new() } else { format!("[{count}]") };
-        let path = format!("{ancestor}/{}{number}", truncate_name(tag));
+        let path = format!("{ancestor}/{tag}{number}");
         open.push((node, elements.len(), BTreeMap::new()));
         elements.push(convert_element(node, path, parent));
     }
@@ -97,5 +97,18 @@ fn convert_element(node: Node<'_, '_>, path: String, parent: Option<usize>) -> X
         name,
         value: node.attribute("value").map(str::to_owned).or(text),
         is_container,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn truncated_tags_keep_distinct_paths() {
+        let tag = "x".repeat(MAX_NAME_LEN);
+        let elements = parse_elements(format!("<list><{tag}a/><{tag}b/></list>").as_bytes()).unwrap();
+        assert_eq!(elements[1].path, format!("/list/{tag}"));
+        assert_eq!(elements[2].path, format!("/list/{tag}[2]"));
     }
 }
