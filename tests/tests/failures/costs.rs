@@ -1,10 +1,11 @@
 //! What the continuous checks cost a node and a domain controller.
 
 use crate::harness::{Rig, World};
-use passquorum_tests::rig::cluster::{Cluster, previous_binary};
+use passquorum_tests::rig::cluster::{Cluster, binary, previous_binary};
 use passquorum_tests::rig::samba::{SERVICE_ACCOUNT, Samba};
 use passquorum_tests::{ports, wait};
 use std::path::{Path, PathBuf};
+use std::process::Command;
 use std::time::Duration;
 
 const MINUTE: Duration = Duration::from_secs(60);
@@ -63,12 +64,36 @@ async fn request_rates(log: &Path) -> [f64; 2] {
     [" method=128", " SRCH base="].map(|request| text.matches(request).count() as f64 / 2.0 / 3.0)
 }
 
-/// A realm of the release before idles beside ours, and shows what Raft alone costs.
+/// Realms of the previous release idle beside ours, and show what a node costs without the checks that were added since.
+///
+/// The leader of three is only reported: most of its difference lies in unoptimised openraft, of which the releases have different
+/// versions. A sole voter runs a leader's checks without any round of Raft, so it is judged instead.
 pub(crate) async fn compare_idle_time(dir: PathBuf) {
+    let (old_three, new_three) = start_both_releases(&dir.join("three"), "3").await;
+    let (old_one, new_one) = start_both_releases(&dir.join("one"), "1").await;
+    wait::last(WARM_UP).await;
+    let (old_three, new_three, old_one, new_one) = tokio::join!(
+        ticks_in_a_minute(&old_three),
+        ticks_in_a_minute(&new_three),
+        ticks_in_a_minute(&old_one),
+        ticks_in_a_minute(&new_one)
+    );
+    let measured = format!(
+        "ticks of 10 ms in an idle minute: {new_three:?}, alone {new_one:?}; the release before: {old_three:?}, alone {old_one:?}"
+    );
+    eprintln!("{measured}");
+    let judged = [(old_three[0], new_three[0]), (old_three[1], new_three[1]), (old_one[0], new_one[0])];
+    assert!(judged.iter().all(|&(old, new)| new < old + MAX_TICKS_PER_MINUTE), "{measured}");
+}
+
+/// Starts a demo of the previous release, and one of this program.
+async fn start_both_releases(dir: &Path, nodes: &str) -> (Cluster, Cluster) {
     let old_dir = dir.join("previous");
-    std::fs::create_dir(&old_dir).unwrap();
+    std::fs::create_dir_all(&old_dir).unwrap();
+    let flags = ["--nodes", nodes];
     let (program, port) = (previous_binary().unwrap(), ports::block(103).unwrap());
-    let first = Cluster::demo_of(&program, &old_dir, port).await.unwrap();
+    let start_old = || Cluster::demo_with(Command::new(&program), &old_dir, port, &flags);
+    let first = start_old().await.unwrap();
     // 0.3.0 sends a heartbeat every one and a half `heartbeat_ms`. With this value, both realms send equally many.
     for node in first.nodes() {
         let path = PathBuf::from(node.restart.last().unwrap()).join("node.toml");
@@ -77,14 +102,9 @@ pub(crate) async fn compare_idle_time(dir: PathBuf) {
         std::fs::write(path, settings.replace("heartbeat_ms = 150", "heartbeat_ms = 100")).unwrap();
     }
     first.stop_demo().await.unwrap();
-    let old = Cluster::demo_of(&program, &old_dir, port).await.unwrap();
-    let new = Cluster::demo(&dir, ports::block(103).unwrap()).await.unwrap();
-    wait::last(WARM_UP).await;
-    let (old_ticks, new_ticks) = tokio::join!(ticks_in_a_minute(&old), ticks_in_a_minute(&new));
-    let measured =
-        format!("ticks of 10 ms in an idle minute: {new_ticks:?}; the release before: {old_ticks:?}");
-    eprintln!("{measured}");
-    assert!(old_ticks.iter().zip(new_ticks).all(|(old, new)| new < old + MAX_TICKS_PER_MINUTE), "{measured}");
+    let old = start_old().await.unwrap();
+    let new = Cluster::demo_with(Command::new(binary().unwrap()), dir, ports::block(103).unwrap(), &flags);
+    (old, new.await.unwrap())
 }
 
 /// Sorted, so that the leader comes last.
