@@ -91,10 +91,11 @@ pub(crate) fn render_page(
             user_name: run.user_name,
             names_account: false,
             marker: run.marker,
+            fallbacks: proof.map(|proof| {
+                FallbackOptions::new(app, request, EntryPoint::Browser, workflow.kind, proof, &form)
+            }),
             alternatives: form.split_off_alternatives(),
             form,
-            fallbacks: proof
-                .map(|proof| FallbackOptions::new(app, request, EntryPoint::Browser, workflow.kind, proof)),
             problems: FieldErrors::default(),
         }),
         None => {

@@ -61,9 +61,12 @@ impl FallbackOptions {
         entry_point: EntryPoint,
         current_kind: WorkflowKind,
         proof: ProofKind,
+        form: &StepForm,
     ) -> Self {
         let is_fallback = |kind: WorkflowKind| match kind {
             WorkflowKind::ForgotPassword => ![kind, WorkflowKind::UnlockAccount].contains(&current_kind),
+            // A locked account's right password is refused like a wrong one.
+            WorkflowKind::UnlockAccount => form.has_password() && kind != current_kind,
             WorkflowKind::UsePasscode => proof != ProofKind::Passcode,
             _ => false,
         };
@@ -217,8 +220,9 @@ fn render_step(
     match content {
         PageContent::Step { mut form, problems: stored_problems, csrf, proof } => {
             add_passcode_link(context, request, &mut form);
-            let fallbacks = proof
-                .map(|proof| FallbackOptions::new(&context.app, request, context.entry_point, kind, proof));
+            let fallbacks = proof.map(|proof| {
+                FallbackOptions::new(&context.app, request, context.entry_point, kind, proof, &form)
+            });
             let problems = if problems.is_empty() { stored_problems } else { problems };
             let mut page = PageLayout::with_token(&context.app, request, Site::SelfService, name, csrf);
             if form.title != page.title {

@@ -346,6 +346,17 @@ async fn the_page_that_asks_for_a_factor_before_a_change_offers_the_ways_out() {
 }
 
 #[tokio::test]
+async fn a_page_that_asks_for_the_password_offers_every_name_the_unlock() {
+    let world = world(PolicyPreset::Standard);
+    for name in ["alice", "nobody"] {
+        for (task, is_offered) in [("change-password", true), ("register", true), ("unlock-account", false)] {
+            let page = start(&mut Browser::new(world.node("n1")), task, name).await.html;
+            assert_eq!(page.contains("start/unlock-account"), is_offered, "{task}: {page}");
+        }
+    }
+}
+
+#[tokio::test]
 async fn a_refused_passcode_names_the_protection_of_an_excluded_account() {
     let world = world(PolicyPreset::Standard);
     world.directory.edit("alice", |user| user.is_protected = true);
