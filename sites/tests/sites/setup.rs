@@ -294,6 +294,30 @@ async fn a_name_finds_the_domain_and_no_password_is_tried_before_the_fingerprint
 }
 
 #[tokio::test]
+async fn the_alias_is_the_netbios_name_unless_one_is_entered() {
+    // Only example.com tells its NetBIOS name.
+    let (known, unknown) = ("DC=example,DC=com", "DC=corp,DC=example");
+    for (base, entered, saved) in
+        [(known, None, "HEADOFFICE"), (known, Some("EXAMPLE"), "EXAMPLE"), (unknown, None, "CORP")]
+    {
+        let world = realm(RealmConfig::empty());
+        let (mut browser, page) = admitted(&world).await;
+        let page = fill(&mut browser, &page, &[("domain", "corp.example")]).await;
+        let mut fields = vec![
+            ("base", base),
+            ("bind_name", "wrong"),
+            ("bind_password", "Planted-Secret-1"),
+            ("fingerprints_match", "on"),
+        ];
+        fields.extend(entered.map(|alias| ("alias", alias)));
+        let refused = fill(&mut browser, &page, &fields).await;
+        assert!(refused.html.contains("does not accept"), "{}", refused.html);
+        fill(&mut browser, &refused, &[("bind_name", "svc")]).await;
+        assert_eq!(present(&world).connections[0].alias, saved);
+    }
+}
+
+#[tokio::test]
 async fn a_ca_file_needs_no_fingerprint_on_either_page_and_replaces_what_was_presented() {
     let ca = passquorum_text::CertificateFile::parse(include_bytes!("authorities/one.pem")).unwrap();
     let file = ("ca_file", "ca.cer", ca.der[0].as_slice());

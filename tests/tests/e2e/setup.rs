@@ -154,7 +154,7 @@ async fn the_link_of_init_leads_to_the_first_reset_and_its_report_though_the_lea
     browser.wait_for_text("One user or operator").await.unwrap();
     send(&browser, &[("One user or operator", "alice")], "Only the selected user").await;
     let rows = browser.texts("table.report tbody tr").await.unwrap();
-    assert!(rows[0].contains("CORP\\alice") && rows[0].contains("Password reset: Done"), "{rows:?}");
+    assert!(rows[0].contains("EXAMPLE\\alice") && rows[0].contains("Password reset: Done"), "{rows:?}");
     look(&browser, "report").await;
     browser.stop().await.unwrap();
     tokio::try_join!(realm.cluster.stop(), domain.stop()).unwrap();

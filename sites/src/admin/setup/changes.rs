@@ -72,13 +72,16 @@ async fn read_domain(
         fields.add_problem("bind_password", "enter the password of the service account again");
     }
     super::discovery::require_confirmation(fields);
-    let connection = connection_form::read(ports, fields, id, current)?;
+    let mut connection = connection_form::read(ports, fields, id, current)?;
+    let lacks_alias = connection.alias.is_empty();
+    if lacks_alias {
+        connection.alias = forms::default_alias(fields.raw("base"));
+    }
     if !connection.kind().is_windows_domain() && DistinguishedName::parse(fields.raw("bind_name")).is_err() {
         fields
             .add_problem("bind_name", &format!("{} needs the DN of the service account", connection.kind()));
     }
-    let change = ConfigChange::PutConnection(Box::new(connection.clone()));
-    if let Err(problems) = config.with_change(change.clone()) {
+    if let Err(problems) = config.with_change(ConfigChange::PutConnection(Box::new(connection.clone()))) {
         forms::locate_problems(problems)
             .iter()
             .for_each(|problem| fields.add_problem(&problem.field, &problem.message));
@@ -89,7 +92,11 @@ async fn read_domain(
             fields.add_problem("", &page_wording(&service_checks::describe(failure)));
         }
     }
-    Ok(change)
+    // The check has read that name, which only an authenticated account may do.
+    if lacks_alias && let Some(name) = ports.directories.netbios_name(&connection) {
+        connection.alias = name;
+    }
+    Ok(ConfigChange::PutConnection(Box::new(connection)))
 }
 
 /// The names in a field. Refuses those that the directory does not have.

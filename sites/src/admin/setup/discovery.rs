@@ -77,7 +77,6 @@ pub(super) async fn discover_domain(ports: &Ports, fields: &mut FormReader) {
     }
     let domain = discovery.base.dns_domain().unwrap_or_default();
     fields.set("servers", server_urls(&discovery, &domain, has_ca || all_present_a_ca));
-    fields.set("alias", domain.split('.').next().unwrap_or_default().to_uppercase());
     fields.set("base", discovery.base.to_string());
     fields.set(super::forms::KIND_FIELD, discovery.kind.name().to_owned());
 }

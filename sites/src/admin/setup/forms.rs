@@ -7,7 +7,7 @@ use crate::admin::form::inputs::{EditInput, FormSection, LookupKind};
 use crate::admin::form::preset::closest_preset;
 use crate::admin::general::zone_input;
 use passquorum_domain::config::{ConfigProblem, DirectoryEndpoint, DomainConnection, RealmConfig};
-use passquorum_domain::directory::DirectoryKind;
+use passquorum_domain::directory::{DirectoryKind, DistinguishedName};
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::preset::PolicyPreset;
 use passquorum_domain::ports::ObjectKind;
@@ -173,6 +173,12 @@ fn domain_inputs(connection: Option<&DomainConnection>, kind: DirectoryKind) -> 
     let mut inputs: Vec<_> = all.filter(|input| !is_needless(input)).collect();
     for input in &mut inputs {
         let hint = match (input.name.as_str(), kind.is_windows_domain()) {
+            ("alias", true) => {
+                "The domain's short name, which users see before a backslash and their user name. Leave empty to use its NetBIOS name."
+            }
+            ("alias", false) => {
+                "The directory's short name, which users see before a backslash and their user name. Leave empty to use the first part of its DNS name."
+            }
             ("servers", true) => "One per line: ldaps://host, or dns://domain for all its controllers.",
             ("servers", false) => {
                 "One per line, in order of preference: ldaps://host:port, or ldap://host:port for StartTLS."
@@ -193,10 +199,11 @@ pub(super) fn fold_known_details(section: &mut FormSection, kind: DirectoryKind)
         let input = section.inputs.iter().find(|input| input.name == name);
         input.and_then(EditInput::initial_value).unwrap_or_default()
     });
+    let has_default_alias = !default_alias(&base).is_empty();
     for input in &mut section.inputs {
         input.is_advanced = match input.name.as_str() {
             "bind_name" | "bind_password" => false,
-            "alias" => !alias.is_empty(),
+            "alias" => !alias.is_empty() || has_default_alias,
             "servers" | KIND_FIELD => !servers.is_empty(),
             "base" => !base.is_empty(),
             CA_FILE_FIELD => !authorities.is_empty(),
@@ -209,6 +216,12 @@ pub(super) fn fold_known_details(section: &mut FormSection, kind: DirectoryKind)
         let servers = servers.lines().collect::<Vec<_>>().join(", ");
         section.note = format!("passquorum will connect to {kind} at {servers}.");
     }
+}
+
+/// The first label of a search base's DNS name. Empty if it has none.
+pub(super) fn default_alias(base: &str) -> String {
+    let domain = DistinguishedName::parse(base).ok().and_then(|base| base.dns_domain()).unwrap_or_default();
+    domain.split('.').next().unwrap_or_default().to_uppercase()
 }
 
 /// A guess at the service account's name in the form that the scripts need.

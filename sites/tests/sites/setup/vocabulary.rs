@@ -160,5 +160,8 @@ async fn without_the_search_the_form_shows_every_field_that_a_domain_needs() {
     for name in ["alias", "kind", "servers", "base", "ca_file", "bind_name", "bind_password"] {
         assert!(tags.iter().any(|(tag, _)| tag.contains(&format!(" name=\"{name}\""))), "{name}");
     }
-    assert!(words(&page).contains("short name usually its netbios name"), "the alias is not explained");
+    assert!(
+        words(&page).contains("short name which users see before a backslash"),
+        "the alias is not explained"
+    );
 }
