@@ -15,6 +15,7 @@ use axum::response::Response;
 use chart::{ColumnChart, UserShare};
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::ports::history::HistoryError;
+use passquorum_domain::projections::findings::FindingCode;
 use passquorum_domain::state::daily_task::UserStatistics;
 use passquorum_domain::state::outcome::Rejection;
 use passquorum_reports::{Calendar, DateRange, Day, DayCount};
@@ -106,7 +107,11 @@ pub(super) async fn show_dashboard(context: AdminContext) -> Result<Response, Pa
     let served = state.statistics().map(UserStatistics::served_users);
     let over_allowance =
         served.zip(config.general.reports.allowance).filter(|(served, allowance)| served > allowance);
-    let view = cluster::build_overview(&context);
+    let mut view = cluster::build_overview(&context);
+    if objectors.iter().any(|list| !list.is_alert_only) {
+        // That list says the same, with names.
+        view.findings.retain(|(_, _, finding)| finding.code != FindingCode::OpenObjection);
+    }
     let mut advice = Vec::new();
     if stats.is_some() {
         let codes: Vec<_> = view.findings.iter().map(|(_, _, finding)| finding.code).collect();

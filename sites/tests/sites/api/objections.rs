@@ -108,8 +108,10 @@ async fn dashboard_and_notice_show_an_objection_until_it_is_cleared() {
     for level in LEVELS {
         let api = realm(level, "alice").await;
         let mut root = administrator(&api.world).await;
-        assert!(root.get("/admin/").await.html.contains("alice</bdi>"));
         assert!(has_notice(&api.world, FindingCode::OpenObjection).await);
+        let page = root.get("/admin/").await.html;
+        assert!(page.contains("alice</bdi>"), "{page}");
+        assert_eq!(page.matches("This was not me").count(), 1, "{page}");
         methods(&api, "clear", "alice").await.turn();
         assert!(!root.get("/admin/").await.html.contains("Open objections"));
         assert!(!has_notice(&api.world, FindingCode::OpenObjection).await);
