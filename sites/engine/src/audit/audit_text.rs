@@ -232,7 +232,7 @@ pub fn describe_event(event: &AuditEvent) -> String {
         AuditEvent::BulkTaskEnded { task, failed } => {
             format!("Bulk task {task} ended, {failed} users with a problem")
         }
-        AuditEvent::ObjectionCleared => "Objection cleared: suspended methods work again".to_owned(),
+        AuditEvent::ObjectionCleared => "Objection cleared: no method is suspended any more".to_owned(),
         AuditEvent::Objected { until: Timestamp(0) } => {
             "\"This was not me\" during a recovery: administrators alerted".to_owned()
         }
