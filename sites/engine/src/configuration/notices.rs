@@ -219,7 +219,7 @@ fn describe_objections(count: usize) -> Option<Finding> {
         1 => "One user has an open report of \"This was not me\".".to_owned(),
         _ => format!("{count} users have an open report of \"This was not me\"."),
     };
-    let remedy = "Find them on the dashboard. Remove the methods that somebody else may have, then clear the report on the user's page or with passquorum methods clear USER.";
+    let remedy = "Find them on the dashboard. Set a new password for each in the directory. Remove the methods that somebody else may have, then clear the report on the user's page or with passquorum methods clear USER.";
     Some(Finding::new(FindingCode::OpenObjection, message, remedy))
 }
 
