@@ -8,6 +8,7 @@ import json
 import os
 import re
 import shutil
+import signal
 import socket
 import struct
 import subprocess
@@ -110,6 +111,54 @@ def configure_ninth_level() -> None:
     run("backup", "schedule", "set", "--recipient", recipient, "--folder", WORKING_DIR / "backups", "--every", "30d", "--history")
 
 
+def configure_tenth_level() -> None:
+    config = json.loads(run("config", "show"))
+    full = json.loads((golden / "config/config.json").read_text())
+    config["general"]["leaver_days"] = full["general"]["leaver_days"]
+    config["general"]["history"] = {"retention_days": 100}
+    for name in ["allow_smart_card_passwords", "registration_days"]:
+        config["policies"][0]["safeguards"][name] = full["policies"][0]["safeguards"][name]
+    import_config(config)
+    run("methods", "passcode", "ada", "--ticket", "INC0012345")
+    run("person", "erase", "ada", "--yes")
+    run_task("registration")
+    run_task("statistics")
+    wait_for_members()
+
+
+def run_task(name: str) -> None:
+    last = audit()[-1]["seq"]
+    run("tasks", "run", name)
+    until(lambda: any(record["seq"] > last and "DailyTaskEnded" in str(record) for record in audit()))
+
+
+def wait_for_members() -> None:
+    """The leader records the members of groups by itself, and only `person show` tells."""
+    until(lambda: "memberships" in run("person", "show", "hugo", "--json"))
+
+
+def edit_directory() -> None:
+    """Carol leaves, Dave is renamed, and the group of the operator Hugo is deleted."""
+    directory = json.loads((demo / "directory.json").read_text())
+    users = {user["account"]: user for user in directory["users"]}
+    users["carol"]["disabled"] = True
+    users["dave"]["account"] = "david"
+    directory["groups"] = [group for group in directory["groups"] if not group["dn"].startswith("CN=SSPR-Helpdesk,")]
+    (demo / "directory.json").write_text(json.dumps(directory))
+
+
+def kept() -> dict[str, Any]:
+    """Parts of what commands print, which also a restored or recovered realm must print."""
+    rows = json.loads(run("reports", "show", "must-register", "--json"))["rows"]
+    return {
+        "history status --json": {"hold": json.loads(run("history", "status", "--json"))["hold"]},
+        "person show carol --json": {"places": [{"place": "absence", "count": 1}]},
+        "policy explain bob --json": {"standing": {"staff": False}},
+        "policy explain hugo --json": {"standing": {"staff": True}},
+        "reports show must-register --json": {"rows": [[row[0], row[-1]] for row in rows if row[0] == "DEMO\\hugo"]},
+    }
+
+
 def register_app() -> None:
     turn = ask("POST", "workflows/run", {"workflow": "register", "name": "bob"})
 
@@ -132,7 +181,7 @@ def extent() -> Any:
     return json.loads(run("history", "status", "--json"))["embedded"]["extent"]
 
 
-def while_running(words: list[str | Path], work: Callable[[], None]) -> None:
+def while_running(words: list[str | Path], work: Callable[[], None], stop: signal.Signals = signal.SIGTERM) -> None:
     process = subprocess.Popen([program, *words], stdout=subprocess.PIPE, stderr=subprocess.DEVNULL)
     try:
         if words[0] == "demo" and process.stdout:
@@ -140,7 +189,7 @@ def while_running(words: list[str | Path], work: Callable[[], None]) -> None:
         until(lambda: succeeds("history", "verify"))
         work()
     finally:
-        process.terminate()
+        process.send_signal(stop)
         process.wait()
 
 
@@ -149,6 +198,7 @@ def fill_new_realm() -> None:
     register_app()
     configure_eighth_level()
     configure_ninth_level()
+    configure_tenth_level()
     ask("PUT", "labels/in-snapshot", "one")
 
 
@@ -156,6 +206,7 @@ def upgrade() -> None:
     run("upgrade", "finalise")
     configure_eighth_level()
     configure_ninth_level()
+    configure_tenth_level()
 
 
 def audit() -> Any:
@@ -175,13 +226,17 @@ def record(target: Path, engine: str) -> None:
     run("node", "set-zone", node_id(), "berlin")
     run("backup", "schedule", "run")
     passcode = json.loads(run("methods", "passcode", "bob", "--json"))["passcode"]
-    run("tasks", "run", "statistics")
-    until(lambda: extent()["users"] > 0 and "DailyTaskEnded" in str(audit()[-1]))
+    run_task("leavers")
+    run_task("statistics")
+    until(lambda: "UserRenamed" in str(audit()))
+    # This adds audit records.
+    parts = kept()
     held = {
         "audit": audit(),
         "ca": json.loads(run("keys", "status", "--json"))["ca"]["certificates"],
         "config": json.loads(run("config", "show")),
         "engine": engine,
+        "kept": parts,
         "outputs": {command: json.loads(run(*command.split())) for command in COMMANDS},
         "passcode": passcode,
         "users": extent()["users"],
@@ -199,6 +254,7 @@ def record(target: Path, engine: str) -> None:
 
 def save(target: Path, engine: str) -> None:
     target.mkdir()
+    edit_directory()
     # A recovery writes a snapshot. Otherwise that takes 5,000 entries.
     run("recover", "--yes-i-accept-data-loss")
     while_running(["run", "--dir", node], lambda: record(target, engine))
@@ -212,11 +268,12 @@ def copy_node(target: Path) -> None:
 
 
 def save_learner(target: Path) -> None:
-    """Lets the voter change roles with a new site learner."""
+    """Lets the voter change roles with its standby, a new site learner."""
     second = demo / "node-2"
     second_id = ""
 
     def switch() -> None:
+        until(lambda: succeeds("node", "set-standby", second_id))
         until(lambda: succeeds("node", "switch", "--to", second_id))
         wait_for_history()
 
@@ -227,7 +284,8 @@ def save_learner(target: Path) -> None:
         url = tomllib.loads((node / "node.toml").read_text())["site"]["url"]
         flags = f"--name node-2 --cluster-address 127.0.0.1:31490 --site-address 127.0.0.1:31491 --server {url} --token {token}"
         subprocess.run([program, "join", *flags.split(), "--dir", second], check=True)
-        while_running(["run", "--dir", second], switch)
+        # An orderly stop would switch back.
+        while_running(["run", "--dir", second], switch, signal.SIGKILL)
 
     while_running(["run", "--dir", node], join)
     run("node", "set-peers", f"{second_id}=127.0.0.1:9")

@@ -13,11 +13,13 @@ mod mails;
 mod ninth;
 mod refused;
 mod seventh;
+mod tenth;
 mod webhooks;
 
 use data_encoding::HEXLOWER;
 use openraft::storage::{RaftLogStorageExt as _, RaftStateMachine as _};
 use openraft::{RaftLogReader as _, RaftSnapshotBuilder as _};
+use passquorum_domain::state::RealmState;
 use passquorum_domain::state::command::Command;
 use passquorum_domain::state::outcome::{CommandOutcome, Rejection};
 use passquorum_raft::MemberStore;
@@ -28,6 +30,7 @@ use passquorum_storage::raft_types::{Entry, EntryPayload, LogId, Membership, Sna
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
 use std::path::PathBuf;
+use std::sync::Arc;
 
 fn golden(level: u32, name: &str) -> PathBuf {
     PathBuf::from(env!("CARGO_MANIFEST_DIR")).join(format!("tests/releases/golden/{name}-{level}.txt"))
@@ -97,8 +100,8 @@ async fn write_as_released(level: u32, commands: &[Command]) -> Vec<CommandOutco
     outcomes
 }
 
-/// Reads the log and the snapshot of a level. Both must give the same state.
-async fn read_released(level: u32, commands: &[Command]) {
+/// Reads the log and the snapshot of a level. Both must give the same state, which this returns.
+async fn read_released(level: u32, commands: &[Command]) -> Arc<RealmState> {
     let disk = MemoryDisk::default();
     let mut writes = Writes::default();
     let text = std::fs::read_to_string(golden(level, "log")).unwrap();
@@ -120,6 +123,7 @@ async fn read_released(level: u32, commands: &[Command]) {
     body.verify().unwrap();
     state.install_snapshot(&written(commands).await.meta, body).await.unwrap();
     assert_eq!(state.subscribe().borrow().machine.state(), replayed);
+    replayed
 }
 
 #[tokio::test]
@@ -146,8 +150,8 @@ async fn the_log_and_the_snapshot_of_the_first_release_are_read() {
 }
 
 /// The commands of each level after the first release, with whether the realm accepts them.
-fn later_levels() -> [(u32, Vec<(Command, bool)>); 3] {
-    [(7, seventh::all()), (8, eighth::all()), (9, ninth::all())]
+fn later_levels() -> [(u32, Vec<(Command, bool)>); 4] {
+    [(7, seventh::all()), (8, eighth::all()), (9, ninth::all()), (10, tenth::all())]
 }
 
 #[tokio::test]

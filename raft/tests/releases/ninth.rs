@@ -15,9 +15,9 @@ use passquorum_domain::types::ids::KeyedHash;
 use serde_json::{Value, json};
 
 /// Every setting of the level.
-const CONFIG: &str = include_str!("../../../tests/golden/0df1c4b8/config/config.json");
-const OPERATOR: KeyedHash = KeyedHash([6; 32]);
-const MANAGER: KeyedHash = KeyedHash([7; 32]);
+pub(crate) const CONFIG: &str = include_str!("../../../tests/golden/0df1c4b8/config/config.json");
+pub(crate) const OPERATOR: KeyedHash = KeyedHash([6; 32]);
+pub(crate) const MANAGER: KeyedHash = KeyedHash([7; 32]);
 /// The manager decides the requests from this number on, and an administrator the others.
 const FIRST_MANAGER_REQUEST: u8 = 55;
 
@@ -94,7 +94,7 @@ fn identities() -> Vec<Step> {
     ]
 }
 
-fn issue_passcode(subject: KeyedHash, is_approved: bool) -> Step {
+pub(crate) fn issue_passcode(subject: KeyedHash, is_approved: bool) -> Step {
     done(json!({ "IssueHelpdeskPasscode": { "subject": subject, "secret": hash(9), "lifetime": HOUR,
         "password": { "set": START }, "is_approved": is_approved } }))
 }
@@ -116,7 +116,7 @@ fn passcodes_and_links() -> Vec<Step> {
     ]
 }
 
-fn open_call(subject: KeyedHash) -> Step {
+pub(crate) fn open_call(subject: KeyedHash) -> Step {
     let request = json!({ "operator": OPERATOR, "binding": hash(8), "secret": hash(9), "terms": sealed(1) });
     done(json!({ "Call": [subject, { "Open": request }] }))
 }
@@ -143,7 +143,7 @@ fn calls() -> Vec<Step> {
 }
 
 /// The number names the request, its user and its email.
-fn request_approval(number: u8) -> Step {
+pub(crate) fn request_approval(number: u8) -> Step {
     let request = json!({ "id": id(number.into()), "subject": hash(number), "operator": OPERATOR, "manager": MANAGER,
         "policy": POLICY, "tasks": ["assign-passcode", "reset-password"], "details": sealed(1) });
     done(json!({ "Approval": { "Request": [request, email(number.into())] } }))
@@ -293,7 +293,7 @@ fn backups() -> Vec<Step> {
 }
 
 /// The actor of an action whose outcome depends on it.
-fn required_actor(action: &Action) -> Option<Actor> {
+pub(crate) fn required_actor(action: &Action) -> Option<Actor> {
     match action {
         Action::Approval(ApprovalChange::Grant(id) | ApprovalChange::Deny(id)) => {
             let is_for_manager = id.0.as_u128() >= u128::from(FIRST_MANAGER_REQUEST);

@@ -5,6 +5,7 @@
 
 mod ninth_level;
 mod recording;
+mod tenth_level;
 
 use crate::browser::{ANSWERS, Browser, Page, STEP, start};
 use crate::fakes::World;
@@ -24,8 +25,9 @@ use passquorum_sites::PeerAddress;
 use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
 use std::path::{Path, PathBuf};
+use std::sync::LazyLock;
 
-const RELEASES: [&str; 3] = ["13072faf", "8474ecdc", "0df1c4b8"];
+const RELEASES: [&str; 4] = ["13072faf", "8474ecdc", "0df1c4b8", "0e2f6011"];
 const NEW: [(&str, &str); 2] = [("new", "Correct-Horse-7"), ("confirm", "Correct-Horse-7")];
 const FACTOR: &str = "/admin/sign-in/factor";
 
@@ -51,10 +53,10 @@ impl Released {
 
     /// The same for a further realm in the file, from the releases that have it.
     fn all_at(pointer: &str) -> impl Iterator<Item = Self> {
-        let read =
-            |release| serde_json::from_slice::<Value>(&std::fs::read(golden(release)).unwrap()).unwrap();
-        let realms: Vec<_> =
-            RELEASES.map(read).iter().filter_map(|file| file.pointer(pointer)).cloned().collect();
+        static FILES: LazyLock<[Value; RELEASES.len()]> = LazyLock::new(|| {
+            RELEASES.map(|release| serde_json::from_slice(&std::fs::read(golden(release)).unwrap()).unwrap())
+        });
+        let realms: Vec<_> = FILES.iter().filter_map(|file| file.pointer(pointer)).cloned().collect();
         assert!(!realms.is_empty(), "no release has {pointer}");
         realms.into_iter().flat_map(|held| [Self::of(held.clone()), Self::of(held).raised()])
     }

@@ -45,19 +45,24 @@ impl Node {
         std::fs::write(folder.join("node/node.toml"), settings).unwrap();
     }
 
-    pub(super) async fn start(folder: &Path, held: &Value) -> Self {
+    pub(super) fn spawn(folder: &Path, held: &Value) -> Self {
         Self::write_settings(folder, held);
         let dir = folder.join("node");
         let mut command = command();
         // A stored schedule writes its backups below the working directory.
         command.args(["run", "--dir"]).arg(&dir).current_dir(folder);
         let process = Group::start(command, &dir.with_extension("log"), Output::Log).unwrap();
-        let node = Self { _process: process, dir };
+        Self { _process: process, dir }
+    }
+
+    /// Also waits for a quorum.
+    pub(super) async fn start(folder: &Path, held: &Value) -> Self {
+        let node = Self::spawn(folder, held);
         until("the node answers", || node.request(Method::GET, "config", String::new())).await;
         node
     }
 
-    async fn request(&self, method: Method, path: &str, body: String) -> Option<String> {
+    pub(super) async fn request(&self, method: Method, path: &str, body: String) -> Option<String> {
         let client = LocalClient::new(DataDir::new(&self.dir));
         let path = format!("/api/v1/{path}");
         let response = client.send(method, &path, &[], body.into_bytes()).await.ok()?;
@@ -94,6 +99,10 @@ impl Node {
         self.assert_config_and_audit(held).await;
         let methods = self.run("methods list bob --json").to_string();
         assert!(methods.contains("Work phone"), "{methods}");
+        for (command, part) in entries(&held["kept"]) {
+            let now = self.run(command);
+            assert!(is_found_in(part, &now), "{command} printed {part}, and now {now}");
+        }
         // The node tries to connect only once it has opened the system's secret.
         for system in items(&held["config"]["general"]["passwords"]["connected_systems"]) {
             let path = format!("connected-systems/{}/check", system["name"].as_str().unwrap());
@@ -139,6 +148,17 @@ fn is_part_of(part: &Value, whole: &Value) -> bool {
         (Value::Object(fields), _) => fields.iter().all(|(name, field)| is_part_of(field, &whole[name])),
         (Value::Array(part), Value::Array(whole)) => {
             part.len() == whole.len() && part.iter().zip(whole).all(|(part, whole)| is_part_of(part, whole))
+        }
+        _ => part == whole,
+    }
+}
+
+/// The same, apart also from items that only the second value's arrays have.
+fn is_found_in(part: &Value, whole: &Value) -> bool {
+    match (part, whole) {
+        (Value::Object(fields), _) => fields.iter().all(|(name, field)| is_found_in(field, &whole[name])),
+        (Value::Array(part), Value::Array(whole)) => {
+            part.iter().all(|item| whole.iter().any(|other| is_found_in(item, other)))
         }
         _ => part == whole,
     }

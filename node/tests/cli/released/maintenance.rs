@@ -1,9 +1,10 @@
-//! What releases from feature level 9 on have stored for an operator: scheduled backups, a half replaced CA, and a site learner.
+//! What releases from feature level 9 on have stored for an operator: scheduled backups, a half replaced CA, and a site learner or standby.
 
 use super::data::{Node, copy_of, new_node_flags};
 use crate::golden::{fields, hold, parts};
 use crate::program::command;
 use crate::realm::until;
+use http::Method;
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 use std::path::Path;
@@ -79,5 +80,17 @@ async fn the_site_learner_of_each_release_recovers_the_whole_realm() {
     for data in parts("data-learner") {
         let (folder, held) = copy_of(&data);
         recover(folder.path(), &held).await.assert_whole(&held).await;
+    }
+}
+
+#[tokio::test]
+async fn the_standby_of_each_release_keeps_its_mark() {
+    // Releases have both a standby and this file from feature level 10 on.
+    for mark in parts("data-learner/node/store/epoch-mark") {
+        let (folder, held) = copy_of(mark.ancestors().nth(3).unwrap());
+        let node = Node::spawn(folder.path(), &held);
+        until("the node answers", || node.request(Method::GET, "status", String::new())).await;
+        let status = node.run("status --json");
+        assert_eq!(status["members"][0]["standby"], true, "{status}");
     }
 }

@@ -20,7 +20,7 @@ use passquorum_domain::types::time::Span;
 use serde_json::{Value, json};
 
 const CALL_PATH: &str = "/self-service/call";
-const OBJECTION_PATH: &str = "/self-service/not-me";
+pub(super) const OBJECTION_PATH: &str = "/self-service/not-me";
 const PASSCODE_DELAY: Span = Span::minutes(15);
 
 pub(super) async fn record() -> Value {
@@ -32,11 +32,11 @@ pub(super) async fn record() -> Value {
     })
 }
 
-fn text<'r>(released: &'r Released, name: &str) -> &'r str {
+pub(super) fn text<'r>(released: &'r Released, name: &str) -> &'r str {
     released.held[name].as_str().unwrap()
 }
 
-async fn reset(world: &World, operator: &mut Browser, account: &str) -> StatusCode {
+pub(super) async fn reset(world: &World, operator: &mut Browser, account: &str) -> StatusCode {
     find(operator, account).await;
     act(operator, "/helpdesk/reset", &named(world, account, "2"), &[("how", "made")]).await.status
 }
@@ -46,7 +46,7 @@ async fn assign_passcode(world: &World, operator: &mut Browser) {
     assert_eq!(page.status, StatusCode::OK, "{}", page.html);
 }
 
-async fn is_passcode_accepted(world: &World, passcode: &str) -> bool {
+pub(super) async fn is_passcode_accepted(world: &World, passcode: &str) -> bool {
     let mut browser = Browser::new(world.node("n2"));
     start(&mut browser, "use-passcode", "alice").await;
     browser.post(STEP, &[("passcode", passcode)]).await;
@@ -166,18 +166,19 @@ async fn a_manager_reads_and_approves_a_pending_request() {
 #[tokio::test]
 async fn a_granted_approval_allows_its_action() {
     for released in Released::all_at("/level 9/approval/granted") {
+        set_bobs_manager(&released.world);
         assert_eq!(reset(&released.world, &mut released.browser("operator"), "bob").await, StatusCode::OK);
     }
 }
 
-fn emailing_realm() -> World {
+pub(super) fn emailing_realm() -> World {
     let world = World::raised();
     configure(&world, all());
     enable_email(&world, NoticeRecipients { user: true, administrators: false });
     world
 }
 
-async fn object(world: &World, link: &str) -> StatusCode {
+pub(super) async fn object(world: &World, link: &str) -> StatusCode {
     let mut browser = Browser::new(world.node("n1"));
     browser.get(OBJECTION_PATH).await;
     browser.submit(OBJECTION_PATH, &[("link", link)]).await.status
