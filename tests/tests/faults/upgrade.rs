@@ -20,7 +20,7 @@ use std::path::Path;
 use std::time::Duration;
 
 /// The feature level of the previous release.
-const OLD_LEVEL: u64 = 9;
+const OLD_LEVEL: u64 = 10;
 const OLD_SLOT: u64 = 1;
 /// Its release has the majority: first the old one, then the new one, then the old one again.
 const CHANGING_SLOT: u64 = 2;

@@ -8,14 +8,10 @@ mod commands;
 mod directories;
 mod epoch_marks;
 mod erasure;
-mod leavers;
-mod mail_limits;
 mod objects;
 mod reminders;
-mod reports;
+mod retention;
 mod settings;
-mod smart_cards;
-mod standby;
 mod statistics;
 
 use crate::{LIMIT, TURN, ca_file};
@@ -34,7 +30,7 @@ use tokio::process::Command;
 use tokio::task::JoinSet;
 
 /// The feature level of the previous release.
-const OLD_LEVEL: u64 = 9;
+const OLD_LEVEL: u64 = 10;
 const READERS: u64 = 3;
 const WRITERS: u64 = 2;
 /// Labels of one writer, which it writes in turn.
@@ -303,9 +299,7 @@ async fn a_realm_is_upgraded_under_load_and_a_node_can_go_back_until_the_level_r
     } else {
         assert!(obstacles.is_empty(), "{status}");
     }
-    statistics::check_count(&site, via, false).await;
     commands::check_manual_backups(&site, &[via, back]).await;
-    commands::check_zone_stays(&site, via, back).await;
     site.change(back, &new).await;
     load.more(50).await;
 
@@ -313,7 +307,6 @@ async fn a_realm_is_upgraded_under_load_and_a_node_can_go_back_until_the_level_r
     assert_eq!(finished, json!({ "level": new_level }));
     let again = site.json(back, &["upgrade", "finalise", "--json"]).await;
     assert_eq!(again, json!({ "level": new_level }), "what is done already is not done again");
-    commands::check_zone_removal(&site, via, back).await;
     for held in [&of_old, &of_new] {
         site.continues(&direct, held).await;
     }
@@ -330,13 +323,7 @@ async fn a_realm_is_upgraded_under_load_and_a_node_can_go_back_until_the_level_r
     assert_eq!(raised, (2..=new_level).map(|level| json!({ "LevelRaised": level })).collect::<Vec<_>>());
 
     if new_level > OLD_LEVEL {
-        statistics::check_count(&site, via, true).await;
-        audit_facts::check_sign_ins(&site, via, true).await;
         keeps_the_old_program_out(&mut site, back).await;
-        mail_limits::check_results(&site, via, back).await;
-        leavers::check_results(&site, via, back).await;
-        reports::check_retention(&site, via, back, true).await;
-        erasure::check_mentions(&site, via, true).await;
     } else {
         site.change(back, &old).await;
         site.continues(&direct, &of_new).await;
@@ -350,17 +337,14 @@ async fn both_releases_apply_the_commands_and_settings_of_the_old_level() {
     let _guard = TURN.lock().await;
     let mut site = Site::of_the_release_before().await;
     site.change(2, &site.new.clone()).await;
-    audit_facts::check_sign_ins(&site, 2, false).await;
+    audit_facts::check_sign_ins(&site, 2).await;
     commands::check_results(&site, 2, 3).await;
     settings::check_results(&site, 2, 3).await;
-    reports::check_refusal(&site, 2).await;
-    smart_cards::check_refusal(&site, 2).await;
-    mail_limits::check_refused(&site, 2).await;
-    leavers::check_refused(&site, 2).await;
-    reports::check_retention(&site, 2, 3, false).await;
-    erasure::check_mentions(&site, 2, false).await;
+    statistics::check_count(&site, 2, 3).await;
+    retention::check_hold(&site, 2, 3).await;
+    erasure::check_mentions(&site, 2).await;
     // Last, because it leaves node 3 as the only voter.
-    standby::check_mixed_realm(&site).await;
+    commands::check_standby(&site).await;
     site.realm.stop().await.unwrap();
 }
 

@@ -32,7 +32,7 @@ impl FeatureLevel {
     pub const EIGHTH: Self = Self(8);
     /// The level of release 0df1c4b8. Adds the owners of user ids, staff by an issuer's claim, and the record that a user had a factor.
     pub const NINTH: Self = Self(9);
-    /// Adds the basis of grants, and suspended methods.
+    /// The level of release 0e2f6011. Adds the basis of grants, and suspended methods.
     pub const TENTH: Self = Self(10);
 
     /// The highest level that this program supports.

@@ -1,4 +1,4 @@
-//! The facts that are sealed beside audit notes wait for feature level 10: the old program would show them in the note.
+//! Both releases read the facts that the new program seals beside audit notes.
 
 use super::Site;
 use passquorum_tests::rig::https::{self, Trust};
@@ -10,8 +10,7 @@ async fn read_audit(site: &Site, client: &Client, node: u64, after: u64) -> Valu
     client.get(url).bearer_auth(&site.token).send().await.unwrap().json().await.unwrap()
 }
 
-/// `via` runs the new program, which shows any facts that it finds, at every level.
-pub(super) async fn check_sign_ins(site: &Site, via: u64, is_finalised: bool) {
+pub(super) async fn check_sign_ins(site: &Site, via: u64) {
     let client = https::client(Trust::Anyone).unwrap();
     let before = read_audit(site, &client, via, 0).await["last"].as_u64().unwrap();
     let url = format!("{}/helpdesk/sign-in", site.realm.node(via).unwrap().api);
@@ -24,8 +23,7 @@ pub(super) async fn check_sign_ins(site: &Site, via: u64, is_finalised: bool) {
         let records = read_audit(site, &client, node, before).await["records"].to_string();
         for (text, facts) in [("Attempt failed", "; password, not accepted"), ("Signed in", "; as operator")]
         {
-            assert!(records.contains(text), "node {node}: {records}");
-            assert_eq!(records.contains(facts), is_finalised, "node {node}: {records}");
+            assert!(records.contains(text) && records.contains(facts), "node {node}: {records}");
         }
     }
 }

@@ -31,6 +31,7 @@ pub(super) async fn check_results(site: &Site, via: u64, other: u64) {
     let recipient = create_recipient(site, &path(site, "scheduled.key")).await;
     let commands = [
         format!("node set-zone {other} berlin"),
+        format!("node set-zone {other} --off"),
         format!("node set-role {other} site-learner"),
         "keys rotate-ca".to_owned(),
         format!("backup schedule set --recipient {recipient} --folder {}", path(site, "backups")),
@@ -45,15 +46,11 @@ pub(super) async fn check_results(site: &Site, via: u64, other: u64) {
     }
 }
 
-/// The old program cannot read the removal of a zone.
-pub(super) async fn check_zone_stays(site: &Site, via: u64, other: u64) {
-    site.run_cli(&site.new, via, &words(&format!("node set-zone {via} berlin"))).await.unwrap();
-    let refusal = site.refusal(&site.new, via, &words(&format!("node set-zone {via} --off"))).await;
-    assert!(refusal.contains("upgrade finalise"), "{refusal}");
-    assert!(site.json(other, &words("node list --json")).await.to_string().contains("berlin"));
-}
-
-pub(super) async fn check_zone_removal(site: &Site, via: u64, other: u64) {
-    site.run_cli(&site.new, via, &words(&format!("node set-zone {via} --off"))).await.unwrap();
-    assert!(!site.json(other, &words("node list --json")).await.to_string().contains("berlin"));
+/// Only node 2 runs the new program.
+pub(super) async fn check_standby(site: &Site) {
+    for node in ["1", "3"] {
+        site.run_cli(&site.new, 2, &["node", "set-role", node, "site-learner"]).await.unwrap();
+    }
+    site.run_cli(&site.new, 2, &["node", "set-standby", "3"]).await.unwrap();
+    site.run_cli(&site.new, 2, &["node", "switch", "--to", "3"]).await.unwrap();
 }

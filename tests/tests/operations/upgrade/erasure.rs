@@ -1,4 +1,4 @@
-//! Erasures before and after feature level 10.
+//! Erasures during and after an upgrade.
 
 use super::Site;
 use serde_json::json;
@@ -12,15 +12,14 @@ pub(super) async fn check_erasure(site: &Site, name: &str) {
     }
 }
 
-/// The old program cannot read the record that erases notes of other records.
-pub(super) async fn check_mentions(site: &Site, via: u64, is_finalised: bool) {
+pub(super) async fn check_mentions(site: &Site, via: u64) {
     let unregister = ["profiles", "unregister", "--alias", "DEMO", "--user", "alice", "--yes"];
     site.run_cli(&site.new, via, &unregister).await.unwrap();
     let report = site.json(via, &["person", "erase", "alice", "--yes", "--json"]).await;
-    assert_eq!(report["warnings"].to_string().contains("level 10"), !is_finalised, "{report}");
+    assert!(!report["warnings"].to_string().contains("level"), "{report}");
     let shown = site.json(via, &["person", "show", "alice", "--json"]).await;
     let has_mentions = shown["places"].as_array().unwrap().iter().any(|place| place["place"] == "mentions");
-    assert_eq!(has_mentions, !is_finalised, "{shown}");
+    assert!(!has_mentions, "{shown}");
     for node in 1..=3 {
         for program in [&site.old, &site.new] {
             site.run_cli(program, node, &["history", "erase", "alice", "--yes"]).await.unwrap();

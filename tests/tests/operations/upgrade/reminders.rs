@@ -80,12 +80,6 @@ pub(super) async fn check_run_in_mixed_realm(site: &Site, new_node: u64, old_nod
     assert!(run["note"].to_string().contains("too new"), "{run}");
     let previous = run["number"].as_u64().unwrap() - 1;
     assert_eq!(wait_for_run(site, old_node, previous).await["ended_at"], run["ended_at"]);
-
-    assert!(read_invitations(site, new_node).await.iter().all(String::is_empty));
-    let period = vec![("/policies/0/safeguards/registration_days", json!(30))];
-    let file = write_changed(site, export(site, new_node).await, period);
-    let refusal = site.refusal(&site.new, new_node, &["config", "import", &file]).await;
-    assert!(refusal.contains("upgrade finalise"), "{refusal}");
 }
 
 pub(super) async fn check_results(site: &Site, server: &SmtpServer) {

@@ -1,12 +1,15 @@
-//! The settings that need feature level 9, in a realm of two releases.
+//! The settings that need feature level 9 or 10, in a realm of two releases.
 
 use super::Site;
+use passquorum_tests::ports;
 use passquorum_tests::rig::command_line;
 use serde_json::{Value, json};
 
 /// JSON pointers into the configuration, and their values.
 fn settings() -> Vec<(&'static str, Value)> {
     vec![
+        ("/general/reports/mailed", json!(["staff"])),
+        ("/general/reports/recipients", json!(["audit@corp.example"])),
         ("/general/inside_networks", json!(["192.0.2.0/24"])),
         ("/general/factors/staff/passcode_needs_password", json!(true)),
         ("/policies/0/safeguards/registration_inside_only", json!(true)),
@@ -17,6 +20,8 @@ fn settings() -> Vec<(&'static str, Value)> {
         ("/policies/0/safeguards/passcode_delay", json!(900_000)),
         ("/policies/0/safeguards/objection_link", json!(true)),
         ("/policies/0/safeguards/limit_links", json!(true)),
+        ("/policies/0/safeguards/allow_smart_card_passwords", json!(true)),
+        ("/policies/0/safeguards/registration_days", json!(30)),
         ("/policies/0/mail/sender", json!("it@branch.example")),
         ("/policies/0/mail/sender_name", json!("Branch IT")),
         (
@@ -49,15 +54,23 @@ pub(super) fn write_changed(site: &Site, mut config: Value, settings: Vec<(&str,
     file.display().to_string()
 }
 
-const LIMIT_TOKENS: [&str; 5] = ["safeguards", "--apply", "--only", "token-lifetime", "--yes"];
-
 pub(super) async fn check_results(site: &Site, via: u64, other: u64) {
     let file = write_changed(site, export(site, via).await, settings());
     site.run_cli(&site.new, via, &["config", "import", &file]).await.unwrap();
-    site.run_cli(&site.new, via, &LIMIT_TOKENS).await.unwrap();
+    let mail_server = format!("127.0.0.1:{}", ports::block(1).unwrap());
+    for command in [
+        "safeguards --apply --only token-lifetime --yes",
+        "safeguards --apply --only clear-leavers --yes",
+        "tasks run leavers",
+        &format!("mail set --server {mail_server} --sender it@corp.example --max-per-day 10000"),
+    ] {
+        site.run_cli(&site.new, via, &command.split(' ').collect::<Vec<_>>()).await.unwrap();
+    }
     let config = export(site, other).await;
     for (pointer, value) in settings() {
         assert_eq!(config.pointer(pointer), Some(&value), "{pointer}");
     }
     assert!(config["general"]["factors"]["staff"]["max_token_days"].is_u64());
+    assert_eq!(config["general"]["leaver_days"], 90);
+    assert_eq!(config["general"]["mail"]["max_per_day"], 10_000);
 }

@@ -1,20 +1,13 @@
-//! Emailing the report of staff, and the delay of a shorter retention, wait for feature level 10.
+//! Both releases delay a shorter retention.
 
 use super::{Site, settings};
 use serde_json::json;
 
-pub(super) async fn check_refusal(site: &Site, via: u64) {
-    let setting = ("/general/reports", json!({ "mailed": ["staff"], "recipients": ["audit@corp.example"] }));
-    let file = settings::write_changed(site, settings::export(site, via).await, vec![setting]);
-    let refusal = site.refusal(&site.new, via, &["config", "import", &file]).await;
-    assert!(refusal.contains("level 10"), "{refusal}");
-}
-
-pub(super) async fn check_retention(site: &Site, via: u64, other: u64, is_finalised: bool) {
+pub(super) async fn check_hold(site: &Site, via: u64, other: u64) {
     let setting = ("/general/history/retention_days", json!(30));
     let file = settings::write_changed(site, settings::export(site, via).await, vec![setting]);
     site.run_cli(&site.new, via, &["config", "import", &file]).await.unwrap();
-    for is_held in [is_finalised, false] {
+    for is_held in [true, false] {
         for node in [via, other] {
             assert_eq!(settings::export(site, node).await["general"]["history"]["retention_days"], 30);
             let status = site.json(node, &["history", "status", "--json"]).await;
