@@ -254,8 +254,6 @@ suite_upgrade() {
 }
 
 suite_slow-failures() {
-    # Only the test of the idle cost needs this program, and it fails without it.
-    await previous || true
     PASSQUORUM_FAILURES=${PASSQUORUM_FAILURES:-all} run_tests --test failures -- --show-output --skip grid::
 }
 
@@ -312,7 +310,7 @@ for suite in "${chosen[@]}"; do
         break
     fi
 done
-if is_chosen upgrade || is_chosen slow-failures; then aside previous ops/aside.sh ops/previous-release.sh; fi
+if is_chosen upgrade; then aside previous ops/aside.sh ops/previous-release.sh; fi
 if is_chosen features; then aside features ops/aside.sh ops/check-features.sh; fi
 if is_chosen licences || is_chosen advisories; then aside deny prepare_deny; fi
 run_chosen "${standard_suites[@]:1}"

@@ -62,10 +62,7 @@ fn run_chosen(mut rows: Vec<&'static Row>, choice: &str) -> Vec<String> {
     ];
     crowded.extend(rows.into_iter().map(Job::from_row));
     // A crowded machine would cause true findings, and distort the times.
-    let mut quiet = vec![
-        Job::new("a healthy realm raises no false finding", healthy::watch),
-        Job::new("the checks cost an idle node less than 1% of a core", costs::compare_idle_time),
-    ];
+    let mut quiet = vec![Job::new("a healthy realm raises no false finding", healthy::watch)];
     for part in choice.split('|').filter(|_| choice != "all") {
         assert!(crowded.iter().chain(&quiet).any(|job| job.name.contains(part)), "no name contains {part:?}");
     }
