@@ -173,7 +173,7 @@ impl Consensus for FakeConsensus {
             placement: Default::default(),
             name: format!("node-{id}"),
             role,
-            joined_as: None,
+            joined_as: Some(NodeRole::Voter),
             cluster_address: format!("node-{id}.example.com:7400"),
             leader,
             site_url: format!("https://node-{id}.example.com"),
