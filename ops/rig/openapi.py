@@ -2,13 +2,14 @@
 """Holds the OpenAPI document of the operators' API against OpenAPI 3.1, and a running realm against the document.
 
     openapi.py check DOCUMENT
-    PASSQUORUM_API_TOKEN=TOKEN openapi.py drive DOCUMENT NODE-URL...
+    PASSQUORUM_API_TOKEN=TOKEN openapi.py drive DOCUMENT RELEASED-DOCUMENT NODE-URL...
 
 The token has every scope. The realm is a throw-away one with the embedded directory, such as `passquorum demo` makes: its
 key is rotated, its leader moved, its mail set. For each operation what can be asked of it is asked, and what must be
 refused is sent: no token, one of another scope, broken and unknown fields, too much, wrong parameters. Each answer must have
 a status that the document names for the operation, and the headers and body that it names for that status. One line is
 printed for each operation. The first untruth ends it, with the operation, what was sent, what was documented and what came.
+An open enum may have only the values that it lists. Each answer must also fit the released document, apart from fields that it lacks.
 
 A node that cannot be reached is left for the next one, and 503 is repeated after Retry-After, as any client does: the
 leader may be killed meanwhile. Certificates are not checked.
@@ -32,6 +33,8 @@ from jsonschema.exceptions import RefResolutionError, SchemaError
 PATIENCE = 60  # seconds for a leader to be found
 NOBODY = "00000000-0000-4000-8000-00000000abcd"
 NO_NODE = 999999
+# The operations whose answers show something that the released document lacks, because a recipe has used it.
+USES_SOMETHING_NEW = set()
 METHODS = ("get", "put", "post", "patch", "delete")
 KEYS = {
     "document": {"openapi", "info", "servers", "security", "tags", "paths", "webhooks", "components"},
@@ -79,6 +82,15 @@ class StrictLoader(yaml.SafeLoader):
         if len(keys) != len(set(keys)):
             raise yaml.constructor.ConstructorError(None, None, "a key occurs twice", node.start_mark)
         return super().construct_mapping(node, deep)
+
+
+def with_closed_enums(text: str) -> str:
+    return text.replace("x-extensible-", "")
+
+
+def with_open_objects(text: str) -> str:
+    """Two alternatives can then both fit."""
+    return text.replace("Properties: false", "Properties: true").replace("oneOf:", "anyOf:")
 
 
 class Document:
@@ -236,13 +248,13 @@ class Nodes:
 
 
 class Driver:
-    def __init__(self, document, urls, token):
-        self.document, self.nodes, self.token = document, Nodes(urls), token
+    def __init__(self, document, released, urls, token):
+        self.document, self.released, self.nodes, self.token = document, released, Nodes(urls), token
         self.seen = {name: [] for name in document.operations}
 
     def send(self, operation, path=None, query=None, headers=None, body=None, token=None, node=0, target=None):
         """Sends one request and holds the answer against the document."""
-        target = target or operation.path
+        target = target or operation.path.partition("#")[0]
         for name, value in (path or {}).items():
             target = target.replace("{%s}" % name, urllib.parse.quote(str(value), safe=""))
         if query:
@@ -257,11 +269,14 @@ class Driver:
         answer, unsure = self.nodes.send(operation.method, target, headers, raw, node)
         shown = {name: value for name, value in headers.items() if name != "Authorization"}
         sent = f"{operation.method} {target} {shown} {(raw or b'')[:300]!r}"
-        self.judge(operation, answer, sent)
+        self.judge(self.document, operation, answer, sent)
+        if operation.id in self.released.operations.keys() - USES_SOMETHING_NEW:
+            self.judge(self.released, self.released.operations[operation.id], answer, f"{sent}, by a client of the release")
         self.seen[operation.id].append(answer.status)
         return answer, unsure, sent
 
-    def judge(self, operation, answer, sent):
+    @staticmethod
+    def judge(document, operation, answer, sent):
         def untrue(documented):
             raise Untrue(f"{operation}\n  sent:       {sent}\n  documented: {documented}\n  came:       {answer}")
 
@@ -269,10 +284,10 @@ class Driver:
         if told is None:
             untrue(f"one of {sorted(operation.responses)}")
         for name, header in told.get("headers", {}).items():
-            header, value = self.document.resolved(header), answer.headers.get(name)
+            header, value = document.resolved(header), answer.headers.get(name)
             if value is None and header.get("required") is False:
                 continue
-            if value is None or self.document.problem(header["schema"], value):
+            if value is None or document.problem(header["schema"], value):
                 untrue(f"the header {name} as {header['schema']}, and it is {value}")
         content = told.get("content")
         kind = (answer.headers.get("Content-Type") or "").split(";")[0]
@@ -285,12 +300,12 @@ class Driver:
         media = content[kind]
         if "x-line" in media:
             lines = [json.loads(line) for line in answer.body.splitlines()]
-            wrong = next((problem for line in lines if (problem := self.document.problem(media["x-line"], line))), None)
+            wrong = next((problem for line in lines if (problem := document.problem(media["x-line"], line))), None)
             if wrong or not lines or not (lines[-1].get("done") or "problem" in lines[-1]):
                 untrue(f"lines of {media['x-line']}, the last of which ends it: {wrong}")
         elif "schema" in media:
             value = answer.json() if kind.endswith("json") else answer.body.decode()
-            if problem := self.document.problem(media["schema"], value):
+            if problem := document.problem(media["schema"], value):
                 untrue(problem)
 
     def ask(self, name, expect, make=dict):
@@ -321,7 +336,7 @@ class Driver:
 
     def run(self):
         served, _ = self.nodes.send("GET", "/api/v1/openapi.yaml", {}, None)
-        if yaml.safe_load(served.body) != self.document.raw:
+        if yaml.safe_load(with_closed_enums(served.body.decode())) != self.document.raw:
             raise Untrue("the node serves another document")
         recipes = Recipes(self)
         if missing := set(self.document.operations) - set(dir(recipes)):
@@ -386,7 +401,7 @@ class Driver:
         for path in ("/api/v1/nothing", "/api/v2/status", "/api/"):
             self.problem("GET", path, 404)
         for path, item in self.document.raw["paths"].items():
-            if path.startswith("/api/"):
+            if path.startswith("/api/") and "#" not in path:
                 concrete = re.sub("{.*}", "2", path)
                 answer = self.problem("TRACE", concrete, 405)
                 allowed = {method.lower() for method in (answer.headers.get("Allow") or "").split(",")} - {"head"}
@@ -1006,6 +1021,8 @@ class Recipes:
         self.get("runReport", body={"report": "audit", "action": "configuration", "file": "csv"})
         self.get("runReport", [400], body={"report": "resets", "policy": "No such policy"})
 
+    def downloadReport(self): self.get("downloadReport", body={"report": "audit", "file": "csv"})
+
     def remindUsers(self):
         self.putMail()
         self.get("remindUsers", [202], body={"report": "must-register", "name": "alice"})
@@ -1052,16 +1069,18 @@ def main():
     match sys.argv[1:]:
         case ["check", path]:
             action = None
-        case ["drive", path, *urls] if urls:
+        case ["drive", path, released_path, *urls] if urls:
             action = urls
         case _:
             sys.exit(__doc__)
     try:
         with open(path, encoding="utf-8") as file:
-            document = Document(file.read())
+            document = Document(with_closed_enums(file.read()))
         document.check()
         if action:
-            Driver(document, action, os.environ["PASSQUORUM_API_TOKEN"]).run()
+            with open(released_path, encoding="utf-8") as file:
+                released = Document(with_open_objects(file.read()))
+            Driver(document, released, action, os.environ["PASSQUORUM_API_TOKEN"]).run()
         else:
             print(f"{len(document.operations)} operations, well formed")
     except (Untrue, RefResolutionError) as untrue:

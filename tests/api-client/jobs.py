@@ -1,4 +1,4 @@
-"""Generates a client from the OpenAPI document, and does three jobs with it in a demo realm.
+"""Generates a client from the OpenAPI document, does jobs with it in a demo realm, and lets it parse what a demo lacks.
 
     jobs.py DOCUMENT FOLDER URL
 
@@ -6,6 +6,7 @@ PASSQUORUM_API_TOKEN has the token.
 """
 
 import importlib
+import json
 import os
 import re
 import subprocess
@@ -61,6 +62,36 @@ def reset_a_password_by_a_workflow():
     assert turn.end.outcome == "done", turn
 
 
+def explain_a_user_and_read_a_report() -> None:
+    assert call("explain_user", "Asked", name="bob").policies[0].decision.allowed
+    columns = call("run_report", "ReportRequest", report="policies").columns
+    assert columns[0] in call("download_report", "ReportRequest", report="policies", file="csv").splitlines()[0]
+
+
+def parse_the_configurations_of_the_releases() -> None:
+    golden = list(Path(__file__).parents[1].glob("golden/*/config/config.json"))
+    assert golden
+    for file in golden:
+        config = json.loads(file.read_text())
+        parsed = models.RealmConfig.from_dict(config)
+        assert parsed.to_dict() == config, file
+        assert [one.endpoint.ldaps.servers for one in parsed.connections if one.endpoint != "Embedded"], file
+
+
+def parse_values_of_a_later_release() -> None:
+    reports = call("list_reports").to_dict()
+    reports["reports"][0]["name"] = "later"
+    assert models.ReportList.from_dict(reports).reports[0].name == "later"
+    config = call("get_config").to_dict()
+    config["connections"][0]["endpoint"] = {"Later": {}}
+    assert models.RealmConfig.from_dict(config).to_dict() == config
+    system = {"name": "later", "label": "Later", "target": {"later": {}}}
+    assert models.ConnectedSystem.from_dict(system).to_dict() == system
+
+
 read_the_realm()
 assign_a_passcode_as_an_operator()
 reset_a_password_by_a_workflow()
+explain_a_user_and_read_a_report()
+parse_the_configurations_of_the_releases()
+parse_values_of_a_later_release()

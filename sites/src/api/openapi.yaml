@@ -29,6 +29,9 @@ info:
     **Bodies** are one JSON object, in which an unknown field is refused. `Content-Type` is not looked at. More bytes than
     `x-body-limit` says are refused with 413, where a route reads a body at all.
 
+    **Answers can grow.** Ignore a field that you do not know, also where `additionalProperties` is false. `x-extensible-enum` lists
+    the values that this release sends and accepts, and `x-extensible-pattern` matches them. A later release can send others.
+
     **Revisions.** What has a revision is answered with it as a strong `ETag`. A change of the configuration names the
     revision that it is based on, in `If-Match` or as `base`, and is refused with 412 and the `current` one if that is not
     in force any more.
@@ -1977,6 +1980,7 @@ paths:
         '401': {$ref: '#/components/responses/Unauthenticated'}
         '403': {$ref: '#/components/responses/Forbidden'}
         '429': {$ref: '#/components/responses/TooMany'}
+        '502': {$ref: '#/components/responses/HistoryUnavailable'}
         '503': {$ref: '#/components/responses/Unavailable'}
   /api/v1/history/expire:
     post:
@@ -1990,6 +1994,7 @@ paths:
         '401': {$ref: '#/components/responses/Unauthenticated'}
         '403': {$ref: '#/components/responses/Forbidden'}
         '429': {$ref: '#/components/responses/TooMany'}
+        '502': {$ref: '#/components/responses/HistoryUnavailable'}
         '503': {$ref: '#/components/responses/Unavailable'}
         '504': {$ref: '#/components/responses/UnknownOutcome'}
   /api/v1/history/verify:
@@ -2004,6 +2009,7 @@ paths:
         '401': {$ref: '#/components/responses/Unauthenticated'}
         '403': {$ref: '#/components/responses/Forbidden'}
         '429': {$ref: '#/components/responses/TooMany'}
+        '502': {$ref: '#/components/responses/HistoryUnavailable'}
         '503': {$ref: '#/components/responses/Unavailable'}
   /api/v1/history/erase:
     post:
@@ -2303,6 +2309,32 @@ paths:
             Passquorum-Names-Outdated: {description: 'With a file, if the directory could not be read and users may be missing or outdated.', required: false, schema: {type: string, enum: ['yes']}}
           content:
             application/json: {schema: {$ref: '#/components/schemas/ReportTable'}}
+            text/csv: {schema: {type: string}}
+            application/vnd.openxmlformats-officedocument.spreadsheetml.sheet: {schema: {type: string}}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '502': {$ref: '#/components/responses/Directory'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+  /api/v1/reports/run#file:
+    post:
+      operationId: downloadReport
+      tags: [reports]
+      summary: A whole report, as a file. The audit records that it was read.
+      description: This is runReport with `file`, for generated clients that read only one media type for each status. Clients do not send `#file`.
+      security: [{token: [reports]}]
+      x-body-limit: 65536
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/ReportRequest'}}}}
+      responses:
+        '200':
+          description: The report.
+          headers:
+            Passquorum-History-Begins: {description: 'The time of the first record, if the period begins earlier.', required: false, schema: {type: string}}
+            Passquorum-Names-Outdated: {description: 'If the directory could not be read and users may be missing or outdated.', required: false, schema: {type: string, enum: ['yes']}}
+          content:
             text/csv: {schema: {type: string}}
             application/vnd.openxmlformats-officedocument.spreadsheetml.sheet: {schema: {type: string}}
         '400': {$ref: '#/components/responses/BadInput'}
@@ -2642,31 +2674,31 @@ components:
   responses:
     LabelWritten: {description: Done. The revision is the one of this write., headers: {ETag: {$ref: '#/components/headers/ETag'}}, content: {application/json: {schema: {$ref: '#/components/schemas/LabelRevision'}}}}
     ConfigChanged: {description: The new revision is in force., headers: {ETag: {$ref: '#/components/headers/ETag'}}, content: {application/json: {schema: {$ref: '#/components/schemas/ConfigRevision'}}}}
-    BadInput: {description: 'A part of the request cannot be understood; `problems` names it.', content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {status: {enum: [400]}, code: {enum: [PQ-BAD-INPUT]}}}]}}}}
-    Unauthenticated: {description: No token that is valid., headers: {WWW-Authenticate: {required: true, schema: {type: string, pattern: '^Bearer '}}}, content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {status: {enum: [401]}, code: {enum: [PQ-UNAUTHENTICATED]}}}]}}}}
-    Forbidden: {description: 'The token lacks the scope (for a join: it is unknown, expired or used), or a node of this role may not do that.', content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {status: {enum: [403]}, code: {enum: [PQ-FORBIDDEN, PQ-NOT-THIS-NODE, PQ-TOKEN-INVALID]}}}]}}}}
-    NotFound: {description: There is nothing with this name., content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {status: {enum: [404]}, code: {enum: [PQ-NOT-FOUND]}}}]}}}}
-    Conflict: {description: 'The current state of the realm does not allow this.', content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {status: {enum: [409]}, code: {enum: [PQ-QUORUM-AT-RISK, PQ-MEMBERSHIP, PQ-KEYS-CHANGED, PQ-KEY-IN-USE, PQ-TOO-MANY-KEYS, PQ-OFFLINE-KEYS, PQ-UPGRADE-NOT-READY, PQ-UPGRADE-UNFINISHED, PQ-PROGRAM-TOO-OLD, PQ-TICKET-USED]}}}]}}}}
-    PreconditionFailed: {description: 'Another revision is in force, `current`; or what is named is not in the state that the request asks for.', content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {status: {enum: [412]}, code: {enum: [PQ-STALE-REVISION, PQ-CONDITION-FAILED]}}}]}}}}
-    TooLarge: {description: 'The request is larger than the route accepts, or than the realm can store.', content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {status: {enum: [413]}, code: {enum: [PQ-TOO-LARGE]}}}]}}}}
-    InvalidConfig: {description: The configuration would not be valid; `problems` names each field., content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {status: {enum: [422]}, code: {enum: [PQ-INVALID-CONFIG]}}}]}}}}
-    BaseMissing: {description: The request has no If-Match., content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {status: {enum: [428]}, code: {enum: [PQ-BAD-INPUT]}}}]}}}}
-    TooMany: {description: The address has too many requests under way or sent too many wrong tokens., headers: {Retry-After: {$ref: '#/components/headers/RetryAfter'}}, content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {status: {enum: [429]}, code: {enum: [PQ-TOO-MANY-REQUESTS]}}}]}}}}
-    Internal: {description: Something failed that should not., content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {status: {enum: [500]}, code: {enum: [PQ-INTERNAL]}}}]}}}}
-    Directory: {description: No domain controller could be reached or it refused., content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {status: {enum: [502]}, code: {enum: [PQ-DIRECTORY-UNREACHABLE, PQ-DIRECTORY-REFUSED]}}}]}}}}
-    HistoryUnavailable: {description: The history store cannot be used., content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {status: {enum: [502]}, code: {enum: [PQ-HISTORY-UNAVAILABLE]}}}]}}}}
-    Unavailable: {description: 'Nothing was done: no quorum, too much to do, a clock that is wrong, a full outbox, or a load balancer without a node.', headers: {Retry-After: {$ref: '#/components/headers/RetryAfter'}}, content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {status: {enum: [503]}, code: {enum: [PQ-NO-QUORUM, PQ-BUSY, PQ-CLOCK-SKEW, PQ-OUTBOX-FULL, PQ-NO-NODE]}}}]}}}}
-    UnknownOutcome: {description: It may or may not have taken effect., content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {status: {enum: [504]}, code: {enum: [PQ-UNKNOWN-OUTCOME]}}}]}}}}
-    BadStep: {description: 'The request cannot be understood; or the directory found the present password wrong after all.', content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {status: {enum: [400]}, code: {enum: [PQ-BAD-INPUT, PQ-WRONG-CREDENTIALS]}}}]}}}}
-    StepConflict: {description: 'The step was already done, or the directory attribute contains data of another program.', content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {status: {enum: [409]}, code: {enum: [PQ-TICKET-USED, PQ-FOREIGN-VALUE, PQ-PROFILE-REWRITTEN]}}}]}}}}
-    RunOver: {description: 'The run or the session has ended, or belongs to another token: start again.', content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {status: {enum: [410]}, code: {enum: [PQ-SESSION-EXPIRED]}}}]}}}}
-    Locked: {description: 'Too many attempts at this person, or too many attempts, tasks or requests of this address.', headers: {Retry-After: {$ref: '#/components/headers/RetryAfter'}}, content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {status: {enum: [429]}, code: {enum: [PQ-LOCKED, PQ-TOO-MANY-REQUESTS]}}}]}}}}
-    StepFailed: {description: 'Something failed that should not, such as a script of the workflow.', content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {status: {enum: [500]}, code: {enum: [PQ-INTERNAL, PQ-SCRIPT-FAILED, PQ-COMMAND-NOT-ALLOWED]}}}]}}}}
-    StepRefused: {description: 'No domain controller could be reached or it refused, or a command of the workflow or an outside service failed.', content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {status: {enum: [502]}, code: {enum: [PQ-DIRECTORY-UNREACHABLE, PQ-DIRECTORY-REFUSED, PQ-COMMAND-FAILED, PQ-SERVICE-FAILED]}}}]}}}}
-    StepUnavailable: {description: 'Nothing was done: no quorum, too much to do, a clock that is wrong, a full outbox, no list of breached passwords, or a load balancer without a node.', headers: {Retry-After: {$ref: '#/components/headers/RetryAfter'}}, content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {status: {enum: [503]}, code: {enum: [PQ-NO-QUORUM, PQ-BUSY, PQ-CLOCK-SKEW, PQ-OUTBOX-FULL, PQ-NO-BREACH-LIST, PQ-NO-NODE]}}}]}}}}
-    HelpRefused: {description: 'The request cannot be understood; or the name, the password or what the caller said is not right; or the person is not registered.', content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {status: {enum: [400]}, code: {enum: [PQ-BAD-INPUT, PQ-WRONG-CREDENTIALS, PQ-NO-PROFILE]}}}]}}}}
+    BadInput: {description: 'A part of the request cannot be understood; `problems` names it.', content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {status: {enum: [400]}, code: {type: string, x-extensible-enum: [PQ-BAD-INPUT]}}}]}}}}
+    Unauthenticated: {description: No token that is valid., headers: {WWW-Authenticate: {required: true, schema: {type: string, pattern: '^Bearer '}}}, content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {status: {enum: [401]}, code: {type: string, x-extensible-enum: [PQ-UNAUTHENTICATED]}}}]}}}}
+    Forbidden: {description: 'The token lacks the scope (for a join: it is unknown, expired or used), or a node of this role may not do that.', content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {status: {enum: [403]}, code: {type: string, x-extensible-enum: [PQ-FORBIDDEN, PQ-NOT-THIS-NODE, PQ-TOKEN-INVALID]}}}]}}}}
+    NotFound: {description: There is nothing with this name., content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {status: {enum: [404]}, code: {type: string, x-extensible-enum: [PQ-NOT-FOUND]}}}]}}}}
+    Conflict: {description: 'The current state of the realm does not allow this.', content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {status: {enum: [409]}, code: {type: string, x-extensible-enum: [PQ-QUORUM-AT-RISK, PQ-MEMBERSHIP, PQ-KEYS-CHANGED, PQ-KEY-IN-USE, PQ-TOO-MANY-KEYS, PQ-OFFLINE-KEYS, PQ-UPGRADE-NOT-READY, PQ-UPGRADE-UNFINISHED, PQ-PROGRAM-TOO-OLD, PQ-TICKET-USED]}}}]}}}}
+    PreconditionFailed: {description: 'Another revision is in force, `current`; or what is named is not in the state that the request asks for.', content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {status: {enum: [412]}, code: {type: string, x-extensible-enum: [PQ-STALE-REVISION, PQ-CONDITION-FAILED]}}}]}}}}
+    TooLarge: {description: 'The request is larger than the route accepts, or than the realm can store.', content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {status: {enum: [413]}, code: {type: string, x-extensible-enum: [PQ-TOO-LARGE]}}}]}}}}
+    InvalidConfig: {description: The configuration would not be valid; `problems` names each field., content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {status: {enum: [422]}, code: {type: string, x-extensible-enum: [PQ-INVALID-CONFIG]}}}]}}}}
+    BaseMissing: {description: The request has no If-Match., content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {status: {enum: [428]}, code: {type: string, x-extensible-enum: [PQ-BAD-INPUT]}}}]}}}}
+    TooMany: {description: The address has too many requests under way or sent too many wrong tokens., headers: {Retry-After: {$ref: '#/components/headers/RetryAfter'}}, content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {status: {enum: [429]}, code: {type: string, x-extensible-enum: [PQ-TOO-MANY-REQUESTS]}}}]}}}}
+    Internal: {description: Something failed that should not., content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {status: {enum: [500]}, code: {type: string, x-extensible-enum: [PQ-INTERNAL]}}}]}}}}
+    Directory: {description: No domain controller could be reached or it refused., content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {status: {enum: [502]}, code: {type: string, x-extensible-enum: [PQ-DIRECTORY-UNREACHABLE, PQ-DIRECTORY-REFUSED]}}}]}}}}
+    HistoryUnavailable: {description: The history store cannot be used., content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {status: {enum: [502]}, code: {type: string, x-extensible-enum: [PQ-HISTORY-UNAVAILABLE]}}}]}}}}
+    Unavailable: {description: 'Nothing was done: no quorum, too much to do, a clock that is wrong, a full outbox, or a load balancer without a node.', headers: {Retry-After: {$ref: '#/components/headers/RetryAfter'}}, content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {status: {enum: [503]}, code: {type: string, x-extensible-enum: [PQ-NO-QUORUM, PQ-BUSY, PQ-CLOCK-SKEW, PQ-OUTBOX-FULL, PQ-NO-NODE]}}}]}}}}
+    UnknownOutcome: {description: It may or may not have taken effect., content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {status: {enum: [504]}, code: {type: string, x-extensible-enum: [PQ-UNKNOWN-OUTCOME]}}}]}}}}
+    BadStep: {description: 'The request cannot be understood; or the directory found the present password wrong after all.', content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {status: {enum: [400]}, code: {type: string, x-extensible-enum: [PQ-BAD-INPUT, PQ-WRONG-CREDENTIALS]}}}]}}}}
+    StepConflict: {description: 'The step was already done, or the directory attribute contains data of another program.', content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {status: {enum: [409]}, code: {type: string, x-extensible-enum: [PQ-TICKET-USED, PQ-FOREIGN-VALUE, PQ-PROFILE-REWRITTEN]}}}]}}}}
+    RunOver: {description: 'The run or the session has ended, or belongs to another token: start again.', content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {status: {enum: [410]}, code: {type: string, x-extensible-enum: [PQ-SESSION-EXPIRED]}}}]}}}}
+    Locked: {description: 'Too many attempts at this person, or too many attempts, tasks or requests of this address.', headers: {Retry-After: {$ref: '#/components/headers/RetryAfter'}}, content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {status: {enum: [429]}, code: {type: string, x-extensible-enum: [PQ-LOCKED, PQ-TOO-MANY-REQUESTS]}}}]}}}}
+    StepFailed: {description: 'Something failed that should not, such as a script of the workflow.', content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {status: {enum: [500]}, code: {type: string, x-extensible-enum: [PQ-INTERNAL, PQ-SCRIPT-FAILED, PQ-COMMAND-NOT-ALLOWED]}}}]}}}}
+    StepRefused: {description: 'No domain controller could be reached or it refused, or a command of the workflow or an outside service failed.', content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {status: {enum: [502]}, code: {type: string, x-extensible-enum: [PQ-DIRECTORY-UNREACHABLE, PQ-DIRECTORY-REFUSED, PQ-COMMAND-FAILED, PQ-SERVICE-FAILED]}}}]}}}}
+    StepUnavailable: {description: 'Nothing was done: no quorum, too much to do, a clock that is wrong, a full outbox, no list of breached passwords, or a load balancer without a node.', headers: {Retry-After: {$ref: '#/components/headers/RetryAfter'}}, content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {status: {enum: [503]}, code: {type: string, x-extensible-enum: [PQ-NO-QUORUM, PQ-BUSY, PQ-CLOCK-SKEW, PQ-OUTBOX-FULL, PQ-NO-BREACH-LIST, PQ-NO-NODE]}}}]}}}}
+    HelpRefused: {description: 'The request cannot be understood; or the name, the password or what the caller said is not right; or the person is not registered.', content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {status: {enum: [400]}, code: {type: string, x-extensible-enum: [PQ-BAD-INPUT, PQ-WRONG-CREDENTIALS, PQ-NO-PROFILE]}}}]}}}}
     PartlyFailed: {description: 'Only with `Prefer`. A user, domain or check failed. `code` is that of the first, and `result` has all.', content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {status: {enum: [422]}}}]}}}}
-    PasswordRefused: {description: The new password does not meet the rules of the policy or the domain., content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {status: {enum: [422]}, code: {enum: [PQ-PASSWORD-POLICY]}}}]}}}}
+    PasswordRefused: {description: The new password does not meet the rules of the policy or the domain., content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {status: {enum: [422]}, code: {type: string, x-extensible-enum: [PQ-PASSWORD-POLICY]}}}]}}}}
 
   schemas:
     # What recurs.
@@ -2683,8 +2715,8 @@ components:
     Names: {type: array, items: {$ref: '#/components/schemas/Name'}}
     Sealed: {type: string, contentEncoding: base64, description: Sealed under the realm's key.}
     Hash: {type: array, items: {type: integer, minimum: 0, maximum: 255}, minItems: 32, maxItems: 32}
-    Role: {enum: [voter, site-learner, dmz-learner]}
-    Scope: {enum: [read, labels, config, nodes, backup, profiles, workflows, helpdesk, first-password, reports], description: What a token may be used for.}
+    Role: {type: string, x-extensible-enum: [voter, site-learner, dmz-learner]}
+    Scope: {type: string, x-extensible-enum: [read, labels, config, nodes, backup, profiles, workflows, helpdesk, first-password, reports], description: What a token may be used for.}
     Fence:
       type: object
       additionalProperties: false
@@ -2704,7 +2736,7 @@ components:
         problems: {type: array, minItems: 1, items: {$ref: '#/components/schemas/FieldProblem'}}
         current: {type: integer, description: The revision that is in force.}
         result: {type: object, description: 'With `Prefer`, what a long task has done. It has the fields of a successful answer.'}
-        conflict: {enum: [repeated, unfinished, busy, key-used], description: 'Why a helpdesk action or a link got PQ-TICKET-USED. `remedy` says what to do.'}
+        conflict: {type: string, x-extensible-enum: [repeated, unfinished, busy, key-used], description: 'Why a helpdesk action or a link got PQ-TICKET-USED. `remedy` says what to do.'}
         run: {$ref: '#/components/schemas/Run'}
     FieldProblem:
       type: object
@@ -2745,7 +2777,7 @@ components:
       required: [severity, what, remedy]
       properties:
         code: {type: string, pattern: '^[a-z-]+$', description: The kind of problem. Later releases add codes.}
-        severity: {enum: [bad, warning, note]}
+        severity: {type: string, x-extensible-enum: [bad, warning, note]}
         node: {$ref: '#/components/schemas/NodeIdOrNone', description: 'The affected node, or null for the realm.'}
         subject: {type: string, description: Distinguishes findings with the same code and node.}
         what: {type: string}
@@ -2786,8 +2818,8 @@ components:
       properties:
         id: {$ref: '#/components/schemas/NodeId'}
         name: {type: string}
-        role: {enum: [voter, learner]}
-        joined_as: {enum: [voter, site-learner, dmz-learner], description: 'What it is to be: a voter is a learner until it keeps up.'}
+        role: {type: string, x-extensible-enum: [voter, learner]}
+        joined_as: {type: string, x-extensible-enum: [voter, site-learner, dmz-learner], description: 'What it is to be: a voter is a learner until it keeps up.'}
         cluster_address: {type: string}
         leader: {type: boolean}
         site_url: {type: string}
@@ -2795,7 +2827,7 @@ components:
         lag: {$ref: '#/components/schemas/CountOrNone'}
         stalled: {type: boolean, description: 'Present while it lacks an entry that the leader has had for some seconds, or its disk could store none.'}
         answers: {type: [boolean, 'null']}
-        engine: {enum: [journal, sled, null], description: 'What holds its log. Null until it has told this node; earlier releases never do.'}
+        engine: {type: [string, 'null'], x-extensible-enum: [journal, sled, null], description: 'What holds its log. Null until it has told this node; earlier releases never do.'}
         zone: {type: [string, 'null']}
         tie_breaker: {type: boolean}
         standby: {type: boolean, description: Present only on the standby.}
@@ -2804,7 +2836,7 @@ components:
       additionalProperties: false
       required: [state]
       properties:
-        state: {enum: [waiting, 'off', current, stepped-back, failing]}
+        state: {type: string, x-extensible-enum: [waiting, 'off', current, stepped-back, failing]}
         fence: {$ref: '#/components/schemas/Fence'}
         found: {$ref: '#/components/schemas/Fence'}
         error: {type: string}
@@ -2824,10 +2856,10 @@ components:
         seq: {type: integer}
         time: {type: string, format: date-time}
         event: {type: string, examples: [password.reset]}
-        outcome: {enum: [begun, success, failure, unknown]}
+        outcome: {type: string, x-extensible-enum: [begun, success, failure, unknown]}
         text: {type: string}
         node: {$ref: '#/components/schemas/NodeId'}
-        actor: {enum: [realm, local-operator, api-token, join-token, anonymous, user, helpdesk, administrator]}
+        actor: {type: string, x-extensible-enum: [realm, local-operator, api-token, join-token, anonymous, user, helpdesk, administrator]}
         actor_id: {type: string}
         subject: {type: string, pattern: '^[0-9a-f]{64}$'}
         person: {type: string}
@@ -2851,7 +2883,7 @@ components:
         hash: {$ref: '#/components/schemas/Hash'}
     Actor:
       oneOf:
-        - enum: [Realm, Anonymous]
+        - {type: string, x-extensible-enum: [Realm, Anonymous]}
         - type: object
           additionalProperties: false
           minProperties: 1
@@ -2866,11 +2898,11 @@ components:
     AuditEvent:
       description: 'What happened: a word, or one field named by the word with what belongs to it.'
       oneOf:
-        - enum: [PeopleSearched, RealmCreated, AttemptSucceeded, AttemptFailed, LockLifted, BackupBegun, ConfigExported, PointRemoved, MirrorRebuilt, SelfTestBegun, PasscodeSpent, ProfileRewritten, MailCodeSpent, NotificationsChosen, ComputerRevoked, ComputerReinstated, ChallengeAnswered, ChallengeRefused, ReportRead, SetupLinkMade, PersonErased, HistoryMoved, PasscodeWithdrawn, EarlierPasswordTyped, FirstPasswordLinkUsed, IdOwnersRecorded, ClaimedStaffForgotten, ObjectionCleared, ObjectAdopted, UserRenamed, RetentionHoldEnded, RollbackVoided, OutsideChangeRepaired]
+        - {type: string, x-extensible-enum: [PeopleSearched, RealmCreated, AttemptSucceeded, AttemptFailed, LockLifted, BackupBegun, ConfigExported, PointRemoved, MirrorRebuilt, SelfTestBegun, PasscodeSpent, ProfileRewritten, MailCodeSpent, NotificationsChosen, ComputerRevoked, ComputerReinstated, ChallengeAnswered, ChallengeRefused, ReportRead, SetupLinkMade, PersonErased, HistoryMoved, PasscodeWithdrawn, EarlierPasswordTyped, FirstPasswordLinkUsed, IdOwnersRecorded, ClaimedStaffForgotten, ObjectionCleared, ObjectAdopted, UserRenamed, RetentionHoldEnded, RollbackVoided, OutsideChangeRepaired]}
         - type: object
           minProperties: 1
           maxProperties: 1
-          propertyNames: {enum: [JoinTokenCreated, NodeAdmitted, NodeRoleChanged, NodeRemoved, ApiTokenCreated, ApiTokenRevoked, Backup, Approval, ConfigChanged, LabelWritten, LabelRemoved, AttemptCounted, TicketOpened, TicketClosed, SignedIn, SignInRefused, NotServed, ConfigRefused, Refused, LeadershipTransferred, NodeLeaving, ReplacementTokenCreated, NodeMoved, NodePlaced, SiteUrlChanged, RealmRestored, RealmRecovered, NodeCertified, KeyRotationBegun, KeyInUse, KeyRetired, CaRotation, LevelRaised, DrillBegun, DrillEnded, ProfilesBegun, ProfilesEnded, ProfileTaken, PasscodeAssigned, ProfilesTaken, MailQueued, MailClosed, CallerVerified, Call, AnswersShown, MailCodeSent, WorkflowRehearsed, WorkflowsExported, AccessRefused, DailyTaskAsked, PeopleReminded, DailyTaskEnded, SessionEnded, JoinTokenRevoked, MailReleased, CredentialAdded, CredentialRemoved, CredentialUsed, ExchangeBegun, ExchangeFailed, CallerVerifiedAnotherWay, PasswordWouldBeRefused, ControllerChanged, OfflineKeyMade, OfflineKeyRetired, WebhookTested, NotesErased, BulkTaskRequested, BulkTaskApproved, BulkTaskStopped, BulkTaskEnded, SelfServiceLocked, Objected, PasswordChangeForced, Unregistered, RadiusServerChanged, FirstPasswordLinkSent, SelfTestEnded]}
+          propertyNames: {type: string, x-extensible-enum: [JoinTokenCreated, NodeAdmitted, NodeRoleChanged, NodeRemoved, ApiTokenCreated, ApiTokenRevoked, Backup, Approval, ConfigChanged, LabelWritten, LabelRemoved, AttemptCounted, TicketOpened, TicketClosed, SignedIn, SignInRefused, NotServed, ConfigRefused, Refused, LeadershipTransferred, NodeLeaving, ReplacementTokenCreated, NodeMoved, NodePlaced, SiteUrlChanged, RealmRestored, RealmRecovered, NodeCertified, KeyRotationBegun, KeyInUse, KeyRetired, CaRotation, LevelRaised, DrillBegun, DrillEnded, ProfilesBegun, ProfilesEnded, ProfileTaken, PasscodeAssigned, ProfilesTaken, MailQueued, MailClosed, CallerVerified, Call, AnswersShown, MailCodeSent, WorkflowRehearsed, WorkflowsExported, AccessRefused, DailyTaskAsked, PeopleReminded, DailyTaskEnded, SessionEnded, JoinTokenRevoked, MailReleased, CredentialAdded, CredentialRemoved, CredentialUsed, ExchangeBegun, ExchangeFailed, CallerVerifiedAnotherWay, PasswordWouldBeRefused, ControllerChanged, OfflineKeyMade, OfflineKeyRetired, WebhookTested, NotesErased, BulkTaskRequested, BulkTaskApproved, BulkTaskStopped, BulkTaskEnded, SelfServiceLocked, Objected, PasswordChangeForced, Unregistered, RadiusServerChanged, FirstPasswordLinkSent, SelfTestEnded]}
     BackupSchedule:
       type: object
       additionalProperties: false
@@ -3101,7 +3133,7 @@ components:
       required: [object, change, fields]
       properties:
         object: {type: string}
-        change: {enum: [added, removed, changed]}
+        change: {type: string, x-extensible-enum: [added, removed, changed]}
         fields: {type: array, items: {$ref: '#/components/schemas/FieldDifference'}}
     FieldDifference:
       type: object
@@ -3126,7 +3158,7 @@ components:
       properties:
         id: {$ref: '#/components/schemas/Id'}
         alias: {type: string, title: 'Alias', description: 'The domain''s short name, usually its NetBIOS name. Users see it, and can type it before a backslash and their user name.'}
-        endpoint: {oneOf: [{const: Embedded}, {type: object, additionalProperties: false, required: [Ldaps], properties: {Ldaps: {$ref: '#/components/schemas/Ldaps'}}}]}
+        endpoint: {oneOf: [{type: string, x-extensible-enum: [Embedded]}, {type: object, additionalProperties: false, required: [Ldaps], properties: {Ldaps: {$ref: '#/components/schemas/Ldaps'}}}]}
         profile_attribute: {type: string, title: 'Profile attribute', description: 'The user attribute that stores the encrypted questions and answers.'}
         former_profile_attribute: {$ref: '#/components/schemas/TextOrNone', title: 'Former profile attribute', description: 'The attribute that stored the profiles before. Needed until all profiles have been moved (passquorum profiles migrate).'}
     Ldaps:
@@ -3140,7 +3172,7 @@ components:
         bind_name: {type: string, title: 'Name', description: 'A DN. With Active Directory also a user principal name or DOMAIN\name.'}
         bind_password: {$ref: '#/components/schemas/Sealed', title: 'Password'}
         push_sites: {$ref: '#/components/schemas/PushSites', title: 'AD sites to push to', description: 'Active Directory only. Each change to a user goes at once to every controller in these sites, without waiting for replication. The service account needs an extra permission (passquorum directory check).'}
-        kind: {enum: [active-directory, openldap, '389', ad-lds], default: active-directory, title: 'Directory type'}
+        kind: {type: string, x-extensible-enum: [active-directory, openldap, '389', ad-lds], default: active-directory, title: 'Directory type'}
         protected_groups: {$ref: '#/components/schemas/Names', title: 'Protected groups', description: 'Members are treated as protected accounts, like Domain Admins. While one of these groups is missing and its members are unknown, every account counts as protected.'}
         user_filter: {$ref: '#/components/schemas/TextOrNone', title: 'User filter', description: 'OpenLDAP and 389 only. An LDAP filter for the entries that are users, such as (objectClass=posixAccount). Leave empty for inetOrgPerson.'}
         disabled_filter: {$ref: '#/components/schemas/TextOrNone', title: 'Filter for disabled accounts', description: 'OpenLDAP and 389 only. Users who match this LDAP filter, such as (loginShell=/bin/false), count as disabled and get no new password.'}
@@ -3155,7 +3187,7 @@ components:
       properties: {connection: {$ref: '#/components/schemas/Id'}, group: {$ref: '#/components/schemas/Name'}, role: {$ref: '#/components/schemas/AdminRole'}}
     AdminRole:
       oneOf:
-        - {enum: [full, read-only, auditor, responder]}
+        - {type: string, x-extensible-enum: [full, read-only, auditor, responder]}
         - {type: object, additionalProperties: false, required: [policy-administrator], properties: {policy-administrator: {type: array, minItems: 1, items: {$ref: '#/components/schemas/Id'}, description: The policies that they may edit.}}}
     RoleScope:
       type: object
@@ -3206,7 +3238,7 @@ components:
       additionalProperties: false
       required: [offered]
       properties:
-        offered: {type: array, minItems: 1, maxItems: 15, items: {anyOf: [{enum: [questions, email-code]}, {$ref: '#/components/schemas/Factor'}]}, title: 'Offered methods', description: 'Users register these methods, and use them to verify their identity.'}
+        offered: {type: array, minItems: 1, maxItems: 15, items: {anyOf: [{type: string, x-extensible-enum: [questions, email-code]}, {$ref: '#/components/schemas/Factor'}]}, title: 'Offered methods', description: 'Users register these methods, and use them to verify their identity.'}
         needs: {$ref: '#/components/schemas/Requirement'}
         privileged: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/Privileged'}], title: 'Require more from privileged users', description: 'These are administrators, operators, protected accounts and the members of the privileged groups.'}
         questions_until: {type: [string, 'null'], pattern: '^[0-9]{4}-[0-9]{2}-[0-9]{2}$', title: 'Last day for security questions', description: 'Applies once you stop offering security questions. Until the end of this day (UTC), users who never had a strong method can still pass with their answers alone, and must then register a method. After it, or without a date, users without a method need a temporary access code.'}
@@ -3252,9 +3284,9 @@ components:
         registration_days: {type: [integer, 'null'], title: 'Registration deadline, in days from the first invitation', description: '1 to 365. Counts from each user''s first invitation or, until they are invited, from the day they first had to register. After the deadline, their password is no longer enough for a first registration.'}
         registration_until: {type: [string, 'null'], title: 'Registration deadline, as a date', description: 'After this day (UTC), users who never had a strong method need a temporary access code or a link for a first password, unless the workflow verifies them by questions or a private address.'}
         outside_methods: {type: [integer, 'null'], title: 'More methods outside the company network', description: 'How many methods a reset or unlock requires outside the company network: 2 or more. A passkey alone is still enough if it is enough on the company network.'}
-        inside_only_tasks: {type: array, items: {enum: [forgot-password, unlock-account, manage-passwords, register, manage-profile, use-passcode, notifications, custom]}, title: 'Workflows restricted to the company network'}
+        inside_only_tasks: {type: array, items: {type: string, x-extensible-enum: [forgot-password, unlock-account, manage-passwords, register, manage-profile, use-passcode, notifications, custom]}, title: 'Workflows restricted to the company network'}
         verify_by_number: {type: boolean, title: 'Verify callers with their own methods', description: 'The operator gives the caller a number. The caller enters it on the Self-Service site and uses one of their methods. Requires “Operators must verify the caller first” in the policy.'}
-        approvers: {type: array, items: {enum: [staff, manager]}, title: 'Approval for callers without a method', description: 'Approval is needed only when the operator verifies a caller manually. One approval is enough. Without approvers, or if the policy does not require caller verification, operators act alone.'}
+        approvers: {type: array, items: {type: string, x-extensible-enum: [staff, manager]}, title: 'Approval for callers without a method', description: 'Approval is needed only when the operator verifies a caller manually. One approval is enough. Without approvers, or if the policy does not require caller verification, operators act alone.'}
         send_passcodes: {type: boolean, title: 'Email temporary access codes', description: 'Operators do not see the code. It goes to a private address that the user confirmed after registering a strong method, or else to their Active Directory address if they cannot edit it. Users without such an address get no code.'}
         passcode_delay: {$ref: '#/components/schemas/Span', title: 'Delay temporary access codes', description: 'A code from the helpdesk works only after this time, so that the user has time to report an impostor. 1 minute to 72 hours, or 0 for no delay.'}
         objection_link: {type: boolean, title: '“This was not me” link in notifications', description: 'The link blocks the user''s self-service for a day, suspends the methods involved and alerts the administrators.'}
@@ -3292,7 +3324,7 @@ components:
         denied: {type: array, items: {$ref: '#/components/schemas/RoleScope'}, description: 'Members of these groups may not help the users of this policy, even if the realm lets them help every user.'}
         tasks: {type: array, items: {$ref: '#/components/schemas/HelpdeskTask'}, description: 'What may be done one by one. Left out, unlock-profile, assign-passcode and enforce-update.', title: 'Allowed helpdesk actions'}
         workflows: {type: array, maxItems: 20, items: {$ref: '#/components/schemas/HelpdeskWorkflow'}, description: What may be done in one go.}
-        must_change: {enum: [always, operator-chooses], default: always, title: 'After an operator has set a password'}
+        must_change: {type: string, x-extensible-enum: [always, operator-chooses], default: always, title: 'After an operator has set a password'}
         verification: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/Verification'}], title: 'Operators must verify the caller first', description: 'The caller uses a registered method. To help users who have none, also allow manual verification.'}
         caller_factors: {type: array, maxItems: 8, items: {$ref: '#/components/schemas/Factor'}, title: 'Caller verification method', description: 'The caller reads out a code or approves a notification. If none is chosen, the policy''s strong methods apply, except passkeys and identity providers.'}
         another_way: {type: boolean, title: 'Operators may verify a caller manually', description: 'For example, by calling back. The operator''s reason is audited, but not checked. The Safeguards page can require a second person''s approval.'}
@@ -3305,9 +3337,9 @@ components:
       properties:
         questions: {type: integer, minimum: 0, title: 'Number of questions', description: '0 turns verification by questions off.'}
         valid_for: {$ref: '#/components/schemas/Span', title: 'Verification lifetime', description: '1 minute to 1 hour.'}
-        from: {enum: [mandatory, helpdesk, both], default: mandatory, title: 'Question type'}
-        how: {oneOf: [{enum: [operator-types, operator-sees]}, {type: object, additionalProperties: false, required: [characters], properties: {characters: {type: integer, minimum: 1, maximum: 8}}}], default: operator-types, title: 'How the answers are compared', description: 'Checking single characters or showing the answer works only if the answer itself is stored, not just its hash. Answers to helpdesk questions are always stored; for mandatory questions, turn storing on under Advanced, Questions. An operator who sees an answer could misuse it.'}
-    HelpdeskTask: {enum: [unlock-profile, assign-passcode, enforce-update, reset-password, force-change, unlock-account, enable-account, remove-method, send-first-password-link]}
+        from: {type: string, x-extensible-enum: [mandatory, helpdesk, both], default: mandatory, title: 'Question type'}
+        how: {oneOf: [{type: string, x-extensible-enum: [operator-types, operator-sees]}, {type: object, additionalProperties: false, required: [characters], properties: {characters: {type: integer, minimum: 1, maximum: 8}}}], default: operator-types, title: 'How the answers are compared', description: 'Checking single characters or showing the answer works only if the answer itself is stored, not just its hash. Answers to helpdesk questions are always stored; for mandatory questions, turn storing on under Advanced, Questions. An operator who sees an answer could misuse it.'}
+    HelpdeskTask: {type: string, x-extensible-enum: [unlock-profile, assign-passcode, enforce-update, reset-password, force-change, unlock-account, enable-account, remove-method, send-first-password-link]}
     HelpdeskWorkflow:
       description: Tasks that an operator does in one go, whether or not they may be done one by one. It ends with the first that fails. `first` is what the operator is asked before; its script and command are told their logon name as `values.operator`, and what is entered in a field `note`, or set as `note` by the script, goes into the audit.
       type: object
@@ -3327,7 +3359,7 @@ components:
       additionalProperties: false
       required: [questions, optional_to_register, user_defined_to_register, min_question_length, min_answer_length, reject_same_answer, reject_answer_in_question]
       properties:
-        questions: {type: array, items: {type: object, additionalProperties: false, required: [id, kind, text], properties: {id: {$ref: '#/components/schemas/Id'}, kind: {enum: [mandatory, optional, helpdesk]}, text: {type: string}, texts: {$ref: '#/components/schemas/Translations'}}}}
+        questions: {type: array, items: {type: object, additionalProperties: false, required: [id, kind, text], properties: {id: {$ref: '#/components/schemas/Id'}, kind: {type: string, x-extensible-enum: [mandatory, optional, helpdesk]}, text: {type: string}, texts: {$ref: '#/components/schemas/Translations'}}}}
         optional_to_register: {type: integer, title: 'Optional questions per user', description: 'How many each user chooses from the question list.'}
         user_defined_to_register: {type: integer, title: 'User-defined questions per user', description: 'Anyone who enters the user name sees these questions, and so learns that the user has registered. 0 avoids this.'}
         min_question_length: {type: integer, title: 'Minimum length of a user''s own question', description: 'Characters.'}
@@ -3399,7 +3431,7 @@ components:
       additionalProperties: false
       required: [properties, shortest]
       properties:
-        properties: {type: array, items: {enum: [account-name, display-name, principal-name, mail]}, title: 'Details of the user to refuse'}
+        properties: {type: array, items: {type: string, x-extensible-enum: [account-name, display-name, principal-name, mail]}, title: 'Details of the user to refuse'}
         shortest: {type: integer, title: 'Shortest part to refuse', description: 'Names and addresses are split into parts at every character that is not a letter or a digit. Parts with fewer characters than this are allowed in a password.'}
     Passwords:
       type: object
@@ -3417,7 +3449,7 @@ components:
       properties:
         id: {$ref: '#/components/schemas/Id'}
         name: {type: string, title: 'Name'}
-        mode: {enum: ['off', shadow, 'on'], title: 'State'}
+        mode: {type: string, x-extensible-enum: ['off', shadow, 'on'], title: 'State'}
         scope: {type: array, items: {$ref: '#/components/schemas/PasswordScope'}}
         rules: {type: array, items: {$ref: '#/components/schemas/PolicyRule'}}
         message: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/PolicyMessage'}]}
@@ -3497,7 +3529,7 @@ components:
       required: [longest]
       properties:
         longest: {type: integer, title: 'Maximum adjacent keys', description: 'For example, a maximum of 3 refuses qwer and 1qaz.'}
-        layouts: {type: array, items: {enum: [qwerty, qwertz, azerty]}, title: 'Keyboards'}
+        layouts: {type: array, items: {type: string, x-extensible-enum: [qwerty, qwertz, azerty]}, title: 'Keyboards'}
     WordRule:
       type: object
       additionalProperties: false
@@ -3543,7 +3575,7 @@ components:
       properties:
         connection: {$ref: '#/components/schemas/Id'}
         container: {$ref: '#/components/schemas/Name', title: 'DN of the rules object', description: 'Such as CN=passquorum-rules,CN=One Identity,CN=System,DC=corp,DC=example. The leader creates it; its parent must exist.'}
-        on_failure: {enum: [open, closed], title: 'When a controller cannot use its rules'}
+        on_failure: {type: string, x-extensible-enum: [open, closed], title: 'When a controller cannot use its rules'}
         without_proof: {type: boolean, default: false, title: 'Do not check that the controllers enforce the rules', description: 'The check needs NTLM and the RPC ports. Without the check, the realm relies on what the agent on each domain controller reports.'}
 
     ConnectedSystem:
@@ -3553,8 +3585,8 @@ components:
       properties:
         name: {$ref: '#/components/schemas/Identifier', title: 'Name', description: 'For policies and commands: up to 32 lowercase letters, digits and underscores.'}
         label: {type: string, title: 'Label', description: 'What users call the system.'}
-        user_attribute: {enum: [account-name, principal-name, mail, employee-id, employee-number], default: account-name, title: 'Source attribute', description: 'The attribute in the user''s own directory that identifies their account in the connected system. Users must not be able to write it.'}
-        target: {oneOf: [{type: object, additionalProperties: false, required: [ldap], properties: {ldap: {$ref: '#/components/schemas/LdapTarget'}}}, {type: object, additionalProperties: false, required: [scim], properties: {scim: {$ref: '#/components/schemas/ScimTarget'}}}]}
+        user_attribute: {type: string, x-extensible-enum: [account-name, principal-name, mail, employee-id, employee-number], default: account-name, title: 'Source attribute', description: 'The attribute in the user''s own directory that identifies their account in the connected system. Users must not be able to write it.'}
+        target: {oneOf: [{type: object, additionalProperties: false, required: [ldap], properties: {ldap: {$ref: '#/components/schemas/LdapTarget'}}}, {type: object, additionalProperties: false, required: [scim], properties: {scim: {$ref: '#/components/schemas/ScimTarget'}}}, {type: object, not: {anyOf: [{required: [ldap]}, {required: [scim]}]}, description: A kind of system that a later release adds.}]}
 
     LdapTarget:
       type: object
@@ -3562,7 +3594,7 @@ components:
       required: [connection, excluded_groups]
       properties:
         connection: {$ref: '#/components/schemas/Id', title: 'Connection', description: 'Its service account needs permission to reset passwords.'}
-        attribute: {enum: [account-name, principal-name, mail, employee-id, employee-number], default: account-name, title: 'Target attribute', description: 'It must equal the source attribute for exactly one account in the connected system.'}
+        attribute: {type: string, x-extensible-enum: [account-name, principal-name, mail, employee-id, employee-number], default: account-name, title: 'Target attribute', description: 'It must equal the source attribute for exactly one account in the connected system.'}
         excluded_groups: {$ref: '#/components/schemas/Names', title: 'Excluded groups', description: 'Passwords of their members, including nested members, are never synchronised. Add the system''s administrator groups.'}
 
     ScimTarget:
@@ -3573,7 +3605,7 @@ components:
         url: {type: string, maxLength: 1000, title: 'Base URL', description: 'Without /Users, such as https://scim.example.com/v2.'}
         token: {$ref: '#/components/schemas/Sealed', title: 'Bearer token', description: 'Enter it again if you change the base URL.'}
         authorities: {type: string, title: 'Trusted CAs', description: 'PEM certificates of the CAs that sign the service''s certificate. Leave empty to use the CAs that the node''s operating system trusts.'}
-        attribute: {enum: [userName, externalId], default: userName, title: 'Target attribute', description: 'It must equal the source attribute for exactly one account in the connected system.'}
+        attribute: {type: string, x-extensible-enum: [userName, externalId], default: userName, title: 'Target attribute', description: 'It must equal the source attribute for exactly one account in the connected system.'}
         excluded_groups: {type: array, maxItems: 100, items: {type: string}, title: 'Excluded groups', description: 'The groups'' display names in the SCIM service. Passwords of their members are never synchronised. Add the system''s administrator groups.'}
 
     NewConnectedSystem:
@@ -3618,7 +3650,7 @@ components:
       properties:
         name: {$ref: '#/components/schemas/Identifier'}
         label: {type: string}
-        result: {enum: [set, refused, unreachable, unknown, no-account, not-allowed], description: '`unknown`: the password was sent, and no answer came.'}
+        result: {type: string, x-extensible-enum: [set, refused, unreachable, unknown, no-account, not-allowed], description: '`unknown`: the password was sent, and no answer came.'}
         text: {type: string}
     Controllers:
       type: object
@@ -3645,7 +3677,7 @@ components:
       required: [name, enforcement, agent_runs, problems]
       properties:
         name: {type: string}
-        enforcement: {enum: [enforces, old-rules, does-not-enforce, refuses-everything, not-proved]}
+        enforcement: {type: string, x-extensible-enum: [enforces, old-rules, does-not-enforce, refuses-everything, not-proved]}
         agent_runs: {type: boolean}
         problems: {type: array, items: {type: string}}
     ExplainedRules:
@@ -3661,7 +3693,7 @@ components:
       required: [text, source, from, everywhere, decides]
       properties:
         text: {type: string}
-        source: {enum: [domain, pso, password-policy, management-policy]}
+        source: {type: string, x-extensible-enum: [domain, pso, password-policy, management-policy]}
         from: {type: string}
         everywhere: {type: boolean}
         decides: {type: boolean, description: False if another rule is as strict or stricter.}
@@ -3695,7 +3727,7 @@ components:
       required: [id, kind, name, description, enabled, activities]
       properties:
         id: {$ref: '#/components/schemas/Id'}
-        kind: {enum: [register, manage-profile, forgot-password, manage-passwords, unlock-account, custom, use-passcode, notifications]}
+        kind: {type: string, x-extensible-enum: [register, manage-profile, forgot-password, manage-passwords, unlock-account, custom, use-passcode, notifications]}
         name: {type: string}
         names: {$ref: '#/components/schemas/Translations'}
         description: {type: string}
@@ -3758,7 +3790,7 @@ components:
       additionalProperties: false
       required: [offered]
       properties:
-        offered: {type: array, items: {enum: [password, account, questions, other, failure, helpdesk, reminders]}, title: 'Emails that users can turn off'}
+        offered: {type: array, items: {type: string, x-extensible-enum: [password, account, questions, other, failure, helpdesk, reminders]}, title: 'Emails that users can turn off'}
         around: {$ref: '#/components/schemas/Around'}
     RegisterPrivateAddress:
       type: object
@@ -3801,7 +3833,7 @@ components:
         required: {type: boolean}
         kind:
           oneOf:
-            - enum: [Label, Checkbox]
+            - {type: string, x-extensible-enum: [Label, Checkbox]}
             - type: object
               additionalProperties: false
               minProperties: 1
@@ -3816,9 +3848,9 @@ components:
       additionalProperties: false
       required: [ask]
       properties:
-        ask: {oneOf: [{const: All}, {type: object, additionalProperties: false, required: [Random], properties: {Random: {type: integer}}}, {type: object, additionalProperties: false, required: [These], properties: {These: {type: array, items: {$ref: '#/components/schemas/Id'}}}}]}
-        from: {type: array, items: {enum: [mandatory, optional, own]}}
-        too_few: {enum: [ask-all, refuse]}
+        ask: {oneOf: [{type: string, x-extensible-enum: [All]}, {type: object, additionalProperties: false, required: [Random], properties: {Random: {type: integer}}}, {type: object, additionalProperties: false, required: [These], properties: {These: {type: array, items: {$ref: '#/components/schemas/Id'}}}}]}
+        from: {type: array, items: {type: string, x-extensible-enum: [mandatory, optional, own]}}
+        too_few: {type: string, x-extensible-enum: [ask-all, refuse]}
         name_wrong: {type: boolean}
     MailCodeAuthentication:
       type: object
@@ -3827,8 +3859,8 @@ components:
       properties:
         digits: {type: integer, title: 'Code length', description: '6 to 10.'}
         life: {$ref: '#/components/schemas/Span', title: 'Code lifetime', description: '1 to 30 minutes. Email may take a minute or two.'}
-        to: {enum: [directory, private, private-or-directory], title: 'Send the code to', description: 'Users register a private address in a workflow that contains the activity “Register private email address”.'}
-    Factor: {type: string, pattern: '^(app|passkey|recovery-code|radius|(provider|identity):[a-z][a-z0-9_]{0,31})$'}
+        to: {type: string, x-extensible-enum: [directory, private, private-or-directory], title: 'Send the code to', description: 'Users register a private address in a workflow that contains the activity “Register private email address”.'}
+    Factor: {type: string, x-extensible-pattern: '^(app|passkey|recovery-code|radius|(provider|identity):[a-z][a-z0-9_]{0,31})$'}
     FactorAuthentication:
       type: object
       additionalProperties: false
@@ -3840,7 +3872,7 @@ components:
       additionalProperties: false
       required: [offered]
       properties:
-        offered: {type: array, minItems: 1, items: {enum: [passkey, app, phone, recovery-codes, private-address, questions]}, title: 'What users can register'}
+        offered: {type: array, minItems: 1, items: {type: string, x-extensible-enum: [passkey, app, phone, recovery-codes, private-address, questions]}, title: 'What users can register'}
         least: {type: integer, minimum: 0, maximum: 6, title: 'Minimum methods to register', description: 'Users cannot continue until they have this many methods.'}
     AuthenticationMethods:
       type: object
@@ -3891,7 +3923,7 @@ components:
         certificate_life: {$ref: '#/components/schemas/Span', title: 'Node certificate lifetime', description: 'Applies to new certificates. Each node renews its certificate after about two thirds of this time.'}
         mail: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/Mail'}]}
         daily_tasks: {$ref: '#/components/schemas/DailyTime', title: 'Default start time', description: 'Such as 03:00 Europe/Berlin, which follows daylight saving time. 03:00 alone means UTC, and 03:00+01:00 a fixed offset. Pages, reports and emails use this time zone too.'}
-        personal_data: {enum: [shown, display-name, hidden], title: 'User name shown on pages', description: 'A hidden name shows only its first letters: Sam Smith (CORP\SSmith) becomes S** S**** (CORP\S*****). A display name appears only after the user has proved who they are. Hiding user names also hides notes in reports, and deletes them from a PostgreSQL history database.'}
+        personal_data: {type: string, x-extensible-enum: [shown, display-name, hidden], title: 'User name shown on pages', description: 'A hidden name shows only its first letters: Sam Smith (CORP\SSmith) becomes S** S**** (CORP\S*****). A display name appears only after the user has proved who they are. Hiding user names also hides notes in reports, and deletes them from a PostgreSQL history database.'}
         logon: {$ref: '#/components/schemas/Logon'}
         looks: {$ref: '#/components/schemas/Looks'}
         webhooks: {type: array, maxItems: 8, items: {$ref: '#/components/schemas/Webhook'}}
@@ -3923,7 +3955,7 @@ components:
       type: object
       additionalProperties: false
       properties:
-        mailed: {type: array, items: {enum: [policies, served-users, must-register, registrations, user-actions, helpdesk-actions, operators, most-locked, most-helped, expiring-passwords, resets, user-methods, audit, staff]}, title: 'Reports to email', description: 'An email has the first 50 rows of its report at most, and a link to the rest.'}
+        mailed: {type: array, items: {type: string, x-extensible-enum: [policies, served-users, must-register, registrations, user-actions, helpdesk-actions, operators, most-locked, most-helped, expiring-passwords, resets, user-methods, audit, staff]}, title: 'Reports to email', description: 'An email has the first 50 rows of its report at most, and a link to the rest.'}
         recipients: {type: array, maxItems: 10, items: {type: string}, title: 'Recipients of reports', description: 'At most 10 email addresses. Recipients see user names without signing in.'}
         days: {type: integer, minimum: 1, maximum: 366, default: 7, title: 'Report period, in days', description: 'Counted back from the day of the email, or forward for expiring passwords.'}
         allowance: {type: [integer, 'null'], minimum: 0, title: 'User limit', description: 'The number of users that your licence or budget covers. If there are more users, administrators see a warning after each sign-in. Nothing is blocked.'}
@@ -4070,7 +4102,7 @@ components:
       additionalProperties: false
       required: [kind, seq]
       properties:
-        kind: {enum: [begun, expired, fork, gap, changed], description: 'Only gap and changed are faults.'}
+        kind: {type: string, x-extensible-enum: [begun, expired, fork, gap, changed], description: 'Only gap and changed are faults.'}
         seq: {type: integer, minimum: 0}
     MirrorSettings:
       type: object
@@ -4101,7 +4133,7 @@ components:
       required: [most]
       properties:
         most: {type: integer, minimum: 1, maximum: 20, title: 'Maximum search results', description: '1 to 20. If more users match, the search shows none.'}
-        shown: {type: array, uniqueItems: true, items: {enum: [department, title, company, office, city, mail]}, title: 'Details shown for each user', description: 'Besides the name.'}
+        shown: {type: array, uniqueItems: true, items: {type: string, x-extensible-enum: [department, title, company, office, city, mail]}, title: 'Details shown for each user', description: 'Besides the name.'}
     Looks:
       type: object
       additionalProperties: false
@@ -4180,7 +4212,7 @@ components:
       properties:
         name: {$ref: '#/components/schemas/Identifier', title: 'Short name', description: 'Policies refer to it by this name. Use lowercase letters, digits and underscores.'}
         label: {type: string, maxLength: 100, title: 'Display name'}
-        channel: {enum: [sms, call, push], title: 'Delivery channel'}
+        channel: {type: string, x-extensible-enum: [sms, call, push], title: 'Delivery channel'}
         user: {type: string, title: 'Account at the provider', description: 'Replaces %USER% in the requests to the provider.'}
         password: {$ref: '#/components/schemas/ServiceSecret', title: 'Password or key', description: 'Replaces %PASS% in the requests to the provider. Enter it again if you change the server of a request. Do not type the key itself into a request: other administrators and the history would show it.'}
         basic_authentication: {type: boolean, title: 'Send account and password by HTTP basic authentication'}
@@ -4190,7 +4222,7 @@ components:
         user_attribute: {$ref: '#/components/schemas/UserAttribute', title: 'User ID attribute', description: 'The directory attribute whose value replaces %ACCOUNT% in the requests to the provider.'}
         phone_attributes: {type: array, items: {$ref: '#/components/schemas/UserAttribute'}, title: 'Phone number attributes', description: 'In order of preference, such as mobile and otherMobile.'}
         registered_numbers: {type: boolean, title: 'Prefer the phone number that the user has registered'}
-        number_format: {enum: [plus, plain, zeros, raw], default: plus, title: 'Phone number format', description: 'The number replaces %TO% in the requests to the provider.'}
+        number_format: {type: string, x-extensible-enum: [plus, plain, zeros, raw], default: plus, title: 'Phone number format', description: 'The number replaces %TO% in the requests to the provider.'}
         country_code: {type: [integer, 'null'], title: 'Country code', description: 'For numbers that are written without one, such as 49.'}
         allowed_prefixes: {type: array, items: {type: string}, title: 'Allowed phone number prefixes', description: 'Such as +49. If there are none, any number can get a message at your cost.'}
         message: {type: string, title: 'Message', description: 'Replaces %MESSAGE% in the requests to the provider. Write %CODE% where the code belongs. If empty, users get a text in their language.'}
@@ -4205,11 +4237,11 @@ components:
       type: object
       additionalProperties: false
       properties:
-        method: {enum: [POST, GET, PUT], default: POST, title: 'Method'}
+        method: {type: string, x-extensible-enum: [POST, GET, PUT], default: POST, title: 'Method'}
         url: {type: string, title: 'Address', description: 'You can use placeholders such as %TO% in the path and query.'}
         headers: {type: array, items: {type: string}, title: 'Headers', description: 'Each as Name: value.'}
         body: {type: string, title: 'Body'}
-        encoding: {enum: [form, json, xml, plain], default: form, title: 'Body format', description: 'It decides the content type, and how values are escaped.'}
+        encoding: {type: string, x-extensible-enum: [form, json, xml, plain], default: form, title: 'Body format', description: 'It decides the content type, and how values are escaped.'}
         statuses: {type: array, items: {type: string}, title: 'Expected HTTP status codes', description: 'If empty, 200 to 299. Any other status is an error, and so is every redirect. Without a refusal pattern, a listed status of 400 or more means that the provider or the user refused.'}
         accepted: {type: string, title: 'Success pattern', description: 'A regular expression. It must match the response when the message was sent, the user approved or the code is right.'}
         refused: {type: string, title: 'Refusal pattern', description: 'A regular expression. It must match the response when the provider or the user refused.'}
@@ -4228,7 +4260,7 @@ components:
         claim: {type: string, title: 'User claim', description: 'The claim in the ID token that identifies the user. Choose one that users cannot change at the provider.'}
         attribute: {type: string, title: 'Matching directory attribute', description: 'The directory attribute that must have the claim''s value, such as userPrincipalName.'}
         authorities: {type: string, title: 'Trusted CAs', description: 'PEM certificates of the CAs that sign the server''s certificate. Leave empty to use those that the node''s operating system trusts.'}
-        assurance_claim: {enum: [acr, amr, acrs], default: acr, title: 'Authentication strength claim'}
+        assurance_claim: {type: string, x-extensible-enum: [acr, amr, acrs], default: acr, title: 'Authentication strength claim'}
         assurance_values: {type: array, items: {type: string, maxLength: 128}, title: 'Required claim values', description: 'The ID token must have one of these values, such as mfa in the claim amr or c1 in the claim acrs. An authentication context in acrs proves nothing unless a Conditional Access policy demands MFA for it, for all users.'}
         independent: {type: boolean, default: false, title: 'This provider is independent of the domain password', description: 'Select this only if the domain password alone cannot sign a user in at the provider. A password-only sign-in there then counts as a strong method.'}
         sign_in_only: {type: boolean, default: false, title: 'Use only for the sign-in of administrators and operators', description: 'The provider then does not count as a strong method for anybody.'}
@@ -4256,7 +4288,7 @@ components:
         kerberos: {type: array, items: {$ref: '#/components/schemas/KerberosDomain'}, title: 'Sign-in by Kerberos', description: 'The site''s SPN must be registered on the domain''s service account.'}
         single_sign_on_only: {type: boolean, title: 'Disable password sign-in', description: 'Members of the emergency groups can still use their password.'}
         emergency: {type: array, items: {$ref: '#/components/schemas/RoleScope'}, title: 'Emergency groups', description: 'Their members may always sign in with a password, also while the identity provider is unavailable.'}
-        second_factor_roles: {type: array, items: {enum: [full, read-only, auditor, responder, policy-administrator, helpdesk]}, title: 'Second factor for administrators and operators'}
+        second_factor_roles: {type: array, items: {type: string, x-extensible-enum: [full, read-only, auditor, responder, policy-administrator, helpdesk]}, title: 'Second factor for administrators and operators'}
         second_factors: {type: array, maxItems: 8, items: {$ref: '#/components/schemas/Factor'}, title: 'Second factor', description: 'Administrators and operators who have no second factor register an app or a passkey at sign-in, with a temporary access code from an administrator.'}
         passkeys: {type: boolean, title: 'Sign-in with a passkey alone'}
         fresh_for: {$ref: '#/components/schemas/Span', title: 'Require reauthentication after', description: '1 minute to 1 hour. An administrator whose last sign-in is older must sign in again before most changes. Changes to texts and appearance are among the exceptions.'}
@@ -4265,9 +4297,9 @@ components:
         max_token_days: {type: [integer, 'null'], minimum: 1, maximum: 3650, title: 'Maximum lifetime of API tokens, in days', description: '1 to 3650. A token that is created without a lifetime gets this one. Existing tokens keep theirs.'}
         first_factor_needs_passcode: {type: boolean, title: 'These roles need a temporary access code for their first registration', description: 'Otherwise a stolen password is enough to register a method on the Self-Service site. This setting has no effect alone: also choose the roles that need a second factor, and their methods.'}
     WebhookUrl: {type: string, maxLength: 1000, examples: ['https://siem.corp.example/in'], description: 'Over http:// only an address of the node''s own host. `syslog+tls://HOST:PORT` names a syslog server, whose secret is empty. From feature level 7 a caller without the scope `config` reads `/(kept)` instead of path and query, which may contain a token. If you send `/(kept)`, the stored path and query stay.'}
-    RecordFormat: {enum: [native, flat, ocsf-1.8, cef], default: native, description: 'Any other than `native` needs feature level 7. Over HTTP, `ocsf-1.8` comes as a JSON array and `cef` as lines of text.'}
-    RecordDetails: {type: array, uniqueItems: true, items: {enum: [person, operator, note]}}
-    EventGroups: {type: array, minItems: 1, uniqueItems: true, items: {enum: [sign-ins, accounts, lockouts, configuration, nodes, everything]}}
+    RecordFormat: {type: string, x-extensible-enum: [native, flat, ocsf-1.8, cef], default: native, description: 'Any other than `native` needs feature level 7. Over HTTP, `ocsf-1.8` comes as a JSON array and `cef` as lines of text.'}
+    RecordDetails: {type: array, uniqueItems: true, items: {type: string, x-extensible-enum: [person, operator, note]}}
+    EventGroups: {type: array, minItems: 1, uniqueItems: true, items: {type: string, x-extensible-enum: [sign-ins, accounts, lockouts, configuration, nodes, everything]}}
     Colour: {type: [string, 'null'], pattern: '^#[0-9a-fA-F]{6}$', examples: ['#0f5c63']}
     DailyTime: {type: string, default: '03:00', examples: ['03:00', '03:00+01:00', '03:00 Europe/Berlin'], description: 'A time of the day in UTC, at a fixed offset from it, or from feature level 8 in a named time zone.'}
     Schedule: {type: string, examples: ['mon-fri 07:00', 'sun', '22:30+01:00', never], description: 'Days of the week, a time as in `DailyTime`, or both; what is left out is every day, and the time of `daily_tasks`. The days are those of the clock that the time names. With `never` a task runs only when it is asked for.'}
@@ -4300,7 +4332,7 @@ components:
       properties:
         host: {type: string, title: 'Host', description: 'A host name or an IP address.'}
         port: {type: integer, minimum: 0, maximum: 65535, title: 'Port', description: 'Usually 25, 465 or 587.'}
-        security: {enum: [starttls, tls, none], title: 'Protection', description: 'With STARTTLS the realm sends nothing to a server that does not support it. Without protection, anyone on the network path can read and change emails.'}
+        security: {type: string, x-extensible-enum: [starttls, tls, none], title: 'Protection', description: 'With STARTTLS the realm sends nothing to a server that does not support it. Without protection, anyone on the network path can read and change emails.'}
         authorities: {type: string, title: 'Trusted CAs', description: 'PEM certificates of the CAs that sign the server''s certificate. Leave empty to use those that the node''s operating system trusts.'}
         login: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/MailLogin'}]}
     MailLogin:
@@ -4330,7 +4362,7 @@ components:
         alias: {type: string}
         profile_attribute: {type: string, default: comment}
         former_profile_attribute: {type: [string, 'null'], description: 'Leave out to keep the current value. An empty value removes it.'}
-        endpoint: {oneOf: [{const: embedded}, {type: object, additionalProperties: false, required: [ldaps], properties: {ldaps: {$ref: '#/components/schemas/NewLdaps'}}}]}
+        endpoint: {oneOf: [{enum: [embedded]}, {type: object, additionalProperties: false, required: [ldaps], properties: {ldaps: {$ref: '#/components/schemas/NewLdaps'}}}]}
     NewLdaps:
       type: object
       additionalProperties: false
@@ -4424,7 +4456,7 @@ components:
       properties:
         controller: {type: string, description: Empty if the check is about no single controller.}
         check: {type: string}
-        outcome: {type: string, enum: [passed, failed, skipped]}
+        outcome: {type: string, x-extensible-enum: [passed, failed, skipped]}
         expected: {type: string}
         observed: {type: string}
     SelfTestResults:
@@ -4448,9 +4480,9 @@ components:
       additionalProperties: false
       required: [right, at, standing, lacking, example]
       properties:
-        right: {oneOf: [{enum: [read-user, reset-password, change-users, read-password-settings, make-connection-point, write-connection-points, remove-connection-point, write-mirror, push-changes, push-passwords, read-password-policy, unexpire-password, change-password, apply-filters]}, {type: object, additionalProperties: false, required: [read], properties: {read: {type: string}}}, {type: object, additionalProperties: false, required: [write], properties: {write: {type: string}}}, {type: object, additionalProperties: false, required: [keep-profile], properties: {keep-profile: {type: string, description: An attribute that has to have room for a profile.}}}]}
+        right: {oneOf: [{type: string, x-extensible-enum: [read-user, reset-password, change-users, read-password-settings, make-connection-point, write-connection-points, remove-connection-point, write-mirror, push-changes, push-passwords, read-password-policy, unexpire-password, change-password, apply-filters]}, {type: object, additionalProperties: false, required: [read], properties: {read: {type: string}}}, {type: object, additionalProperties: false, required: [write], properties: {write: {type: string}}}, {type: object, additionalProperties: false, required: [keep-profile], properties: {keep-profile: {type: string, description: An attribute that has to have room for a profile.}}}]}
         at: {$ref: '#/components/schemas/Name'}
-        standing: {enum: [held, missing, unknown]}
+        standing: {type: string, x-extensible-enum: [held, missing, unknown]}
         lacking: {$ref: '#/components/schemas/Count'}
         example: {$ref: '#/components/schemas/TextOrNone'}
 
@@ -4592,7 +4624,7 @@ components:
           additionalProperties: false
           required: [phase, stolen, waiting_for, certificates]
           properties:
-            phase: {enum: [idle, data-key, trust, operator, renewal]}
+            phase: {type: string, x-extensible-enum: [idle, data-key, trust, operator, renewal]}
             stolen: {type: boolean}
             waiting_for: {type: array, items: {$ref: '#/components/schemas/NodeId'}}
             certificates: {type: array, items: {type: string}, description: The trusted CAs in PEM. The first one signs.}
@@ -4657,12 +4689,12 @@ components:
       properties:
         domain: {type: string}
         dn: {$ref: '#/components/schemas/Name'}
-        owner: {type: object, additionalProperties: false, required: [kind], properties: {kind: {enum: [node, other-realm, foreign]}, node: {$ref: '#/components/schemas/NodeId'}, realm: {$ref: '#/components/schemas/Id'}}}
+        owner: {type: object, additionalProperties: false, required: [kind], properties: {kind: {type: string, x-extensible-enum: [node, other-realm, foreign]}, node: {$ref: '#/components/schemas/NodeId'}, realm: {$ref: '#/components/schemas/Id'}}}
         urls: {type: array, items: {type: string}}
         stamp: {$ref: '#/components/schemas/TextOrNone'}
         age: {type: [integer, 'null'], description: Seconds.}
         version: {$ref: '#/components/schemas/TextOrNone'}
-        verdict: {enum: [kept, stale, left, foreign-fresh, foreign-stale]}
+        verdict: {type: string, x-extensible-enum: [kept, stale, left, foreign-fresh, foreign-stale]}
     Mirror:
       type: object
       additionalProperties: false
@@ -4700,7 +4732,7 @@ components:
       properties:
         name: {type: string}
         guid: {$ref: '#/components/schemas/Id'}
-        readiness: {enum: [ready, older-key, unknown-key, not-in-groups, disabled, revoked], description: Only the first two get a response.}
+        readiness: {type: string, x-extensible-enum: [ready, older-key, unknown-key, not-in-groups, disabled, revoked], description: Only the first two get a response.}
         client: {type: string, description: 'This and the two times are what the computer says of itself.'}
         seen: {$ref: '#/components/schemas/Time'}
         key_made: {$ref: '#/components/schemas/Time'}
@@ -4710,7 +4742,7 @@ components:
     # Mail.
     TestMail: {type: object, additionalProperties: false, required: [to], properties: {to: {$ref: '#/components/schemas/MailAddress'}}}
     QueuedMail: {type: object, additionalProperties: false, required: [mail], properties: {mail: {$ref: '#/components/schemas/Id'}}}
-    DailyTaskName: {enum: [registration, password-expiry, statistics, leavers, password-age, reports]}
+    DailyTaskName: {type: string, x-extensible-enum: [registration, password-expiry, statistics, leavers, password-age, reports]}
     LeaverConfirmation: {type: object, additionalProperties: false, required: [id], properties: {id: {type: string}}}
     LeaverList:
       type: object
@@ -4727,7 +4759,7 @@ components:
             properties:
               subject: {type: string}
               name: {$ref: '#/components/schemas/TextOrNone'}
-              status: {enum: [disabled, missing]}
+              status: {type: string, x-extensible-enum: [disabled, missing]}
               since: {$ref: '#/components/schemas/Time'}
     AskedTask:
       type: object
@@ -4814,7 +4846,7 @@ components:
           description: Why the last attempt came to nothing. From feature level 7.
           oneOf:
             - {type: 'null'}
-            - {enum: [unreachable, untrusted, silent, broken, account, unsendable]}
+            - {type: string, x-extensible-enum: [unreachable, untrusted, silent, broken, account, unsendable]}
             - {type: object, additionalProperties: false, required: [put-off], properties: {put-off: {type: integer}}}
         set_aside: {type: boolean, description: Whether it is not tried any more until it is released.}
     ClosedMail:
@@ -4827,7 +4859,7 @@ components:
         not_after: {$ref: '#/components/schemas/Time'}
         attempts: {type: integer}
         state: {const: closed}
-        result: {oneOf: [{enum: [sent, expired]}, {type: object, additionalProperties: false, required: [refused], properties: {refused: {type: object, additionalProperties: false, required: [code], properties: {code: {type: integer}}}}}]}
+        result: {oneOf: [{type: string, x-extensible-enum: [sent, expired]}, {type: object, additionalProperties: false, required: [refused], properties: {refused: {type: object, additionalProperties: false, required: [code], properties: {code: {type: integer}}}}}]}
         at: {$ref: '#/components/schemas/Time'}
 
     # Webhooks.
@@ -4847,7 +4879,7 @@ components:
       additionalProperties: false
       required: [fault, since, over_at]
       properties:
-        fault: {oneOf: [{enum: [unreachable, untrusted, silent, broken, unusable, set-aside, unconfirmed, no-token]}, {type: object, additionalProperties: false, required: [answered], properties: {answered: {type: integer}}}]}
+        fault: {oneOf: [{type: string, x-extensible-enum: [unreachable, untrusted, silent, broken, unusable, set-aside, unconfirmed, no-token]}, {type: object, additionalProperties: false, required: [answered], properties: {answered: {type: integer}}}]}
         since: {$ref: '#/components/schemas/Time'}
         over_at: {$ref: '#/components/schemas/TimeOrNone'}
     WebhookMessage:
@@ -4859,7 +4891,7 @@ components:
         records: {type: array, maxItems: 101, items: {oneOf: [{$ref: '#/components/schemas/AuditRecord'}, {$ref: '#/components/schemas/FlatRecord'}]}}
 
     # Reports.
-    ReportName: {enum: [policies, served-users, must-register, registrations, user-actions, helpdesk-actions, operators, most-locked, most-helped, expiring-passwords, resets, user-methods, audit, staff]}
+    ReportName: {type: string, x-extensible-enum: [policies, served-users, must-register, registrations, user-actions, helpdesk-actions, operators, most-locked, most-helped, expiring-passwords, resets, user-methods, audit, staff]}
     ReportList:
       type: object
       additionalProperties: false
@@ -4927,7 +4959,7 @@ components:
       properties:
         can_reset: {type: boolean, description: Whether the user can reset their own password now. Scripts in a workflow are not considered.}
         can_reset_outside: {type: boolean, description: The same from outside. Equal to `can_reset` in a realm where nobody is outside.}
-        obstacle: {enum: [no-policy, not-offered, disabled, password-managed, not-delegated, smart-card, staff, no-notification, locked, not-registered, too-few-methods]}
+        obstacle: {type: string, x-extensible-enum: [no-policy, not-offered, disabled, password-managed, not-delegated, smart-card, staff, no-notification, locked, not-registered, too-few-methods]}
         invitation: {type: string, description: The recorded invitation and the deadline of a user who lacks a method.}
         text: {type: string}
     Decided:
@@ -4939,7 +4971,7 @@ components:
         name: {type: string}
         decision:
           oneOf:
-            - const: not_named
+            - {type: string, x-extensible-enum: [not_named]}
             - {type: object, additionalProperties: false, required: [allowed], properties: {allowed: {$ref: '#/components/schemas/ScopePart'}}}
             - {type: object, additionalProperties: false, required: [denied], properties: {denied: {$ref: '#/components/schemas/ScopePart'}}}
             - {type: object, additionalProperties: false, required: [protected], properties: {protected: {$ref: '#/components/schemas/ScopePart'}}}
@@ -5005,7 +5037,7 @@ components:
       required: [id, kind, name, added, last_used]
       properties:
         id: {$ref: '#/components/schemas/Id'}
-        kind: {enum: [app, passkey, phone, recovery-codes]}
+        kind: {type: string, x-extensible-enum: [app, passkey, phone, recovery-codes]}
         name: {type: string, description: 'What the user called it, or the masked number. May be empty.'}
         added: {$ref: '#/components/schemas/Time'}
         last_used: {$ref: '#/components/schemas/TimeOrNone'}
@@ -5082,7 +5114,7 @@ components:
         unserved: {type: integer}
         policies: {type: array, items: {$ref: '#/components/schemas/CountedPolicy'}}
         left_out: {type: array, items: {type: object, additionalProperties: false, required: [domain, code, why], properties: {domain: {type: string}, code: {type: string}, why: {type: string}}}}
-        people: {type: array, description: 'Users who have to do something, if you asked for them: one user per line. A user whom several connections find may appear once for each.', items: {type: object, additionalProperties: false, required: [user, policy, must], properties: {user: {type: string}, policy: {type: string, format: uuid}, must: {enum: [register, update]}}}}
+        people: {type: array, description: 'Users who have to do something, if you asked for them: one user per line. A user whom several connections find may appear once for each.', items: {type: object, additionalProperties: false, required: [user, policy, must], properties: {user: {type: string}, policy: {type: string, format: uuid}, must: {type: string, x-extensible-enum: [register, update]}}}}
         done: {type: boolean}
 
     # Scripts and commands of workflows.
@@ -5097,8 +5129,8 @@ components:
         policy: {$ref: '#/components/schemas/Id'}
         workflow: {$ref: '#/components/schemas/Id'}
         activity: {type: string, description: What the designer calls it.}
-        phase: {enum: [pre_load, post_load, pre_executing, executing], description: '`executing` is a command.'}
-        outcome: {enum: [went-on, refused, failed]}
+        phase: {type: string, x-extensible-enum: [pre_load, post_load, pre_executing, executing], description: '`executing` is a command.'}
+        outcome: {type: string, x-extensible-enum: [went-on, refused, failed]}
         why: {type: string, description: Where and why it failed.}
         printed:
           type: array
@@ -5149,7 +5181,7 @@ components:
           additionalProperties: false
           required: [outcome, title, text]
           properties:
-            outcome: {enum: [done, unknown], description: '`unknown`: it was sent to the directory, and no answer came.'}
+            outcome: {type: string, x-extensible-enum: [done, unknown], description: '`unknown`: it was sent to the directory, and no answer came.'}
             title: {type: string}
             confirmed: {type: boolean, description: 'After a new password, an unlock, a forced change or enabling: whether the account was read again and is as requested. The text says if the user still cannot log on.'}
             response: {type: string, description: 'Offline reset: what the user types at the computer.'}
@@ -5163,7 +5195,7 @@ components:
       additionalProperties: false
       required: [kind, title, text, fields]
       properties:
-        kind: {enum: [AuthenticateWithPassword, AuthenticateWithQuestions, EditProfile, ResetPassword, ChangePassword, UnlockAccount, EnableAccount, AuthenticateWithPasscode, AcceptAgreement, Captcha, AuthenticationMethods, AuthenticateWithMailCode, SubscribeToNotifications, RegisterPrivateAddress, Custom, AuthenticateWithFactor, RegisterMethods, DecideApproval, ConfirmCall], description: The activity.}
+        kind: {type: string, x-extensible-enum: [AuthenticateWithPassword, AuthenticateWithQuestions, EditProfile, ResetPassword, ChangePassword, UnlockAccount, EnableAccount, AuthenticateWithPasscode, AcceptAgreement, Captcha, AuthenticationMethods, AuthenticateWithMailCode, SubscribeToNotifications, RegisterPrivateAddress, Custom, AuthenticateWithFactor, RegisterMethods, DecideApproval, ConfirmCall], description: The activity.}
         title: {type: string}
         text: {type: array, items: {type: string}, description: 'What the person is to know and to do, by paragraphs.'}
         fields: {type: array, items: {$ref: '#/components/schemas/StepField'}, description: 'Leave out to send the step without fields.'}
@@ -5174,7 +5206,7 @@ components:
       properties:
         name: {type: string}
         label: {type: string}
-        type: {enum: [text, choice, checkbox, button, fixed, work, shown, qr-code, link, passkey, wait], description: '`button`: pressed instead of going on, and then nothing else is required; `fixed`: goes back as it came; `work`: a number for which SHA-256 of the challenge, a colon and the number begins with so many zero bits. A check takes this or the answer to its question. `shown`: the user reads or copies the value; `qr-code`: the user scans the value; `link`: the user opens the address in the value; `passkey`: takes the browser''s credential as JSON; `wait`: send the step again after `seconds`.'}
+        type: {type: string, x-extensible-enum: [text, choice, checkbox, button, fixed, work, shown, qr-code, link, passkey, wait], description: '`button`: pressed instead of going on, and then nothing else is required; `fixed`: goes back as it came; `work`: a number for which SHA-256 of the challenge, a colon and the number begins with so many zero bits. A check takes this or the answer to its question. `shown`: the user reads or copies the value; `qr-code`: the user scans the value; `link`: the user opens the address in the value; `passkey`: takes the browser''s credential as JSON; `wait`: send the step again after `seconds`.'}
         secret: {type: boolean, description: 'Whether only the user should see the entry.'}
         required: {type: boolean}
         value: {type: string, description: 'The initial value.'}
@@ -5333,11 +5365,11 @@ components:
         display_name: {type: string}
         dn: {$ref: '#/components/schemas/Name'}
         policy: {type: object, additionalProperties: false, required: [id, name], properties: {id: {$ref: '#/components/schemas/Id'}, name: {type: string}}}
-        registration: {enum: [not-registered, foreign, rewritten, registered, outdated, not-enough, other-methods], description: 'State of the security questions. `other-methods`: the user has credentials instead. `foreign`: another program uses the attribute. `rewritten`: they were replaced outside this service. `outdated`: the user must choose new ones at the next password reset. `not-enough`: fewer than the policy asks for.'}
+        registration: {type: string, x-extensible-enum: [not-registered, foreign, rewritten, registered, outdated, not-enough, other-methods], description: 'State of the security questions. `other-methods`: the user has credentials instead. `foreign`: another program uses the attribute. `rewritten`: they were replaced outside this service. `outdated`: the user must choose new ones at the next password reset. `not-enough`: fewer than the policy asks for.'}
         locked_until: {$ref: '#/components/schemas/TimeOrNone'}
         first_password_link_until: {$ref: '#/components/schemas/Time'}
         can_reset: {type: boolean, description: Whether the user can pass the policy's Forgot My Password.}
-        methods_off: {type: array, items: {enum: [password, questions, email-code, app, radius, provider]}, description: 'The methods that only a passcode turns on again.'}
+        methods_off: {type: array, items: {type: string, x-extensible-enum: [password, questions, email-code, app, radius, provider]}, description: 'The methods that only a passcode turns on again.'}
         attempts: {type: integer, minimum: 0, description: Wrong ones that count.}
         credentials: {type: array, items: {$ref: '#/components/schemas/UserCredential'}}
         passcode_until: {$ref: '#/components/schemas/TimeOrNone'}
@@ -5358,7 +5390,7 @@ components:
         caller: {$ref: '#/components/schemas/CallerCheck'}
         tasks: {type: array, items: {$ref: '#/components/schemas/HelpdeskTask'}, description: 'What may be done now, and has a use.'}
         workflows: {type: array, items: {type: object, additionalProperties: false, required: [id, name, description, tasks], properties: {id: {$ref: '#/components/schemas/Id'}, name: {type: string}, description: {type: string}, tasks: {type: array, items: {$ref: '#/components/schemas/HelpdeskTask'}}, first: {$ref: '#/components/schemas/Step'}}}}
-        new_password: {type: object, additionalProperties: false, required: [rules, must_change], properties: {rules: {type: array, items: {type: string}, description: For people.}, must_change: {enum: [always, operator-chooses]}}, description: Where one may be set.}
+        new_password: {type: object, additionalProperties: false, required: [rules, must_change], properties: {rules: {type: array, items: {type: string}, description: For people.}, must_change: {type: string, x-extensible-enum: [always, operator-chooses]}}, description: Where one may be set.}
         events: {type: array, items: {type: object, additionalProperties: false, required: [at, who, what], properties: {at: {$ref: '#/components/schemas/Time'}, who: {type: string}, what: {type: string}}}, description: 'The latest ones, in English.'}
       examples:
         - name: 'EXAMPLE\alice'
@@ -5382,14 +5414,14 @@ components:
       additionalProperties: false
       required: [state]
       properties:
-        state: {enum: [not-asked, verified, to-verify, to-compare, shown, locked, impossible, to-choose], description: '`to-choose`: there are no questions to ask, but `methods`, `by_number` or `another_way`.'}
+        state: {type: string, x-extensible-enum: [not-asked, verified, to-verify, to-compare, shown, locked, impossible, to-choose], description: '`to-choose`: there are no questions to ask, but `methods`, `by_number` or `another_way`.'}
         methods: {type: array, minItems: 1, items: {type: object, additionalProperties: false, required: [method, label], properties: {method: {type: string}, label: {type: string}}}, description: The methods that can verify this caller now.}
         by_number: {type: boolean, description: The operator may ask for a number.}
         number: {type: string, description: 'What the caller enters on the Self-Service site, within ten minutes.'}
         in_browser: {type: boolean, description: 'The caller is verified by a number. Only their browser gets a password or passcode, and `fields.new` is refused.'}
         another_way: {type: boolean, description: The operator may verify the caller in another way.}
         approvable_tasks: {type: array, items: {$ref: '#/components/schemas/HelpdeskTask'}, description: Present if another way needs a second person.}
-        approval: {type: object, additionalProperties: false, required: [id, state, tasks, until], properties: {id: {$ref: '#/components/schemas/Id'}, state: {enum: [pending, approved, denied]}, tasks: {type: array, items: {$ref: '#/components/schemas/HelpdeskTask'}}, until: {$ref: '#/components/schemas/Time'}, manager: {type: string}, staff: {type: array, items: {type: string}}}, description: 'The request of this operator, with the tasks that are not used yet.'}
+        approval: {type: object, additionalProperties: false, required: [id, state, tasks, until], properties: {id: {$ref: '#/components/schemas/Id'}, state: {type: string, x-extensible-enum: [pending, approved, denied]}, tasks: {type: array, items: {$ref: '#/components/schemas/HelpdeskTask'}}, until: {$ref: '#/components/schemas/Time'}, manager: {type: string}, staff: {type: array, items: {type: string}}}, description: 'The request of this operator, with the tasks that are not used yet.'}
         until: {$ref: '#/components/schemas/Time'}
         day: {type: integer}
         questions: {type: array, items: {type: object, additionalProperties: false, required: [name, label], properties: {name: {type: string}, label: {type: string}, characters: {type: array, minItems: 1, items: {type: integer, minimum: 1}, description: 'Only these characters of the answer, counted from 1 without its spaces.'}}}}
@@ -5399,11 +5431,11 @@ components:
       additionalProperties: false
       required: [outcome, person]
       properties:
-        outcome: {enum: [done, stopped, unknown, step], description: '`step`: a method asks for more; `stopped`: a task of the workflow failed; `unknown`: the directory gave no answer.'}
+        outcome: {type: string, x-extensible-enum: [done, stopped, unknown, step], description: '`step`: a method asks for more; `stopped`: a task of the workflow failed; `unknown`: the directory gave no answer.'}
         code: {type: string, pattern: '^PQ-[A-Z-]+$', description: 'Why, where it is not done.'}
         confirmed: {type: boolean, description: 'After a new password, an unlock, a forced change or enabling: whether the account was read again and is as requested. The text says if the user still cannot log on.'}
         text: {type: string, description: 'The result, for the operator.', examples: [The new password is set.]}
-        steps: {type: array, minItems: 1, items: {type: object, additionalProperties: false, required: [task, end, text], properties: {task: {$ref: '#/components/schemas/HelpdeskTask'}, end: {enum: [done, nothing-to-do, stopped, not-begun]}, text: {type: string}}}, description: The tasks of a workflow.}
+        steps: {type: array, minItems: 1, items: {type: object, additionalProperties: false, required: [task, end, text], properties: {task: {$ref: '#/components/schemas/HelpdeskTask'}, end: {type: string, x-extensible-enum: [done, nothing-to-do, stopped, not-begun]}, text: {type: string}}}, description: The tasks of a workflow.}
         password: {type: string, description: 'A generated password. It is returned only this once.'}
         response: {type: string, description: 'Offline reset: what the caller types at the computer.'}
         passcode: {type: object, additionalProperties: false, required: [text, until], properties: {text: {type: string, examples: [01ZA4-56789]}, until: {$ref: '#/components/schemas/Time'}}, description: 'Returned only this once. Absent if the policy emails passcodes.'}

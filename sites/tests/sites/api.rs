@@ -30,9 +30,10 @@ mod upgrade;
 mod webhooks;
 
 use crate::fakes::{FakeConsensus, Quorum, World};
+use crate::released_api;
 use axum::Router;
 use axum::body::Body;
-use http::{Request, Response, StatusCode};
+use http::{Request, StatusCode};
 use http_body_util::BodyExt;
 use passquorum_domain::ports::{Clock, Vault};
 use passquorum_domain::state::command::Action;
@@ -113,14 +114,15 @@ impl Api {
     }
 
     async fn send(&self, request: Request<Body>) -> Answer {
-        let response: Response<Body> = self.router.clone().oneshot(request).await.unwrap();
-        let header =
-            |name: &str| response.headers().get(name).map(|value| value.to_str().unwrap().to_owned());
+        let (method, uri) = (request.method().clone(), request.uri().clone());
+        let (response, body) = self.router.clone().oneshot(request).await.unwrap().into_parts();
+        let header = |name: &str| response.headers.get(name).map(|value| value.to_str().unwrap().to_owned());
         let etag = header("etag");
         let content_type = header("content-type").unwrap_or_default();
         let retry_after = header("retry-after");
-        let status = response.status();
-        let body = response.into_body().collect().await.unwrap().to_bytes().to_vec();
+        let status = response.status;
+        let body = body.collect().await.unwrap().to_bytes().to_vec();
+        released_api::check(&method, uri.path(), status, &response.headers, &body);
         Answer { status, etag, content_type, retry_after, body }
     }
 

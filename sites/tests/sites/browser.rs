@@ -6,6 +6,7 @@
     reason = "a page without what it must have stops the test"
 )]
 
+use crate::released_api;
 use axum::Router;
 use axum::body::Body;
 use http::{Request, StatusCode, header};
@@ -69,6 +70,7 @@ impl Browser {
 
     /// Sends a request and keeps the cookies. Does not follow redirects.
     pub(crate) async fn send(&mut self, request: Request<Body>) -> Page {
+        let (method, uri) = (request.method().clone(), request.uri().clone());
         let response = self.node.clone().oneshot(request).await.unwrap();
         let (parts, body) = response.into_parts();
         self.keep_cookies(&parts.headers);
@@ -76,6 +78,7 @@ impl Browser {
             parts.headers.iter().map(|(name, value)| name.as_str().len() + value.len() + 4).sum();
         assert!(headers <= MAX_HEADER_BYTES, "a response has {headers} bytes of headers");
         let bytes = body.collect().await.unwrap().to_bytes();
+        released_api::check(&method, uri.path(), parts.status, &parts.headers, &bytes);
         let page = Page {
             status: parts.status,
             headers: parts.headers,

@@ -82,8 +82,8 @@ fn schema_of(entry: SettingInput) -> Option<&'static str> {
         SettingInput::OptionalNumber => "type: [integer, 'null']",
         SettingInput::Seconds => "$ref: '#/components/schemas/Span'",
         SettingInput::Checkbox => "type: boolean",
-        SettingInput::Choice(_) => "enum: []",
-        SettingInput::MultiChoice(_) => "type: array, items: {enum: []}",
+        SettingInput::Choice(_) => "type: string, x-extensible-enum: []",
+        SettingInput::MultiChoice(_) => "type: array, items: {type: string, x-extensible-enum: []}",
         SettingInput::Custom => return None,
     })
 }
@@ -104,7 +104,7 @@ fn with_every_setting(mut document: String) -> String {
             }
         }
     }
-    let (before, rest) = document.split_once("    Factor: {type: string, pattern: '^(").unwrap();
+    let (before, rest) = document.split_once("    Factor: {type: string, x-extensible-pattern: '^(").unwrap();
     // The released pattern stays as it is, and new names follow it.
     let mut names: Vec<_> = rest.split_once("|(").unwrap().0.split('|').map(str::to_owned).collect();
     for name in Factor::UNNAMED.map(|factor| factor.to_string()) {
@@ -113,7 +113,7 @@ fn with_every_setting(mut document: String) -> String {
         }
     }
     format!(
-        "{before}    Factor: {{type: string, pattern: '^({}|({}",
+        "{before}    Factor: {{type: string, x-extensible-pattern: '^({}|({}",
         names.join("|"),
         rest.split_once("|(").unwrap().1
     )

@@ -58,6 +58,7 @@ mod policies;
 mod private_address;
 mod proxies;
 mod released;
+mod released_api;
 mod reload;
 mod reports;
 mod rewritten;

@@ -24,6 +24,7 @@ async fn each_operation_answers_as_the_document_says_while_the_leader_is_killed(
     let mut tool = Command::new(project.join("ops/rig/openapi.py"))
         .arg("drive")
         .arg(project.join("sites/src/api/openapi.yaml"))
+        .arg(project.join("tests/golden/0e2f6011/openapi.yaml"))
         .args(cluster.nodes().map(|node| node.health.clone()))
         .env("PASSQUORUM_API_TOKEN", &cluster.demo_line().unwrap().api_token)
         .stdout(Stdio::piped())
@@ -51,7 +52,7 @@ async fn each_operation_answers_as_the_document_says_while_the_leader_is_killed(
 }
 
 #[tokio::test]
-async fn a_generated_client_has_every_operation_and_does_three_jobs() {
+async fn a_generated_client_has_every_operation_and_does_its_jobs() {
     let project = Path::new(env!("CARGO_MANIFEST_DIR")).join("..");
     let installed = Command::new(project.join("tests/api-client/install.sh"))
         .stderr(Stdio::inherit())

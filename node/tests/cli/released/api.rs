@@ -2,33 +2,24 @@
 //!
 //! What clients send must still be accepted: no path, parameter, field or value is gone, nothing more is required, and no
 //! limit is narrower. What clients read must still come: no status, field or value is gone, required fields stay required,
-//! and types stay.
+//! and types stay. An enum that clients read is open, so that it can grow.
 
-use super::openapi::{self, alternatives, entries, expand, items, values};
+use super::openapi::{self, BreakingChanges, Sender, difference, entries, expand, items, values};
 use crate::golden::{golden, releases, report};
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 
-const LIMITS: [&str; 8] = [
-    "maximum",
-    "maxLength",
-    "maxItems",
-    "maxProperties",
-    "minimum",
-    "minLength",
-    "minItems",
-    "minProperties",
+/// The enums in answers that cannot grow. Those of the paths are a fixed word, and the others tell which object a client reads.
+const CLOSED_ENUMS: [&str; 8] = [
+    "/live",
+    "/api/v1/reports/run",
+    "/api/v1/reports/run#file",
+    "ClosedMail.state",
+    "Explained.found",
+    "ExplainedRules.found",
+    "UpgradeStatus.nodes.supports.answer",
+    "WaitingMail.state",
 ];
-
-#[derive(Clone, Copy, PartialEq)]
-enum Sender {
-    Client,
-    Node,
-}
-
-/// What a newer document breaks for the clients of an older one, one line each.
-#[derive(Default)]
-struct BreakingChanges(BTreeSet<String>);
 
 impl BreakingChanges {
     fn find(old: &Value, new: &Value) -> BTreeSet<String> {
@@ -39,10 +30,6 @@ impl BreakingChanges {
             }
         }
         changes.0
-    }
-
-    fn add(&mut self, at: &str, change: &str) {
-        self.0.insert(format!("{at}: {change}"));
     }
 
     fn compare_path(&mut self, path: &str, old: &Value, new: &Value, sender: Sender) {
@@ -110,112 +97,6 @@ impl BreakingChanges {
             }
         }
     }
-
-    /// Each alternative of the old schema needs a compatible one in the new schema. Otherwise the nearest is reported.
-    fn compare_schema(&mut self, at: &str, old: &Value, new: &Value, sender: Sender) {
-        for old in alternatives(old) {
-            let trials = alternatives(new).into_iter().map(|new| {
-                let mut trial = Self::default();
-                trial.compare_alternative(at, old, new, sender);
-                trial.0
-            });
-            let nearest =
-                trials.min_by_key(|lines| (lines.iter().any(|line| line.contains("no longer")), lines.len()));
-            self.0.extend(nearest.unwrap());
-        }
-        let old_types = types(old);
-        let was_never_null = !old_types.is_empty() && !old_types.contains("null");
-        if sender == Sender::Node && was_never_null && types(new).contains("null") {
-            self.add(at, "may be null");
-        }
-    }
-
-    fn compare_alternative(&mut self, at: &str, old: &Value, new: &Value, sender: Sender) {
-        let old_types = types(old);
-        let new_types = types(new);
-        let keeps_type = match sender {
-            Sender::Client => old_types.is_subset(&new_types),
-            Sender::Node => old_types.is_empty() || !old_types.is_disjoint(&new_types),
-        };
-        if !keeps_type && !new_types.is_empty() {
-            return self.add(at, &format!("is no longer {}", Vec::from_iter(old_types).join(" or ")));
-        }
-        if !values(new).is_empty() {
-            for value in difference(values(old), values(new)) {
-                self.add(at, &format!("the value {value} is gone"));
-            }
-        }
-        self.compare_fields(at, old, new, sender);
-        for (key, suffix) in [("items", "[]"), ("additionalProperties", ".*"), ("propertyNames", " (name)")] {
-            if old[key].is_object() && new[key].is_object() {
-                self.compare_schema(&format!("{at}{suffix}"), &old[key], &new[key], sender);
-            }
-        }
-        if sender == Sender::Client {
-            self.compare_limits(at, old, new);
-        }
-    }
-
-    fn compare_fields(&mut self, at: &str, old: &Value, new: &Value, sender: Sender) {
-        for (name, field) in entries(&old["properties"]) {
-            let at = format!("{at}.{name}");
-            if let Some(new) = new["properties"].get(name) {
-                self.compare_schema(&at, field, new, sender);
-            } else if new["additionalProperties"] == false || sender == Sender::Node {
-                self.add(&at, "is gone");
-            }
-        }
-        let mut add_required = |by: &Value, but_not_by: &Value, change| {
-            for name in difference(items(&by["required"]), items(&but_not_by["required"])) {
-                self.add(&format!("{at}.{}", name.as_str().unwrap()), change);
-            }
-        };
-        match sender {
-            Sender::Client => add_required(new, old, "is required"),
-            Sender::Node => add_required(old, new, "may be left out"),
-        }
-    }
-
-    fn compare_limits(&mut self, at: &str, old: &Value, new: &Value) {
-        if values(old).is_empty() && !values(new).is_empty() {
-            self.add(at, &format!("takes only {}", json!(values(new))));
-        }
-        if new["pattern"].is_string() && new["pattern"] != old["pattern"] {
-            self.add(at, &format!("the pattern is {}", new["pattern"]));
-        }
-        // A pattern bounds the length itself.
-        if old["pattern"].is_string() {
-            return;
-        }
-        for key in LIMITS {
-            let Some(limit) = new[key].as_f64() else { continue };
-            let is_narrower = old[key]
-                .as_f64()
-                .is_none_or(|old| if key.starts_with("max") { limit < old } else { limit > old });
-            // No release took an empty name or an id of more than 64 bits.
-            let was_implied = match key {
-                "maximum" => new[key] == u64::MAX,
-                "minLength" => new[key] == 1 && (at.ends_with(".name") || at.ends_with(".dn")),
-                _ => false,
-            };
-            if is_narrower && !was_implied {
-                self.add(at, &format!("{key} is {limit}"));
-            }
-        }
-    }
-}
-
-fn difference<'a>(left: &'a [Value], right: &[Value]) -> impl Iterator<Item = &'a Value> {
-    left.iter().filter(move |value| !right.contains(value))
-}
-
-fn types(schema: &Value) -> BTreeSet<&str> {
-    let mut types = BTreeSet::new();
-    for schema in alternatives(schema) {
-        types.extend(items(&schema["type"]).iter().filter_map(Value::as_str));
-        types.extend(values(schema).iter().any(Value::is_string).then_some("string"));
-    }
-    types
 }
 
 #[test]
@@ -235,9 +116,11 @@ fn breaking_changes_of_requests_and_responses_are_reported() {
         json!({ "schema": { "allOf": [schema] }, "paths": { "/": { "put": operation } } })
     };
     let old = document(json!({ "required": ["a"], "properties": {
-        "a": { "type": "string" }, "b": { "enum": [1, 2] }, "c": { "type": "integer" }, "d": {} } }));
+        "a": { "type": "string" }, "b": { "enum": [1, 2] }, "c": { "type": "integer" }, "d": {},
+        "f": { "enum": ["x", "y", null] } } }));
     let new = document(json!({ "required": ["b"], "properties": {
-        "a": { "type": ["string", "null"], "maxLength": 9 }, "b": { "const": 1 }, "c": { "type": "string" }, "e": {} } }));
+        "a": { "type": ["string", "null"], "maxLength": 9 }, "b": { "const": 1 }, "c": { "type": "string" }, "e": {},
+        "f": { "type": ["string", "null"], "x-extensible-enum": ["x", "z", null] } } }));
     assert_eq!(Vec::from_iter(BreakingChanges::find(&old, &json!({}))), ["PUT /: is gone"]);
     assert_eq!(
         Vec::from_iter(BreakingChanges::find(&old, &new)),
@@ -247,10 +130,83 @@ fn breaking_changes_of_requests_and_responses_are_reported() {
             "PUT / 200.b: the value 2 is gone",
             "PUT / 200.c: is no longer integer",
             "PUT / 200.d: is gone",
+            "PUT / 200.f: the value \"y\" is gone",
             "PUT / body.a: maxLength is 9",
             "PUT / body.b: is required",
             "PUT / body.b: the value 2 is gone",
             "PUT / body.c: is no longer integer",
+            "PUT / body.f: the value \"y\" is gone",
         ]
     );
+}
+
+/// Visits each object in a part of the document and in all that it refers to, with the name of its place.
+fn walk(document: &Value, at: &str, part: &Value, visit: &mut impl FnMut(&str, &Value)) {
+    for part in items(part).iter().filter(|part| part.is_object()) {
+        visit(at, part);
+        for (key, inner) in entries(part) {
+            match (key.as_str(), inner.as_str()) {
+                ("$ref", Some(target)) => {
+                    let name = target.rsplit('/').next().unwrap();
+                    walk(document, name, document.pointer(&target[1..]).unwrap(), visit);
+                }
+                ("properties", _) => {
+                    for (name, field) in entries(inner) {
+                        walk(document, &format!("{at}.{name}"), field, visit);
+                    }
+                }
+                _ => walk(document, at, inner, visit),
+            }
+        }
+    }
+}
+
+/// Whether a schema is an enum that refuses other values: a list, a pattern of words, or a choice of objects with one field each.
+fn is_closed_enum(schema: &Value) -> bool {
+    let is_http_status = matches!(values(schema), [value] if value.is_number());
+    let is_variant = |one: &Value| entries(&one["properties"]).count() == 1;
+    (["enum", "const"].iter().any(|key| schema.get(key).is_some()) && !is_http_status)
+        || schema["pattern"].as_str().is_some_and(|pattern| pattern.contains('|'))
+        || schema["oneOf"].as_array().is_some_and(|all| all.iter().all(is_variant))
+}
+
+fn find_closed_enums(document: &Value) -> BTreeSet<String> {
+    let mut closed = BTreeSet::new();
+    for (section, key) in [("paths", "responses"), ("webhooks", "requestBody")] {
+        for (path, item) in entries(&document[section]) {
+            for (_, operation) in entries(item) {
+                walk(document, path, &operation[key], &mut |at, schema| {
+                    closed.extend(is_closed_enum(schema).then(|| at.to_owned()));
+                });
+            }
+        }
+    }
+    closed
+}
+
+#[test]
+fn each_enum_that_clients_read_is_open_unless_it_cannot_grow() {
+    assert_eq!(
+        find_closed_enums(&openapi::read(&openapi::present_path())),
+        CLOSED_ENUMS.map(str::to_owned).into(),
+        "write an enum in an answer as {{type: string, x-extensible-enum: [...]}}"
+    );
+}
+
+#[test]
+fn closed_enums_of_each_form_are_found() {
+    let closed = find_closed_enums(&openapi::read(&golden().join("0e2f6011/openapi.yaml")));
+    for place in ["ReportName", "Conflict.code", "Decided.decision", "Factor", "ConnectedSystem.target"] {
+        assert!(closed.contains(place), "{place}");
+    }
+}
+
+/// `openapi-python-client` then throws on every other alternative.
+#[test]
+fn no_alternative_is_a_const() {
+    let document = openapi::read(&openapi::present_path());
+    walk(&document, "paths", &document["paths"], &mut |at, schema| {
+        let mut all = items(&schema["oneOf"]).iter().chain(items(&schema["anyOf"]));
+        assert!(all.all(|one| one.get("const").is_none()), "{at}: write an enum with one value");
+    });
 }

@@ -1,7 +1,7 @@
 //! A local socket that responds with every field and every alternative that the OpenAPI document describes. A real node
 //! has many of them only with domain controllers, or after a failure.
 
-use super::openapi::{self, alternatives, entries, expand, items, values};
+use super::openapi::{self, alternatives, entries, expand, items, matches_path, values};
 use super::running::ANY;
 use crate::golden::{golden, read_json};
 use axum::Router;
@@ -71,14 +71,6 @@ async fn respond(State(node): State<Arc<MockNode>>, method: Method, uri: Uri, _b
     let mut unfinished = example.clone();
     unfinished["done"] = json!(false);
     format!("{unfinished}\n{example}\n")
-}
-
-fn matches_path(template: &str, path: &str) -> bool {
-    template.split('/').count() == path.split('/').count()
-        && template
-            .split('/')
-            .zip(path.split('/'))
-            .all(|(left, right)| left == right || left.starts_with('{'))
 }
 
 /// Values that together have all fields, types and listed values of a schema, apart from null.

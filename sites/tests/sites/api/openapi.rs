@@ -75,6 +75,9 @@ fn the_document_tells_of_each_route_and_its_scope_and_of_no_other() {
         let operation = told.remove(&(path.to_owned(), "GET".to_owned()));
         assert_eq!(operation.unwrap().security, "[{}, {token: [read]}]", "{path}");
     }
+    // A second operation of the same route, for generated clients.
+    let download = told.remove(&("/api/v1/reports/run#file".to_owned(), "POST".to_owned()));
+    assert_eq!(download.as_ref(), told.get(&("/api/v1/reports/run".to_owned(), "POST".to_owned())));
     let built: BTreeMap<_, _> = ROUTES
         .iter()
         .map(|route| {
