@@ -2028,7 +2028,7 @@ paths:
         '409': {$ref: '#/components/responses/Conflict'}
         '413': {$ref: '#/components/responses/TooLarge'}
         '429': {$ref: '#/components/responses/TooMany'}
-        '502': {$ref: '#/components/responses/Directory'}
+        '502': {$ref: '#/components/responses/DirectoryOrHistory'}
         '503': {$ref: '#/components/responses/Unavailable'}
         '504': {$ref: '#/components/responses/UnknownOutcome'}
   /api/v1/person/show:
@@ -2048,7 +2048,7 @@ paths:
         '409': {$ref: '#/components/responses/Conflict'}
         '413': {$ref: '#/components/responses/TooLarge'}
         '429': {$ref: '#/components/responses/TooMany'}
-        '502': {$ref: '#/components/responses/Directory'}
+        '502': {$ref: '#/components/responses/DirectoryOrHistory'}
         '503': {$ref: '#/components/responses/Unavailable'}
         '504': {$ref: '#/components/responses/UnknownOutcome'}
   /api/v1/person/erase:
@@ -2068,7 +2068,7 @@ paths:
         '409': {$ref: '#/components/responses/Conflict'}
         '413': {$ref: '#/components/responses/TooLarge'}
         '429': {$ref: '#/components/responses/TooMany'}
-        '502': {$ref: '#/components/responses/Directory'}
+        '502': {$ref: '#/components/responses/DirectoryOrHistory'}
         '503': {$ref: '#/components/responses/Unavailable'}
         '504': {$ref: '#/components/responses/UnknownOutcome'}
   /api/v1/history/move:
@@ -2687,6 +2687,7 @@ components:
     Internal: {description: Something failed that should not., content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {status: {enum: [500]}, code: {type: string, x-extensible-enum: [PQ-INTERNAL]}}}]}}}}
     Directory: {description: No domain controller could be reached or it refused., content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {status: {enum: [502]}, code: {type: string, x-extensible-enum: [PQ-DIRECTORY-UNREACHABLE, PQ-DIRECTORY-REFUSED]}}}]}}}}
     HistoryUnavailable: {description: The history store cannot be used., content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {status: {enum: [502]}, code: {type: string, x-extensible-enum: [PQ-HISTORY-UNAVAILABLE]}}}]}}}}
+    DirectoryOrHistory: {description: The directory or the history store cannot be used., content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {status: {enum: [502]}, code: {type: string, x-extensible-enum: [PQ-DIRECTORY-UNREACHABLE, PQ-DIRECTORY-REFUSED, PQ-HISTORY-UNAVAILABLE]}}}]}}}}
     Unavailable: {description: 'Nothing was done: no quorum, too much to do, a clock that is wrong, a full outbox, or a load balancer without a node.', headers: {Retry-After: {$ref: '#/components/headers/RetryAfter'}}, content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {status: {enum: [503]}, code: {type: string, x-extensible-enum: [PQ-NO-QUORUM, PQ-BUSY, PQ-CLOCK-SKEW, PQ-OUTBOX-FULL, PQ-NO-NODE]}}}]}}}}
     UnknownOutcome: {description: It may or may not have taken effect., content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {status: {enum: [504]}, code: {type: string, x-extensible-enum: [PQ-UNKNOWN-OUTCOME]}}}]}}}}
     BadStep: {description: 'The request cannot be understood; or the directory found the present password wrong after all.', content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {status: {enum: [400]}, code: {type: string, x-extensible-enum: [PQ-BAD-INPUT, PQ-WRONG-CREDENTIALS]}}}]}}}}
