@@ -44,7 +44,7 @@ const MAX_ENVELOPE_BYTES: usize = 1024;
 #[async_trait]
 pub trait Gateway: Send + Sync {
     /// Carries out a step that a DMZ node has forwarded. Returns `None` if this node cannot serve now;
-    /// nothing was done then.
+    /// nothing was done then. An empty request only asks that, and must have no effect.
     async fn handle(&self, dmz_node: NodeId, request: Zeroizing<Vec<u8>>) -> Option<Vec<u8>>;
 
     /// Does the same for a node that holds keys. Such a step is never forwarded again.

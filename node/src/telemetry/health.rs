@@ -1,7 +1,7 @@
 //! The health of a node, and what load balancers request: `/live` and `/ready`.
 //!
 //! A node is ready if it [keeps up](Consensus::is_keeping_up) with the realm, holds the realm key if its role needs it, and is not
-//! stopping. A DMZ node must also reach a voter.
+//! stopping. A DMZ node keeps up only while a connected voter is ready.
 
 mod collector;
 
@@ -40,6 +40,7 @@ use tokio::time::sleep;
 
 const COLLECT_INTERVAL: Duration = Duration::from_secs(1);
 const DISK_REASON: &str = "the disk hangs or fails (PQ-DISK-FAILED)";
+const NO_READY_VOTER_REASON: &str = "no voter is ready (PQ-NO-VOTER)";
 
 /// The sources from which the health of the node is determined.
 pub struct HealthChecker {
@@ -314,14 +315,17 @@ struct NodeConditions {
 
 fn explain_failed_probe(status: &ClusterStatus, board: &FindingBoard) -> &'static str {
     let leader = status.leader.and_then(|leader| board.peers().remove(&leader));
+    let own = status.members.iter().find(|member| member.id == status.node);
     if board.is_reported(FindingCode::DiskFailed, status.node) {
         DISK_REASON
     } else if leader.is_none_or(|report| report.unanswered.contains(&status.node))
         && status.leader != Some(status.node)
     {
         "the leader does not reach the node"
-    } else if status.members.iter().any(|member| member.id == status.node && member.lag != Some(0)) {
+    } else if own.is_some_and(|member| member.lag != Some(0)) {
         "the node is behind the log"
+    } else if own.is_some_and(|member| member.joined_as == Some(NodeRole::DmzLearner)) {
+        NO_READY_VOTER_REASON
     } else {
         "reads or writes take too long"
     }
@@ -331,15 +335,17 @@ fn evaluate_readiness(status: &ClusterStatus, conditions: NodeConditions) -> Rea
     let NodeConditions { probe_failure, holds_key, is_draining, is_isolated } = conditions;
     let keeps_up = probe_failure.is_none();
     let is_member = status.members.iter().any(|member| member.id == status.node);
+    let lacks_ready_voter = probe_failure == Some(NO_READY_VOTER_REASON);
     // Monitoring systems compare these texts, so they keep their words.
     let checks = [
         (is_draining, FindingCode::NodeStopping, "the node is stopping"),
         (is_isolated, FindingCode::NoVoter, "no voter can be reached (PQ-NO-VOTER)"),
+        (lacks_ready_voter && status.quorum && !is_isolated, FindingCode::NoVoter, NO_READY_VOTER_REASON),
         (!keeps_up && status.leader.is_none(), FindingCode::NoQuorum, "no leader is known"),
         (!keeps_up && !status.quorum, FindingCode::NoQuorum, "no quorum stands behind the leader"),
         (!is_member, FindingCode::NotMember, "the node is not a member of the realm"),
         (
-            (!keeps_up && status.quorum) || probe_failure == Some(DISK_REASON),
+            (!keeps_up && status.quorum && !lacks_ready_voter) || probe_failure == Some(DISK_REASON),
             FindingCode::NodeBehind,
             probe_failure.unwrap_or_default(),
         ),
@@ -426,6 +432,11 @@ mod tests {
             (status(), NodeConditions { holds_key: false, ..SOUND }, FindingCode::KeysUnavailable),
             (status(), NodeConditions { is_draining: true, ..SOUND }, FindingCode::NodeStopping),
             (status(), NodeConditions { is_isolated: true, ..SOUND }, FindingCode::NoVoter),
+            (
+                status(),
+                NodeConditions { probe_failure: Some(NO_READY_VOTER_REASON), ..SOUND },
+                FindingCode::NoVoter,
+            ),
         ] {
             let readiness = evaluate_readiness(&status, conditions);
             assert_eq!((readiness.ready, readiness.codes), (false, vec![code]));
@@ -437,6 +448,8 @@ mod tests {
         let board = FindingBoard::default();
         let mut status = status();
         assert_eq!(explain_failed_probe(&status, &board), "reads or writes take too long");
+        status.members[0].joined_as = Some(NodeRole::DmzLearner);
+        assert_eq!(explain_failed_probe(&status, &board), NO_READY_VOTER_REASON);
         status.members[0].lag = Some(5);
         assert_eq!(explain_failed_probe(&status, &board), "the node is behind the log");
         status.leader = Some(NodeId(2));

@@ -11,8 +11,8 @@ use crate::transport::server::PeerService;
 use crate::wire::consensus::{AppendRequest, AppendResponse, TransferVoteRequest, VoteRequest};
 use crate::wire::introduction::{IntroductionRequest, IntroductionResponse};
 use crate::wire::{
-    AddressAnnouncement, CaConfirmation, EmptyMessage, MembershipChange, MembershipResponse, PreVoteRequest,
-    ReachRequest, RenewalRequest, SnapshotBegin, SnapshotChunk, SnapshotInstall, WireMessage,
+    AddressAnnouncement, CaConfirmation, EmptyMessage, GatewayResponse, MembershipChange, MembershipResponse,
+    PreVoteRequest, ReachRequest, RenewalRequest, SnapshotBegin, SnapshotChunk, SnapshotInstall, WireMessage,
 };
 use async_trait::async_trait;
 use openraft::rt::WatchReceiver as _;
@@ -160,6 +160,11 @@ impl PeerService for Member {
                     request.actor = Actor::LocalOperator(peer.node);
                 }
                 self.renew_as_leader(peer.node, &request).await.into_response()
+            }
+            // An empty step asks whether this voter is ready. Without a quorum it takes real steps to report that, but
+            // declines them again between the quorum's return and its next passed probe.
+            PeerRequestKind::Gateway if payload.is_empty() && !self.is_keeping_up() => {
+                GatewayResponse::NotNow.into_response()
             }
             PeerRequestKind::Gateway | PeerRequestKind::ForwardStep => {
                 self.dispatcher.dispatch(peer.node, request, Zeroizing::new(payload)).await.into_response()

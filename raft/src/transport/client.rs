@@ -24,7 +24,7 @@ use passquorum_domain::types::ids::NodeId;
 use session::{IdlePolicy, PeerSession, WRITE_BATCH_BYTES};
 use std::collections::{BTreeMap, BTreeSet};
 use std::io;
-use std::sync::atomic::{AtomicU8, Ordering};
+use std::sync::atomic::{AtomicBool, AtomicU8, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 use tokio::io::BufReader;
@@ -70,6 +70,14 @@ type ResponseSender = oneshot::Sender<Result<Vec<u8>, CallError>>;
 struct PeerLink {
     address: String,
     calls: mpsc::Sender<QueuedCall>,
+    /// On a DMZ node: whether the voter has said over this connection that it is ready.
+    is_ready: Arc<AtomicBool>,
+}
+
+impl PeerLink {
+    fn new(address: &str, calls: mpsc::Sender<QueuedCall>) -> Self {
+        Self { address: address.to_owned(), calls, is_ready: Arc::default() }
+    }
 }
 
 /// A node that was dialled, and answered under its expected id with a newer epoch of this realm.
@@ -160,6 +168,11 @@ impl PeerPool {
         self.connected_voters.subscribe()
     }
 
+    /// Whether each connected voter is ready. A flag ends with its connection, so a restarted voter begins as not ready.
+    pub(crate) fn ready_flags(&self) -> Vec<(NodeId, Arc<AtomicBool>)> {
+        self.lock_links().iter().map(|((voter, _), link)| (*voter, Arc::clone(&link.is_ready))).collect()
+    }
+
     /// The peers with a voter's certificate that have reported that this node was removed.
     pub(crate) fn watch_removed(&self) -> watch::Receiver<BTreeSet<NodeId>> {
         self.removed.subscribe()
@@ -204,7 +217,7 @@ impl PeerPool {
         }
         let (calls, queue) = mpsc::channel(MAX_QUEUED_CALLS);
         tokio::spawn(self.dialer(peer, address).run(queue));
-        links.insert((peer, class), PeerLink { address: address.to_owned(), calls: calls.clone() });
+        links.insert((peer, class), PeerLink::new(address, calls.clone()));
         Some(calls)
     }
 
@@ -242,7 +255,7 @@ impl PeerPool {
         let _guard = ReverseStreamGuard(self);
         let (calls, mut queue) = mpsc::channel(MAX_QUEUED_CALLS);
         // This ends the earlier connection from the same voter.
-        self.lock_links().insert((voter, REVERSE_STREAM_CLASS), PeerLink { address: String::new(), calls });
+        self.lock_links().insert((voter, REVERSE_STREAM_CLASS), PeerLink::new("", calls));
         self.publish_connected_voters();
         PeerSession::new(stream, IdlePolicy::KeepAlive).run(None, &mut queue).await;
         queue.close();

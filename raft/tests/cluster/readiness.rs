@@ -1,13 +1,16 @@
 //! Which members keep up during faults, elections and load, on the paused clock.
 
 use crate::rig::{Disk, Rig, commit, eventually, put};
+use async_trait::async_trait;
 use passquorum_domain::ports::Consensus;
 use passquorum_domain::state::instance::NodeRole;
 use passquorum_domain::types::ids::NodeId;
-use passquorum_raft::RaftTuning;
+use passquorum_raft::{Gateway, RaftTuning, ResendSafety};
+use std::sync::Arc;
 use std::time::Duration;
 use tokio::sync::watch;
 use tokio::time::sleep;
+use zeroize::Zeroizing;
 
 const HUNG: Duration = Duration::from_secs(30);
 /// Leaves a load balancer the rest of ten seconds.
@@ -32,7 +35,26 @@ fn spawn_probe(rig: &Rig, id: u64) -> watch::Sender<Duration> {
     sender
 }
 
+/// Takes steps while the value is true, as a node does while it has its keys and is not stopping.
+struct SwitchedGateway(watch::Receiver<bool>);
+
+#[async_trait]
+impl Gateway for SwitchedGateway {
+    async fn handle(&self, _: NodeId, _: Zeroizing<Vec<u8>>) -> Option<Vec<u8>> {
+        self.0.borrow().then(Vec::new)
+    }
+}
+
+fn open_gateway(rig: &Rig, id: u64) -> watch::Sender<bool> {
+    let (sender, can_serve) = watch::channel(true);
+    rig.node(id).open_gateway(Arc::new(SwitchedGateway(can_serve)));
+    sender
+}
+
 async fn probe_all(rig: &Rig) -> [watch::Sender<Duration>; 5] {
+    for voter in 1..=3 {
+        open_gateway(rig, voter);
+    }
     let latencies = [1, 2, 3, 4, 5].map(|id| spawn_probe(rig, id));
     await_all(rig).await;
     latencies
@@ -124,6 +146,43 @@ async fn the_leader_stays_when_all_nodes_are_slow() {
         latency.send_replace(rig.tuning.request_timeout * 9 / 10);
     }
     check_for_ten_seconds(|| assert!(rig.node(1).is_keeping_up())).await;
+    rig.stop().await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_dmz_node_keeps_up_only_while_a_voter_takes_its_steps() {
+    let mut rig = start_realm().await;
+    probe_all(&rig).await;
+    let dmz = rig.node(5);
+    let has_voters = |count| (dmz.connected_voters().borrow().len() == count).then_some(());
+    let mut voters = Vec::new();
+    for id in 1..=3 {
+        voters.push(rig.crash(NodeId(id)).await);
+    }
+    eventually("the connections have ended", || has_voters(0)).await;
+    for voter in voters {
+        rig.restart(voter).await;
+    }
+    let stays_behind = async |cause: &str| {
+        check_for_ten_seconds(|| assert!(!dmz.is_keeping_up(), "{cause}")).await;
+        assert!(dmz.status().quorum && has_voters(3).is_some(), "{cause}");
+    };
+    let can_serve = open_gateway(&rig, 2);
+    stays_behind("the voter with a gateway has passed no probe").await;
+    spawn_probe(&rig, 3);
+    stays_behind("the voter that keeps up has no gateway").await;
+    can_serve.send_replace(false);
+    spawn_probe(&rig, 2);
+    stays_behind("the voter has no keys").await;
+
+    can_serve.send_replace(true);
+    eventually("the node keeps up", || dmz.is_keeping_up().then_some(())).await;
+    let step = dmz.forward_to_voter(Zeroizing::new(vec![1]), ResendSafety::Unsafe, |_| false);
+    assert_eq!(step.await, Ok(Vec::new()));
+
+    rig.node(2).close_gateway().await;
+    eventually("the node notices", || (!dmz.is_keeping_up()).then_some(())).await;
+    stays_behind("the voter is stopping").await;
     rig.stop().await;
 }
 

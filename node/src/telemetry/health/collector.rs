@@ -116,8 +116,8 @@ fn readiness_finding(code: FindingCode, cluster: &ClusterStatus) -> Option<Findi
             (format!("{label} was told to stop."), "Start it again when the work on its host is done.")
         }
         FindingCode::NoVoter => (
-            format!("No voter is connected to {label}."),
-            "Check that the voters run. Let the voters reach this node's cluster port. If the realm was recovered or \
+            format!("No ready voter is connected to {label}."),
+            "Check that the voters run and are ready. Let the voters reach this node's cluster port. If the realm was recovered or \
              restored, stop this node and run passquorum rejoin with a new token.",
         ),
         FindingCode::NotMember => (
