@@ -1,32 +1,31 @@
-//! Generates commands from small pools of names, so that they often collide.
+//! Commands for single tests, and generated sequences of all commands.
 
-use passquorum_domain::authentication::email_code::NewEmailCode;
+mod actions;
+mod changes;
+mod configs;
+mod draw;
+
+use configs::FULL_CONFIG;
+use draw::{Choice, Draw, Random};
 use passquorum_domain::authentication::lockout::AttemptTarget;
-use passquorum_domain::authentication::session::SessionId;
 use passquorum_domain::config::{ConfigChange, RealmConfig};
-use passquorum_domain::email::{EmailClaim, EmailDeliveryError, EmailResult};
-use passquorum_domain::policy::workflow::NotificationEvent;
-use passquorum_domain::state::audit::{Actor, AuditEvent, Site};
-use passquorum_domain::state::command::{Action, AdmitNode, Command, CreateRealm, NewNode, NewWraps};
-use passquorum_domain::state::daily_task::{
-    DailyTask, TaskAdvance, TaskCount, TaskEmail, TaskPlan, TaskStep, UserStatistics,
-};
-use passquorum_domain::state::instance::{KeyWrap, NodeRole};
-use passquorum_domain::state::label::{LabelCondition, LabelKey};
+use passquorum_domain::state::RealmState;
+use passquorum_domain::state::apply::ApplyResult;
+use passquorum_domain::state::audit::Actor;
+use passquorum_domain::state::command::{Action, Command, CreateRealm, NewNode};
+use passquorum_domain::state::instance::KeyWrap;
 use passquorum_domain::state::ticket::{TicketKind, TicketResult};
-use passquorum_domain::state::token::{ApiToken, JoinToken};
 use passquorum_domain::types::blob::Blob;
-use passquorum_domain::types::document::JsonDocument;
-use passquorum_domain::types::ids::{
-    ApiTokenId, AttemptId, EmailId, JoinTokenId, KeyedHash, NodeId, RealmId, RequestId, Revision, TicketId,
-};
+use passquorum_domain::types::feature_level::FeatureLevel;
+use passquorum_domain::types::ids::{AttemptId, KeyedHash, NodeId, RealmId, RequestId, Revision, TicketId};
 use passquorum_domain::types::sealed::Sealed;
 use passquorum_domain::types::time::{Span, Timestamp};
 use proptest::prelude::*;
-use std::collections::{BTreeMap, BTreeSet};
 use uuid::Uuid;
 
 pub(crate) const START: u64 = 1_800_000_000_000;
+/// How many sequences a property is tried on, unless `PROPTEST_CASES` is set.
+pub(crate) const CASES: u32 = 6;
 
 pub(crate) fn user(n: u8) -> KeyedHash {
     KeyedHash([n; 32])
@@ -56,14 +55,18 @@ pub(crate) fn wrap() -> KeyWrap {
 }
 
 pub(crate) fn create_realm() -> Action {
-    Action::CreateRealm(Box::new(CreateRealm {
+    Action::CreateRealm(new_realm())
+}
+
+fn new_realm() -> Box<CreateRealm> {
+    Box::new(CreateRealm {
         realm: RealmId(Uuid::from_u128(1)),
         authority: "PEM".into(),
         authority_key: Sealed(Blob::from(&b"sealed"[..])),
         first: node(),
         wrap: wrap(),
         config: RealmConfig::empty(),
-    }))
+    })
 }
 
 pub(crate) fn open_ticket(ticket: u128, subject: u8) -> Action {
@@ -92,201 +95,78 @@ pub(crate) fn spend_passcode(subject: u8, secret: u8) -> Action {
     Action::SpendPasscode { subject: user(subject), secret: user(secret) }
 }
 
-fn result() -> impl Strategy<Value = TicketResult> {
-    prop_oneof![
-        Just(TicketResult::Done),
-        Just(TicketResult::Unknown),
-        Just(TicketResult::Failed { code: "PQ-INTERNAL".into() }),
-    ]
+fn previous_level() -> FeatureLevel {
+    (FeatureLevel::CURRENT.number() - 1).into()
 }
 
-fn condition() -> impl Strategy<Value = LabelCondition> {
-    prop_oneof![
-        Just(LabelCondition::Always),
-        Just(LabelCondition::Absent),
-        (0_u64..6).prop_map(LabelCondition::Revision),
-    ]
+/// The feature level of a sequence, and a seed for each of its bursts of related commands.
+pub(crate) type Plan = (FeatureLevel, Vec<u64>);
+
+/// The current level, or the one before it, which some sequences raise.
+pub(crate) fn plans() -> impl Strategy<Value = Plan> {
+    let level = prop::sample::select(vec![FeatureLevel::CURRENT, previous_level()]);
+    (level, prop::collection::vec(any::<u64>().no_shrink(), 1..40))
 }
 
-fn label_key() -> impl Strategy<Value = LabelKey> {
-    (0_u8..3).prop_map(|n| LabelKey::parse(&format!("label-{n}")).unwrap())
-}
-
-fn role() -> impl Strategy<Value = NodeRole> {
-    prop_oneof![Just(NodeRole::Voter), Just(NodeRole::SiteLearner), Just(NodeRole::DmzLearner)]
-}
-
-fn action() -> impl Strategy<Value = Action> {
-    let token = (0_u128..3, role()).prop_map(|(id, role)| {
-        Action::CreateJoinToken(JoinToken {
-            id: JoinTokenId(Uuid::from_u128(id)),
-            secret: user(9),
-            role,
-            expires_at: Timestamp(START + 100_000),
-            used_by: None,
-        })
-    });
-    let replacement = (0_u128..3, 1_u64..5).prop_map(|(id, replaces)| Action::CreateReplacement {
-        token: JoinToken {
-            id: JoinTokenId(Uuid::from_u128(id)),
-            secret: user(9),
-            role: NodeRole::DmzLearner,
-            expires_at: Timestamp(START + 100_000),
-            used_by: None,
-        },
-        replaces: NodeId(replaces),
-    });
-    let admit = (0_u128..3, any::<bool>(), 8_u8..10).prop_map(|(token, keys, secret)| {
-        Action::AdmitNode(Box::new(AdmitNode {
-            token: JoinTokenId(Uuid::from_u128(token)),
-            secret: user(secret),
-            node: node(),
-            wrap: keys.then(wrap),
-        }))
-    });
-    let decide =
-        (0_u128..8, 0_u8..2, any::<bool>()).prop_map(|(attempt, source, right)| Action::DecideAttempt {
-            attempt: AttemptId(Uuid::from_u128(attempt)),
-            target: AttemptTarget::Source(user(source)),
-            right,
-        });
-    let rename = (0_u64..4, "[a-z]{0,4}").prop_map(|(base, organisation)| {
-        let general = RealmConfig::empty().general;
-        let general = passquorum_domain::config::GeneralSettings { organisation, ..general };
-        Action::ChangeConfig { base: Revision(base), change: ConfigChange::SetGeneral(general) }
-    });
-    let put = (label_key(), prop::collection::vec(any::<u8>(), 0..8), condition())
-        .prop_map(|(key, value, condition)| Action::PutLabel { key, value: Blob::from(value), condition });
-    let mail = (0_u128..4, 0_u8..6, 0_u64..60_000).prop_map(|(number, what, time)| {
-        let id = EmailId(Uuid::from_u128(number));
-        let until = Timestamp(START + time);
-        match what {
-            0 => Action::QueueMail {
-                id,
-                subject: Some(user(1)),
-                content: Sealed(Blob::from(&b"sealed"[..])),
-                not_after: until,
-            },
-            1 => Action::ClaimMail { id, claim: EmailClaim { term: 1, until } },
-            2 => Action::CloseMail { id, result: EmailResult::Sent },
-            3 => Action::PutOffMail {
-                id,
-                error: EmailDeliveryError::Timeout,
-                prolonged: Some(EmailClaim { term: 1, until }),
-            },
-            4 => Action::ReleaseMail(id),
-            _ => Action::CloseMail { id, result: EmailResult::Expired },
-        }
-    });
-    let task = (0_u8..4, 1_u64..4, 0_u8..4, 0_u8..4).prop_map(|(what, run, from, to)| {
-        let step = match what {
-            0 => TaskStep::Request,
-            1 => TaskStep::Begin(JsonDocument(TaskPlan {
-                number: run,
-                after: Timestamp(START),
-                until: Timestamp(START + 1),
-                rounds: BTreeMap::new(),
-            })),
-            2 => TaskStep::End {
-                run,
-                counted: TaskCount::default(),
-                statistics: Some(JsonDocument(UserStatistics::default())),
-            },
-            _ => TaskStep::Advance(Box::new(TaskAdvance {
-                run,
-                from: (from > 0).then(|| user(from)),
-                to: user(to),
-                counted: TaskCount::default(),
-                emails: vec![TaskEmail {
-                    subject: user(to),
-                    content: Sealed(Blob::from(&b"sealed"[..])),
-                    not_after: Timestamp(START + 50_000),
-                }],
-            })),
-        };
-        Action::DailyTask { task: DailyTask::Statistics, step }
-    });
-    let access = (0_u128..3, 0_u8..4).prop_map(|(number, what)| {
-        let id = ApiTokenId(Uuid::from_u128(number));
-        let name = "api".to_owned();
-        let scopes = BTreeSet::new();
-        match what {
-            0 => Action::CreateApiToken(ApiToken { id, secret: user(9), name, scopes, expires_at: None }),
-            1 => Action::RevokeApiToken(id),
-            2 => Action::NoteTokenUse(id),
-            _ => Action::RevokeJoinToken(JoinTokenId(Uuid::from_u128(number))),
-        }
-    });
-    let leave = (0_u8..3, 0_u64..200_000_000).prop_map(|(session, time)| Action::EndSession {
-        session: SessionId(user(session)),
-        site: Site::SelfService,
-        subject: None,
-        until: Timestamp(START + time),
-    });
-    prop_oneof![
-        Just(create_realm()),
-        access,
-        leave,
-        task,
-        token,
-        replacement,
-        admit,
-        (1_u64..5, role()).prop_map(|(id, role)| Action::SetNodeRole(NodeId(id), role)),
-        (1_u64..5, "[a-z]{1,3}:[1-9]").prop_map(|(id, to)| Action::MoveNode(NodeId(id), to.parse().unwrap())),
-        (1_u64..5).prop_map(|id| Action::BeginRemoval(NodeId(id))),
-        (1_u64..5).prop_map(|id| Action::RemoveNode(NodeId(id))),
-        (0_u128..8, 0_u8..2).prop_map(|(attempt, source)| count(attempt, source)),
-        decide,
-        (0_u128..6, 0_u8..3).prop_map(|(ticket, subject)| open_ticket(ticket, subject)),
-        (0_u128..6, result()).prop_map(|(ticket, result)| close_ticket(ticket, result)),
-        (0_u8..3, 0_u8..3, 0_u64..200_000_000).prop_map(|(subject, secret, life)| Action::AssignPasscode {
-            subject: user(subject),
-            secret: user(secret),
-            life: Span(life),
-        }),
-        (0_u8..3, 0_u8..3).prop_map(|(subject, secret)| spend_passcode(subject, secret)),
-        (0_u8..3, 0_u8..3, 0_u64..4_000_000).prop_map(|(subject, secret, life)| {
-            let (subject, secret) = (user(subject), user(secret));
-            Action::SendMailCode(Box::new(NewEmailCode { subject, secret, life: Span(life), mail: None }))
-        }),
-        (0_u8..3, 0_u8..3).prop_map(|(subject, secret)| Action::SpendMailCode {
-            subject: user(subject),
-            secret: user(secret),
-        }),
-        (0_u8..3, prop::collection::btree_set(prop::sample::select(NotificationEvent::ALL.to_vec()), 0..3))
-            .prop_map(|(subject, events)| Action::TurnOffNotifications { subject: user(subject), events }),
-        Just(Action::Sweep),
-        mail,
-        rename,
-        put,
-        (label_key(), condition()).prop_map(|(key, condition)| Action::RemoveLabel { key, condition }),
-        (1_u32..4, prop::collection::vec(1_u64..4, 1..3)).prop_map(|(seen, nodes)| {
-            let wrap = KeyWrap { generation: seen + 1, ..wrap() };
-            let wraps = nodes.into_iter().map(|node| (NodeId(node), wrap.clone())).collect();
-            Action::BeginRotation(NewWraps { seen, wraps })
-        }),
-        (1_u64..4, 1_u32..4)
-            .prop_map(|(node, generation)| Action::ConfirmKey { node: NodeId(node), generation }),
-        (1_u64..4, any::<u64>())
-            .prop_map(|(node, until)| Action::CertifyNode { node: NodeId(node), until: Timestamp(until) }),
-        Just(Action::Record { event: AuditEvent::NotServed(Site::SelfService), subject: None }),
-        (1_u32..3, prop::collection::vec(1_u64..4, 1..4)).prop_map(|(from, asked)| Action::RaiseLevel {
-            from: from.into(),
-            to: (from + 1).into(),
-            confirmed_nodes: asked.into_iter().map(NodeId).collect(),
-        }),
-    ]
-}
-
-/// Sequences that begin with a realm; request ids repeat now and then, and time moves on unevenly.
+/// Sequences that begin with a configured realm, and have only what its level allows.
 pub(crate) fn commands() -> impl Strategy<Value = Vec<Command>> {
-    prop::collection::vec((action(), 0_u128..40, 0_u64..40_000), 1..80).prop_map(|drawn| {
-        let mut at = START;
-        let mut commands = vec![command(1_000, at, create_realm())];
-        for (action, request, pause) in drawn {
-            at += pause;
-            commands.push(command(request, at, action));
+    commands_around(&[])
+}
+
+/// Half of the bursts are of these actions and their neighbours.
+pub(crate) fn commands_around(actions: &'static [&str]) -> impl Strategy<Value = Vec<Command>> {
+    plans().prop_map(|plan| generate(plan, actions, &mut |_, _, _| {}))
+}
+
+/// `observe` gets the state after each command, its result, and the variants that were drawn for it.
+pub(crate) fn generate(
+    (level, seeds): Plan,
+    anchors: &[&'static str],
+    observe: &mut dyn FnMut(&RealmState, ApplyResult, Vec<Choice>),
+) -> Vec<Command> {
+    let (mut commands, mut state, mut at) = (Vec::new(), RealmState::default(), Timestamp(START));
+    let mut commit = |state: &mut RealmState, command: Command, choices| {
+        let result = state.apply(command.clone());
+        observe(state, result, choices);
+        commands.push(command);
+    };
+    let mut requests = 0..;
+    let mut next_request = || requests.next().unwrap();
+    let raise = |from: u32| Action::RaiseLevel {
+        from: from.into(),
+        to: (from + 1).into(),
+        confirmed_nodes: vec![NodeId(1)],
+    };
+    let configure = Action::change_config(Revision(0), ConfigChange::Replace(Box::new(FULL_CONFIG.clone())));
+    for action in [create_realm()].into_iter().chain((1..level.number()).map(raise)).chain([configure]) {
+        commit(&mut state, command(next_request(), at.0, action), Vec::new());
+    }
+    assert_eq!(state.config().unwrap().revision, Revision(1), "{:?}", state.audit().next_back());
+    for seed in seeds {
+        let random = Random(seed.into());
+        let leap = random.pick(&[Span::minutes(6), Span::hours(2), Span::hours(25), Span::days(200)]);
+        let sweeps;
+        (at, sweeps) = match random.below(20) {
+            0 => (state.totals().latest.minus(leap), true),
+            1..5 => (at.plus(leap), !random.one_in(3)),
+            _ => (at, false),
+        };
+        if sweeps {
+            commit(&mut state, command(next_request(), at.0, Action::Sweep), Vec::new());
+            // After clocks were set back, the state refuses requests for this long.
+            at = at.plus(Span::minutes(2));
         }
-        commands
-    })
+        let anchor = (!anchors.is_empty() && random.one_in(2)).then(|| random.pick(anchors));
+        let focus = random.below(1 << 32);
+        for step in 0..=random.below(16) {
+            at = at.plus(Span(random.below(20_000)));
+            let draw =
+                Draw { state: &state, at, random: &random, anchor, focus, step, choices: Vec::new().into() };
+            let (command, choices) = (draw.command(next_request()), draw.choices.take());
+            if command.action.required_level() <= state.level() {
+                commit(&mut state, command, choices);
+            }
+        }
+    }
+    commands
 }

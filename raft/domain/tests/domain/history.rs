@@ -1,6 +1,6 @@
 //! The configuration history: which revisions are kept, in which format, and how older realms are handled.
 
-use crate::commands::{START, command, commands, create_realm};
+use crate::commands::{CASES, START, command, commands_around, create_realm};
 use passquorum_domain::config::{ConfigChange, GeneralSettings, RealmConfig};
 use passquorum_domain::state::command::Action;
 use passquorum_domain::state::config_history::{MAX_REVISIONS, MAX_TOTAL_BYTES};
@@ -26,8 +26,12 @@ fn numbers(state: &RealmState) -> Vec<u64> {
 }
 
 proptest! {
+    #![proptest_config(ProptestConfig::with_cases(CASES))]
+
     #[test]
-    fn the_revision_in_force_is_kept_and_none_is_made_by_a_refusal(commands in commands()) {
+    fn the_revision_in_force_is_kept_and_none_is_made_by_a_refusal(
+        commands in commands_around(&["Action::EditConfig"]),
+    ) {
         let mut state = RealmState::default();
         for command in commands {
             let before = state.clone();

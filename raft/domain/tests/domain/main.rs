@@ -37,4 +37,6 @@ mod standing;
 #[cfg(test)]
 mod tenth_level;
 #[cfg(test)]
+mod touched_cells;
+#[cfg(test)]
 mod webhooks;

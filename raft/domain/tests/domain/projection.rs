@@ -1,6 +1,6 @@
 //! The projection that the mirror publishes of a state.
 
-use crate::commands::{START, command, commands, create_realm};
+use crate::commands::{CASES, START, command, commands_around, create_realm};
 use passquorum_domain::config::{ConfigChange, RealmConfig};
 use passquorum_domain::projections::mirror::{MirrorDocument, has_same_projection};
 use passquorum_domain::state::RealmState;
@@ -71,8 +71,12 @@ fn the_document_is_fixed_and_holds_nothing_but_what_may_be_seen() {
 }
 
 proptest! {
+    #![proptest_config(ProptestConfig::with_cases(CASES))]
+
     #[test]
-    fn a_change_that_is_taken_for_none_shows_nothing_else(commands in commands()) {
+    fn a_change_that_is_taken_for_none_shows_nothing_else(
+        commands in commands_around(&["Action::EditConfig", "Action::SetSiteUrl"]),
+    ) {
         let mut state = RealmState::default();
         for command in commands {
             let before = state.clone();

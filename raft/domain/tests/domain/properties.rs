@@ -1,16 +1,18 @@
 //! What holds for every sequence of commands.
 
 use crate::commands::{
-    START, close_ticket, command, commands, count, create_realm, open_ticket, spend_passcode, user,
+    CASES, START, close_ticket, command, commands, commands_around, count, create_realm, open_ticket,
+    spend_passcode, user,
 };
 use passquorum_domain::authentication::email_code::{EmailCode, NewEmailCode};
 use passquorum_domain::authentication::lockout::{AttemptTarget, AttemptVerdict, LockoutSettings};
-use passquorum_domain::authentication::session::SessionId;
+use passquorum_domain::state::approval::Approval;
 use passquorum_domain::state::audit::{Actor, verify_chain};
-use passquorum_domain::state::command::{Action, Command};
+use passquorum_domain::state::command::{Action, Command, TrustChange};
 use passquorum_domain::state::outcome::{CommandEffect, Rejection};
 use passquorum_domain::state::ticket::{Ticket, TicketResult, TicketState};
 use passquorum_domain::state::{CellKey, RealmState, StateCell};
+use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::{AttemptId, KeyedHash, RequestId, TicketId};
 use passquorum_domain::types::time::{Span, Timestamp};
 use proptest::prelude::*;
@@ -19,7 +21,7 @@ use uuid::Uuid;
 
 pub(crate) type Bytes = BTreeMap<Vec<u8>, Vec<u8>>;
 
-fn bytes<T: serde::Serialize>(value: &T) -> Vec<u8> {
+pub(crate) fn bytes<T: serde::Serialize>(value: &T) -> Vec<u8> {
     bincode::serde::encode_to_vec(value, bincode::config::standard()).unwrap()
 }
 
@@ -54,7 +56,7 @@ pub(crate) fn restored(disk: &Bytes) -> RealmState {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(200))]
+    #![proptest_config(ProptestConfig::with_cases(CASES))]
 
     #[test]
     fn the_same_commands_give_the_same_bytes_and_every_change_is_named(commands in commands()) {
@@ -107,7 +109,9 @@ proptest! {
     }
 
     #[test]
-    fn node_ids_and_label_revisions_are_never_given_out_twice(commands in commands()) {
+    fn node_ids_and_label_revisions_are_never_given_out_twice(
+        commands in commands_around(&["Action::AdmitNode", "Action::PutLabel"]),
+    ) {
         let mut state = RealmState::default();
         let mut nodes = BTreeSet::new();
         let mut revisions = BTreeSet::new();
@@ -126,10 +130,13 @@ proptest! {
     }
 
     #[test]
-    fn one_user_has_one_live_ticket_and_a_definite_end_is_final(commands in commands()) {
+    fn one_user_has_one_live_ticket_and_a_definite_end_is_final(
+        commands in commands_around(&["Action::CloseTicket"]),
+    ) {
         let mut state = RealmState::default();
+        let mut at = Timestamp(0);
         for command in commands {
-            let at = command.at;
+            at = at.max(command.at);
             let ended: Vec<Ticket> = state.tickets().filter(|ticket| is_definite(ticket)).cloned().collect();
             state.apply(command);
             for ticket in ended {
@@ -142,31 +149,30 @@ proptest! {
     }
 
     #[test]
-    fn a_sweep_is_due_exactly_when_it_changes_something(commands in commands(), later in 0_u64..200_000_000) {
-        let (mut state, _) = stored(&commands);
-        let at = state.totals().latest.plus(Span(later));
-        let due = state.is_sweep_due(at);
-        let (tickets, counters, keys) = (swept(&state), counters(&state), state.keys().cloned());
-        let passcodes = passcodes(&state);
-        let codes = |state: &RealmState| (0..3).map(|n| state.email_code(user(n)).cloned()).collect::<Vec<_>>();
-        let sent = codes(&state);
-        let mails = |state: &RealmState| state.outbox().cloned().collect::<Vec<_>>();
-        let outbox = mails(&state);
-        let ended = |state: &RealmState| (0..3).map(|n| state.is_session_ended(SessionId(user(n)))).collect::<Vec<_>>();
-        let left = ended(&state);
-        let sweep = Action::Sweep;
-        state.apply(command(99_999, at.0, sweep)).outcome.unwrap();
-        let swept = tickets != swept(&state)
-            || counters != self::counters(&state)
-            || passcodes != self::passcodes(&state)
-            || sent != codes(&state)
-            || outbox != mails(&state)
-            || left != ended(&state);
-        prop_assert_eq!(due, swept || keys.as_ref() != state.keys());
+    fn a_sweep_is_due_exactly_when_it_changes_something(commands in commands(), first in 1_000_u64..2_000) {
+        let mut state = RealmState::default();
+        commands.into_iter().for_each(|command| drop(state.apply(command)));
+        let end = state.totals().latest;
+        // Small steps, so that one table's expiry seldom hides that of another.
+        for step in 0..25 {
+            let (at, before) = (end.plus(Span(first << step)), state.clone());
+            let mut changed = state.apply(command(99_999 + step, at.0, Action::Sweep)).touched;
+            changed.retain(|key| {
+                !matches!(key, CellKey::Totals | CellKey::Request(_)) && before.cell(key) != state.cell(key)
+            });
+            if before.is_sweep_due(at) {
+                prop_assert!(!changed.is_empty());
+            } else {
+                changed.retain(|key| !is_swept_early(before.cell(key), at));
+                prop_assert_eq!(changed, []);
+            }
+        }
     }
 
     #[test]
-    fn a_passcode_is_spent_once_by_whom_it_was_given_to_and_never_past_its_end(commands in commands()) {
+    fn a_passcode_is_spent_once_by_whom_it_was_given_to_and_never_past_its_end(
+        commands in commands_around(&["Action::SpendPasscode"]),
+    ) {
         let mut state = RealmState::default();
         let mut given = BTreeMap::new();
         for command in commands {
@@ -175,19 +181,18 @@ proptest! {
             if applied.outcome.is_err() || applied.touched.is_empty() {
                 continue;
             }
-            match action {
-                Action::AssignPasscode { subject, secret, life: lifetime } => drop(given.insert(subject, (secret, at.plus(lifetime)))),
-                Action::SpendPasscode { subject, secret } => {
-                    let last = given.remove(&subject);
-                    prop_assert!(last.is_some_and(|(given, until)| given == secret && at < until), "{:?}", last);
-                }
-                _ => {}
+            if let Action::SpendPasscode { subject, secret } = action {
+                let last = given.remove(&subject);
+                prop_assert!(last.is_some_and(|(given, until)| given == secret && at < until), "{:?}", last);
             }
+            given.extend(issued_passcode(action, at));
         }
     }
 
     #[test]
-    fn a_code_by_mail_is_spent_once_by_whom_it_was_sent_to_and_never_past_its_end(commands in commands()) {
+    fn a_code_by_mail_is_spent_once_by_whom_it_was_sent_to_and_never_past_its_end(
+        commands in commands_around(&["Action::SpendMailCode"]),
+    ) {
         let mut state = RealmState::default();
         let mut sent = BTreeMap::new();
         for command in commands {
@@ -234,16 +239,35 @@ fn is_definite(ticket: &Ticket) -> bool {
     matches!(&ticket.state, TicketState::Closed { result, .. } if *result != TicketResult::Unknown)
 }
 
-fn swept(state: &RealmState) -> Vec<Ticket> {
-    state.tickets().cloned().collect()
+/// A sweep removes two things for which none is due: a call whose run has ended, and an approval from before clocks
+/// were set back.
+fn is_swept_early(cell: Option<StateCell>, at: Timestamp) -> bool {
+    match cell {
+        Some(StateCell::Call(call)) => call.run.is_some() && at < call.until,
+        Some(StateCell::Approval(approval)) => approval.until > at.plus(Approval::PENDING_LIFETIME),
+        _ => false,
+    }
 }
 
-fn passcodes(state: &RealmState) -> usize {
-    (0..3).filter(|n| state.passcode(user(*n), Timestamp(0)).is_some()).count()
-}
-
-fn counters(state: &RealmState) -> Vec<bool> {
-    (0..3).map(|n| state.counter(AttemptTarget::Source(user(n))).is_some()).collect()
+/// The user, the secret and the end of the passcode or link that an action issues.
+fn issued_passcode(action: Action, at: Timestamp) -> Option<(KeyedHash, (KeyedHash, Timestamp))> {
+    match action {
+        Action::AssignPasscode { subject, secret, life }
+        | Action::IssuePasscode { subject, secret, life, .. } => Some((subject, (secret, at.plus(life)))),
+        Action::IssueHelpdeskPasscode(new) => {
+            Some((new.subject, (new.secret, at.plus(new.delay.unwrap_or(Span(0))).plus(new.lifetime))))
+        }
+        Action::IssueFirstPasswordLink(link) | Action::IssueLimitedLink(link) => {
+            Some((link.subject, (link.secret, link.until)))
+        }
+        Action::Trust(_, change) => match *change {
+            TrustChange::Grant(step, basis) => {
+                issued_passcode(step.into_action(basis.0, FeatureLevel::NINTH), at)
+            }
+            _ => None,
+        },
+        _ => None,
+    }
 }
 
 fn realm() -> RealmState {
