@@ -1,5 +1,5 @@
-//! The replicated state: ordered maps that are cheap to clone, and their form as cells for storage. [`command`] is
-//! what changes it, [`apply`] how, and [`audit`] the record of that.
+//! The replicated state: tables that are cheap to clone, each declared once below, and their form as cells for storage.
+//! [`command`] is what changes it, [`apply`] how, and [`audit`] the record of that.
 //!
 //! Invariant: the cells contain the whole state. Storage keeps cells and returns them, and never looks inside.
 
@@ -11,14 +11,17 @@ pub mod backups;
 pub mod bulk_task;
 pub mod ca_rotation;
 mod cell;
+mod cell_formats;
 pub mod claimed_staff;
 pub mod command;
 pub mod config_history;
 pub mod controllers;
 pub mod daily_task;
+mod declaration;
 pub mod drill;
 mod email_schedule;
 pub mod id_owner;
+mod indexes;
 pub mod instance;
 pub mod invitation;
 pub mod known_objects;
@@ -27,10 +30,11 @@ pub mod offline;
 pub mod outcome;
 pub mod personal_data;
 pub mod placement;
+mod queries;
 pub mod realm_keys;
+mod table;
 pub mod ticket;
 pub mod token;
-mod user_cells;
 pub mod webhook;
 
 pub use cell::{CellKey, CellMismatchError, StateCell};
@@ -55,7 +59,7 @@ use crate::state::audit::{AuditRecord, ChainHash};
 use crate::state::claimed_staff::ClaimedStaff;
 use crate::state::config_history::StoredRevision;
 use crate::state::daily_task::{DailyTask, TaskRecord, UserStatistics};
-use crate::state::instance::{Instance, KeyWrap, NodeRole};
+use crate::state::instance::{Instance, KeyWrap};
 use crate::state::label::{Label, LabelKey};
 use crate::state::outcome::CommandOutcome;
 use crate::state::realm_keys::RealmKeys;
@@ -63,17 +67,24 @@ use crate::state::ticket::Ticket;
 use crate::state::token::{ApiToken, JoinToken, TokenRecord};
 use crate::state::webhook::WebhookProgress;
 use crate::types::address::HostPort;
-use crate::types::feature_level::{FeatureLevel, RealmTooOldError};
+use crate::types::feature_level::FeatureLevel;
 use crate::types::ids::{
     ApiTokenId, BulkTaskId, ConnectionId, CredentialId, EmailId, ExchangeId, JoinTokenId, KeyedHash, NodeId,
     RealmId, RequestId, Revision, TicketId, WebhookId,
 };
 use crate::types::sealed::Sealed;
 use crate::types::time::Timestamp;
+use cell_formats::{EMAIL_FORMAT, HAD_FACTOR_FORMAT, PASSCODE_FORMAT};
+use declaration::{cell, key, tables};
 use imbl::OrdMap;
+use passquorum_offline::keys::PublicKey;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 use std::sync::Arc;
+use table::OnRestore::{Keep, KeepIf, Rewrite, Void};
+use table::RowExpiry::{Step, When, WithUser};
+use table::{CellContent, CellFormat, CellKeys, Slot, SweepStep, Table, TableMut};
+use tracked::TrackedState;
 
 /// The realm itself.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -114,278 +125,136 @@ pub struct StoredOutcome {
     pub outcome: CommandOutcome,
 }
 
-/// The replicated state.
-#[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub struct RealmState {
-    pub(crate) realm: Option<Realm>,
-    pub(crate) config: Option<Arc<RealmConfig>>,
-    pub(crate) totals: RealmCounters,
-    pub(crate) instances: OrdMap<NodeId, Instance>,
-    /// Also of removed nodes, whose hosts may join again.
-    pub(crate) placements: OrdMap<NodeId, placement::Placement>,
-    pub(crate) wraps: OrdMap<NodeId, KeyWrap>,
-    pub(crate) join_tokens: OrdMap<JoinTokenId, JoinToken>,
-    /// For each replacement token, the node to be replaced. The entry lasts until that node is removed.
-    pub(crate) replacements: OrdMap<JoinTokenId, NodeId>,
-    pub(crate) api_tokens: OrdMap<ApiTokenId, ApiToken>,
-    pub(crate) join_token_records: OrdMap<JoinTokenId, TokenRecord>,
-    pub(crate) api_token_records: OrdMap<ApiTokenId, TokenRecord>,
-    pub(crate) counters: OrdMap<AttemptTarget, AttemptCounter>,
-    pub(crate) tickets: OrdMap<TicketId, Ticket>,
-    pub(crate) labels: OrdMap<LabelKey, Label>,
-    pub(crate) audit: OrdMap<u64, AuditRecord>,
-    pub(crate) requests: OrdMap<RequestId, StoredOutcome>,
-    pub(crate) revisions: OrdMap<Revision, StoredRevision>,
-    pub(crate) keys: Option<RealmKeys>,
-    pub(crate) cas: Arc<ca_rotation::RealmCas>,
-    /// When each node's newest certificate expires.
-    pub(crate) certificates: OrdMap<NodeId, Timestamp>,
-    pub(crate) level: FeatureLevel,
-    /// Passcodes that were not used yet, by subject.
-    pub(crate) passcodes: OrdMap<KeyedHash, Passcode>,
-    /// The emails that wait, and those that were closed lately.
-    pub(crate) outbox: OrdMap<EmailId, QueuedEmail>,
-    /// Recently emailed codes, by subject.
-    pub(crate) email_codes: OrdMap<KeyedHash, EmailCode>,
-    /// The notices that users have turned off, by subject.
-    pub(crate) disabled_notifications: OrdMap<KeyedHash, BTreeSet<NotificationEvent>>,
-    /// The daily tasks that were ever started or requested.
-    pub(crate) tasks: OrdMap<DailyTask, TaskRecord>,
-    pub(crate) statistics: Option<Arc<UserStatistics>>,
-    /// The delivery progress of each configured webhook.
-    pub(crate) webhooks: OrdMap<WebhookId, WebhookProgress>,
-    /// Sessions that ended early, with their original expiry times.
-    pub(crate) ended_sessions: OrdMap<SessionId, Timestamp>,
-    /// What users have registered besides their profiles, by subject. A change during a snapshot copies its neighbours in the map,
-    /// so users' values are shared.
-    pub(crate) credentials: OrdMap<(KeyedHash, CredentialId), Arc<Credential>>,
-    /// The former passkey domains, each with its end, oldest first.
-    pub(crate) passkey_domains: Arc<Vec<(String, Timestamp)>>,
-    pub(crate) retention_hold: Option<RetentionHold>,
-    /// Recent exchanges, by subject.
-    pub(crate) exchanges: OrdMap<(KeyedHash, ExchangeId), Exchange>,
-    /// What password policies need to know about earlier passwords, by subject.
-    pub(crate) password_records: OrdMap<KeyedHash, Arc<PasswordRecord>>,
-    pub(crate) controllers: OrdMap<ConnectionId, controllers::DomainStatus>,
-    pub(crate) offline: offline::OfflineState,
-    pub(crate) bulk_tasks: OrdMap<BulkTaskId, bulk_task::BulkTask>,
-    /// The list of each bulk task. It has a cell of its own, which is written once.
-    pub(crate) bulk_users: OrdMap<BulkTaskId, Sealed>,
-    /// The recent revocations, by subject.
-    pub(crate) revocations: OrdMap<KeyedHash, Revocation>,
-    pub(crate) trust: OrdMap<KeyedHash, TrustRecord>,
-    pub(crate) objections: OrdMap<KeyedHash, ObjectionRecord>,
-    pub(crate) cookies: OrdMap<CookieId, StoredCookie>,
-    /// The RADIUS servers that accept decoys, and since when.
-    pub(crate) failing_open: OrdMap<HostPort, Timestamp>,
-    pub(crate) streaks: OrdMap<StreakKey, FailureStreak>,
-    /// By subject, the latest first.
-    pub(crate) known_browsers: OrdMap<KeyedHash, Vec<KnownBrowser>>,
-    /// By source.
-    pub(crate) successful_attempts: OrdMap<KeyedHash, SuccessfulAttempts>,
-    /// The directory of each naming root that can be nested, in the order of their first use.
-    pub(crate) naming_roots: Arc<Vec<(NamingRoot, DirectoryId)>>,
-    /// The directory that owns every id without a record of its own.
-    pub(crate) default_owner: Option<DirectoryId>,
-    /// By bare key.
-    pub(crate) id_owners: OrdMap<KeyedHash, DirectoryId>,
-    /// The ids whose owner is unknown, by bare key.
-    pub(crate) shared_ids: OrdMap<KeyedHash, ObjectGuid>,
-    /// By subject.
-    pub(crate) claimed_staff: OrdMap<KeyedHash, ClaimedStaff>,
-    pub(crate) calls: OrdMap<KeyedHash, Call>,
-    /// Groups and OUs, by their configured names.
-    pub(crate) objects: OrdMap<(ConnectionId, DistinguishedName), Arc<known_objects::KnownObject>>,
-    /// The users who once had a factor.
-    pub(crate) had_factor: imbl::OrdSet<KeyedHash>,
-    /// By subject.
-    pub(crate) invitations: OrdMap<KeyedHash, invitation::Invitation>,
-    pub(crate) absences: OrdMap<KeyedHash, absence::Absence>,
-    /// By the user whom the tasks are for.
-    pub(crate) approvals: OrdMap<KeyedHash, approval::Approval>,
-    /// Until when each user whose account the helpdesk has changed approves nothing.
-    pub(crate) approver_cooldowns: OrdMap<KeyedHash, Timestamp>,
-    pub(crate) backups: Option<Arc<backups::BackupState>>,
-    /// An index, rebuilt from `streaks`.
-    pub(crate) streaks_by_length: imbl::OrdSet<(FailureStreak, StreakKey)>,
-    /// The number of credentials that each generation of the data key seals: rebuilt from `credentials`.
-    pub(crate) credentials_by_generation: OrdMap<u32, u64>,
-    /// An index by subject, rebuilt from `tickets`.
-    pub(crate) open_tickets: imbl::OrdSet<(KeyedHash, TicketId)>,
-    /// The records that erase details: an index, rebuilt from `audit`.
-    pub(crate) erasures: OrdMap<u64, AuditRecord>,
-    /// Bytes that the labels take: a sum, rebuilt from `labels`.
-    pub(crate) label_bytes: usize,
-    /// Client requests ordered by time: an index, rebuilt from `requests`.
-    pub(crate) client_requests: imbl::OrdSet<(Timestamp, RequestId)>,
-}
-
-impl RealmState {
-    /// The realm, once it was made.
-    #[must_use]
-    pub fn realm(&self) -> Option<&Realm> {
-        self.realm.as_ref()
+// A backup has its cells in this order.
+tables! {
+    values {
+        realm: Option<Realm> as Realm => Realm, cell!(Realm), [], Rewrite;
+        config: Option<Arc<RealmConfig>> as Config => Arc<RealmConfig>, cell!(ConfigDocument | Config), [], Keep;
+        totals: RealmCounters as Totals => RealmCounters, cell!(Totals), [], Rewrite;
+        keys: Option<RealmKeys> as Keys => RealmKeys, cell!(Keys), [Step(SweepStep::Keys)], Rewrite;
+        /// New cells come after this one, which tells an older program that it is too old.
+        level: FeatureLevel as Level => FeatureLevel, cell!(Level), [], Keep;
+        cas: Arc<ca_rotation::RealmCas> as Cas => Arc<ca_rotation::RealmCas>, cell!(Cas), [], Rewrite;
+        statistics: Option<Arc<UserStatistics>> as Statistics => Arc<UserStatistics>, cell!(Statistics), [], Keep;
+        offline_keys: Option<offline::OfflineKeys> as OfflineKeys => offline::OfflineKeys,
+            cell!(OfflineKeys), [], Rewrite;
+        backups: Option<Arc<backups::BackupState>> as Backups => Arc<backups::BackupState>,
+            cell!(Backups), [], Keep;
+        /// The directory that owns every id without a record of its own.
+        default_owner: Option<DirectoryId> as DefaultOwner => DirectoryId, cell!(IdOwner), [], Keep;
+        /// The directory of each naming root that can be nested, in the order of their first use.
+        naming_roots: Arc<Vec<(NamingRoot, DirectoryId)>> as NamingRoots => Arc<Vec<(NamingRoot, DirectoryId)>>,
+            cell!(NamingRoots), [], Keep;
+        /// The former passkey domains, each with its end, oldest first.
+        passkey_domains: Arc<Vec<(String, Timestamp)>> as PasskeyDomains => Arc<Vec<(String, Timestamp)>>,
+            cell!(PasskeyDomains), [], Keep;
+        retention_hold: Option<RetentionHold> as RetentionHold => RetentionHold, cell!(RetentionHold), [], Keep;
     }
 
-    /// The configuration, once there is a realm.
-    #[must_use]
-    pub fn config(&self) -> Option<&Arc<RealmConfig>> {
-        self.config.as_ref()
+    tables per_user: false {
+        instances: Instance(node: NodeId) => Instance, cell!(Instance), [], Rewrite;
+        wraps: Wrap(node: NodeId) => KeyWrap, cell!(Wrap), [], Rewrite;
+        join_tokens: JoinToken(id: JoinTokenId) => JoinToken, cell!(JoinToken), [], Void;
+        api_tokens: ApiToken(id: ApiTokenId) => ApiToken, cell!(ApiToken), [], Rewrite;
+        counters: Counter(target: AttemptTarget) => AttemptCounter,
+            cell!(Counter), [When(|counter, at| at >= counter.forget_at)], Keep;
+        tickets: Ticket(id: TicketId) => Ticket,
+            cell!(Ticket), [Step(SweepStep::Tickets), When(Ticket::is_past_retention)], Keep,
+            index open_tickets: indexes::OpenTickets;
+        labels: Label(key: LabelKey) => Label, cell!(Label), [], Keep, index label_bytes: indexes::LabelBytes;
+        /// The epoch's own records push the oldest out of a full window.
+        audit: Audit(seq: u64) => AuditRecord,
+            cell!(Audit), [],
+            KeepIf(|record, restored| restored.totals.audit_seq.saturating_sub(record.seq) < apply::AUDIT_WINDOW),
+            index erasures: indexes::Erasures;
+        requests: Request(id: RequestId) => StoredOutcome,
+            cell!(Request), [Step(SweepStep::Requests)], Keep, index client_requests: indexes::ClientRequests;
+        /// For each replacement token, the node to be replaced. The entry lasts until that node is removed.
+        replacements: Replacement(token: JoinTokenId) => NodeId, cell!(Replacement), [], Void;
+        revisions: Revision(revision: Revision) => StoredRevision, cell!(RevisionDocument | Revision), [], Keep;
+        /// When each node's newest certificate expires.
+        certificates: Certificate(node: NodeId) => Timestamp, cell!(Certificate), [], Rewrite;
+        /// Passcodes that were not used yet.
+        passcodes: Passcode(user: KeyedHash) => Passcode,
+            PASSCODE_FORMAT, [When(|passcode, at| at >= passcode.until)], Void;
+        /// The emails that wait, and those that were closed lately.
+        outbox: Mail(id: EmailId) => QueuedEmail, EMAIL_FORMAT, [Step(SweepStep::Outbox)], Keep;
+        /// Recently emailed codes.
+        email_codes: MailCode(user: KeyedHash) => EmailCode, cell!(MailCode), [When(EmailCode::is_expired)], Void;
+        /// The notices that users have turned off.
+        disabled_notifications: TurnedOff(user: KeyedHash) => BTreeSet<NotificationEvent>,
+            cell!(TurnedOff), [WithUser(|user| *user)], Keep;
+        /// The daily tasks that were ever started or requested.
+        tasks: Task(task: DailyTask) => TaskRecord, cell!(Task), [], Keep;
+        /// The delivery progress of each configured webhook.
+        webhooks: Webhook(id: WebhookId) => WebhookProgress, cell!(Webhook), [], Keep;
+        /// Sessions that ended early, with their original expiry times.
+        ended_sessions: EndedSession(id: SessionId) => Timestamp,
+            cell!(EndedSession), [When(|until, at| at >= *until)], Keep;
+        join_token_records: JoinTokenRecord(id: JoinTokenId) => TokenRecord, cell!(TokenRecord), [], Void;
+        api_token_records: ApiTokenRecord(id: ApiTokenId) => TokenRecord, cell!(TokenRecord), [], Rewrite;
+        exchanges: Exchange(user: KeyedHash, id: ExchangeId) => Exchange,
+            cell!(Exchange), [When(|exchange, at| at >= exchange.until)], Keep;
+        controllers: Controllers(connection: ConnectionId) => controllers::DomainStatus, cell!(Controllers), [], Keep;
+        /// When each computer was revoked.
+        revoked_computers: RevokedComputer(computer: ObjectGuid) => Timestamp, cell!(RevokedComputer), [], Keep;
+        /// The realm's key of each challenge that was answered.
+        answered_challenges: AnsweredChallenge(challenge: KeyedHash) => PublicKey, cell!(AnsweredChallenge), [], Keep;
+        offline_responses: OfflineResponse(run: KeyedHash) => offline::StoredResponse,
+            cell!(OfflineResponse), [When(|response, at| at >= response.until)], Keep;
+        bulk_tasks: BulkTask(id: BulkTaskId) => bulk_task::BulkTask,
+            cell!(BulkTask), [Step(SweepStep::BulkTasks)], Rewrite;
+        /// The list of each bulk task. It has a cell of its own, which is written once.
+        bulk_users: BulkUsers(id: BulkTaskId) => Sealed, cell!(BulkUsers), [Step(SweepStep::BulkTasks)], Keep;
+        revocations: Revocation(user: KeyedHash) => Revocation,
+            cell!(Revocation), [When(|revocation, at| revocation.is_expired(at))], Keep;
+        cookies: Cookie(id: CookieId) => StoredCookie, cell!(Cookie), [When(|cookie, at| at >= cookie.until)], Keep;
+        /// The RADIUS servers that accept decoys, and since when.
+        failing_open: FailingOpen(server: HostPort) => Timestamp, cell!(FailingOpen), [], Keep;
+        /// They do not count as a user's data, since unknown names have them too.
+        streaks: Streak(key: StreakKey) => FailureStreak,
+            cell!(Streak), [], Keep, index streaks_by_length: indexes::StreaksByLength;
+        successful_attempts: RightAttempts(source: KeyedHash) => SuccessfulAttempts,
+            cell!(RightAttempts), [When(|successes, at| successes.recent_count(at) == 0)], Keep;
+        /// The ids whose owner is unknown.
+        shared_ids: SharedId(bare_key: KeyedHash) => ObjectGuid, cell!(SharedId), [], Keep;
+        /// Also of removed nodes, whose hosts may join again.
+        placements: Placement(node: NodeId) => placement::Placement, cell!(Placement), [], Rewrite;
+        calls: Call(user: KeyedHash) => Call, cell!(Call), [Step(SweepStep::Calls)], Void;
+        absences: Absence(user: KeyedHash) => absence::Absence, cell!(Absence), [], Keep;
+        /// By the user whom the tasks are for.
+        approvals: Approval(user: KeyedHash) => approval::Approval,
+            cell!(Approval), [When(approval::Approval::is_obsolete)], Void;
+        /// Until when each user whose account the helpdesk has changed approves nothing.
+        approver_cooldowns: ApproverCooldown(user: KeyedHash) => Timestamp,
+            cell!(ApproverCooldown), [When(|end, at| at >= *end)], Keep;
+        objections: Objection(user: KeyedHash) => ObjectionRecord,
+            cell!(Objection), [When(ObjectionRecord::is_expired), WithUser(|user| *user)], Keep;
+        claimed_staff: ClaimedStaff(user: KeyedHash) => ClaimedStaff,
+            cell!(ClaimedStaff), [When(|claimed, at| at >= claimed.until)], Keep;
+        trust: Trust(user: KeyedHash) => TrustRecord, cell!(Trust), [Step(SweepStep::Trust)], Keep;
+        /// Groups and OUs, by their configured names.
+        objects: KnownObject(connection: ConnectionId, name: DistinguishedName) => Arc<known_objects::KnownObject>,
+            cell!(KnownObject), [], Keep;
     }
 
-    /// The revisions of the configuration that are kept, oldest first, the one in force among them.
-    pub fn revisions(&self) -> impl DoubleEndedIterator<Item = &StoredRevision> {
-        self.revisions.values()
-    }
-
-    /// One kept revision of the configuration.
-    #[must_use]
-    pub fn revision(&self, revision: Revision) -> Option<&StoredRevision> {
-        self.revisions.get(&revision)
-    }
-
-    /// The previous revision, if it is kept. Revision numbers jump after a restore.
-    #[must_use]
-    pub fn revision_before(&self, revision: Revision) -> Option<&StoredRevision> {
-        self.revisions.range(..revision).next_back().map(|(_, stored)| stored)
-    }
-
-    #[must_use]
-    pub fn totals(&self) -> &RealmCounters {
-        &self.totals
-    }
-
-    /// The nodes, removed ones too, by id.
-    pub fn instances(&self) -> impl Iterator<Item = &Instance> {
-        self.instances.values()
-    }
-
-    /// The voters' addresses, for a caller whom this node cannot serve. Each is a site URL, or a host name if nodes
-    /// share a load balancer's URL.
-    #[must_use]
-    pub fn voter_sites(&self) -> Vec<String> {
-        let active = || self.instances().filter(|instance| instance.is_active());
-        let is_shared = |url: &str| active().filter(|instance| instance.site_url == url).count() > 1;
-        let voters = active().filter(|instance| instance.role == NodeRole::Voter);
-        voters
-            .map(|voter| match voter.cluster_address.rsplit_once(':') {
-                Some((host, _)) if is_shared(&voter.site_url) => host.to_owned(),
-                _ => voter.site_url.clone(),
-            })
-            .collect()
-    }
-
-    #[must_use]
-    pub fn instance(&self, id: NodeId) -> Option<&Instance> {
-        self.instances.get(&id)
-    }
-
-    /// A node's key wrap.
-    #[must_use]
-    pub fn key_wrap(&self, id: NodeId) -> Option<&KeyWrap> {
-        self.wraps.get(&id)
-    }
-
-    /// The generations of the data key, once there is a realm.
-    #[must_use]
-    pub fn keys(&self) -> Option<&RealmKeys> {
-        self.keys.as_ref()
-    }
-
-    /// When the node's newest certificate expires.
-    #[must_use]
-    pub fn certificate_expiry(&self, id: NodeId) -> Option<Timestamp> {
-        self.certificates.get(&id).copied()
-    }
-
-    /// The level that the realm runs at.
-    #[must_use]
-    pub fn level(&self) -> FeatureLevel {
-        self.level
-    }
-
-    /// Refuses a realm from before the first release.
-    ///
-    /// # Errors
-    /// Its level is below [`FeatureLevel::SIXTH`].
-    pub fn check_min_level(&self) -> Result<(), RealmTooOldError> {
-        let is_too_old = self.realm.is_some() && self.level < FeatureLevel::SIXTH;
-        if is_too_old { Err(RealmTooOldError(self.level)) } else { Ok(()) }
-    }
-
-    /// The content of the level's cell: `None` if the level was never raised.
-    fn raised_level(&self) -> Option<FeatureLevel> {
-        Some(self.level).filter(|level| *level > FeatureLevel::START)
-    }
-
-    #[must_use]
-    pub fn join_token(&self, id: JoinTokenId) -> Option<&JoinToken> {
-        self.join_tokens.get(&id)
-    }
-
-    /// The nodes that are to be replaced. Each comes with the token of its successor, and with that node once
-    /// it was admitted.
-    pub fn replacements(&self) -> impl Iterator<Item = (NodeId, JoinTokenId, Option<NodeId>)> {
-        self.replacements.iter().map(|(token, replaces)| {
-            (*replaces, *token, self.join_tokens.get(token).and_then(|token| token.used_by))
-        })
-    }
-
-    #[must_use]
-    pub fn api_token(&self, id: ApiTokenId) -> Option<&ApiToken> {
-        self.api_tokens.get(&id)
-    }
-
-    /// The origin of a join token, if it was created at the seventh level or later.
-    #[must_use]
-    pub fn join_token_record(&self, id: JoinTokenId) -> Option<&TokenRecord> {
-        self.join_token_records.get(&id)
-    }
-
-    /// The join tokens, used and expired ones too.
-    pub fn join_tokens(&self) -> impl Iterator<Item = &JoinToken> {
-        self.join_tokens.values()
-    }
-
-    /// What is known of an API token from the seventh level on.
-    #[must_use]
-    pub fn api_token_record(&self, id: ApiTokenId) -> Option<&TokenRecord> {
-        self.api_token_records.get(&id)
-    }
-
-    pub fn api_tokens(&self) -> impl Iterator<Item = &ApiToken> {
-        self.api_tokens.values()
-    }
-
-    #[must_use]
-    pub fn ticket(&self, id: TicketId) -> Option<&Ticket> {
-        self.tickets.get(&id)
-    }
-
-    pub fn tickets(&self) -> impl Iterator<Item = &Ticket> {
-        self.tickets.values()
-    }
-
-    #[must_use]
-    pub fn label(&self, key: &LabelKey) -> Option<&Label> {
-        self.labels.get(key)
-    }
-
-    /// The audit window, oldest first.
-    pub fn audit(&self) -> impl DoubleEndedIterator<Item = &AuditRecord> {
-        self.audit.values()
-    }
-
-    /// The audit records after `seq`, oldest first.
-    pub fn audit_after(&self, seq: u64) -> impl Iterator<Item = &AuditRecord> {
-        self.audit.range(seq.saturating_add(1)..).map(|(_, record)| record)
-    }
-
-    /// Records that concern one subject, latest first.
-    pub fn audit_of(&self, subject: KeyedHash) -> impl Iterator<Item = &AuditRecord> {
-        self.audit
-            .values()
-            .rev()
-            .filter(move |record| record.subjects().any(|candidate| candidate == subject))
+    // In a large realm these are nearly all of the state, so work on the whole state neither sorts nor copies them. Their encoded keys
+    // must ascend with the keys. A change during a snapshot copies its neighbours in the map, so large rows are shared.
+    tables per_user: true {
+        /// What users have registered besides their profiles.
+        credentials: Credential(user: KeyedHash, id: CredentialId) => Arc<Credential>,
+            cell!(Credential), [WithUser(|(user, _)| *user)], KeepIf(|credential, _| credential.codes.is_empty()),
+            index credentials_by_generation: indexes::GenerationCounts;
+        /// What password policies need to know about earlier passwords.
+        password_records: PasswordRecord(user: KeyedHash) => Arc<PasswordRecord>,
+            cell!(PasswordRecord), [Step(SweepStep::PasswordRecords), WithUser(|user| *user)], Keep;
+        /// The latest first.
+        known_browsers: KnownBrowsers(user: KeyedHash) => Vec<KnownBrowser>,
+            cell!(KnownBrowsers), [WithUser(|user| *user)], Keep;
+        id_owners: IdOwner(bare_key: KeyedHash) => DirectoryId, cell!(IdOwner), [], Keep;
+        /// The users who once had a factor.
+        had_factor: HadFactor(user: KeyedHash) => (), HAD_FACTOR_FORMAT, [WithUser(|user| *user)], Keep;
+        invitations: Invitation(user: KeyedHash) => invitation::Invitation,
+            cell!(Invitation), [WithUser(|user| *user)], Keep;
     }
 }

@@ -137,7 +137,7 @@ impl StateMachine for Replica {
         let mut sums = Self::empty().sums;
         for (key_bytes, bytes) in cells {
             while let Some((_, removed)) = existing.next_if(|(existing_key, _)| *existing_key < key_bytes) {
-                state.remove_user_cell(&removed);
+                state.remove_cell(removed);
             }
             let is_present = existing.next_if(|(existing_key, _)| *existing_key == key_bytes).is_some();
             let key: CellKey =
@@ -159,7 +159,7 @@ impl StateMachine for Replica {
                 state.restore_cell(key, cell).map_err(|e| StateMachineError(e.to_string()))?;
             }
         }
-        existing.for_each(|(_, removed)| state.remove_user_cell(&removed));
+        existing.for_each(|(_, removed)| state.remove_cell(removed));
         let checkpoints = CheckpointHistory::for_restored_state();
         Ok(Self { state: Arc::new(state), sums, written_bytes: self.written_bytes, checkpoints })
     }

@@ -79,6 +79,15 @@ pub(crate) struct World {
     pub(crate) history: Arc<FakeHistory>,
 }
 
+/// Not in the consensus' own `drop`: a task may hold that last, and the runtime would swallow its panic.
+impl Drop for World {
+    fn drop(&mut self) {
+        if !std::thread::panicking() {
+            self.consensus.assert_changes_are_marked();
+        }
+    }
+}
+
 impl World {
     pub(crate) fn new() -> Self {
         Self::with(config())
@@ -118,6 +127,7 @@ impl World {
             user(5, "hilda", "Hilda Help", "Hilda-0ld-Secret", &["CN=PQ Helpdesk,DC=example,DC=com"]),
         ];
         let consensus = Arc::new(FakeConsensus {
+            marked: Mutex::new(state.clone()),
             state: Mutex::new(state),
             quorum: Mutex::new(Quorum::Whole),
             is_alone: Mutex::new(false),

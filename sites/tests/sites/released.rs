@@ -67,7 +67,7 @@ impl Released {
         for (key, cell) in typed::<Vec<_>>(&held["state"]) {
             state.restore_cell(key, cell).unwrap();
         }
-        *world.consensus.state.lock().unwrap() = state;
+        world.consensus.set_state(state);
         world.clock.forward(typed::<Timestamp>(&held["now"]).since(world.clock.now()));
         let profile =
             typed::<Option<_>>(&held["profile"]).map(|(sealed, digest)| ProfileValue { sealed, digest });

@@ -326,7 +326,7 @@ impl Backup {
                     let restored = state.restore_cell(name.clone(), *cell);
                     restored.map_err(|error| SealedFileError::Inconsistent(error.to_string()))?;
                     if !filter(&name) {
-                        state.remove_user_cell(&name);
+                        state.remove_cell(name);
                     }
                 }
                 BackupRecord::HistoryEntry(_) => hasher.add(ENTRY_SECTION, &record),

@@ -40,6 +40,7 @@ mod retention;
 mod revocation;
 mod session;
 mod suspension;
+mod sweep;
 mod ticket;
 mod user_marks;
 mod webhook;
@@ -53,10 +54,10 @@ use crate::planted::{self, PlantedBug};
 use crate::state::audit::{Actor, AuditEvent, AuditRecord};
 use crate::state::command::{Action, Command};
 use crate::state::outcome::{CommandEffect, CommandOutcome, Rejection};
-use crate::state::{CellKey, RealmState};
+use crate::state::{CellKey, RealmState, TrackedState};
 use crate::types::document::JsonDocument;
 use crate::types::feature_level::FeatureLevel;
-use crate::types::ids::KeyedHash;
+use crate::types::ids::{KeyedHash, NodeId};
 use crate::types::sealed::Sealed;
 use crate::types::time::Timestamp;
 
@@ -75,10 +76,9 @@ pub struct ApplyResult {
     pub touched: Vec<CellKey>,
 }
 
-/// The state while a command is applied. Tracks the touched cells and writes the audit.
-pub(crate) struct ApplyContext<'a> {
-    state: &'a mut RealmState,
-    touched: Vec<CellKey>,
+/// The state while a command is applied. Writes the audit.
+struct ApplyContext<'a> {
+    state: TrackedState<'a>,
     at: Timestamp,
     actor: Actor,
     detail: Option<Sealed>,
@@ -90,12 +90,12 @@ impl RealmState {
         let Command { request, at, actor, detail, action } = command;
         #[cfg(feature = "planted")]
         let at = if planted::is_active(PlantedBug::ApplyReadsClock) { planted::clock() } else { at };
-        let touched = self.handle_clock_rollback(at);
-        if let Some(outcome) = self.replay_outcome(request, at) {
-            return ApplyResult { outcome, touched };
+        let mut context = ApplyContext { state: TrackedState::new(self), at, actor, detail };
+        context.handle_clock_rollback();
+        if let Some(outcome) = context.state.replay_outcome(request, at) {
+            return ApplyResult { outcome, touched: context.state.into_touched() };
         }
         let is_audited = action.is_audited();
-        let mut context = ApplyContext { state: self, touched, at, actor, detail };
         let outcome = context.apply_action(action);
         if let Err(rejection) = &outcome
             && is_audited
@@ -104,12 +104,16 @@ impl RealmState {
             context.audit(AuditEvent::Refused(rejection.clone()), None);
         }
         context.store_outcome(request, &outcome);
-        context.touched.push(CellKey::Totals);
-        ApplyResult { outcome, touched: context.touched }
+        ApplyResult { outcome, touched: context.state.into_touched() }
     }
 }
 
-impl ApplyContext<'_> {
+impl<'a> ApplyContext<'a> {
+    /// For a change outside the log, before an epoch's first node starts.
+    fn offline(state: &'a mut RealmState, founder: NodeId, at: Timestamp) -> Self {
+        Self { state: TrackedState::new(state), at, actor: Actor::LocalOperator(founder), detail: None }
+    }
+
     fn apply_action(&mut self, action: Action) -> CommandOutcome {
         if self.state.realm.is_none() && !matches!(action, Action::CreateRealm(_)) {
             return Err(Rejection::NoRealm);
@@ -257,8 +261,8 @@ impl ApplyContext<'_> {
         }
     }
 
-    fn touch(&mut self, key: CellKey) {
-        self.touched.push(key);
+    fn remove_cells(&mut self, keys: Vec<CellKey>) {
+        keys.into_iter().for_each(|key| self.state.edit().remove_cell(key));
     }
 
     /// Refuses a configuration, in the form of the realm's feature level.
@@ -299,16 +303,12 @@ impl ApplyContext<'_> {
             hash: [0; 32],
         };
         record.hash = record.expected_hash();
-        self.state.totals.audit_seq = seq;
-        self.state.totals.audit_head = record.hash;
+        self.state.edit().totals().audit_seq = seq;
+        self.state.edit().totals().audit_head = record.hash;
         self.note_approver_cooldown(&record);
-        self.state.insert_audit_record(seq, record);
-        self.touch(CellKey::Audit(seq));
-        if let Some(oldest) = seq.checked_sub(AUDIT_WINDOW)
-            && self.state.audit.remove(&oldest).is_some()
-        {
-            self.state.erasures.remove(&oldest);
-            self.touch(CellKey::Audit(oldest));
+        self.state.edit().audit().insert(seq, record);
+        if let Some(oldest) = seq.checked_sub(AUDIT_WINDOW) {
+            self.state.edit().audit().remove(&oldest);
         }
     }
 }

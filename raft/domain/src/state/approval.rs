@@ -1,7 +1,7 @@
 //! Requests for a second person's approval of helpdesk tasks, for a caller who was verified in another way.
 
 use crate::authentication::email_code::SealedEmail;
-use crate::policy::helpdesk::HelpdeskTask;
+use crate::policy::helpdesk::{CallerVerification, HelpdeskTask};
 use crate::policy::safeguards::ApproverKind;
 use crate::types::ids::{ApprovalId, KeyedHash, PolicyId};
 use crate::types::sealed::Sealed;
@@ -50,6 +50,12 @@ impl Approval {
 
     pub fn unused_tasks(&self) -> impl Iterator<Item = HelpdeskTask> + '_ {
         self.request.tasks.difference(&self.used_tasks).copied()
+    }
+
+    /// Whether it has expired, or its end was set by a clock that ran ahead.
+    pub(super) fn is_obsolete(&self, at: Timestamp) -> bool {
+        at >= self.until
+            || self.until > at.plus(Self::PENDING_LIFETIME).plus(CallerVerification::MAX_VALIDITY)
     }
 }
 

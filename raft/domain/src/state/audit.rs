@@ -6,6 +6,7 @@
 mod erasure;
 mod flat;
 mod group;
+mod levels;
 
 pub use erasure::ErasedNotes;
 pub use flat::{EventOutcome, FlatRecord};
@@ -354,66 +355,6 @@ pub enum ProfileTask {
     Import,
     /// They are migrated, and those that another program wrote are accepted.
     AcceptRewritten,
-}
-
-impl AuditEvent {
-    /// The lowest feature level that allows this event. Every event added after the first release must be listed here.
-    #[must_use]
-    pub fn required_level(&self) -> FeatureLevel {
-        match self {
-            Self::LevelRaised(level) => *level,
-            Self::SessionEnded(_)
-            | Self::JoinTokenRevoked(_)
-            | Self::MailReleased(_)
-            | Self::CredentialAdded(_)
-            | Self::CredentialRemoved(_)
-            | Self::CredentialUsed(_)
-            | Self::ExchangeBegun(_)
-            | Self::ExchangeFailed(_)
-            | Self::PasswordWouldBeRefused(_)
-            | Self::ControllerChanged { .. }
-            | Self::OfflineKeyMade(_)
-            | Self::OfflineKeyRetired(_)
-            | Self::ComputerRevoked
-            | Self::ComputerReinstated
-            | Self::ChallengeAnswered
-            | Self::ChallengeRefused
-            | Self::ReportRead
-            | Self::SetupLinkMade
-            | Self::PersonErased
-            | Self::HistoryMoved
-            | Self::WebhookTested(_)
-            | Self::BulkTaskRequested { .. }
-            | Self::BulkTaskApproved(_)
-            | Self::BulkTaskStopped(_)
-            | Self::BulkTaskEnded { .. }
-            | Self::SelfServiceLocked { .. }
-            | Self::PasswordChangeForced(_)
-            | Self::Unregistered(_)
-            | Self::CallerVerifiedAnotherWay { .. } => FeatureLevel::SEVENTH,
-            Self::FirstPasswordLinkSent { .. }
-            | Self::FirstPasswordLinkUsed
-            | Self::SelfTestBegun
-            | Self::SelfTestEnded { .. }
-            | Self::PasscodeWithdrawn
-            | Self::EarlierPasswordTyped
-            | Self::RadiusServerChanged { .. } => FeatureLevel::EIGHTH,
-            Self::NodePlaced(_, PlacementChange::NoZone | PlacementChange::Standby(_)) => FeatureLevel::TENTH,
-            Self::UserRenamed | Self::RetentionHoldEnded => FeatureLevel::TENTH,
-            Self::IdOwnersRecorded
-            | Self::ClaimedStaffForgotten
-            | Self::Objected { .. }
-            | Self::CaRotation(_)
-            | Self::Approval(_)
-            | Self::Call(_)
-            | Self::NodePlaced(..)
-            | Self::Backup(_)
-            | Self::RollbackVoided
-            | Self::OutsideChangeRepaired => FeatureLevel::NINTH,
-            Self::ObjectionCleared | Self::ObjectAdopted | Self::NotesErased(_) => FeatureLevel::TENTH,
-            _ => FeatureLevel::START,
-        }
-    }
 }
 
 /// A site of the product.

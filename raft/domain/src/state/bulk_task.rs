@@ -201,7 +201,13 @@ impl BulkStep {
     pub(crate) fn required_level(&self) -> FeatureLevel {
         match self {
             Self::Notify(_) | Self::Announce { .. } => FeatureLevel::NINTH,
-            _ => FeatureLevel::SEVENTH,
+            Self::Request { .. }
+            | Self::Approve
+            | Self::Stop
+            | Self::Take { .. }
+            | Self::Finish { .. }
+            | Self::Hold { .. }
+            | Self::Propose { .. } => FeatureLevel::SEVENTH,
         }
     }
 }

@@ -253,9 +253,4 @@ impl RealmState {
         let former = self.cas.former.iter().filter_map(|ca| ca.key.as_ref());
         former.chain(self.next_ca().map(|ca| &ca.key))
     }
-
-    /// The content of the cell: `None` if no replacement has ever begun.
-    pub(crate) fn stored_cas(&self) -> Option<&RealmCas> {
-        (self.cas.version > 0).then_some(&*self.cas)
-    }
 }

@@ -5,7 +5,6 @@ use crate::directory::ObjectGuid;
 use crate::types::ids::KeyedHash;
 use crate::types::sealed::Sealed;
 use crate::types::time::{Span, Timestamp};
-use imbl::OrdMap;
 use passquorum_offline::challenge_state;
 use passquorum_offline::keys::PublicKey;
 use passquorum_offline::record::OfflineOffer;
@@ -92,72 +91,65 @@ pub enum ChallengeRefusal {
     Closed { until: Timestamp },
 }
 
-#[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub struct OfflineState {
-    pub(super) keys: Option<OfflineKeys>,
-    /// When each computer was revoked.
-    pub(super) revoked: OrdMap<ObjectGuid, Timestamp>,
-    /// The realm's key of each challenge that was answered.
-    pub(super) answered: OrdMap<KeyedHash, PublicKey>,
-    /// By keyed hash of the run.
-    pub(super) responses: OrdMap<KeyedHash, StoredResponse>,
-}
+/// Reads this part of the state.
+#[derive(Clone, Copy)]
+pub struct OfflineState<'a>(&'a RealmState);
 
-impl OfflineState {
+impl<'a> OfflineState<'a> {
     /// The oldest first.
     #[must_use]
-    pub fn keys(&self) -> &[OfflineKey] {
-        self.keys.as_ref().map_or(&[], |keys| &keys.keys)
+    pub fn keys(self) -> &'a [OfflineKey] {
+        self.0.offline_keys.as_ref().map_or(&[], |keys| &keys.keys)
     }
 
     #[must_use]
-    pub fn key(&self, public: PublicKey) -> Option<&OfflineKey> {
+    pub fn key(self, public: PublicKey) -> Option<&'a OfflineKey> {
         self.keys().iter().find(|key| key.public == public)
     }
 
     #[must_use]
-    pub fn offered_key(&self) -> Option<PublicKey> {
+    pub fn offered_key(self) -> Option<PublicKey> {
         self.keys().last().map(|key| key.public)
     }
 
     /// Whether there is no key that computers may take.
     #[must_use]
-    pub fn needs_key(&self) -> bool {
-        self.keys.as_ref().is_none_or(|keys| keys.is_restored)
+    pub fn needs_key(self) -> bool {
+        self.0.offline_keys.as_ref().is_none_or(|keys| keys.is_restored)
     }
 
     #[must_use]
-    pub fn has_room(&self) -> bool {
+    pub fn has_room(self) -> bool {
         self.needs_key() || self.keys().len() < OfflineKey::MAX_KEYS
     }
 
     #[must_use]
-    pub fn closed_until(&self, now: Timestamp) -> Option<Timestamp> {
-        self.keys.as_ref().map(|keys| keys.closed_until).filter(|until| now < *until)
+    pub fn closed_until(self, now: Timestamp) -> Option<Timestamp> {
+        self.0.offline_keys.as_ref().map(|keys| keys.closed_until).filter(|until| now < *until)
     }
 
     #[must_use]
-    pub fn revoked_at(&self, computer: ObjectGuid) -> Option<Timestamp> {
-        self.revoked.get(&computer).copied()
+    pub fn revoked_at(self, computer: ObjectGuid) -> Option<Timestamp> {
+        self.0.revoked_computers.get(&computer).copied()
     }
 
     #[must_use]
-    pub fn answered_count(&self) -> usize {
-        self.answered.len()
+    pub fn answered_count(self) -> usize {
+        self.0.answered_challenges.len()
     }
 
     #[must_use]
-    pub fn response_for(&self, run: KeyedHash, now: Timestamp) -> Option<&StoredResponse> {
-        self.responses.get(&run).filter(|stored| now < stored.until)
+    pub fn response_for(self, run: KeyedHash, now: Timestamp) -> Option<&'a StoredResponse> {
+        self.0.offline_responses.get(&run).filter(|stored| now < stored.until)
     }
 
     #[must_use]
-    pub fn refusal_for(&self, challenge: &ChallengeRef, now: Timestamp) -> Option<ChallengeRefusal> {
-        if self.revoked.contains_key(&challenge.computer) {
+    pub fn refusal_for(self, challenge: &ChallengeRef, now: Timestamp) -> Option<ChallengeRefusal> {
+        if self.0.revoked_computers.contains_key(&challenge.computer) {
             Some(ChallengeRefusal::Revoked)
         } else if self.key(challenge.key).is_none() {
             Some(ChallengeRefusal::UnknownKey)
-        } else if self.answered.contains_key(&challenge.hash) {
+        } else if self.0.answered_challenges.contains_key(&challenge.hash) {
             Some(ChallengeRefusal::AlreadyUsed)
         } else {
             self.closed_until(now).map(|until| ChallengeRefusal::Closed { until })
@@ -167,17 +159,17 @@ impl OfflineState {
 
 impl RealmState {
     #[must_use]
-    pub fn offline(&self) -> &OfflineState {
-        &self.offline
+    pub fn offline(&self) -> OfflineState<'_> {
+        OfflineState(self)
     }
 
     /// What the realm publishes for computers, while offline reset is on.
     #[must_use]
     pub fn offline_offer(&self) -> Option<OfflineOffer> {
         let general = &self.config()?.general;
-        general.offline_domain().filter(|_| !self.offline.needs_key())?;
+        general.offline_domain().filter(|_| !self.offline().needs_key())?;
         Some(OfflineOffer {
-            key: self.offline.offered_key()?,
+            key: self.offline().offered_key()?,
             origin: general.offline.address.clone().map(String::from),
         })
     }

@@ -168,7 +168,7 @@ impl RealmState {
                 context: database.context(),
                 sealed: &database.password,
             });
-        let offline = self.offline.keys().iter().map(|key| SealedValue {
+        let offline = self.offline().keys().iter().map(|key| SealedValue {
             purpose: KeyPurpose::OfflineKey,
             context: OfflineKey::context(key.public),
             sealed: &key.secret,

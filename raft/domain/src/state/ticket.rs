@@ -89,4 +89,12 @@ impl Ticket {
     pub fn is_live(&self, at: Timestamp) -> bool {
         self.state == TicketState::Open && at < self.expires_at
     }
+
+    pub(super) fn is_overdue(&self, at: Timestamp) -> bool {
+        self.state == TicketState::Open && at >= self.expires_at
+    }
+
+    pub(super) fn is_past_retention(&self, at: Timestamp) -> bool {
+        matches!(&self.state, TicketState::Closed { at: closed, .. } if at.since(*closed) > Self::CLOSED_RETENTION)
+    }
 }

@@ -96,10 +96,16 @@ impl ApiScope {
     /// The lowest feature level that allows a token with this scope.
     #[must_use]
     pub fn required_level(self) -> FeatureLevel {
-        if matches!(self, Self::FirstPassword | Self::Reports) {
-            FeatureLevel::EIGHTH
-        } else {
-            FeatureLevel::START
+        match self {
+            Self::Read
+            | Self::Labels
+            | Self::Config
+            | Self::Nodes
+            | Self::Backup
+            | Self::Profiles
+            | Self::Workflows
+            | Self::Helpdesk => FeatureLevel::START,
+            Self::FirstPassword | Self::Reports => FeatureLevel::EIGHTH,
         }
     }
 

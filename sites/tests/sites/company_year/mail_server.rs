@@ -30,7 +30,7 @@ fn commit(world: &World, action: Action) {
     let at = world.clock.now();
     let request = RequestId::internal(at, Uuid::new_v4());
     let command = Command { request, at, actor: Actor::Realm, detail: None, action };
-    world.consensus.state.lock().unwrap().apply(command).outcome.unwrap();
+    world.consensus.commit(command).unwrap();
 }
 
 impl MailServer {

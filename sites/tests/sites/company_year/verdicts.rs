@@ -40,7 +40,7 @@ impl Year {
         // The realm cannot know of the loss.
         self.employees[number].is_phone_lost = false;
         let result = self.visit(number, Task::Reset, location).await;
-        *self.company.world.consensus.state.lock().unwrap() = state;
+        self.company.world.consensus.set_state(state);
         self.company.world.directory.add(account);
         self.employees[number] = employee;
         result

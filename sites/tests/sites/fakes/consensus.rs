@@ -37,7 +37,9 @@ pub(crate) enum Quorum {
 }
 
 pub(crate) struct FakeConsensus {
-    pub(crate) state: Mutex<RealmState>,
+    pub(super) state: Mutex<RealmState>,
+    /// What storage would restore: it learns only of the cells that commands have marked.
+    pub(super) marked: Mutex<RealmState>,
     pub(super) quorum: Mutex<Quorum>,
     /// Whether the status shows only the first node, as after `init`.
     pub(crate) is_alone: Mutex<bool>,
@@ -64,6 +66,34 @@ impl FakeConsensus {
         lock(&self.state).clone()
     }
 
+    pub(crate) fn set_state(&self, state: RealmState) {
+        self.assert_changes_are_marked();
+        lock(&self.marked).clone_from(&state);
+        *lock(&self.state) = state;
+    }
+
+    pub(crate) fn commit(&self, command: Command) -> CommandOutcome {
+        let (mut state, mut marked) = (lock(&self.state), lock(&self.marked));
+        let applied = state.apply(command);
+        for key in applied.touched {
+            match state.cell(&key) {
+                Some(cell) => marked.restore_cell(key, cell).unwrap(),
+                None => marked.remove_cell(key),
+            }
+        }
+        applied.outcome
+    }
+
+    pub(super) fn assert_changes_are_marked(&self) {
+        let (state, marked) = (lock(&self.state), lock(&self.marked));
+        let mut keys = state.cell_keys().chain(marked.cell_keys());
+        assert!(
+            *state == *marked,
+            "the marked cells restore another state; the first that differs: {:?}",
+            keys.find(|key| state.cell(key) != marked.cell(key))
+        );
+    }
+
     /// Turns the mirror in the realm's domain on or off.
     pub(crate) fn mirror(&self, enabled: bool) {
         let mut general = self.state().config().unwrap().general.clone();
@@ -76,7 +106,9 @@ impl FakeConsensus {
     pub(crate) fn begin_epoch(&self, epoch: u32) {
         let at = self.state().totals().latest;
         let new = NewEpoch { epoch, founder: FirstNode::Recovered(NodeId(1)), at, index: 1 };
-        lock(&self.state).begin_epoch(new).unwrap();
+        let mut state = self.state();
+        state.begin_epoch(new).unwrap();
+        self.set_state(state);
     }
 
     pub(crate) fn configure(&self, change: ConfigChange) {
@@ -88,7 +120,7 @@ impl FakeConsensus {
         let request = RequestId::Internal(Uuid::new_v4());
         let at = self.state().totals().latest;
         let command = Command { request, at, actor: Actor::Realm, detail: None, action };
-        lock(&self.state).apply(command).outcome
+        self.commit(command)
     }
 }
 
@@ -120,14 +152,14 @@ impl Consensus for FakeConsensus {
                 if needs > level {
                     return Err(ProposeError::LevelTooLow { needs, level });
                 }
-                Ok(lock(&self.state).apply(command).outcome)
+                Ok(self.commit(command))
             }
             Quorum::Far => {
                 tokio::time::sleep(Self::ROUND_TRIP).await;
-                Ok(lock(&self.state).apply(command).outcome)
+                Ok(self.commit(command))
             }
             Quorum::Slow => {
-                let outcome = lock(&self.state).apply(command).outcome;
+                let outcome = self.commit(command);
                 tokio::task::yield_now().await;
                 Ok(outcome)
             }
@@ -135,7 +167,7 @@ impl Consensus for FakeConsensus {
             Quorum::Forbidden => Err(ProposeError::Forbidden { voters: vec!["https://n1".into()] }),
             Quorum::Flooded => Err(ProposeError::Busy),
             Quorum::Silent => {
-                lock(&self.state).apply(command);
+                drop(self.commit(command));
                 Err(ProposeError::Unknown)
             }
         }

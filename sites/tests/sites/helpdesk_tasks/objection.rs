@@ -184,7 +184,7 @@ async fn rewritten_links_work() {
         for rewritten in
             [link.replace('#', "%23"), wrap(&link), wrap(&wrap(&link)), format!("<{head}\r\n {tail}>")]
         {
-            world.consensus.state.lock().unwrap().clone_from(&before);
+            world.consensus.set_state(before.clone());
             assert_eq!(confirm(&world, &rewritten).await, StatusCode::OK, "{rewritten}");
             assert!(is_locked(&world).await);
         }

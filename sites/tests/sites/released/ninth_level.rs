@@ -122,7 +122,7 @@ fn backdate_credentials(world: &World) {
         }
         copy.restore_cell(key, cell).unwrap();
     }
-    *world.consensus.state.lock().unwrap() = copy;
+    world.consensus.set_state(copy);
 }
 
 async fn record_approval() -> Value {

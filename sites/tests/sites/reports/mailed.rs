@@ -70,7 +70,7 @@ async fn resumed_run_emails_only_the_remaining_reports() {
     leader(&world, 1).0.tick().await;
     // The first leader died after its first email.
     let first = world.consensus.state().outbox().next().unwrap().clone();
-    *world.consensus.state.lock().unwrap() = initial_state;
+    world.consensus.set_state(initial_state);
     let content = first.content().unwrap().clone();
     world
         .consensus

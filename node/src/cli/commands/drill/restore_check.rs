@@ -130,21 +130,9 @@ fn has_label(state: &RealmState, label: &str) -> bool {
     LabelKey::parse(label).is_ok_and(|key| state.label(&key).is_some())
 }
 
-/// Whether restoring, which starts a new epoch, leaves such a cell unchanged.
-fn survives_restore(key: &CellKey) -> bool {
-    matches!(
-        key,
-        CellKey::Config
-            | CellKey::Counter(_)
-            | CellKey::Ticket(_)
-            | CellKey::Label(_)
-            | CellKey::Audit(_)
-            | CellKey::Revision(_)
-    )
-}
-
 fn compare_with_backup(backup: &RealmState, restored: &RealmState, journal: &mut DrillJournal) {
-    let keys: Vec<CellKey> = backup.cell_keys().filter(survives_restore).collect();
+    let keys: Vec<CellKey> =
+        backup.cell_keys().filter(|key| backup.survives_restore(key, restored)).collect();
     let mismatches = keys.iter().filter(|key| backup.cell(key) != restored.cell(key)).count();
     journal.record_metric("cells_compared", keys.len() as u64);
     if mismatches > 0 {

@@ -1,9 +1,9 @@
 //! Records the accounts that are disabled or missing, and marks the API tokens that they created.
 
 use super::ApplyContext;
+use crate::state::RealmState;
 use crate::state::absence::{Absence, AbsenceChange, AbsenceStage};
 use crate::state::outcome::{CommandEffect, CommandOutcome, Rejection};
-use crate::state::{CellKey, RealmState};
 use crate::types::ids::{ApiTokenId, KeyedHash};
 
 impl RealmState {
@@ -22,19 +22,9 @@ impl RealmState {
         self.absences().filter(move |(_, absence)| is_on && absence.stage == AbsenceStage::NeedsConfirmation)
     }
 
-    /// The users with cells that may never expire, some of them repeatedly. Failures do not count, since unknown names have them too.
+    /// The users with cells that may never expire, some of them repeatedly.
     pub fn stored_subjects(&self) -> impl Iterator<Item = KeyedHash> {
-        self.credentials
-            .keys()
-            .map(|(subject, _)| subject)
-            .chain(self.password_records.keys())
-            .chain(self.known_browsers.keys())
-            .chain(self.had_factor.iter())
-            .chain(self.invitations.keys())
-            .chain(self.disabled_notifications.keys())
-            .chain(self.objections.keys())
-            .copied()
-            .filter(|subject| !self.shared_ids.contains_key(subject))
+        self.lasting_users().filter(|subject| !self.shared_ids.contains_key(subject))
     }
 
     #[must_use]
@@ -53,18 +43,16 @@ impl ApplyContext<'_> {
                 continue;
             }
             match to {
-                Some(absence) => self.state.absences.insert(subject, absence),
-                None => self.state.absences.remove(&subject),
+                Some(absence) => self.state.edit().absences().insert(subject, absence),
+                None => self.state.edit().absences().remove(&subject),
             };
-            self.touch(CellKey::Absence(subject));
         }
         Ok(CommandEffect::Done)
     }
 
     pub(super) fn mark_token(&mut self, id: ApiTokenId, creator_left: bool) -> CommandOutcome {
-        if let Some(record) = self.state.api_token_records.get_mut(&id) {
+        if let Some(record) = self.state.edit().api_token_records().get_mut(&id) {
             record.creator_left = creator_left;
-            self.touch(CellKey::ApiTokenRecord(id));
         }
         Ok(CommandEffect::Done)
     }

@@ -1,7 +1,6 @@
 //! Join tokens and API tokens.
 
 use super::ApplyContext;
-use crate::state::CellKey;
 use crate::state::audit::AuditEvent;
 use crate::state::outcome::{CommandEffect, CommandOutcome, Rejection};
 use crate::state::token::{ApiToken, JoinToken, TokenRecord};
@@ -15,11 +14,9 @@ impl ApplyContext<'_> {
         if self.state.join_tokens.contains_key(&id) {
             return Err(Rejection::TokenInvalid);
         }
-        self.state.join_tokens.insert(id, token);
-        self.touch(CellKey::JoinToken(id));
+        self.state.edit().join_tokens().insert(id, token);
         if let Some(record) = self.new_token_record() {
-            self.state.join_token_records.insert(id, record);
-            self.touch(CellKey::JoinTokenRecord(id));
+            self.state.edit().join_token_records().insert(id, record);
         }
         self.audit(AuditEvent::JoinTokenCreated(id, role), None);
         Ok(CommandEffect::Done)
@@ -30,8 +27,7 @@ impl ApplyContext<'_> {
         let role = instance.ok_or(Rejection::NotFound)?.role;
         let id = token.id;
         self.create_join_token(JoinToken { role, ..token })?;
-        self.state.replacements.insert(id, replaces);
-        self.touch(CellKey::Replacement(id));
+        self.state.edit().replacements().insert(id, replaces);
         self.audit(AuditEvent::ReplacementTokenCreated(id, replaces), None);
         Ok(CommandEffect::Done)
     }
@@ -40,8 +36,7 @@ impl ApplyContext<'_> {
     pub(super) fn remove_replacements_of(&mut self, node: NodeId) {
         let replacements = self.state.replacements.iter().filter(|(_, replaces)| **replaces == node);
         for token in replacements.map(|(token, _)| *token).collect::<Vec<_>>() {
-            self.state.replacements.remove(&token);
-            self.touch(CellKey::Replacement(token));
+            self.state.edit().replacements().remove(&token);
         }
     }
 
@@ -50,21 +45,17 @@ impl ApplyContext<'_> {
         if self.state.api_tokens.contains_key(&id) {
             return Err(Rejection::TokenInvalid);
         }
-        self.state.api_tokens.insert(id, token);
-        self.touch(CellKey::ApiToken(id));
+        self.state.edit().api_tokens().insert(id, token);
         if let Some(record) = self.new_token_record() {
-            self.put_api_token_record(id, record);
+            self.state.edit().api_token_records().insert(id, record);
         }
         self.audit(AuditEvent::ApiTokenCreated(id), None);
         Ok(CommandEffect::Done)
     }
 
     pub(super) fn revoke_api_token(&mut self, id: ApiTokenId) -> CommandOutcome {
-        self.state.api_tokens.remove(&id).ok_or(Rejection::NotFound)?;
-        self.touch(CellKey::ApiToken(id));
-        if self.state.api_token_records.remove(&id).is_some() {
-            self.touch(CellKey::ApiTokenRecord(id));
-        }
+        self.state.edit().api_tokens().remove(&id).ok_or(Rejection::NotFound)?;
+        self.state.edit().api_token_records().remove(&id);
         self.audit(AuditEvent::ApiTokenRevoked(id), None);
         Ok(CommandEffect::Done)
     }
@@ -75,14 +66,9 @@ impl ApplyContext<'_> {
         if token.used_by.is_some() {
             return Err(Rejection::ConditionFailed { current: None });
         }
-        self.state.join_tokens.remove(&id);
-        self.touch(CellKey::JoinToken(id));
-        if self.state.replacements.remove(&id).is_some() {
-            self.touch(CellKey::Replacement(id));
-        }
-        if self.state.join_token_records.remove(&id).is_some() {
-            self.touch(CellKey::JoinTokenRecord(id));
-        }
+        self.state.edit().join_tokens().remove(&id);
+        self.state.edit().replacements().remove(&id);
+        self.state.edit().join_token_records().remove(&id);
         self.audit(AuditEvent::JoinTokenRevoked(id), None);
         Ok(CommandEffect::Done)
     }
@@ -96,14 +82,12 @@ impl ApplyContext<'_> {
         let record = self.state.api_token_records.get(&id).cloned().unwrap_or_default();
         // Several nodes may note the same use.
         if record.is_stale(self.at) {
-            self.put_api_token_record(id, TokenRecord { last_used: Some(self.at), ..record });
+            self.state
+                .edit()
+                .api_token_records()
+                .insert(id, TokenRecord { last_used: Some(self.at), ..record });
         }
         Ok(CommandEffect::Done)
-    }
-
-    fn put_api_token_record(&mut self, id: ApiTokenId, record: TokenRecord) {
-        self.state.api_token_records.insert(id, record);
-        self.touch(CellKey::ApiTokenRecord(id));
     }
 
     /// The record of a token that is created now.

@@ -5,13 +5,12 @@ use crate::authentication::call::CallEvent;
 use crate::authentication::email_code::SealedEmail;
 use crate::authentication::grant::GrantKind;
 use crate::policy::ManagementPolicy;
-use crate::policy::helpdesk::CallerVerification;
 use crate::policy::safeguards::ApproverKind;
+use crate::state::RealmState;
 use crate::state::approval::{Approval, ApprovalChange, ApprovalEvent, ApprovalRequest, ApprovalStatus};
 use crate::state::audit::{Actor, AuditEvent, AuditRecord};
 use crate::state::outcome::{CommandEffect, CommandOutcome, Rejection};
 use crate::state::ticket::TicketKind;
-use crate::state::{CellKey, RealmState};
 use crate::types::feature_level::FeatureLevel;
 use crate::types::ids::{ApprovalId, KeyedHash};
 use crate::types::time::Timestamp;
@@ -107,8 +106,7 @@ impl ApplyContext<'_> {
             }
         };
         let subject = approval.request.subject;
-        self.state.approvals.insert(subject, approval);
-        self.touch(CellKey::Approval(subject));
+        self.state.edit().approvals().insert(subject, approval);
         self.audit(AuditEvent::Approval(event), Some(subject));
         Ok(CommandEffect::Done)
     }
@@ -177,25 +175,7 @@ impl ApplyContext<'_> {
             && let Some((person, end)) = record.subject.zip(cooldown_end(record))
             && self.state.approver_cooldowns.get(&person).is_none_or(|earlier| *earlier < end)
         {
-            self.state.approver_cooldowns.insert(person, end);
-            self.touch(CellKey::ApproverCooldown(person));
-        }
-    }
-
-    pub(super) fn sweep_approvals(&mut self) {
-        // A later end was set by a clock that ran ahead.
-        let latest_end = self.at.plus(Approval::PENDING_LIFETIME).plus(CallerVerification::MAX_VALIDITY);
-        for (subject, approval) in &self.state.approvals.clone() {
-            if self.at >= approval.until || approval.until > latest_end {
-                self.state.approvals.remove(subject);
-                self.touch(CellKey::Approval(*subject));
-            }
-        }
-        for (person, end) in &self.state.approver_cooldowns.clone() {
-            if self.at >= *end {
-                self.state.approver_cooldowns.remove(person);
-                self.touch(CellKey::ApproverCooldown(*person));
-            }
+            self.state.edit().approver_cooldowns().insert(person, end);
         }
     }
 }

@@ -2,9 +2,9 @@
 
 use super::ApplyContext;
 use crate::authentication::lockout::{AttemptCounter, AttemptTarget, AttemptVerdict, LockoutSettings};
+use crate::state::RealmState;
 use crate::state::audit::AuditEvent;
 use crate::state::outcome::{CommandEffect, CommandOutcome, Rejection};
-use crate::state::{CellKey, RealmState};
 use crate::types::ids::{AttemptId, KeyedHash, PolicyId};
 use crate::types::time::Timestamp;
 
@@ -88,8 +88,7 @@ impl ApplyContext<'_> {
         match verdict {
             AttemptVerdict::Locked { until } => Err(Rejection::Locked { until }),
             verdict @ AttemptVerdict::Counted { remaining } => {
-                self.state.counters.insert(target, counter);
-                self.touch(CellKey::Counter(target));
+                self.state.edit().counters().insert(target, counter);
                 self.audit(AuditEvent::AttemptCounted { remaining }, subject_of(target));
                 Ok(CommandEffect::Attempt(verdict))
             }
@@ -116,16 +115,13 @@ impl ApplyContext<'_> {
         attempt: AttemptId,
         is_correct: bool,
     ) -> bool {
-        let Some(counter) = self.state.counters.get_mut(&target) else { return false };
+        let Some(counter) = self.state.edit().counters().get_mut(&target) else { return false };
         // Success clears only this attempt. Otherwise an attacker who knows one answer, or the password, could reset
         // the counter and keep guessing the others.
         let was_pending =
             if is_correct { counter.refund(attempt) } else { counter.fail_at(attempt, self.at) };
-        if was_pending {
-            if is_correct && counter.failures == 0 {
-                self.state.counters.remove(&target);
-            }
-            self.touch(CellKey::Counter(target));
+        if was_pending && is_correct && counter.failures == 0 {
+            self.state.edit().counters().remove(&target);
         }
         was_pending
     }
@@ -141,22 +137,9 @@ impl ApplyContext<'_> {
         for attempt in attempts {
             self.record_verdict(AttemptTarget::Source(source), *attempt, true);
         }
-        let successes = self.state.successful_attempts.entry(source).or_default();
+        let successes = self.state.edit().successful_attempts().get_or_default(source);
         *successes = successes.incremented(self.at);
-        self.touch(CellKey::RightAttempts(source));
         Ok(CommandEffect::Done)
-    }
-
-    pub(super) fn sweep_successful_attempts(&mut self) {
-        let expired = self
-            .state
-            .successful_attempts
-            .iter()
-            .filter(|(_, successes)| successes.recent_count(self.at) == 0);
-        for source in expired.map(|(source, _)| *source).collect::<Vec<_>>() {
-            self.state.successful_attempts.remove(&source);
-            self.touch(CellKey::RightAttempts(source));
-        }
     }
 
     pub(super) fn lift_lock(&mut self, subject: KeyedHash) -> CommandOutcome {
@@ -168,8 +151,7 @@ impl ApplyContext<'_> {
             return Err(Rejection::NotFound);
         }
         for target in targets {
-            self.state.counters.remove(&target);
-            self.touch(CellKey::Counter(target));
+            self.state.edit().counters().remove(&target);
         }
         self.audit(AuditEvent::LockLifted, Some(subject));
         Ok(CommandEffect::Done)

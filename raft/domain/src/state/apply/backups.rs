@@ -1,7 +1,6 @@
 //! Changes the schedule of backups, and records how the nodes' backups ended.
 
 use super::ApplyContext;
-use crate::state::CellKey;
 use crate::state::audit::AuditEvent;
 use crate::state::backups::{BackupChange, BackupEvent, BackupFailure, BackupSummary, CompletedBackup};
 use crate::state::outcome::{CommandEffect, CommandOutcome, Rejection};
@@ -52,8 +51,7 @@ impl ApplyContext<'_> {
                 event
             }
         };
-        self.state.backups = Some(Arc::new(backups));
-        self.touch(CellKey::Backups);
+        *self.state.edit().backups() = Some(Arc::new(backups));
         self.audit(AuditEvent::Backup(event), None);
         Ok(CommandEffect::Done)
     }

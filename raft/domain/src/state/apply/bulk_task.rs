@@ -4,7 +4,6 @@ use super::ApplyContext;
 use crate::authentication::lockout::AttemptTarget;
 use crate::email::QueuedEmail;
 use crate::planted::{self, PlantedBug};
-use crate::state::CellKey;
 use crate::state::audit::AuditEvent;
 use crate::state::bulk_task::{
     BulkDecision, BulkMeasures, BulkPlan, BulkStatus, BulkStep, BulkTask, LockChange, RemovalNotice,
@@ -92,8 +91,7 @@ impl ApplyContext<'_> {
             (BulkStep::Notify(notices), Some(task)) => self.queue_removal_notices(task, notices)?,
             _ => return Err(CONDITION_FAILED),
         };
-        self.state.bulk_tasks.insert(id, BulkTask { changed_at: self.at, ..task });
-        self.touch(CellKey::BulkTask(id));
+        self.state.edit().bulk_tasks().insert(id, BulkTask { changed_at: self.at, ..task });
         Ok(CommandEffect::Done)
     }
 
@@ -140,8 +138,7 @@ impl ApplyContext<'_> {
                 .ok_or(Rejection::TooLarge)?;
             self.remove_bulk_task(oldest);
         }
-        self.state.bulk_users.insert(id, users);
-        self.touch(CellKey::BulkUsers(id));
+        self.state.edit().bulk_users().insert(id, users);
         self.audit(AuditEvent::BulkTaskRequested { task: id, users: plan.users }, None);
         Ok(BulkTask {
             plan,
@@ -178,8 +175,7 @@ impl ApplyContext<'_> {
 
     fn lock_user(&mut self, subject: KeyedHash, span: Span) {
         let target = AttemptTarget::User(subject);
-        let until = self.state.counters.entry(target).or_default().lock(self.at, span);
-        self.touch(CellKey::Counter(target));
+        let until = self.state.edit().counters().get_or_default(target).lock(self.at, span);
         self.audit(AuditEvent::SelfServiceLocked { until }, Some(subject));
     }
 
@@ -207,10 +203,8 @@ impl ApplyContext<'_> {
     }
 
     fn remove_bulk_task(&mut self, id: BulkTaskId) {
-        self.state.bulk_tasks.remove(&id);
-        self.state.bulk_users.remove(&id);
-        self.touch(CellKey::BulkTask(id));
-        self.touch(CellKey::BulkUsers(id));
+        self.state.edit().bulk_tasks().remove(&id);
+        self.state.edit().bulk_users().remove(&id);
     }
 
     pub(super) fn sweep_bulk_tasks(&mut self) {
@@ -224,10 +218,8 @@ impl ApplyContext<'_> {
     pub(super) fn stop_bulk_tasks(&mut self) {
         for (id, task) in &self.state.bulk_tasks.clone() {
             if !task.is_finished(self.at) {
-                self.state
-                    .bulk_tasks
-                    .insert(*id, BulkTask { stopped: Some(self.new_decision()), ..task.clone() });
-                self.touch(CellKey::BulkTask(*id));
+                let stopped = Some(self.new_decision());
+                self.state.edit().bulk_tasks().insert(*id, BulkTask { stopped, ..task.clone() });
                 self.audit(AuditEvent::BulkTaskStopped(*id), None);
             }
         }

@@ -2,11 +2,11 @@
 
 use super::ApplyContext;
 use crate::planted::{self, PlantedBug};
-use crate::state::audit::{Actor, AuditEvent};
+use crate::state::RealmState;
+use crate::state::audit::AuditEvent;
 use crate::state::backups::BackupChange;
 use crate::state::ca_rotation::{CaChange, CaEvent, CaPhase, CaRotation, FormerCa, RealmCas, SealedCa};
 use crate::state::outcome::{CommandEffect, CommandOutcome, Rejection};
-use crate::state::{CellKey, RealmState};
 use crate::types::ids::NodeId;
 use crate::types::sealed::Sealed;
 use crate::types::time::Timestamp;
@@ -18,23 +18,13 @@ impl RealmState {
     /// Replaces the CA at once, before the founder of an epoch is certified. The caller raises the realm to feature level 9 first.
     pub fn replace_ca(&mut self, ca: SealedCa, is_stolen: bool, founder: NodeId, at: Timestamp) {
         let is_stolen = is_stolen || self.ca_rotation().is_some_and(|rotation| rotation.is_stolen);
-        let actor = Actor::LocalOperator(founder);
-        let mut context = ApplyContext { state: self, touched: Vec::new(), at, actor, detail: None };
+        let mut context = ApplyContext::offline(self, founder, at);
         if is_stolen {
             context.audit(AuditEvent::CaRotation(CaEvent::TheftReported), None);
             context.remove_backup_schedule();
         }
         context.switch_ca(ca, is_stolen);
         context.set_ca_phase(None, CaEvent::Finished);
-    }
-
-    fn swap_signer(&mut self, ca: SealedCa, at: Timestamp) -> Option<FormerCa> {
-        let realm = self.realm.as_mut()?;
-        Some(FormerCa {
-            certificate: replace(&mut realm.authority, ca.certificate),
-            key: Some(replace(&mut realm.authority_key, ca.key)),
-            replaced_at: at,
-        })
     }
 }
 
@@ -43,10 +33,9 @@ impl ApplyContext<'_> {
         let is_under_way = self.state.ca_rotation().is_some();
         match change {
             CaChange::ReportTheft if !is_under_way => {
-                let keys = self.state.keys.as_mut().ok_or(Rejection::NoRealm)?;
+                let keys = self.state.edit().keys().as_mut().ok_or(Rejection::NoRealm)?;
                 keys.due = true;
                 let exposed = keys.newest();
-                self.touch(CellKey::Keys);
                 self.cas_mut().has_unresolved_theft = true;
                 self.set_ca_phase(Some(CaPhase::DataKey { exposed }), CaEvent::TheftReported);
                 self.remove_backup_schedule();
@@ -78,8 +67,7 @@ impl ApplyContext<'_> {
     }
 
     fn cas_mut(&mut self) -> &mut RealmCas {
-        self.touch(CellKey::Cas);
-        Arc::make_mut(&mut self.state.cas)
+        Arc::make_mut(self.state.edit().cas())
     }
 
     fn set_ca_phase(&mut self, phase: Option<CaPhase>, event: CaEvent) {
@@ -92,8 +80,11 @@ impl ApplyContext<'_> {
     }
 
     fn switch_ca(&mut self, ca: SealedCa, is_stolen: bool) {
-        let previous = self.state.swap_signer(ca, self.at);
-        self.touch(CellKey::Realm);
+        let previous = self.state.edit().realm().as_mut().map(|realm| FormerCa {
+            certificate: replace(&mut realm.authority, ca.certificate),
+            key: Some(replace(&mut realm.authority_key, ca.key)),
+            replaced_at: self.at,
+        });
         let former = &mut self.cas_mut().former;
         former.extend(previous);
         if is_stolen {
@@ -110,7 +101,7 @@ impl ApplyContext<'_> {
 
     /// New keys start a backup, and the thief may have the recipient's key or have set the schedule.
     fn remove_backup_schedule(&mut self) {
-        if let Some(backups) = &mut self.state.backups
+        if let Some(backups) = self.state.edit().backups()
             && let Some(schedule) = backups.schedule.clone()
         {
             Arc::make_mut(backups).exposed_recipients.insert(schedule.recipient);

@@ -21,6 +21,10 @@ impl RealmState {
         let call = self.calls.get(&subject)?;
         (at < call.until && call.run.is_none_or(|run| !self.is_session_ended(run))).then_some(call)
     }
+
+    pub(super) fn ended_calls(&self, at: Timestamp) -> impl Iterator<Item = CellKey> {
+        self.calls.keys().copied().filter(move |subject| self.call(*subject, at).is_none()).map(CellKey::Call)
+    }
 }
 
 impl ApplyContext<'_> {
@@ -32,13 +36,13 @@ impl ApplyContext<'_> {
                 let call = self.call_of_run(subject, run)?;
                 if !call.is_confirmed {
                     let until = self.at.plus(valid_for.min(CallerVerification::MAX_VALIDITY));
-                    self.put_call(subject, Call { is_confirmed: true, until, ..call });
+                    self.state.edit().calls().insert(subject, Call { is_confirmed: true, until, ..call });
                     self.audit(AuditEvent::CallerVerified { until }, Some(subject));
                 }
             }
             CallStep::Decline { run } => {
                 self.call_of_run(subject, run)?;
-                self.remove_call(subject);
+                self.state.edit().calls().remove(&subject);
                 self.audit(AuditEvent::Call(CallEvent::Declined), Some(subject));
             }
             CallStep::Grant { run, grant } => self.grant_to_caller(subject, run, grant)?,
@@ -52,7 +56,7 @@ impl ApplyContext<'_> {
             return Err(Rejection::TooLarge);
         }
         let until = self.at.plus(Call::NUMBER_LIFETIME);
-        self.put_call(
+        self.state.edit().calls().insert(
             subject,
             Call { request, wrong_guesses: 0, run: None, is_confirmed: false, until, grant: None },
         );
@@ -66,15 +70,15 @@ impl ApplyContext<'_> {
             return;
         };
         if bool::from(call.request.secret.0.ct_eq(&secret.0)) {
-            self.put_call(subject, Call { run: Some(run), ..call });
+            self.state.edit().calls().insert(subject, Call { run: Some(run), ..call });
             self.audit(AuditEvent::Call(CallEvent::NumberAccepted), Some(subject));
             return;
         }
         let wrong_guesses = call.wrong_guesses.saturating_add(1);
         if wrong_guesses < Call::MAX_WRONG_GUESSES {
-            self.put_call(subject, Call { wrong_guesses, ..call });
+            self.state.edit().calls().insert(subject, Call { wrong_guesses, ..call });
         } else {
-            self.remove_call(subject);
+            self.state.edit().calls().remove(&subject);
         }
         self.audit(AuditEvent::Call(CallEvent::NumberRefused), Some(subject));
     }
@@ -96,7 +100,7 @@ impl ApplyContext<'_> {
                 CallEvent::PasscodeShown
             }
         };
-        self.put_call(subject, Call { grant: Some(grant), ..call });
+        self.state.edit().calls().insert(subject, Call { grant: Some(grant), ..call });
         self.audit(AuditEvent::Call(event), Some(subject));
         Ok(())
     }
@@ -105,20 +109,13 @@ impl ApplyContext<'_> {
     pub(super) fn revoke_call(&mut self, subject: KeyedHash, run: Option<SessionId>) {
         let Some(call) = self.state.call(subject, self.at).cloned() else { return };
         if run.is_some() && run == call.run {
-            self.put_call(subject, Call { run: None, grant: None, ..call });
+            self.state.edit().calls().insert(subject, Call { run: None, grant: None, ..call });
         } else if call.is_confirmed && self.actor == Actor::Helpdesk(call.request.operator) {
             // The revocation withdraws a passcode.
             let grant = call.grant.filter(|grant| *grant == CallGrant::Password);
-            self.put_call(subject, Call { grant, ..call });
+            self.state.edit().calls().insert(subject, Call { grant, ..call });
         } else if self.state.level < FeatureLevel::TENTH {
-            self.remove_call(subject);
-        }
-    }
-
-    pub(super) fn sweep_calls(&mut self) {
-        let ended = self.state.calls.keys().filter(|subject| self.state.call(**subject, self.at).is_none());
-        for subject in ended.copied().collect::<Vec<_>>() {
-            self.remove_call(subject);
+            self.state.edit().calls().remove(&subject);
         }
     }
 
@@ -128,16 +125,6 @@ impl ApplyContext<'_> {
             .filter(|call| call.run == Some(run) && !self.state.has_lost_basis(GrantKind::Call, subject))
             .cloned()
             .ok_or(Rejection::TokenInvalid)
-    }
-
-    fn put_call(&mut self, subject: KeyedHash, call: Call) {
-        self.state.calls.insert(subject, call);
-        self.touch(CellKey::Call(subject));
-    }
-
-    pub(super) fn remove_call(&mut self, subject: KeyedHash) {
-        self.state.calls.remove(&subject);
-        self.touch(CellKey::Call(subject));
     }
 }
 

@@ -1,59 +1,51 @@
 //! Corrects times recorded by fast clocks, once the clocks are right again. Otherwise a lock, the pause between two
 //! emailed codes, or an unclosed ticket could last for years.
 
+use super::ApplyContext;
 use crate::authentication::objection::Objection;
 use crate::policy::helpdesk::CallerVerification;
 use crate::state::command::Action;
 use crate::state::ticket::{Ticket, TicketState};
-use crate::state::{CellKey, RealmState};
-use crate::types::time::Timestamp;
 
-impl RealmState {
-    /// Moves times that lie in the future to now. Returns the cells that this changes.
-    pub(super) fn clamp_future_times(&mut self, now: Timestamp) -> Vec<CellKey> {
-        let mut touched = Vec::new();
-        for (target, counter) in &self.counters.clone() {
+impl ApplyContext<'_> {
+    /// Moves times that lie in the future to now.
+    pub(super) fn clamp_future_times(&mut self) {
+        let now = self.at;
+        for (target, counter) in &self.state.counters.clone() {
             if let Some(counter) = counter.clamped_to(now) {
-                self.counters.insert(*target, counter);
-                touched.push(CellKey::Counter(*target));
+                self.state.edit().counters().insert(*target, counter);
             }
         }
-        for (subject, code) in &self.email_codes.clone() {
+        for (subject, code) in &self.state.email_codes.clone() {
             if let Some(code) = code.clamped_to(now) {
-                self.email_codes.insert(*subject, code);
-                touched.push(CellKey::MailCode(*subject));
+                self.state.edit().email_codes().insert(*subject, code);
             }
         }
-        for (&(subject, id), exchange) in &self.exchanges.clone() {
+        for (&(subject, id), exchange) in &self.state.exchanges.clone() {
             if let Some(exchange) = exchange.clamped_to(now) {
-                self.exchanges.insert((subject, id), exchange);
-                touched.push(CellKey::Exchange(subject, id));
+                self.state.edit().exchanges().insert((subject, id), exchange);
             }
         }
-        for (subject, call) in &self.calls.clone() {
+        for (subject, call) in &self.state.calls.clone() {
             if call.until > now.plus(CallerVerification::MAX_VALIDITY) {
-                self.calls.remove(subject);
-                touched.push(CellKey::Call(*subject));
+                self.state.edit().calls().remove(subject);
             }
         }
-        for (subject, mut record) in self.objections.clone() {
+        for (subject, mut record) in self.state.objections.clone() {
             if let Some(objection) = &mut record.latest
                 && objection.at > now.plus(Objection::MAX_CLOCK_LEAD)
             {
                 objection.at = now;
                 objection.disputed_until = now;
                 objection.notified_at = objection.notified_at.min(now);
-                self.objections.insert(subject, record);
-                touched.push(CellKey::Objection(subject));
+                self.state.edit().objections().insert(subject, record);
             }
         }
         let expires_at = now.plus(Action::MAX_TICKET_LIFETIME);
-        for (id, ticket) in &self.tickets.clone() {
+        for (id, ticket) in &self.state.tickets.clone() {
             if ticket.state == TicketState::Open && ticket.expires_at > expires_at {
-                self.tickets.insert(*id, Ticket { expires_at, ..ticket.clone() });
-                touched.push(CellKey::Ticket(*id));
+                self.state.edit().tickets().insert(*id, Ticket { expires_at, ..ticket.clone() });
             }
         }
-        touched
     }
 }

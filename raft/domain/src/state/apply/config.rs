@@ -2,7 +2,6 @@
 
 use super::ApplyContext;
 use crate::config::{ConfigChange, InvalidField, RealmConfig, ValidationError};
-use crate::state::CellKey;
 use crate::state::audit::AuditEvent;
 use crate::state::config_history::{RevisionOrigin, StoredRevision, excess_revisions};
 use crate::state::outcome::{CommandEffect, CommandOutcome, Rejection};
@@ -52,18 +51,15 @@ impl ApplyContext<'_> {
         let config = Arc::new(config);
         let origin = RevisionOrigin { at: self.at, actor: self.actor.clone(), detail: self.detail.clone() };
         self.store_revision(StoredRevision::new(Arc::clone(&config), Some(origin)));
-        self.state.config = Some(config);
-        self.touch(CellKey::Config);
+        *self.state.edit().config() = Some(config);
         self.record_directories();
         for revision in excess_revisions(&self.state.revisions) {
-            self.state.revisions.remove(&revision);
-            self.touch(CellKey::Revision(revision));
+            self.state.edit().revisions().remove(&revision);
         }
     }
 
     fn store_revision(&mut self, stored: StoredRevision) {
         let revision = stored.config.revision;
-        self.state.revisions.insert(revision, stored);
-        self.touch(CellKey::Revision(revision));
+        self.state.edit().revisions().insert(revision, stored);
     }
 }

@@ -10,9 +10,9 @@ use crate::authentication::lockout::AttemptTarget;
 use crate::authentication::session::SessionId;
 use crate::email::QueuedEmail;
 use crate::planted::{self, PlantedBug};
+use crate::state::RealmState;
 use crate::state::audit::{AuditEvent, AuditRecord};
 use crate::state::outcome::{CommandEffect, CommandOutcome, Rejection};
-use crate::state::{CellKey, RealmState};
 use crate::types::feature_level::FeatureLevel;
 use crate::types::ids::{CredentialId, KeyedHash};
 use std::sync::Arc;
@@ -78,31 +78,6 @@ impl RealmState {
             })
             .take(usize::try_from(stale).unwrap_or(usize::MAX))
             .map(|((subject, _), credential)| (*subject, &**credential))
-    }
-
-    /// Stores a credential, and counts it for its key.
-    pub(crate) fn insert_credential(&mut self, subject: KeyedHash, id: CredentialId, credential: Credential) {
-        if let Some(generation) = credential.content.generation() {
-            *self.credentials_by_generation.entry(generation).or_default() += 1;
-        }
-        if let Some(former) = self.credentials.insert((subject, id), Arc::new(credential)) {
-            self.decrement_generation_count(&former);
-        }
-    }
-
-    pub(crate) fn take_credential(&mut self, subject: KeyedHash, id: CredentialId) -> Option<Credential> {
-        self.credentials
-            .remove(&(subject, id))
-            .map(Arc::unwrap_or_clone)
-            .inspect(|removed| self.decrement_generation_count(removed))
-    }
-
-    fn decrement_generation_count(&mut self, credential: &Credential) {
-        let Some(generation) = credential.content.generation() else { return };
-        match self.credentials_by_generation.get_mut(&generation) {
-            Some(count @ 2..) => *count -= 1,
-            _ => drop(self.credentials_by_generation.remove(&generation)),
-        }
     }
 }
 
@@ -193,7 +168,7 @@ impl ApplyContext<'_> {
             .credentials(subject)
             .any(|other| other.kind == removed.kind && other.added >= removed.added);
         if run.is_some() && !is_replaced {
-            self.record_loss(subject, TrustLoss::Method((&removed).into()));
+            self.record_loss(subject, TrustLoss::Method((&*removed).into()));
         }
         if self.state.credentials(subject).next().is_none() {
             self.mark_had_factor(subject);
@@ -201,11 +176,14 @@ impl ApplyContext<'_> {
         Ok(CommandEffect::Done)
     }
 
-    fn delete_credential(&mut self, subject: KeyedHash, id: CredentialId) -> Result<Credential, Rejection> {
-        let removed = self.state.take_credential(subject, id).ok_or(Rejection::NotFound)?;
-        self.touch(CellKey::Credential(subject, id));
+    fn delete_credential(
+        &mut self,
+        subject: KeyedHash,
+        id: CredentialId,
+    ) -> Result<Arc<Credential>, Rejection> {
+        let removed = self.state.edit().credentials().remove(&(subject, id)).ok_or(Rejection::NotFound)?;
         self.audit(AuditEvent::CredentialRemoved(removed.kind), Some(subject));
-        self.release_method(subject, &(&removed).into());
+        self.release_method(subject, &(&*removed).into());
         Ok(removed)
     }
 
@@ -257,16 +235,14 @@ impl ApplyContext<'_> {
     /// Empties every set of recovery codes. Users see that none is left, and create new ones.
     pub(super) fn void_recovery_codes(&mut self) {
         let sets = self.state.credentials.iter().filter(|(_, credential)| !credential.codes.is_empty());
-        for (subject, id) in sets.map(|(key, _)| *key).collect::<Vec<_>>() {
-            if let Some(set) = self.state.credentials.get_mut(&(subject, id)) {
-                Arc::make_mut(set).codes = Vec::new();
+        for key @ (subject, _) in sets.map(|(key, _)| *key).collect::<Vec<_>>() {
+            if let Some(set) = self.state.credentials.get(&key) {
+                self.put_credential(subject, Credential { codes: Vec::new(), ..Credential::clone(set) });
             }
-            self.touch(CellKey::Credential(subject, id));
         }
     }
 
     fn put_credential(&mut self, subject: KeyedHash, credential: Credential) {
-        self.touch(CellKey::Credential(subject, credential.id));
-        self.state.insert_credential(subject, credential.id, credential);
+        self.state.edit().credentials().insert((subject, credential.id), Arc::new(credential));
     }
 }

@@ -2,13 +2,13 @@
 
 use super::ApplyContext;
 use crate::config::RealmConfig;
+use crate::state::RealmState;
 use crate::state::audit::AuditEvent;
 use crate::state::daily_task::{
     DailyTask, ReminderSelection, TaskAdvance, TaskCount, TaskEmail, TaskPlan, TaskRecord, TaskRun, TaskStep,
     UserStatistics,
 };
 use crate::state::outcome::{CommandEffect, CommandOutcome, Rejection};
-use crate::state::{CellKey, RealmState};
 use crate::types::document::JsonDocument;
 use crate::types::feature_level::FeatureLevel;
 use crate::types::ids::KeyedHash;
@@ -139,7 +139,7 @@ impl ApplyContext<'_> {
     fn request_run(&mut self, task: DailyTask) -> CommandOutcome {
         let mut record = self.state.tasks.get(&task).cloned().unwrap_or_default();
         record.requested_at = Some(self.at);
-        self.put_task(task, record);
+        self.state.edit().tasks().insert(task, record);
         self.audit(AuditEvent::DailyTaskAsked(task), None);
         Ok(CommandEffect::Done)
     }
@@ -155,7 +155,7 @@ impl ApplyContext<'_> {
         }
         self.remove_orphaned_tasks();
         let run = self.state.new_run(task, plan, self.at);
-        self.put_task(task, TaskRecord { requested_at: None, run: Some(run) });
+        self.state.edit().tasks().insert(task, TaskRecord { requested_at: None, run: Some(run) });
         Ok(CommandEffect::Done)
     }
 
@@ -223,8 +223,7 @@ impl ApplyContext<'_> {
         let people = run.counted.people;
         self.put_run(task, run);
         if let Some(JsonDocument(statistics)) = statistics {
-            self.state.statistics = Some(statistics.into());
-            self.touch(CellKey::Statistics);
+            *self.state.edit().statistics() = Some(statistics.into());
         }
         self.audit(AuditEvent::DailyTaskEnded { task, people }, None);
         Ok(CommandEffect::Done)
@@ -237,12 +236,7 @@ impl ApplyContext<'_> {
 
     fn put_run(&mut self, task: DailyTask, run: TaskRun) {
         let requested_at = self.state.tasks.get(&task).and_then(|record| record.requested_at);
-        self.put_task(task, TaskRecord { requested_at, run: Some(run) });
-    }
-
-    fn put_task(&mut self, task: DailyTask, record: TaskRecord) {
-        self.state.tasks.insert(task, record);
-        self.touch(CellKey::Task(task));
+        self.state.edit().tasks().insert(task, TaskRecord { requested_at, run: Some(run) });
     }
 
     /// Forgets the tasks of connections that were removed.
@@ -251,8 +245,7 @@ impl ApplyContext<'_> {
         let is_orphaned =
             |task: &DailyTask| task.connection().is_some_and(|id| config.connection(id).is_none());
         for task in self.state.tasks.keys().copied().filter(is_orphaned).collect::<Vec<_>>() {
-            self.state.tasks.remove(&task);
-            self.touch(CellKey::Task(task));
+            self.state.edit().tasks().remove(&task);
         }
     }
 }

@@ -11,7 +11,7 @@
 use super::ApplyContext;
 use crate::planted::{self, PlantedBug};
 use crate::state::outcome::{CommandOutcome, Rejection};
-use crate::state::{CellKey, RealmState, StoredOutcome};
+use crate::state::{RealmState, StoredOutcome};
 use crate::types::feature_level::FeatureLevel;
 use crate::types::ids::RequestId;
 use crate::types::time::{Span, Timestamp};
@@ -95,34 +95,6 @@ impl RealmState {
             && !self.expired_requests(RetentionClass::Internal, at, 1).is_empty()
     }
 
-    /// Continues from a command's time if clocks were set back before it. Returns the cells that this
-    /// changes.
-    pub(super) fn handle_clock_rollback(&mut self, at: Timestamp) -> Vec<CellKey> {
-        if self.totals.latest.since(at) <= CLOCK_ROLLBACK_THRESHOLD {
-            return Vec::new();
-        }
-        self.rewind_time(at, at.plus(INTERNAL_RETENTION))
-    }
-
-    /// Sets the state's time back to `at`. Requests from `known_from` on no longer count as forgotten. Stored requests
-    /// with later times are still recognised, and expire once the clock passes them again. Returns the changed cells.
-    pub(super) fn rewind_time(&mut self, at: Timestamp, known_from: Timestamp) -> Vec<CellKey> {
-        let totals = &mut self.totals;
-        totals.latest = totals.latest.min(at);
-        totals.forgotten_before = totals.forgotten_before.min(known_from);
-        let mut touched = self.clamp_future_times(at);
-        touched.push(CellKey::Totals);
-        touched
-    }
-
-    /// Stores a request, and indexes it by time if it came from a client.
-    pub(crate) fn insert_request(&mut self, request: RequestId, stored: StoredOutcome) {
-        if RetentionClass::for_request(request) == RetentionClass::Client {
-            self.client_requests.insert((stored.at, request));
-        }
-        self.requests.insert(request, stored);
-    }
-
     /// The answer to a request, as long as it is remembered.
     #[must_use]
     pub fn stored_outcome(&self, request: RequestId) -> Option<&CommandOutcome> {
@@ -143,11 +115,26 @@ impl RealmState {
 }
 
 impl ApplyContext<'_> {
+    /// Continues from the command's time if clocks were set back before it.
+    pub(super) fn handle_clock_rollback(&mut self) {
+        if self.state.totals.latest.since(self.at) > CLOCK_ROLLBACK_THRESHOLD {
+            self.rewind_time(self.at.plus(INTERNAL_RETENTION));
+        }
+    }
+
+    /// Sets the state's time back to now. Requests from `known_from` on no longer count as forgotten. Stored requests
+    /// with later times are still recognised, and expire once the clock passes them again.
+    pub(super) fn rewind_time(&mut self, known_from: Timestamp) {
+        let totals = self.state.edit().totals();
+        totals.latest = totals.latest.min(self.at);
+        totals.forgotten_before = totals.forgotten_before.min(known_from);
+        self.clamp_future_times();
+    }
+
     pub(super) fn store_outcome(&mut self, request: RequestId, outcome: &CommandOutcome) {
         let at = self.at;
-        self.state.totals.latest = self.state.totals.latest.max(at);
-        self.state.insert_request(request, StoredOutcome { at, outcome: outcome.clone() });
-        self.touch(CellKey::Request(request));
+        self.state.edit().totals().latest = self.state.totals.latest.max(at);
+        self.state.edit().requests().insert(request, StoredOutcome { at, outcome: outcome.clone() });
         for class in [RetentionClass::Internal, RetentionClass::Client] {
             self.evict_requests(class, self.state.totals.latest, MAX_EVICTIONS_PER_REQUEST);
         }
@@ -161,15 +148,11 @@ impl ApplyContext<'_> {
 
     fn evict_requests(&mut self, class: RetentionClass, now: Timestamp, limit: usize) {
         for (at, request) in self.state.expired_requests(class, now, limit) {
-            self.state.requests.remove(&request);
-            match class {
-                RetentionClass::Internal => {
-                    let horizon = &mut self.state.totals.forgotten_before;
-                    *horizon = (*horizon).max(Timestamp(at.0.saturating_add(1)));
-                }
-                RetentionClass::Client => drop(self.state.client_requests.remove(&(at, request))),
+            self.state.edit().requests().remove(&request);
+            if class == RetentionClass::Internal {
+                let horizon = &mut self.state.edit().totals().forgotten_before;
+                *horizon = (*horizon).max(Timestamp(at.0.saturating_add(1)));
             }
-            self.touch(CellKey::Request(request));
         }
     }
 }

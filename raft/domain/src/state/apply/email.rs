@@ -4,10 +4,10 @@ use super::ApplyContext;
 use crate::email::{
     DeliveryAttempts, EmailClaim, EmailDeliveryError, EmailResult, EmailState, OutboxCount, QueuedEmail,
 };
+use crate::state::RealmState;
 use crate::state::audit::AuditEvent;
 use crate::state::daily_task::TaskAdvance;
 use crate::state::outcome::{CommandEffect, CommandOutcome, Rejection};
-use crate::state::{CellKey, RealmState};
 use crate::types::feature_level::FeatureLevel;
 use crate::types::ids::{EmailId, KeyedHash};
 use crate::types::sealed::Sealed;
@@ -97,7 +97,7 @@ impl ApplyContext<'_> {
             state: EmailState::Waiting { content, claim: None },
             tries: DeliveryAttempts::default(),
         };
-        self.put_email(email);
+        self.state.edit().outbox().insert(id, email);
         Ok(())
     }
 
@@ -120,14 +120,14 @@ impl ApplyContext<'_> {
             *current = Some(claim);
         }
         if is_extension {
-            self.put_email(email);
+            self.state.edit().outbox().insert(id, email);
             return Ok(CommandEffect::Done);
         }
         email.attempts = email.attempts.saturating_add(1);
         if self.state.level >= FeatureLevel::SEVENTH {
             email.tries.unfinished = email.tries.unfinished.saturating_add(1);
         }
-        self.put_email(email);
+        self.state.edit().outbox().insert(id, email);
         Ok(CommandEffect::Done)
     }
 
@@ -148,7 +148,7 @@ impl ApplyContext<'_> {
         if let Some(extended_claim) = extended_claim.filter(|_| error != EmailDeliveryError::Unanswered) {
             email.shorten_claim(extended_claim, self.at);
         }
-        self.put_email(email);
+        self.state.edit().outbox().insert(id, email);
         Ok(CommandEffect::Done)
     }
 
@@ -165,7 +165,7 @@ impl ApplyContext<'_> {
         *claim = None;
         email.tries.unfinished = 0;
         let subject = email.subject;
-        self.put_email(email);
+        self.state.edit().outbox().insert(id, email);
         self.audit(AuditEvent::MailReleased(id), subject);
         Ok(CommandEffect::Done)
     }
@@ -187,7 +187,7 @@ impl ApplyContext<'_> {
         email.state = EmailState::Closed { result, at: self.at };
         email.tries = DeliveryAttempts::default();
         let subject = email.subject;
-        self.put_email(email);
+        self.state.edit().outbox().insert(id, email);
         // A daily task may email more users than the audit window holds, so one record covers many of its emails.
         if !(id.is_from_task() && result == EmailResult::Sent) {
             self.audit(AuditEvent::MailClosed(id, result), subject);
@@ -220,11 +220,11 @@ impl ApplyContext<'_> {
         let ids = |state: &RealmState, predicate: fn(&QueuedEmail, Timestamp) -> bool| -> Vec<EmailId> {
             state.outbox.values().filter(|email| predicate(email, at)).map(|email| email.id).collect()
         };
-        for id in ids(self.state, QueuedEmail::is_expired) {
+        for id in ids(&self.state, QueuedEmail::is_expired) {
             self.close_email(id, EmailResult::Expired)?;
         }
-        for id in ids(self.state, QueuedEmail::is_past_retention) {
-            self.remove_email(id);
+        for id in ids(&self.state, QueuedEmail::is_past_retention) {
+            self.state.edit().outbox().remove(&id);
         }
         Ok(())
     }
@@ -236,7 +236,7 @@ impl ApplyContext<'_> {
         if let EmailState::Waiting { content, .. } = &mut email.state {
             *content = new.clone();
         }
-        self.put_email(email);
+        self.state.edit().outbox().insert(email.id, email);
         true
     }
 
@@ -249,18 +249,7 @@ impl ApplyContext<'_> {
         let mut oldest: Vec<(Timestamp, EmailId)> = closed.collect();
         oldest.sort_unstable();
         for (_, id) in oldest.into_iter().take(surplus) {
-            self.remove_email(id);
+            self.state.edit().outbox().remove(&id);
         }
-    }
-
-    fn remove_email(&mut self, id: EmailId) {
-        self.state.outbox.remove(&id);
-        self.touch(CellKey::Mail(id));
-    }
-
-    fn put_email(&mut self, email: QueuedEmail) {
-        let id = email.id;
-        self.state.outbox.insert(id, email);
-        self.touch(CellKey::Mail(id));
     }
 }

@@ -4,16 +4,15 @@
 
 use super::ApplyContext;
 use crate::authentication::credential::CredentialKind;
-use crate::state::audit::{Actor, AuditEvent};
+use crate::state::RealmState;
+use crate::state::audit::AuditEvent;
 use crate::state::command::NewNode;
 use crate::state::instance::{KeyWrap, NodeRole};
 use crate::state::outcome::Rejection;
-use crate::state::{CellKey, RealmState};
 use crate::types::ids::NodeId;
 use crate::types::sealed::Sealed;
 use crate::types::time::Timestamp;
 use serde::Serialize;
-use std::mem::take;
 
 /// The node that starts the epoch.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -142,12 +141,10 @@ impl RealmState {
             }
         };
         realm.epoch = epoch;
+        let mut context = ApplyContext::offline(self, node, at);
         // The lost cluster's clocks may have run ahead. Going back is safe: no node is left to repeat a forgotten
         // request.
-        self.rewind_time(at, at);
-        let actor = Actor::LocalOperator(node);
-        let mut context =
-            ApplyContext { state: self, touched: vec![CellKey::Realm], at, actor, detail: None };
+        context.rewind_time(at);
         match codes {
             RecoveryCodeHandling::Void => context.void_recovery_codes(),
             RecoveryCodeHandling::Keep { note } => context.detail = Some(note),
@@ -157,7 +154,7 @@ impl RealmState {
         context.reset_to_founder(node);
         if let FirstNode::Restored { node: new, wrap, api_tokens } = founder {
             context.register_node(new, NodeRole::Voter);
-            context.state.wraps.insert(node, wrap);
+            context.state.edit().wraps().insert(node, wrap);
             if api_tokens == ApiTokenHandling::Revoke {
                 context.revoke_api_tokens();
             }
@@ -175,8 +172,7 @@ impl RealmState {
         until: Timestamp,
         at: Timestamp,
     ) -> Result<(), Rejection> {
-        let actor = Actor::LocalOperator(node);
-        let mut context = ApplyContext { state: self, touched: Vec::new(), at, actor, detail: None };
+        let mut context = ApplyContext::offline(self, node, at);
         context.certify_node(node, until).map(drop)
     }
 }
@@ -207,16 +203,8 @@ impl ApplyContext<'_> {
         }
     }
 
-    /// A code or token that was used since this state was copied must not be valid a second time.
     fn void_one_time_secrets(&mut self) {
-        self.touched.extend(take(&mut self.state.join_tokens).keys().copied().map(CellKey::JoinToken));
-        self.touched
-            .extend(take(&mut self.state.join_token_records).keys().copied().map(CellKey::JoinTokenRecord));
-        self.touched.extend(take(&mut self.state.replacements).keys().copied().map(CellKey::Replacement));
-        self.touched.extend(take(&mut self.state.approvals).keys().copied().map(CellKey::Approval));
-        self.touched.extend(take(&mut self.state.passcodes).keys().copied().map(CellKey::Passcode));
-        self.touched.extend(take(&mut self.state.email_codes).keys().copied().map(CellKey::MailCode));
-        self.touched.extend(take(&mut self.state.calls).keys().copied().map(CellKey::Call));
+        self.remove_cells(self.state.voided_keys().collect());
         self.close_offline_reset();
         self.stop_bulk_tasks();
     }
@@ -235,9 +223,10 @@ mod tests {
     use super::*;
     use crate::authentication::credential::Credential;
     use crate::config::RealmConfig;
-    use crate::state::audit::verify_chain;
+    use crate::state::audit::{Actor, verify_chain};
     use crate::state::command::{Action, AdmitNode, Command, CreateRealm};
     use crate::state::token::{ApiToken, JoinToken};
+    use crate::state::{CellKey, StateCell};
     use crate::types::blob::Blob;
     use crate::types::ids::{ApiTokenId, CredentialId, JoinTokenId, KeyedHash, RealmId, RequestId};
     use crate::types::time::Span;
@@ -444,7 +433,8 @@ mod tests {
                 drift: 0,
                 codes,
             };
-            before.insert_credential(KeyedHash([user; 32]), id, credential);
+            let key = CellKey::Credential(KeyedHash([user; 32]), id);
+            before.restore_cell(key, StateCell::Credential(credential)).unwrap();
         }
         let at = Timestamp(50);
         let codes = UserLosses { recovery_codes: 2, only_recovery_codes: 1, ..UserLosses::default() };

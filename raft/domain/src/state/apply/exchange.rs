@@ -3,9 +3,9 @@
 use super::ApplyContext;
 use crate::authentication::exchange::{Exchange, ExchangeKind};
 use crate::planted::{self, PlantedBug};
+use crate::state::RealmState;
 use crate::state::audit::AuditEvent;
 use crate::state::outcome::{CommandEffect, CommandOutcome, Rejection};
-use crate::state::{CellKey, RealmState};
 use crate::types::ids::{ExchangeId, KeyedHash};
 use crate::types::sealed::Sealed;
 use crate::types::time::Span;
@@ -43,8 +43,7 @@ impl ApplyContext<'_> {
             lifetime = lifetime.max(Exchange::RATE_WINDOW);
         }
         let exchange = Exchange { kind, started_at: self.at, until: self.at.plus(lifetime), result: None };
-        self.state.exchanges.insert((subject, id), exchange);
-        self.touch(CellKey::Exchange(subject, id));
+        self.state.edit().exchanges().insert((subject, id), exchange);
         self.audit(AuditEvent::ExchangeBegun(kind), Some(subject));
         Ok(CommandEffect::Done)
     }
@@ -58,20 +57,11 @@ impl ApplyContext<'_> {
         if result.0.as_bytes().len() > Exchange::MAX_RESULT_BYTES {
             return Err(Rejection::TooLarge);
         }
-        let exchange = self.state.exchanges.get_mut(&(subject, id)).ok_or(Rejection::NotFound)?;
+        let exchange = self.state.edit().exchanges().get_mut(&(subject, id)).ok_or(Rejection::NotFound)?;
         if exchange.result.is_some() {
             return Err(Rejection::TicketUsed);
         }
         exchange.result = Some(result);
-        self.touch(CellKey::Exchange(subject, id));
         Ok(CommandEffect::Done)
-    }
-
-    pub(super) fn sweep_exchanges(&mut self) {
-        let expired = self.state.exchanges.iter().filter(|(_, exchange)| self.at >= exchange.until);
-        for (subject, id) in expired.map(|(key, _)| *key).collect::<Vec<_>>() {
-            self.state.exchanges.remove(&(subject, id));
-            self.touch(CellKey::Exchange(subject, id));
-        }
     }
 }

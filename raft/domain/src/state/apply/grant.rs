@@ -5,11 +5,11 @@ use super::ApplyContext;
 
 use crate::authentication::grant::{Basis, GrantKind, TrustLoss, TrustRecord};
 use crate::authentication::session::SessionId;
+use crate::state::RealmState;
 use crate::state::approval::{ApprovalEvent, ApprovalStatus};
 use crate::state::audit::AuditEvent;
 use crate::state::command::{GrantStep, TrustChange};
 use crate::state::outcome::{CommandEffect, CommandOutcome, Rejection};
-use crate::state::{CellKey, RealmState};
 use crate::types::document::JsonDocument;
 use crate::types::feature_level::FeatureLevel;
 use crate::types::ids::KeyedHash;
@@ -98,7 +98,7 @@ impl ApplyContext<'_> {
                 continue;
             }
             match kind {
-                GrantKind::Call => self.remove_call(subject),
+                GrantKind::Call => drop(self.state.edit().calls().remove(&subject)),
                 GrantKind::Approval => self.remove_approval(subject),
                 GrantKind::Passcode | GrantKind::Link => self.withdraw_passcode(subject),
                 GrantKind::Run | GrantKind::Session | GrantKind::Verification => {}
@@ -107,8 +107,7 @@ impl ApplyContext<'_> {
     }
 
     pub(super) fn remove_approval(&mut self, subject: KeyedHash) {
-        let Some(approval) = self.state.approvals.remove(&subject) else { return };
-        self.touch(CellKey::Approval(subject));
+        let Some(approval) = self.state.edit().approvals().remove(&subject) else { return };
         if self.at < approval.until
             && approval.status != ApprovalStatus::Denied
             && approval.unused_tasks().next().is_some()
@@ -119,10 +118,9 @@ impl ApplyContext<'_> {
 
     fn update_trust(&mut self, subject: KeyedHash, update: impl FnOnce(&mut TrustRecord)) {
         if self.state.level >= FeatureLevel::TENTH {
-            let record = self.state.trust.entry(subject).or_default();
+            let record = self.state.edit().trust().get_or_default(subject);
             update(record);
             record.review_at = self.at.plus(SessionId::MAX_LIFETIME);
-            self.touch(CellKey::Trust(subject));
         }
     }
 
@@ -136,8 +134,7 @@ impl ApplyContext<'_> {
         for (&subject, record) in due {
             let mut bases = record.bases.clone();
             bases.retain(|kind, _| self.state.has_grant(*kind, subject));
-            self.state.trust.remove(&subject);
-            self.touch(CellKey::Trust(subject));
+            self.state.edit().trust().remove(&subject);
             if !bases.is_empty() {
                 self.update_trust(subject, |record| record.bases = bases);
             }

@@ -2,7 +2,6 @@
 
 use super::ApplyContext;
 use crate::directory::DirectoryId;
-use crate::state::CellKey;
 use crate::state::audit::AuditEvent;
 use crate::state::id_owner::{IdOwner, OwnerRecord, SharedId};
 use crate::state::outcome::{CommandEffect, CommandOutcome, Rejection};
@@ -16,8 +15,7 @@ impl ApplyContext<'_> {
             OwnerRecord::Owned { directory, keys } if keys.len() <= OwnerRecord::MAX_IDS => {
                 for key in keys {
                     if self.state.id_owner(key) == IdOwner::NotRecorded {
-                        self.state.id_owners.insert(key, directory);
-                        self.touch(CellKey::IdOwner(key));
+                        self.state.edit().id_owners().insert(key, directory);
                     }
                 }
             }
@@ -44,8 +42,7 @@ impl ApplyContext<'_> {
         if self.state.id_owner(key) != IdOwner::NotRecorded {
             return;
         }
-        self.state.shared_ids.insert(key, id.guid);
-        self.touch(CellKey::SharedId(key));
+        self.state.edit().shared_ids().insert(key, id.guid);
         self.revoke_proofs(key, None);
         if self.state.had_factor(key) || self.state.credentials(key).next().is_some() {
             id.subjects.into_iter().for_each(|subject| self.mark_had_factor(subject));
@@ -64,8 +61,7 @@ impl ApplyContext<'_> {
                 && self.state.recorded_directory(connection).is_none()
                 && let Some(root) = connection.naming_root()
             {
-                Arc::make_mut(&mut self.state.naming_roots).push((root, directory));
-                self.touch(CellKey::NamingRoots);
+                Arc::make_mut(self.state.edit().naming_roots()).push((root, directory));
             }
             if self.state.default_owner.is_none() && !config.has_several_directories() {
                 self.set_default_owner(directory);
@@ -74,7 +70,6 @@ impl ApplyContext<'_> {
     }
 
     fn set_default_owner(&mut self, directory: DirectoryId) {
-        self.state.default_owner = Some(directory);
-        self.touch(CellKey::DefaultOwner);
+        *self.state.edit().default_owner() = Some(directory);
     }
 }

@@ -3,8 +3,8 @@
 use super::ApplyContext;
 use crate::email::{EmailResult, QueuedEmail};
 use crate::policy::safeguards::{Location, Safeguards};
+use crate::state::RealmState;
 use crate::state::invitation::{Invitation, InvitationStatus};
-use crate::state::{CellKey, RealmState};
 use crate::types::ids::KeyedHash;
 use crate::types::time::{Span, Timestamp};
 use crate::types::utc::Date;
@@ -69,8 +69,7 @@ impl ApplyContext<'_> {
 
     pub(super) fn store_invitations(&mut self, invitations: Vec<(KeyedHash, Invitation)>) {
         for (subject, invitation) in invitations {
-            self.state.invitations.insert(subject, invitation);
-            self.touch(CellKey::Invitation(subject));
+            self.state.edit().invitations().insert(subject, invitation);
         }
     }
 }

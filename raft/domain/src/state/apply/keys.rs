@@ -1,7 +1,6 @@
 //! Node certificates and rotation of the realm's data key. Everything is sealed and wrapped before it gets here.
 
 use super::ApplyContext;
-use crate::state::CellKey;
 use crate::state::audit::AuditEvent;
 use crate::state::command::NewWraps;
 use crate::state::outcome::{CommandEffect, CommandOutcome, Rejection};
@@ -15,8 +14,7 @@ use std::sync::Arc;
 impl ApplyContext<'_> {
     pub(super) fn certify_node(&mut self, node: NodeId, until: Timestamp) -> CommandOutcome {
         self.state.instances.get(&node).filter(|instance| instance.is_active()).ok_or(Rejection::NotFound)?;
-        self.state.certificates.insert(node, until);
-        self.touch(CellKey::Certificate(node));
+        self.state.edit().certificates().insert(node, until);
         self.audit(AuditEvent::NodeCertified(node, until), None);
         Ok(CommandEffect::Done)
     }
@@ -26,8 +24,7 @@ impl ApplyContext<'_> {
     }
 
     fn put_keys(&mut self, keys: RealmKeys) {
-        self.state.keys = Some(keys);
-        self.touch(CellKey::Keys);
+        *self.state.edit().keys() = Some(keys);
     }
 
     /// Replaces the wraps of all remaining key holders, or of none.
@@ -41,8 +38,7 @@ impl ApplyContext<'_> {
             return Err(Rejection::KeysChanged);
         }
         for (node, wrap) in new.wraps {
-            self.state.wraps.insert(node, wrap);
-            self.touch(CellKey::Wrap(node));
+            self.state.edit().wraps().insert(node, wrap);
         }
         Ok(())
     }
@@ -90,8 +86,7 @@ impl ApplyContext<'_> {
 
     /// Drops a node's wrap. If the node held the newest key, a rotation becomes due.
     pub(super) fn remove_key_holder(&mut self, node: NodeId) {
-        let Some(wrap) = self.state.wraps.remove(&node) else { return };
-        self.touch(CellKey::Wrap(node));
+        let Some(wrap) = self.state.edit().wraps().remove(&node) else { return };
         if let Some(keys) = self.state.keys.clone().filter(|keys| wrap.generation == keys.newest()) {
             self.put_keys(RealmKeys { due: true, ..keys });
         }
@@ -103,11 +98,10 @@ impl ApplyContext<'_> {
             return Err(Rejection::KeysChanged);
         }
         let mut found = false;
-        if let Some(realm) = &mut self.state.realm
+        if let Some(realm) = self.state.edit().realm()
             && realm.authority_key == *old
         {
             realm.authority_key = new.clone();
-            self.touch(CellKey::Realm);
             found = true;
         }
         let revisions: Vec<Revision> = self.state.revisions.keys().copied().collect();
@@ -118,8 +112,7 @@ impl ApplyContext<'_> {
         if let Some(resealed) = with_resealed(&config, old, new) {
             // The history and the current configuration share one copy.
             let stored = self.state.revisions.get(&config.revision).map(|stored| Arc::clone(&stored.config));
-            self.state.config = Some(stored.unwrap_or(resealed));
-            self.touch(CellKey::Config);
+            *self.state.edit().config() = Some(stored.unwrap_or(resealed));
             found = true;
         }
         found |= self.reseal_email(old, new);
@@ -140,8 +133,7 @@ impl ApplyContext<'_> {
         if let Some(origin) = stored.origin.as_mut().filter(|_| is_detail) {
             origin.detail = Some(new.clone());
         }
-        self.state.revisions.insert(revision, stored);
-        self.touch(CellKey::Revision(revision));
+        self.state.edit().revisions().insert(revision, stored);
         true
     }
 

@@ -2,7 +2,6 @@
 
 use super::ApplyContext;
 use crate::directory::DistinguishedName;
-use crate::state::CellKey;
 use crate::state::audit::AuditEvent;
 use crate::state::known_objects::TrackingChange;
 use crate::state::outcome::{CommandEffect, CommandOutcome, Rejection};
@@ -40,13 +39,11 @@ impl ApplyContext<'_> {
                 return Ok(CommandEffect::Done);
             }
         };
-        self.state.objects.insert((connection, name.clone()), Arc::new(object));
-        self.touch(CellKey::KnownObject(connection, name));
+        self.state.edit().objects().insert((connection, name.clone()), Arc::new(object));
         Ok(CommandEffect::Done)
     }
 
     fn forget_object(&mut self, connection: ConnectionId, name: DistinguishedName) {
-        self.state.objects.remove(&(connection, name.clone()));
-        self.touch(CellKey::KnownObject(connection, name));
+        self.state.edit().objects().remove(&(connection, name.clone()));
     }
 }

@@ -1,7 +1,6 @@
 //! Raises the feature level.
 
 use super::ApplyContext;
-use crate::state::CellKey;
 use crate::state::audit::AuditEvent;
 use crate::state::outcome::{CommandEffect, CommandOutcome, Rejection};
 use crate::types::feature_level::FeatureLevel;
@@ -22,8 +21,7 @@ impl ApplyContext<'_> {
         if from != level || to != level.next() || !all_confirmed {
             return Err(Rejection::ConditionFailed { current: Some(level.number().into()) });
         }
-        self.state.level = to;
-        self.touch(CellKey::Level);
+        *self.state.edit().level() = to;
         if to == FeatureLevel::NINTH {
             self.mark_audited_removals();
         }

@@ -132,16 +132,6 @@ impl RealmState {
         }
         Ok(update)
     }
-
-    pub(crate) fn put_streak(&mut self, key: StreakKey, streak: Option<FailureStreak>) {
-        if let Some(former) = self.streaks.remove(&key) {
-            self.streaks_by_length.remove(&(former, key));
-        }
-        if let Some(streak) = streak {
-            self.streaks.insert(key, streak);
-            self.streaks_by_length.insert((streak, key));
-        }
-    }
 }
 
 impl ApplyContext<'_> {
@@ -149,18 +139,16 @@ impl ApplyContext<'_> {
         let AttemptUpdate { counters, streak, known_browser, remaining } =
             self.state.plan_attempt(attempt, self.at)?;
         for (target, counter) in counters {
-            self.state.counters.insert(target, counter);
-            self.touch(CellKey::Counter(target));
+            self.state.edit().counters().insert(target, counter);
         }
         if let Some((key, streak)) = streak {
             if self.state.streaks.len() >= FailureStreak::MAX_STORED
                 && !self.state.streaks.contains_key(&key)
                 && let Some(&(_, shortest)) = self.state.streaks_by_length.get_min()
             {
-                self.end_streak(shortest);
+                self.state.edit().streaks().remove(&shortest);
             }
-            self.state.put_streak(key, Some(streak));
-            self.touch(CellKey::Streak(key));
+            self.state.edit().streaks().insert(key, streak);
         }
         if let Some(browser) = known_browser.and_then(|id| self.known_browser_mut(attempt.subject, id)) {
             browser.failures = browser.failures.saturating_add(1);
@@ -207,7 +195,7 @@ impl ApplyContext<'_> {
         {
             Some(browser) => browser.failures = browser.failures.saturating_sub(1),
             // The user's daily success in their own browser must not give strangers new guesses.
-            None => streak_key(attempt).into_iter().for_each(|key| self.end_streak(key)),
+            None => self.remove_cells(streak_key(attempt).map(CellKey::Streak).into_iter().collect()),
         }
         if let Some((browser, method)) = attempt.browser.zip(attempt.method) {
             self.remember_browser(attempt.subject, browser, [method].into());
@@ -215,8 +203,7 @@ impl ApplyContext<'_> {
     }
 
     fn known_browser_mut(&mut self, subject: KeyedHash, id: KeyedHash) -> Option<&mut KnownBrowser> {
-        self.touch(CellKey::KnownBrowsers(subject));
-        self.state.known_browsers.get_mut(&subject)?.iter_mut().find(|browser| browser.id == id)
+        self.state.edit().known_browsers().get_mut(&subject)?.iter_mut().find(|browser| browser.id == id)
     }
 
     /// Makes it the user's latest browser. The one that was used longest ago gives way.
@@ -226,42 +213,32 @@ impl ApplyContext<'_> {
         id: KeyedHash,
         mut methods: BTreeSet<GuessableMethod>,
     ) {
-        let at = self.at;
+        let (at, level) = (self.at, self.state.level);
         let mut failures = 0;
-        let browsers = self.state.known_browsers.entry(subject).or_default();
+        let browsers = self.state.edit().known_browsers().get_or_default(subject);
         browsers.retain(|browser| at < browser.until && browser.failures < KnownBrowser::MAX_FAILURES);
         for former in browsers.extract_if(.., |browser| browser.id == id) {
             methods.extend(former.methods);
             failures = former.failures;
         }
         browsers.insert(0, KnownBrowser { id, methods, failures, until: at.plus(KnownBrowser::LIFETIME) });
-        if self.state.level < FeatureLevel::TENTH {
+        if level < FeatureLevel::TENTH {
             browsers.truncate(KnownBrowser::MAX_PER_USER);
         } else {
             evict_oldest(browsers);
         }
-        self.touch(CellKey::KnownBrowsers(subject));
     }
 
     pub(super) fn forget_browsers(&mut self, subject: KeyedHash) {
-        if self.state.known_browsers.remove(&subject).is_some() {
-            self.touch(CellKey::KnownBrowsers(subject));
-        }
+        self.state.edit().known_browsers().remove(&subject);
     }
 
     /// Turns all methods of a user on again.
     pub(super) fn end_streaks(&mut self, subject: KeyedHash) {
         for origin in [AttemptOrigin::SelfService, AttemptOrigin::SignIn] {
             for method in GuessableMethod::ALL {
-                self.end_streak(StreakKey { subject, origin, method });
+                self.state.edit().streaks().remove(&StreakKey { subject, origin, method });
             }
-        }
-    }
-
-    fn end_streak(&mut self, key: StreakKey) {
-        if self.state.streaks.contains_key(&key) {
-            self.state.put_streak(key, None);
-            self.touch(CellKey::Streak(key));
         }
     }
 }

@@ -1,12 +1,12 @@
 //! Creates the realm, and admits, changes and removes its nodes.
 
 use super::ApplyContext;
+use crate::state::Realm;
 use crate::state::audit::AuditEvent;
 use crate::state::command::{AdmitNode, CreateRealm, NewNode};
 use crate::state::instance::{Instance, InstanceStatus, NodeRole};
 use crate::state::outcome::{CommandEffect, CommandOutcome, Rejection};
 use crate::state::realm_keys::RealmKeys;
-use crate::state::{CellKey, Realm};
 use crate::types::address::{HostPort, SiteUrl};
 use crate::types::ids::NodeId;
 
@@ -19,21 +19,18 @@ impl ApplyContext<'_> {
         if !problems.is_empty() {
             return Err(self.config_rejection(problems));
         }
-        self.state.realm = Some(Realm {
+        *self.state.edit().realm() = Some(Realm {
             id: new.realm,
             epoch: 1,
             authority: new.authority,
             authority_key: new.authority_key,
             created_at: self.at,
         });
-        self.touch(CellKey::Realm);
-        self.state.keys = Some(RealmKeys::new(new.wrap.generation, self.at));
-        self.touch(CellKey::Keys);
+        *self.state.edit().keys() = Some(RealmKeys::new(new.wrap.generation, self.at));
         self.activate_config(new.config);
         self.audit(AuditEvent::RealmCreated, None);
         let id = self.register_node(new.first, NodeRole::Voter);
-        self.state.wraps.insert(id, new.wrap);
-        self.touch(CellKey::Wrap(id));
+        self.state.edit().wraps().insert(id, new.wrap);
         Ok(CommandEffect::Admitted(id))
     }
 
@@ -52,20 +49,18 @@ impl ApplyContext<'_> {
         let id = self.register_node(admit.node, role);
         self.inherit_placement(id);
         self.update_standby(None);
-        if let Some(token) = self.state.join_tokens.get_mut(&admit.token) {
+        if let Some(token) = self.state.edit().join_tokens().get_mut(&admit.token) {
             token.used_by = Some(id);
         }
-        self.touch(CellKey::JoinToken(admit.token));
         if let Some(wrap) = admit.wrap {
-            self.state.wraps.insert(id, wrap);
-            self.touch(CellKey::Wrap(id));
+            self.state.edit().wraps().insert(id, wrap);
         }
         Ok(CommandEffect::Admitted(id))
     }
 
     pub(super) fn register_node(&mut self, node: NewNode, role: NodeRole) -> NodeId {
         let id = NodeId(self.state.totals.last_node.saturating_add(1));
-        self.state.totals.last_node = id.0;
+        self.state.edit().totals().last_node = id.0;
         let instance = Instance {
             id,
             name: node.name,
@@ -76,16 +71,14 @@ impl ApplyContext<'_> {
             joined_at: self.at,
             status: InstanceStatus::Active,
         };
-        self.state.instances.insert(id, instance);
-        self.touch(CellKey::Instance(id));
+        self.state.edit().instances().insert(id, instance);
         self.audit(AuditEvent::NodeAdmitted(id, role), None);
         id
     }
 
     pub(super) fn set_node_role(&mut self, id: NodeId, role: NodeRole) -> CommandOutcome {
-        let instance = self.state.instances.get_mut(&id).filter(|instance| instance.is_active());
+        let instance = self.state.edit().instances().get_mut(&id).filter(|instance| instance.is_active());
         instance.ok_or(Rejection::NotFound)?.role = role;
-        self.touch(CellKey::Instance(id));
         self.audit(AuditEvent::NodeRoleChanged(id, role), None);
         if role != NodeRole::Voter {
             self.unmark_tie_breaker(id);
@@ -95,43 +88,37 @@ impl ApplyContext<'_> {
     }
 
     pub(super) fn move_node(&mut self, id: NodeId, cluster_address: HostPort) -> CommandOutcome {
-        let instance = self.state.instances.get_mut(&id).filter(|instance| instance.is_active());
+        let instance = self.state.edit().instances().get_mut(&id).filter(|instance| instance.is_active());
         instance.ok_or(Rejection::NotFound)?.cluster_address = cluster_address.into();
-        self.touch(CellKey::Instance(id));
         self.audit(AuditEvent::NodeMoved(id), None);
         Ok(CommandEffect::Done)
     }
 
     pub(super) fn set_site_url(&mut self, id: NodeId, expected: &str, url: SiteUrl) -> CommandOutcome {
-        let instance = self.state.instances.get_mut(&id).filter(|instance| instance.is_active());
+        let instance = self.state.edit().instances().get_mut(&id).filter(|instance| instance.is_active());
         let instance = instance.ok_or(Rejection::NotFound)?;
         if instance.site_url != expected {
             return Err(Rejection::ConditionFailed { current: None });
         }
         instance.site_url = url.into();
-        self.touch(CellKey::Instance(id));
         self.audit(AuditEvent::SiteUrlChanged(id), None);
         Ok(CommandEffect::Done)
     }
 
     pub(super) fn begin_removal(&mut self, id: NodeId) -> CommandOutcome {
         let at = self.at;
-        let instance = self.state.instances.get_mut(&id).filter(|instance| instance.is_active());
+        let instance = self.state.edit().instances().get_mut(&id).filter(|instance| instance.is_active());
         instance.ok_or(Rejection::NotFound)?.status = InstanceStatus::Leaving(at);
-        self.touch(CellKey::Instance(id));
         self.audit(AuditEvent::NodeLeaving(id), None);
         Ok(CommandEffect::Done)
     }
 
     pub(super) fn remove_node(&mut self, id: NodeId) -> CommandOutcome {
         let at = self.at;
-        let instance = self.state.instances.get_mut(&id).filter(|instance| !instance.is_removed());
+        let instance = self.state.edit().instances().get_mut(&id).filter(|instance| !instance.is_removed());
         instance.ok_or(Rejection::NotFound)?.status = InstanceStatus::Removed(at);
-        self.touch(CellKey::Instance(id));
         self.remove_key_holder(id);
-        if self.state.certificates.remove(&id).is_some() {
-            self.touch(CellKey::Certificate(id));
-        }
+        self.state.edit().certificates().remove(&id);
         self.remove_replacements_of(id);
         self.audit(AuditEvent::NodeRemoved(id), None);
         self.update_standby(None);

@@ -3,10 +3,10 @@
 use super::ApplyContext;
 use crate::authentication::credential::Credential;
 use crate::authentication::objection::{NewObjection, Objection};
+use crate::state::RealmState;
 use crate::state::approval::ApprovalStatus;
 use crate::state::audit::AuditEvent;
 use crate::state::outcome::{CommandEffect, CommandOutcome, Rejection};
-use crate::state::{CellKey, RealmState};
 use crate::types::feature_level::FeatureLevel;
 use crate::types::ids::KeyedHash;
 use crate::types::time::{Span, Timestamp};
@@ -65,7 +65,7 @@ impl ApplyContext<'_> {
         let at = self.at.max(notified_at);
         let notified_at = earlier.map_or(notified_at, |earlier| earlier.notified_at);
         let earlier_approval = self.state.approvals.get(&subject).map(|approval| approval.request.id);
-        let record = self.state.objections.entry(subject).or_default();
+        let record = self.state.edit().objections().get_or_default(subject);
         record.latest = Some(Objection {
             at,
             notified_at,
@@ -75,7 +75,6 @@ impl ApplyContext<'_> {
             earlier_approval,
         });
         let has_approved_task = self.at < record.approved_task_until;
-        self.touch(CellKey::Objection(subject));
         self.audit(AuditEvent::Objected { until: at.plus(Objection::LOCK_DURATION) }, Some(subject));
 
         let has_approved_passcode = self.has_approved_passcode(subject);
@@ -111,15 +110,13 @@ impl ApplyContext<'_> {
     pub(super) fn protect_approved_task(&mut self, subject: KeyedHash) {
         if self.has_approved_passcode(subject) {
             let until = self.at.plus(Objection::TASK_DURATION);
-            self.state.objections.entry(subject).or_default().approved_task_until = until;
-            self.touch(CellKey::Objection(subject));
+            self.state.edit().objections().get_or_default(subject).approved_task_until = until;
         }
     }
 
     pub(super) fn record_later_passcode(&mut self, subject: KeyedHash) {
         let Some(objection) = self.latest_objection_mut(subject) else { return };
         objection.is_passcode_earlier = false;
-        self.touch(CellKey::Objection(subject));
     }
 
     /// Disputes what the task of an earlier passcode adds, but not what the user registers with a later one.
@@ -132,11 +129,10 @@ impl ApplyContext<'_> {
             objection.disputed_until.min(at.minus(Span(1)))
         };
         objection.disputed_until = until.max(objection.at);
-        self.touch(CellKey::Objection(subject));
     }
 
     fn latest_objection_mut(&mut self, subject: KeyedHash) -> Option<&mut Objection> {
-        self.state.objections.get_mut(&subject)?.latest.as_mut()
+        self.state.edit().objections().get_mut(&subject)?.latest.as_mut()
     }
 
     /// Below feature level 10 the command is refused only for an operator, and the engine refuses the rest.
@@ -166,15 +162,6 @@ impl ApplyContext<'_> {
             return false;
         };
         objection.is_lock_lifted = true;
-        self.touch(CellKey::Objection(subject));
         true
-    }
-
-    pub(super) fn sweep_objections(&mut self) {
-        let expired = self.state.objections.iter().filter(|(_, record)| record.is_expired(self.at));
-        for subject in expired.map(|(subject, _)| *subject).collect::<Vec<_>>() {
-            self.state.objections.remove(&subject);
-            self.touch(CellKey::Objection(subject));
-        }
     }
 }

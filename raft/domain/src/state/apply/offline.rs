@@ -2,7 +2,6 @@
 
 use super::ApplyContext;
 use crate::planted::{self, PlantedBug};
-use crate::state::CellKey;
 use crate::state::audit::AuditEvent;
 use crate::state::offline::{
     CHALLENGE_LIFETIME, ChallengeRef, ChallengeRefusal, OfflineChange, OfflineKey, StoredResponse,
@@ -20,13 +19,12 @@ impl ApplyContext<'_> {
             }
             OfflineChange::RetireKey(public) => self.retire_offline_key(public)?,
             OfflineChange::Revoke(computer) => {
-                self.state.offline.revoked.entry(computer).or_insert(self.at);
-                self.touch(CellKey::RevokedComputer(computer));
+                let since = self.state.offline().revoked_at(computer).unwrap_or(self.at);
+                self.state.edit().revoked_computers().insert(computer, since);
                 self.audit(AuditEvent::ComputerRevoked, None);
             }
             OfflineChange::Reinstate(computer) => {
-                self.state.offline.revoked.remove(&computer).ok_or(Rejection::NotFound)?;
-                self.touch(CellKey::RevokedComputer(computer));
+                self.state.edit().revoked_computers().remove(&computer).ok_or(Rejection::NotFound)?;
                 self.audit(AuditEvent::ComputerReinstated, None);
             }
             OfflineChange::Answer { challenge, subject, run, response } => {
@@ -43,7 +41,7 @@ impl ApplyContext<'_> {
         public: PublicKey,
         secret: Sealed,
     ) -> Result<(), Rejection> {
-        let offline = &mut self.state.offline;
+        let offline = self.state.offline();
         let can_open = self
             .state
             .keys
@@ -56,27 +54,24 @@ impl ApplyContext<'_> {
         if !offline.has_room() {
             return Err(Rejection::TooLarge);
         }
-        let keys = offline.keys.get_or_insert_default();
+        let keys = self.state.edit().offline_keys().get_or_insert_default();
         keys.keys.push(OfflineKey { public, secret, created_at: self.at });
         keys.is_restored = false;
-        self.touch(CellKey::OfflineKeys);
         self.audit(AuditEvent::OfflineKeyMade(public.fingerprint()), None);
         Ok(())
     }
 
     fn retire_offline_key(&mut self, public: PublicKey) -> Result<(), Rejection> {
-        let offline = &mut self.state.offline;
+        let offline = self.state.offline();
         offline.key(public).ok_or(Rejection::NotFound)?;
         if offline.offered_key() == Some(public) {
             return Err(Rejection::KeyInUse { values: 0 });
         }
-        offline.keys.get_or_insert_default().keys.retain(|key| key.public != public);
-        let challenges = offline.answered.iter().filter(|(_, key)| **key == public);
+        self.state.edit().offline_keys().get_or_insert_default().keys.retain(|key| key.public != public);
+        let challenges = self.state.answered_challenges.iter().filter(|(_, key)| **key == public);
         for challenge in challenges.map(|(challenge, _)| *challenge).collect::<Vec<_>>() {
-            self.state.offline.answered.remove(&challenge);
-            self.touch(CellKey::AnsweredChallenge(challenge));
+            self.state.edit().answered_challenges().remove(&challenge);
         }
-        self.touch(CellKey::OfflineKeys);
         self.audit(AuditEvent::OfflineKeyRetired(public.fingerprint()), None);
         Ok(())
     }
@@ -87,44 +82,35 @@ impl ApplyContext<'_> {
         run: KeyedHash,
         response: Sealed,
     ) -> Result<(), Rejection> {
-        let offline = &mut self.state.offline;
+        let offline = self.state.offline();
         match offline.refusal_for(&challenge, self.at) {
             Some(ChallengeRefusal::AlreadyUsed) => return Err(Rejection::TicketUsed),
             Some(_) => return Err(Rejection::KeysChanged),
             None => {}
         }
         let until = self.at.plus(CHALLENGE_LIFETIME);
-        offline.responses.insert(run, StoredResponse { challenge: challenge.hash, response, until });
+        self.state
+            .edit()
+            .offline_responses()
+            .insert(run, StoredResponse { challenge: challenge.hash, response, until });
         if !planted::is_active(PlantedBug::AnswerAgain) {
-            offline.answered.insert(challenge.hash, challenge.key);
+            self.state.edit().answered_challenges().insert(challenge.hash, challenge.key);
         }
-        self.touch(CellKey::OfflineResponse(run));
-        self.touch(CellKey::AnsweredChallenge(challenge.hash));
         Ok(())
     }
 
-    pub(super) fn sweep_offline_responses(&mut self) {
-        let expired = self.state.offline.responses.iter().filter(|(_, stored)| self.at >= stored.until);
-        for run in expired.map(|(run, _)| *run).collect::<Vec<_>>() {
-            self.state.offline.responses.remove(&run);
-            self.touch(CellKey::OfflineResponse(run));
-        }
-    }
-
     pub(super) fn reseal_offline_key(&mut self, old: &Sealed, new: &Sealed) -> bool {
-        let mut keys = self.state.offline.keys.iter_mut().flat_map(|keys| &mut keys.keys);
+        let mut keys = self.state.edit().offline_keys().iter_mut().flat_map(|keys| &mut keys.keys);
         let Some(key) = keys.find(|key| key.secret == *old) else { return false };
         key.secret = new.clone();
-        self.touch(CellKey::OfflineKeys);
         true
     }
 
     /// The lost cluster may have answered challenges that this state does not know.
     pub(super) fn close_offline_reset(&mut self) {
-        if let Some(keys) = &mut self.state.offline.keys {
+        if let Some(keys) = self.state.edit().offline_keys() {
             keys.closed_until = self.at.plus(CHALLENGE_LIFETIME);
             keys.is_restored = true;
-            self.touch(CellKey::OfflineKeys);
         }
     }
 }

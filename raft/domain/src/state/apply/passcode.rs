@@ -6,9 +6,9 @@ use crate::authentication::grant::GrantKind;
 use crate::authentication::passcode::{HelpdeskPasscode, NewLink, Passcode};
 use crate::authentication::revocation::PasswordDate;
 use crate::planted::{self, PlantedBug};
+use crate::state::RealmState;
 use crate::state::audit::AuditEvent;
 use crate::state::outcome::{CommandEffect, CommandOutcome, Rejection};
-use crate::state::{CellKey, RealmState};
 use crate::types::ids::KeyedHash;
 use crate::types::time::{Span, Timestamp};
 
@@ -78,9 +78,8 @@ impl ApplyContext<'_> {
 
     fn put_passcode(&mut self, subject: KeyedHash, passcode: Passcode) {
         self.begin_grant(passcode.grant_kind(), subject);
-        self.state.passcodes.insert(subject, passcode);
+        self.state.edit().passcodes().insert(subject, passcode);
         self.record_later_passcode(subject);
-        self.touch(CellKey::Passcode(subject));
     }
 
     /// Spends the passcode if `secret` matches. A wrong guess leaves it valid, since the attempt was already counted.
@@ -100,9 +99,8 @@ impl ApplyContext<'_> {
         self.protect_approved_task(subject);
         self.update_disputed_period(subject);
         if !planted::is_active(PlantedBug::ReusePasscode) {
-            self.state.passcodes.remove(&subject);
+            self.state.edit().passcodes().remove(&subject);
         }
-        self.touch(CellKey::Passcode(subject));
         self.end_streaks(subject);
         self.audit(event, Some(subject));
         Ok(CommandEffect::Done)
@@ -110,18 +108,8 @@ impl ApplyContext<'_> {
 
     pub(super) fn withdraw_passcode(&mut self, subject: KeyedHash) {
         if self.state.passcode(subject, self.at).is_some() {
-            self.state.passcodes.remove(&subject);
-            self.touch(CellKey::Passcode(subject));
+            self.state.edit().passcodes().remove(&subject);
             self.audit(AuditEvent::PasscodeWithdrawn, Some(subject));
-        }
-    }
-
-    pub(super) fn sweep_passcodes(&mut self) {
-        let at = self.at;
-        let expired = self.state.passcodes.iter().filter(|(_, passcode)| at >= passcode.until);
-        for subject in expired.map(|(subject, _)| *subject).collect::<Vec<_>>() {
-            self.state.passcodes.remove(&subject);
-            self.touch(CellKey::Passcode(subject));
         }
     }
 }

@@ -3,7 +3,7 @@
 use super::ApplyContext;
 use crate::authentication::credential::{Credential, CredentialKind};
 use crate::config::RealmConfig;
-use crate::state::{CellKey, RealmState};
+use crate::state::RealmState;
 use crate::types::feature_level::FeatureLevel;
 use std::sync::Arc;
 
@@ -29,8 +29,7 @@ impl ApplyContext<'_> {
             && next.general.factors.relying_party_id().as_ref() != Some(&domain)
             && self.state.credentials.values().any(|credential| credential.kind == CredentialKind::Passkey)
         {
-            Arc::make_mut(&mut self.state.passkey_domains).push((domain, self.at));
-            self.touch(CellKey::PasskeyDomains);
+            Arc::make_mut(self.state.edit().passkey_domains()).push((domain, self.at));
         }
     }
 }

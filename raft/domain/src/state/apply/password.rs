@@ -2,10 +2,10 @@
 
 use super::ApplyContext;
 use crate::authentication::password_record::{LongPassword, PasswordRecord};
+use crate::state::RealmState;
 use crate::state::audit::AuditEvent;
 use crate::state::controllers::DomainStatus;
 use crate::state::outcome::{CommandEffect, CommandOutcome};
-use crate::state::{CellKey, RealmState};
 use crate::types::feature_level::FeatureLevel;
 use crate::types::ids::{ConnectionId, KeyedHash};
 use std::sync::Arc;
@@ -40,7 +40,7 @@ impl ApplyContext<'_> {
         keep: u32,
         long: Option<LongPassword>,
     ) -> CommandOutcome {
-        let earlier = self.state.password_records.remove(&subject).unwrap_or_default();
+        let earlier = self.state.edit().password_records().remove(&subject).unwrap_or_default();
         let mut latest = Vec::new();
         for password in newest.into_iter().chain(earlier.latest.iter().copied()) {
             if latest.len() < keep.min(PasswordRecord::MAX_PASSWORDS) as usize && !latest.contains(&password)
@@ -50,9 +50,8 @@ impl ApplyContext<'_> {
         }
         latest.shrink_to_fit();
         if !latest.is_empty() || long.is_some() {
-            self.state.password_records.insert(subject, Arc::new(PasswordRecord { latest, long }));
+            self.state.edit().password_records().insert(subject, Arc::new(PasswordRecord { latest, long }));
         }
-        self.touch(CellKey::PasswordRecord(subject));
         Ok(CommandEffect::Done)
     }
 
@@ -64,8 +63,7 @@ impl ApplyContext<'_> {
         let limit =
             if self.state.level >= FeatureLevel::EIGHTH { MAX_EVICTIONS_PER_SWEEP } else { usize::MAX };
         for subject in self.state.password_records.keys().take(limit).copied().collect::<Vec<_>>() {
-            self.state.password_records.remove(&subject);
-            self.touch(CellKey::PasswordRecord(subject));
+            self.state.edit().password_records().remove(&subject);
         }
     }
 
@@ -74,9 +72,13 @@ impl ApplyContext<'_> {
         connection: ConnectionId,
         status: Option<DomainStatus>,
     ) -> CommandOutcome {
-        let before =
-            self.state.controllers.remove(&connection).map(|status| status.controllers).unwrap_or_default();
-        self.touch(CellKey::Controllers(connection));
+        let before = self
+            .state
+            .edit()
+            .controllers()
+            .remove(&connection)
+            .map(|status| status.controllers)
+            .unwrap_or_default();
         let Some(status) = status else { return Ok(CommandEffect::Done) };
         for current in &status.controllers {
             if !before
@@ -88,7 +90,7 @@ impl ApplyContext<'_> {
                 self.audit(AuditEvent::ControllerChanged { controller, enforcement }, None);
             }
         }
-        self.state.controllers.insert(connection, status);
+        self.state.edit().controllers().insert(connection, status);
         Ok(CommandEffect::Done)
     }
 }

@@ -5,9 +5,9 @@ use super::ApplyContext;
 use crate::authentication::email_code::{EmailCode, NewEmailCode, SealedEmail};
 use crate::planted::{self, PlantedBug};
 use crate::policy::workflow::NotificationEvent;
+use crate::state::RealmState;
 use crate::state::audit::AuditEvent;
 use crate::state::outcome::{CommandEffect, CommandOutcome, Rejection};
-use crate::state::{CellKey, RealmState};
 use crate::types::ids::KeyedHash;
 use std::collections::BTreeSet;
 
@@ -42,10 +42,9 @@ impl ApplyContext<'_> {
         if let Some(SealedEmail { id, content }) = email {
             self.queue_email(id, Some(subject), content, until)?;
         }
-        if let Some(replaced) = self.state.email_codes.insert(key, code) {
+        if let Some(replaced) = self.state.edit().email_codes().insert(key, code) {
             self.drop_replaced_code_email(subject, replaced.until)?;
         }
-        self.touch(CellKey::MailCode(key));
         self.audit(AuditEvent::MailCodeSent { until }, Some(subject));
         Ok(CommandEffect::Done)
     }
@@ -65,21 +64,12 @@ impl ApplyContext<'_> {
             true => stored.after_use(),
             false => stored.after_failure(),
         };
-        self.state.email_codes.insert(key, updated);
-        self.touch(CellKey::MailCode(key));
+        self.state.edit().email_codes().insert(key, updated);
         if !is_correct {
             return Err(Rejection::TokenInvalid);
         }
         self.audit(AuditEvent::MailCodeSpent, Some(subject));
         Ok(CommandEffect::Done)
-    }
-
-    pub(super) fn sweep_email_codes(&mut self) {
-        let expired = self.state.email_codes.iter().filter(|(_, code)| code.is_expired(self.at));
-        for subject in expired.map(|(subject, _)| *subject).collect::<Vec<_>>() {
-            self.state.email_codes.remove(&subject);
-            self.touch(CellKey::MailCode(subject));
-        }
     }
 
     /// Stores the notices that a user does not want; nothing is stored for users who want all.
@@ -89,11 +79,10 @@ impl ApplyContext<'_> {
         events: BTreeSet<NotificationEvent>,
     ) -> CommandOutcome {
         if events.is_empty() {
-            self.state.disabled_notifications.remove(&subject);
+            self.state.edit().disabled_notifications().remove(&subject);
         } else {
-            self.state.disabled_notifications.insert(subject, events);
+            self.state.edit().disabled_notifications().insert(subject, events);
         }
-        self.touch(CellKey::TurnedOff(subject));
         self.audit(AuditEvent::NotificationsChosen, Some(subject));
         Ok(CommandEffect::Done)
     }

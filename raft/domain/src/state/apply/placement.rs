@@ -1,11 +1,11 @@
 //! The zones of nodes, the tie-breakers and the standby.
 
 use super::ApplyContext;
-use crate::state::audit::{Actor, AuditEvent};
+use crate::state::RealmState;
+use crate::state::audit::AuditEvent;
 use crate::state::instance::NodeRole;
 use crate::state::outcome::{CommandEffect, CommandOutcome, Rejection};
 use crate::state::placement::{Placement, PlacementChange, Zone};
-use crate::state::{CellKey, RealmState};
 use crate::types::feature_level::FeatureLevel;
 use crate::types::ids::NodeId;
 use crate::types::time::Timestamp;
@@ -38,8 +38,7 @@ impl RealmState {
         if self.level < FeatureLevel::NINTH {
             return false;
         }
-        let actor = Actor::LocalOperator(node);
-        let mut context = ApplyContext { state: self, touched: Vec::new(), at, actor, detail: None };
+        let mut context = ApplyContext::offline(self, node, at);
         context.change_placement(node, PlacementChange::Zone(zone));
         true
     }
@@ -106,8 +105,7 @@ impl ApplyContext<'_> {
             PlacementChange::TieBreaker(is_on) => placement.tie_breaker = *is_on,
             PlacementChange::Standby(is_on) => placement.standby = *is_on,
         }
-        self.state.placements.insert(node, placement);
-        self.touch(CellKey::Placement(node));
+        self.state.edit().placements().insert(node, placement);
         self.audit(AuditEvent::NodePlaced(node, change), None);
     }
 }

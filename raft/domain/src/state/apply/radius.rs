@@ -1,9 +1,9 @@
 //! RADIUS servers that fail open: they accept a user who does not exist.
 
 use super::ApplyContext;
+use crate::state::RealmState;
 use crate::state::audit::AuditEvent;
 use crate::state::outcome::{CommandEffect, CommandOutcome, Rejection};
-use crate::state::{CellKey, RealmState};
 use crate::types::address::HostPort;
 
 impl RealmState {
@@ -27,11 +27,10 @@ impl ApplyContext<'_> {
             return Ok(CommandEffect::Done);
         }
         if fails_open {
-            self.state.failing_open.insert(address.clone(), self.at);
+            self.state.edit().failing_open().insert(address.clone(), self.at);
         } else {
-            self.state.failing_open.remove(&address);
+            self.state.edit().failing_open().remove(&address);
         }
-        self.touch(CellKey::FailingOpen(address.clone()));
         self.audit(AuditEvent::RadiusServerChanged { address, fails_open }, None);
         Ok(CommandEffect::Done)
     }

@@ -11,7 +11,6 @@ impl ApplyContext<'_> {
         for place in person.places() {
             for key in self.state.cells_at(place, &person).unwrap_or_default() {
                 self.remove_from_cell(&key, &person);
-                self.touch(key);
             }
         }
         self.queue_notices(person.subject, person.emails);
@@ -22,32 +21,22 @@ impl ApplyContext<'_> {
         match key {
             // Cannot fail: the credential was just listed.
             CellKey::Credential(user, id) => drop(self.remove_credential(*user, *id, None)),
-            CellKey::Passcode(user) => drop(self.state.passcodes.remove(user)),
             // The record also limits how many codes are sent.
             CellKey::MailCode(user) => {
-                if let Some(code) = self.state.email_codes.remove(user) {
-                    self.state.email_codes.insert(*user, code.after_use());
+                if let Some(code) = self.state.edit().email_codes().remove(user) {
+                    self.state.edit().email_codes().insert(*user, code.after_use());
                 }
             }
-            CellKey::TurnedOff(user) => drop(self.state.disabled_notifications.remove(user)),
-            CellKey::Absence(user) => drop(self.state.absences.remove(user)),
-            CellKey::Mail(id) => drop(self.state.outbox.remove(id)),
-            CellKey::Call(user) => self.remove_call(*user),
             CellKey::Approval(user) => self.remove_approval(*user),
-            CellKey::Objection(user) => drop(self.state.objections.remove(user)),
-            CellKey::ClaimedStaff(user) => drop(self.state.claimed_staff.remove(user)),
-            CellKey::ApproverCooldown(user) => drop(self.state.approver_cooldowns.remove(user)),
-            CellKey::Counter(target) => drop(self.state.counters.remove(target)),
-            CellKey::Streak(streak) => self.state.put_streak(*streak, None),
             CellKey::Revision(revision) => {
                 if let Some(origin) =
-                    self.state.revisions.get_mut(revision).and_then(|stored| stored.origin.as_mut())
+                    self.state.edit().revisions().get_mut(revision).and_then(|stored| stored.origin.as_mut())
                 {
                     origin.detail = None;
                 }
             }
             CellKey::BulkTask(id) => {
-                let Some(task) = self.state.bulk_tasks.get_mut(id) else { return };
+                let Some(task) = self.state.edit().bulk_tasks().get_mut(id) else { return };
                 for decision in task.approved.iter_mut().chain(&mut task.stopped).chain([&mut task.requested])
                 {
                     if decision.by.person() == Some(person.subject) {
@@ -56,13 +45,13 @@ impl ApplyContext<'_> {
                 }
             }
             CellKey::KnownObject(connection, name) => {
-                if let Some(object) = self.state.objects.get_mut(&(*connection, name.clone()))
+                if let Some(object) = self.state.edit().objects().get_mut(&(*connection, name.clone()))
                     && let Some(members) = &mut Arc::make_mut(object).members
                 {
                     members.retain(|guid| !person.member_ids.contains(&(*connection, *guid)));
                 }
             }
-            _ => self.state.remove_user_cell(key),
+            _ => self.state.edit().remove_cell(key.clone()),
         }
     }
 }

@@ -2,7 +2,7 @@
 
 use super::ApplyContext;
 use crate::config::{HistorySettings, RealmConfig, RetentionHold};
-use crate::state::{CellKey, RealmState};
+use crate::state::RealmState;
 use crate::types::feature_level::FeatureLevel;
 use crate::types::time::{Span, Timestamp};
 
@@ -37,13 +37,11 @@ impl ApplyContext<'_> {
             && let Some(days) = self.state.retention_days(self.at)
         {
             let until = self.at.plus(HistorySettings::DELETION_DELAY);
-            self.state.retention_hold = Some(RetentionHold { days, until });
-            self.touch(CellKey::RetentionHold);
+            *self.state.edit().retention_hold() = Some(RetentionHold { days, until });
         }
     }
 
     pub(super) fn end_retention_hold(&mut self) {
-        self.state.retention_hold = None;
-        self.touch(CellKey::RetentionHold);
+        *self.state.edit().retention_hold() = None;
     }
 }

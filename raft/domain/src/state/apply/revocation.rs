@@ -5,7 +5,7 @@ use super::basis::account_loss;
 use crate::authentication::revocation::Revocation;
 use crate::authentication::session::SessionId;
 use crate::planted::{self, PlantedBug};
-use crate::state::{CellKey, RealmState};
+use crate::state::RealmState;
 use crate::types::feature_level::FeatureLevel;
 use crate::types::ids::KeyedHash;
 
@@ -37,15 +37,6 @@ impl ApplyContext<'_> {
 
     pub(super) fn end_runs_and_sessions(&mut self, subject: KeyedHash, run: Option<SessionId>) {
         let next = self.state.revocation(subject).next(self.at, run);
-        self.state.revocations.insert(subject, next);
-        self.touch(CellKey::Revocation(subject));
-    }
-
-    pub(super) fn sweep_revocations(&mut self) {
-        let expired = self.state.revocations.iter().filter(|(_, revocation)| revocation.is_expired(self.at));
-        for subject in expired.map(|(subject, _)| *subject).collect::<Vec<_>>() {
-            self.state.revocations.remove(&subject);
-            self.touch(CellKey::Revocation(subject));
-        }
+        self.state.edit().revocations().insert(subject, next);
     }
 }

@@ -2,9 +2,9 @@
 
 use super::ApplyContext;
 use crate::authentication::session::{CookieId, SessionId, StoredCookie};
+use crate::state::RealmState;
 use crate::state::audit::{AuditEvent, Site};
 use crate::state::outcome::{CommandEffect, CommandOutcome, Rejection};
-use crate::state::{CellKey, RealmState};
 use crate::types::ids::KeyedHash;
 use crate::types::time::Timestamp;
 
@@ -38,8 +38,7 @@ impl ApplyContext<'_> {
     }
 
     pub(super) fn mark_session_ended(&mut self, session: SessionId, until: Timestamp) {
-        self.state.ended_sessions.insert(session, until.min(self.at.plus(SessionId::MAX_LIFETIME)));
-        self.touch(CellKey::EndedSession(session));
+        self.state.edit().ended_sessions().insert(session, until.min(self.at.plus(SessionId::MAX_LIFETIME)));
     }
 
     pub(super) fn store_cookie(&mut self, id: CookieId, cookie: StoredCookie) -> CommandOutcome {
@@ -49,26 +48,7 @@ impl ApplyContext<'_> {
             return Err(Rejection::TooLarge);
         }
         let until = cookie.until.min(self.at.plus(SessionId::MAX_LIFETIME));
-        self.state.cookies.insert(id, StoredCookie { until, ..cookie });
-        self.touch(CellKey::Cookie(id));
+        self.state.edit().cookies().insert(id, StoredCookie { until, ..cookie });
         Ok(CommandEffect::Done)
-    }
-
-    pub(super) fn sweep_cookies(&mut self) {
-        let expired = self.state.cookies.iter().filter(|(_, cookie)| self.at >= cookie.until);
-        for id in expired.map(|(id, _)| *id).collect::<Vec<_>>() {
-            self.state.cookies.remove(&id);
-            self.touch(CellKey::Cookie(id));
-        }
-    }
-
-    /// Forgets ended sessions that would have expired by now.
-    pub(super) fn sweep_sessions(&mut self) {
-        let at = self.at;
-        let expired = self.state.ended_sessions.iter().filter(|(_, until)| at >= **until);
-        for session in expired.map(|(session, _)| *session).collect::<Vec<_>>() {
-            self.state.ended_sessions.remove(&session);
-            self.touch(CellKey::EndedSession(session));
-        }
     }
 }

@@ -3,10 +3,10 @@
 use super::ApplyContext;
 use crate::authentication::grant::{MaskedAccount, MethodId, TrustLoss};
 use crate::authentication::objection::{NewObjection, Objection, ObjectionRecord};
+use crate::state::RealmState;
 use crate::state::audit::{Actor, AuditEvent};
 use crate::state::outcome::{CommandEffect, CommandOutcome, Rejection};
 use crate::state::ticket::TicketKind;
-use crate::state::{CellKey, RealmState};
 use crate::types::feature_level::FeatureLevel;
 use crate::types::ids::KeyedHash;
 use crate::types::time::Timestamp;
@@ -178,11 +178,10 @@ impl ApplyContext<'_> {
             is_passcode_earlier: true,
             earlier_approval: None,
         });
-        self.state.objections.insert(
+        self.state.edit().objections().insert(
             subject,
             ObjectionRecord { latest, account, suspended: methods, ..ObjectionRecord::default() },
         );
-        self.touch(CellKey::Objection(subject));
         self.audit(AuditEvent::Objected { until: at.plus(Objection::LOCK_DURATION) }, Some(subject));
         self.end_runs_and_sessions(subject, None);
         self.record_loss(subject, TrustLoss::Account { by_operator: None });
@@ -192,17 +191,21 @@ impl ApplyContext<'_> {
 
     pub(super) fn clear_objection(&mut self, subject: KeyedHash) -> CommandOutcome {
         let is_open = self.state.has_open_objection(subject, self.at);
-        let record =
-            self.state.objections.get_mut(&subject).filter(|_| is_open).ok_or(Rejection::NotFound)?;
+        let record = self
+            .state
+            .edit()
+            .objections()
+            .get_mut(&subject)
+            .filter(|_| is_open)
+            .ok_or(Rejection::NotFound)?;
         record.clear();
-        self.touch(CellKey::Objection(subject));
         self.audit(AuditEvent::ObjectionCleared, Some(subject));
         Ok(CommandEffect::Done)
     }
 
     pub(super) fn release_method(&mut self, subject: KeyedHash, method: &MethodId) {
-        if self.state.objections.get_mut(&subject).is_some_and(|record| record.suspended.remove(method)) {
-            self.touch(CellKey::Objection(subject));
+        if let Some(record) = self.state.edit().objections().get_mut(&subject) {
+            record.suspended.remove(method);
         }
     }
 
@@ -210,11 +213,10 @@ impl ApplyContext<'_> {
     pub(super) fn begin_recovery(&mut self, subject: KeyedHash, passcode_end: Timestamp) {
         if self.state.level >= FeatureLevel::TENTH
             && self.state.objection(subject, self.at).is_some()
-            && let Some(record) = self.state.objections.get_mut(&subject)
+            && let Some(record) = self.state.edit().objections().get_mut(&subject)
         {
             record.recovery_links_until =
                 Some(passcode_end.plus(Objection::TASK_DURATION).plus(Objection::LINK_LIFETIME));
-            self.touch(CellKey::Objection(subject));
         }
     }
 
@@ -225,8 +227,7 @@ impl ApplyContext<'_> {
             if self.state.is_cleared_in_audit(subject) {
                 record.clear();
             }
-            self.state.objections.insert(subject, record);
-            self.touch(CellKey::Objection(subject));
+            self.state.edit().objections().insert(subject, record);
         }
     }
 }

@@ -2,10 +2,10 @@
 
 use super::ApplyContext;
 use crate::policy::scope::RoleScope;
+use crate::state::RealmState;
 use crate::state::audit::AuditEvent;
 use crate::state::claimed_staff::ClaimedStaff;
 use crate::state::outcome::{CommandEffect, CommandOutcome, Rejection};
-use crate::state::{CellKey, RealmState};
 use crate::types::feature_level::FeatureLevel;
 use crate::types::ids::KeyedHash;
 use crate::types::time::Timestamp;
@@ -38,7 +38,7 @@ impl RealmState {
     /// Whether the user has the mark of a former factor. Present credentials do not count here.
     #[must_use]
     pub fn had_factor(&self, subject: KeyedHash) -> bool {
-        self.had_factor.contains(&subject)
+        self.had_factor.contains_key(&subject)
     }
 }
 
@@ -52,30 +52,20 @@ impl ApplyContext<'_> {
             return Err(Rejection::TooLarge);
         }
         let until = self.at.plus(ClaimedStaff::LIFETIME);
-        self.state.claimed_staff.insert(subject, ClaimedStaff { groups, until });
-        self.touch(CellKey::ClaimedStaff(subject));
+        self.state.edit().claimed_staff().insert(subject, ClaimedStaff { groups, until });
         Ok(CommandEffect::Done)
     }
 
     pub(super) fn forget_claimed_staff(&mut self, subject: KeyedHash) -> CommandOutcome {
-        self.state.claimed_staff.remove(&subject).ok_or(Rejection::NotFound)?;
-        self.touch(CellKey::ClaimedStaff(subject));
+        self.state.edit().claimed_staff().remove(&subject).ok_or(Rejection::NotFound)?;
         self.audit(AuditEvent::ClaimedStaffForgotten, Some(subject));
         Ok(CommandEffect::Done)
     }
 
-    pub(super) fn sweep_claimed_staff(&mut self) {
-        let expired = self.state.claimed_staff.iter().filter(|(_, claimed)| self.at >= claimed.until);
-        for subject in expired.map(|(subject, _)| *subject).collect::<Vec<_>>() {
-            self.state.claimed_staff.remove(&subject);
-            self.touch(CellKey::ClaimedStaff(subject));
-        }
-    }
-
     /// Does nothing below feature level 9, where older programs apply the same commands.
     pub(super) fn mark_had_factor(&mut self, subject: KeyedHash) {
-        if self.state.level >= FeatureLevel::NINTH && self.state.had_factor.insert(subject).is_none() {
-            self.touch(CellKey::HadFactor(subject));
+        if self.state.level >= FeatureLevel::NINTH {
+            self.state.edit().had_factor().insert(subject, ());
         }
     }
 }

@@ -2,7 +2,6 @@
 
 use super::ApplyContext;
 use crate::config::RealmConfig;
-use crate::state::CellKey;
 use crate::state::outcome::{CommandEffect, CommandOutcome, Rejection};
 use crate::state::webhook::{UnfinishedBatches, WebhookError, WebhookFailure, WebhookProgress, WebhookStep};
 use crate::types::feature_level::FeatureLevel;
@@ -16,12 +15,14 @@ impl ApplyContext<'_> {
             config.general.webhooks.iter().map(|webhook| webhook.id).collect();
         let tracked: BTreeSet<WebhookId> = self.state.webhooks.keys().copied().collect();
         for id in tracked.difference(&configured) {
-            self.state.webhooks.remove(id);
-            self.touch(CellKey::Webhook(*id));
+            self.state.edit().webhooks().remove(id);
         }
         let position = self.state.totals.audit_seq;
         for id in configured.difference(&tracked) {
-            self.put_webhook(*id, WebhookProgress { position, ..WebhookProgress::default() });
+            self.state
+                .edit()
+                .webhooks()
+                .insert(*id, WebhookProgress { position, ..WebhookProgress::default() });
         }
     }
 
@@ -60,12 +61,7 @@ impl ApplyContext<'_> {
                     Some(UnfinishedBatches { batches: before.saturating_add(1), last: self.at });
             }
         }
-        self.put_webhook(id, progress);
+        self.state.edit().webhooks().insert(id, progress);
         Ok(CommandEffect::Done)
-    }
-
-    fn put_webhook(&mut self, id: WebhookId, progress: WebhookProgress) {
-        self.state.webhooks.insert(id, progress);
-        self.touch(CellKey::Webhook(id));
     }
 }

@@ -65,11 +65,4 @@ impl RealmState {
             }
         })
     }
-
-    pub(crate) fn insert_audit_record(&mut self, seq: u64, record: AuditRecord) {
-        if matches!(record.event, AuditEvent::PersonErased | AuditEvent::NotesErased(_)) {
-            self.erasures.insert(seq, record.clone());
-        }
-        self.audit.insert(seq, record);
-    }
 }

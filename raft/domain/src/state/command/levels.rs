@@ -9,8 +9,7 @@ use crate::types::document::JsonDocument;
 use crate::types::feature_level::FeatureLevel;
 
 impl Action {
-    /// The lowest feature level that allows this action. Every action added after the first release must be listed
-    /// here.
+    /// The lowest feature level that allows this action.
     #[must_use]
     pub fn required_level(&self) -> FeatureLevel {
         match self {
@@ -83,7 +82,45 @@ impl Action {
             | Self::VoidAfterRollback { .. }
             | Self::MarkHadFactor(_) => FeatureLevel::NINTH,
             Self::Trust(..) | Self::TrackObject(..) | Self::RemovePersonalData(_) => FeatureLevel::TENTH,
-            _ => FeatureLevel::START,
+            Self::CreateRealm(_)
+            | Self::CreateJoinToken(_)
+            | Self::AdmitNode(_)
+            | Self::SetNodeRole(..)
+            | Self::RemoveNode(_)
+            | Self::RevokeApiToken(_)
+            | Self::CountAttempt { .. }
+            | Self::DecideAttempt { .. }
+            | Self::LiftLock(_)
+            | Self::OpenTicket { .. }
+            | Self::CloseTicket { .. }
+            | Self::Sweep
+            | Self::PutLabel { .. }
+            | Self::RemoveLabel { .. }
+            | Self::BeginRemoval(_)
+            | Self::CreateReplacement { .. }
+            | Self::MoveNode(..)
+            | Self::CertifyNode { .. }
+            | Self::BeginRotation(_)
+            | Self::ConfirmKey { .. }
+            | Self::Reseal { .. }
+            | Self::RetireKey { .. }
+            | Self::AssignPasscode { .. }
+            | Self::SpendPasscode { .. }
+            | Self::QueueMail { .. }
+            | Self::ClaimMail { .. }
+            | Self::CloseMail { .. }
+            | Self::SendMailCode(_)
+            | Self::SpendMailCode { .. }
+            | Self::TurnOffNotifications { .. }
+            | Self::DailyTask {
+                step:
+                    TaskStep::Request
+                    | TaskStep::Begin(_)
+                    | TaskStep::Advance(_)
+                    | TaskStep::Hold { .. }
+                    | TaskStep::End { .. },
+                ..
+            } => FeatureLevel::START,
         }
     }
 }

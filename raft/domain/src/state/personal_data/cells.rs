@@ -57,7 +57,8 @@ impl RealmState {
             // Place::Sessions, under keys that lead to no person.
             ended_sessions: _,
             cookies: _,
-            offline: _,
+            offline_responses: _,
+            answered_challenges: _,
             successful_attempts: _,
             requests: _,
             // Place::OtherPeople
@@ -87,6 +88,8 @@ impl RealmState {
             default_owner: _,
             backups: _,
             retention_hold: _,
+            offline_keys: _,
+            revoked_computers: _,
             streaks_by_length: _,
             credentials_by_generation: _,
             open_tickets: _,
@@ -156,7 +159,7 @@ impl RealmState {
             Place::Protection => {
                 add(objections.contains_key(&subject), CellKey::Objection(subject));
                 add(claimed_staff.contains_key(&subject), CellKey::ClaimedStaff(subject));
-                add(had_factor.contains(&subject), CellKey::HadFactor(subject));
+                add(had_factor.contains_key(&subject), CellKey::HadFactor(subject));
                 add(approver_cooldowns.contains_key(&subject), CellKey::ApproverCooldown(subject));
                 for key in person.sign_in_keys.iter().copied().chain([subject]) {
                     for target in [

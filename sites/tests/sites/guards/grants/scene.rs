@@ -147,7 +147,7 @@ impl Scene {
     /// Goes back to a second after the snapshot, with a node that has cached nothing.
     pub(super) fn restore(&mut self, snapshot: &Snapshot) {
         let world = &self.world;
-        *world.consensus.state.lock().unwrap() = snapshot.state.clone();
+        world.consensus.set_state(snapshot.state.clone());
         snapshot.users.iter().for_each(|user| world.directory.add(user.clone()));
         world.clock.back(world.clock.now().since(snapshot.at));
         world.clock.forward(Span::seconds(1));

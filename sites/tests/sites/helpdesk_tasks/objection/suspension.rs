@@ -174,7 +174,7 @@ impl Account {
     async fn works(&self, entrance: Entrance) -> bool {
         let (state, user) = (self.world.consensus.state(), self.world.directory.user("alice"));
         let works = self.resets(entrance, "Tide-Lamp-Cork-7").await;
-        *self.world.consensus.state.lock().unwrap() = state;
+        self.world.consensus.set_state(state);
         self.world.directory.add(user);
         works
     }
