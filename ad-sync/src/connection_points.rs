@@ -15,7 +15,7 @@ use crate::container::{
 };
 use crate::error::LdapRequestError;
 use crate::pool::{BindPassword, ControllerPreference, LdapPool};
-use async_trait::async_trait;
+use passquorum_async_methods::async_methods;
 use passquorum_domain::config::LdapsSettings;
 use passquorum_domain::directory::DistinguishedName;
 use passquorum_domain::ports::connection_point::{CONTAINER_RDN, ConnectionPoint, ExistingPoint};
@@ -58,7 +58,7 @@ fn container_dn(connection: &LdapConnection) -> String {
     format!("{CONTAINER_RDN},{}", connection.domain())
 }
 
-#[async_trait]
+#[async_methods]
 impl ConnectionPoints for LdapsConnectionPoints {
     async fn change_marker(&self) -> Result<ChangeMarker, PointsError> {
         let read = self.pool.run(

@@ -18,7 +18,7 @@ use crate::connection::schema::LdapSchema;
 use crate::connection::{AttributeChange, LdapConnection, filter};
 use crate::error::LdapRequestError;
 use crate::pool::{self, BindPassword, ControllerPreference, LdapPool, ReadOnlyControllers};
-use async_trait::async_trait;
+use passquorum_async_methods::async_methods;
 use passquorum_domain::config::LdapsSettings;
 use passquorum_domain::directory::{DistinguishedName, ServerEntry};
 use passquorum_domain::ports::{
@@ -82,7 +82,7 @@ pub(crate) fn open_pinned_pool(
     )
 }
 
-#[async_trait]
+#[async_methods]
 impl StorageContainer for LdapsContainer {
     async fn read(&self) -> Result<Option<ContainerContent>, ContainerError> {
         let read = self.pool.run("read container", ControllerPreference::First, |lease| async move {

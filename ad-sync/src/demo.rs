@@ -21,8 +21,8 @@ use crate::memory::{
     DomainHost, MemoryDirectory, MemoryDomain, MemoryPolicy, MemoryResult, MemoryUser, ReadKind, WriteKind,
     to_error,
 };
-use async_trait::async_trait;
 use domain::DemoDomain;
+use passquorum_async_methods::async_methods;
 use passquorum_domain::directory::ObjectGuid;
 use passquorum_domain::ports::epoch_marks::EpochMarkStore;
 use passquorum_domain::ports::{Clock, DirectoryError, DirectoryErrorKind};
@@ -90,7 +90,7 @@ impl DemoHost {
     }
 }
 
-#[async_trait]
+#[async_methods]
 impl DomainHost for DemoHost {
     type Password = PasswordHash;
 

@@ -20,7 +20,7 @@ use crate::users::dialect::{LdapDialect, ResponseOrigin};
 use crate::users::list::UserCursor;
 use crate::users::profile::ProfileAttributes;
 use crate::users::{find, objects, profile, scope, versions};
-use async_trait::async_trait;
+use passquorum_async_methods::async_methods;
 use passquorum_domain::authentication::secret::Password;
 use passquorum_domain::directory::{AccountUse, ForeignMembers, LockoutPolicy, SecurityId};
 use passquorum_domain::directory::{
@@ -56,7 +56,7 @@ struct LdapsDirectory {
     pusher: Option<Arc<ChangePusher>>,
 }
 
-#[async_trait]
+#[async_methods]
 impl Directory for LdapsDirectory {
     async fn find_user(&self, name: &LoginName) -> Result<UserLookup, DirectoryError> {
         self.pool

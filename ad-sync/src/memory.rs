@@ -12,7 +12,7 @@ pub use account::{MemoryPolicy, MemoryPso, MemoryUser, StoredPassword};
 pub use domain::MemoryDomain;
 pub use objects::{DirectoryEvent, ObjectTree};
 
-use async_trait::async_trait;
+use passquorum_async_methods::async_methods;
 use passquorum_domain::authentication::secret::Password;
 use passquorum_domain::directory::{ClientController, LoginName, ObjectGuid};
 use passquorum_domain::ports::epoch_marks::EpochMarkStore;
@@ -34,7 +34,7 @@ impl<H> std::ops::Deref for MemoryDirectory<H> {
 pub type MemoryResult<T> = Result<T, DirectoryErrorKind>;
 
 /// Carries requests to a domain. Each action has exclusive access to it.
-#[async_trait]
+#[async_methods]
 pub trait DomainHost: Send + Sync {
     type Password: StoredPassword;
 

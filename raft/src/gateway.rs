@@ -14,8 +14,8 @@ use crate::transport::client::{CallError, PeerPool};
 use crate::transport::refuse::record_refusal;
 use crate::transport::request::{MAX_RESPONSE_BYTES, PeerRequestKind};
 use crate::wire::{GatewayResponse, WireMessage};
-use async_trait::async_trait;
 use bytes::Bytes;
+use passquorum_async_methods::async_methods;
 use passquorum_domain::ports::Clock;
 use passquorum_domain::rate_limit::{LimitKind, RefusalCounters, SourceSemaphore, WindowLimiter};
 use passquorum_domain::types::ids::NodeId;
@@ -41,7 +41,7 @@ const RESPONSE_TIMEOUT: Duration = Duration::from_secs(50);
 const MAX_ENVELOPE_BYTES: usize = 1024;
 
 /// Carries out the steps of users of DMZ nodes.
-#[async_trait]
+#[async_methods]
 pub trait Gateway: Send + Sync {
     /// Carries out a step that a DMZ node has forwarded. Returns `None` if this node cannot serve now;
     /// nothing was done then. An empty request only asks that, and must have no effect.
@@ -240,7 +240,7 @@ mod tests {
 
     struct Echo;
 
-    #[async_trait]
+    #[async_methods]
     impl Gateway for Echo {
         async fn handle(&self, _: NodeId, request: Zeroizing<Vec<u8>>) -> Option<Vec<u8>> {
             Some(request.to_vec())
@@ -313,7 +313,7 @@ mod tests {
     /// Answers when the test allows it.
     struct Slow(Semaphore);
 
-    #[async_trait]
+    #[async_methods]
     impl Gateway for Slow {
         async fn handle(&self, _: NodeId, request: Zeroizing<Vec<u8>>) -> Option<Vec<u8>> {
             self.0.acquire().await.ok()?.forget();

@@ -1,6 +1,6 @@
 //! The network as an interface: TCP in production, a simulated network in the simulation.
 
-use async_trait::async_trait;
+use passquorum_async_methods::async_methods;
 use std::io;
 use std::net::{IpAddr, SocketAddr};
 use std::time::Duration;
@@ -19,7 +19,7 @@ impl<T: AsyncRead + AsyncWrite + Unpin + Send + Sync> NetStream for T {}
 pub type BoxStream = Box<dyn NetStream>;
 
 /// Opens and accepts connections.
-#[async_trait]
+#[async_methods]
 pub trait Net: Send + Sync {
     /// Connects to `host:port`. The caller sets the deadline.
     async fn dial(&self, address: &str) -> io::Result<BoxStream>;
@@ -28,7 +28,7 @@ pub trait Net: Send + Sync {
 }
 
 /// Accepts connections.
-#[async_trait]
+#[async_methods]
 pub trait NetListener: Send {
     /// The next connection, and the address of its peer.
     async fn accept(&mut self) -> io::Result<(BoxStream, IpAddr)>;
@@ -40,7 +40,7 @@ pub trait NetListener: Send {
 #[derive(Debug, Clone, Copy, Default)]
 pub struct TcpNet;
 
-#[async_trait]
+#[async_methods]
 impl Net for TcpNet {
     async fn dial(&self, address: &str) -> io::Result<BoxStream> {
         let found: Vec<SocketAddr> = lookup_host(address).await?.collect();
@@ -86,7 +86,7 @@ where
     }
 }
 
-#[async_trait]
+#[async_methods]
 impl NetListener for TcpListener {
     async fn accept(&mut self) -> io::Result<(BoxStream, IpAddr)> {
         let (stream, peer) = TcpListener::accept(self).await?;

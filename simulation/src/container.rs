@@ -8,7 +8,7 @@ use crate::invariant::mirror_fenced::{FenceChecker, MirrorModel, MirrorWrite};
 use crate::monitor::InvariantMonitor;
 use crate::time;
 use crate::trace::{Trace, TraceEventKind};
-use async_trait::async_trait;
+use passquorum_async_methods::async_methods;
 use passquorum_domain::ports::{
     ContainerContent, ContainerError, DirectoryError, DirectoryErrorKind, Fence, Leadership, RetrySafety,
     StorageContainer,
@@ -177,7 +177,7 @@ fn failure(operation: &'static str, reason: DirectoryErrorKind, retry: RetrySafe
     DirectoryError { dc: "dc".to_owned(), operation, reason, ad_code: None, retry }.into()
 }
 
-#[async_trait]
+#[async_methods]
 impl StorageContainer for SimulatedContainer {
     async fn read(&self) -> Result<Option<ContainerContent>, ContainerError> {
         let passage = self.controller.passage();

@@ -1,7 +1,7 @@
 //! A node's folder of keys in memory, for the production code that follows the realm's CAs.
 
 use crate::ca::{NODE_KEY, SavedCredentials};
-use async_trait::async_trait;
+use passquorum_async_methods::async_methods;
 use passquorum_domain::ports::Entropy;
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::Actor;
@@ -43,7 +43,7 @@ pub struct ProcessCredentials {
     pub(crate) cluster: Arc<Cluster>,
 }
 
-#[async_trait]
+#[async_methods]
 impl CredentialStore for ProcessCredentials {
     fn node(&self) -> NodeId {
         self.tls.identity().node

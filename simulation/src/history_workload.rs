@@ -8,8 +8,8 @@ use crate::injected_bug::InjectedBug;
 use crate::invariant::{InvariantError, history_complete};
 use crate::keys::SimulatedKeys;
 use crate::time::SeededEntropy;
-use async_trait::async_trait;
 use futures::future::BoxFuture;
+use passquorum_async_methods::async_methods;
 use passquorum_domain::ports::history::{HistoryEntry, HistoryError, HistoryFilter};
 use passquorum_domain::ports::{Clock as _, Entropy, Vault};
 use passquorum_domain::state::RealmState;
@@ -41,7 +41,7 @@ pub struct HistoryWorkload {
 
 struct SimulatedHistorySource(Arc<EmbeddedStore>, Option<InjectedBug>);
 
-#[async_trait]
+#[async_methods]
 impl HistorySource for SimulatedHistorySource {
     async fn handle(&self, request: &[u8]) -> Option<Vec<u8>> {
         let answer = peer::handle_request(&*self.0, request).await?;

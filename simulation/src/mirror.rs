@@ -3,9 +3,9 @@
 
 use crate::container::{MirrorController, SimulatedContainer};
 use crate::context::node::{SimPorts, Workload};
-use async_trait::async_trait;
 use futures::future::BoxFuture;
 use passquorum_ad_sync::mirror::{ContainerProvider, MirrorStatus, MirrorTask, MirrorTiming};
+use passquorum_async_methods::async_methods;
 use passquorum_domain::config::{ConfigChange, GeneralSettings};
 use passquorum_domain::ports::{
     Consensus as _, ContainerError, LeaderRead, LeaderReads, ReadError, StorageContainer, random_uuid,
@@ -46,7 +46,7 @@ struct ReadRecorder {
     controller: Arc<MirrorController>,
 }
 
-#[async_trait]
+#[async_methods]
 impl LeaderReads for ReadRecorder {
     async fn read_as_leader(&self) -> Result<LeaderRead, ReadError> {
         let read = self.ports.cluster.read_as_leader().await?;

@@ -1,6 +1,6 @@
 //! Implements the peer transport's network port on the simulated network.
 
-use async_trait::async_trait;
+use passquorum_async_methods::async_methods;
 use passquorum_raft::net::{BoxStream, Net, NetListener};
 use std::io;
 use std::net::{IpAddr, SocketAddr};
@@ -9,7 +9,7 @@ use turmoil::net::{TcpListener, TcpStream};
 #[derive(Debug, Clone, Copy)]
 pub struct SimulatedNet;
 
-#[async_trait]
+#[async_methods]
 impl Net for SimulatedNet {
     async fn dial(&self, address: &str) -> io::Result<BoxStream> {
         Ok(Box::new(TcpStream::connect(address).await?))
@@ -22,7 +22,7 @@ impl Net for SimulatedNet {
 
 struct SimulatedListener(TcpListener);
 
-#[async_trait]
+#[async_methods]
 impl NetListener for SimulatedListener {
     async fn accept(&mut self) -> io::Result<(BoxStream, IpAddr)> {
         let (stream, peer) = self.0.accept().await?;

@@ -1,12 +1,12 @@
 //! The rules that every storage container must keep, as a test suite.
 
 use super::{ConformanceError, expect_eq};
-use async_trait::async_trait;
+use passquorum_async_methods::async_methods;
 use passquorum_domain::ports::{ContainerContent, ContainerError, Fence, StorageContainer};
 use passquorum_domain::types::blob::Blob;
 
 /// An administrator who edits the container by hand.
-#[async_trait]
+#[async_methods]
 pub trait ExternalEditor: Send + Sync {
     /// Replaces the document and keeps the fence.
     async fn replace_document(&self, document: &[u8]);

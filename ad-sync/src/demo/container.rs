@@ -2,8 +2,8 @@
 
 use super::{DemoDirectory, domain};
 use crate::container::{decode_fence, encode_fence};
-use async_trait::async_trait;
 use domain::StoredContainer;
+use passquorum_async_methods::async_methods;
 use passquorum_domain::directory::DistinguishedName;
 use passquorum_domain::ports::{
     ContainerContent, ContainerError, DirectoryErrorKind, Fence, StorageContainer,
@@ -25,7 +25,7 @@ impl DemoContainer {
     }
 }
 
-#[async_trait]
+#[async_methods]
 impl StorageContainer for DemoContainer {
     async fn read(&self) -> Result<Option<ContainerContent>, ContainerError> {
         let realm = self.realm;

@@ -3,14 +3,14 @@
 
 use super::DemoHost;
 use super::domain::StoredContainer;
-use async_trait::async_trait;
+use passquorum_async_methods::async_methods;
 use passquorum_domain::ports::DirectoryError;
 use passquorum_domain::ports::epoch_marks::EpochMarkStore;
 use passquorum_domain::types::blob::Blob;
 
 const KEY_PREFIX: &str = "mark ";
 
-#[async_trait]
+#[async_methods]
 impl EpochMarkStore for DemoHost {
     async fn read_marks(&self) -> Result<Vec<String>, DirectoryError> {
         self.with_domain("read epoch marks", |domain, _| {

@@ -21,7 +21,7 @@ use crate::users::dialect::{
     AccountState, GroupMembers, LdapDialect, NewAttributes, ResponseOrigin, RightsCheckParams, StatePart,
     TestAccounts, TestUser, member_values, single_valued,
 };
-use async_trait::async_trait;
+use passquorum_async_methods::async_methods;
 use passquorum_domain::authentication::secret::Password;
 use passquorum_domain::directory::{
     AccountUse, DistinguishedName, DomainLockout, DomainPasswordAges, DomainPasswordRules, LockoutPolicy,
@@ -32,7 +32,7 @@ use passquorum_domain::ports::{PasswordCheck, PasswordOwner, ResetOptions, Right
 
 pub(super) struct ActiveDirectory;
 
-#[async_trait]
+#[async_methods]
 impl LdapDialect for ActiveDirectory {
     fn schema(&self) -> &'static LdapSchema {
         &LdapSchema::ACTIVE_DIRECTORY
@@ -200,7 +200,7 @@ impl LdapDialect for ActiveDirectory {
     }
 }
 
-#[async_trait]
+#[async_methods]
 impl TestAccounts for ActiveDirectory {
     fn group_attributes(
         &self,

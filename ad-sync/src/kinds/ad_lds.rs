@@ -18,8 +18,8 @@ use crate::users::dialect::{
     TestAccounts, TestUser, member_values, single_valued,
 };
 use crate::users::{find, identity, time};
-use async_trait::async_trait;
 use ldap3::Scope;
+use passquorum_async_methods::async_methods;
 use passquorum_domain::authentication::secret::Password;
 use passquorum_domain::directory::{
     AccountStatus, DirectoryKind, DistinguishedName, DomainLockout, DomainPasswordAges, DomainPasswordRules,
@@ -48,7 +48,7 @@ const SCHEMA: LdapSchema = LdapSchema {
 
 pub(super) struct AdLds;
 
-#[async_trait]
+#[async_methods]
 impl LdapDialect for AdLds {
     fn schema(&self) -> &'static LdapSchema {
         &SCHEMA
@@ -270,7 +270,7 @@ impl LdapDialect for AdLds {
     }
 }
 
-#[async_trait]
+#[async_methods]
 impl TestAccounts for AdLds {
     fn group_attributes(
         &self,

@@ -11,7 +11,7 @@ use crate::connection::{AttributeChange, LdapConnection, LdapEntry, filter};
 use crate::error::LdapRequestError;
 use crate::users::dialect::AccountState;
 use crate::users::time;
-use async_trait::async_trait;
+use passquorum_async_methods::async_methods;
 use passquorum_domain::directory::{
     AccountStatus, DirectoryKind, DomainLockout, DomainPasswordRules, RulesSource,
 };
@@ -72,7 +72,7 @@ const POLICY_ATTRS: &[&str] = &[
 
 pub(super) struct Ds389;
 
-#[async_trait]
+#[async_methods]
 impl StandardServer for Ds389 {
     fn schema(&self) -> &'static LdapSchema {
         &SCHEMA

@@ -12,8 +12,8 @@ use crate::connection::{AttributeChange, LdapConnection, LdapEntry, filter};
 use crate::error::LdapRequestError;
 use crate::users::dialect::AccountState;
 use crate::users::{scope, time};
-use async_trait::async_trait;
 use ldap3::Scope;
+use passquorum_async_methods::async_methods;
 use passquorum_domain::directory::{
     AccountStatus, DirectoryKind, DistinguishedName, DomainLockout, DomainPasswordRules, RulesSource,
 };
@@ -64,7 +64,7 @@ const POLICY_ATTRS: &[&str] = &[
 
 pub(super) struct OpenLdap;
 
-#[async_trait]
+#[async_methods]
 impl StandardServer for OpenLdap {
     fn schema(&self) -> &'static LdapSchema {
         &SCHEMA

@@ -20,7 +20,7 @@ use crate::users::dialect::{
     TestAccounts, TestUser, member_values, single_valued,
 };
 use crate::users::find;
-use async_trait::async_trait;
+use passquorum_async_methods::async_methods;
 use passquorum_domain::authentication::secret::Password;
 use passquorum_domain::directory::{
     DistinguishedName, DomainLockout, DomainPasswordAges, DomainPasswordRules, ObjectGuid,
@@ -34,7 +34,7 @@ use server::StandardServer;
 
 pub(super) struct StandardDialect(pub(super) &'static dyn StandardServer);
 
-#[async_trait]
+#[async_methods]
 impl LdapDialect for StandardDialect {
     fn schema(&self) -> &'static LdapSchema {
         self.0.schema()
@@ -235,7 +235,7 @@ impl LdapDialect for StandardDialect {
     }
 }
 
-#[async_trait]
+#[async_methods]
 impl TestAccounts for StandardDialect {
     /// Such a group needs a member, so an empty one holds itself.
     fn group_attributes(

@@ -7,8 +7,8 @@ use super::LdapsDirectory;
 use crate::connection::{AttributeChange, LdapConnection, LdapEntry, filter};
 use crate::error::LdapRequestError;
 use crate::pool::ControllerPreference;
-use async_trait::async_trait;
 use ldap3::Scope;
+use passquorum_async_methods::async_methods;
 use passquorum_domain::directory::{DistinguishedName, LoginName};
 use passquorum_domain::ports::epoch_marks::EpochMarkStore;
 use passquorum_domain::ports::{DirectoryError, DirectoryErrorKind};
@@ -66,7 +66,7 @@ impl LdapsDirectory {
     }
 }
 
-#[async_trait]
+#[async_methods]
 impl EpochMarkStore for LdapsDirectory {
     async fn read_marks(&self) -> Result<Vec<String>, DirectoryError> {
         self.read_own_values(self.mark_attribute()).await

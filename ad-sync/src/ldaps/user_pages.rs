@@ -2,7 +2,7 @@
 
 use crate::error;
 use crate::users::list::UserCursor;
-use async_trait::async_trait;
+use passquorum_async_methods::async_methods;
 use passquorum_domain::directory::ListedUser;
 use passquorum_domain::ports::{DirectoryError, UserPages};
 use passquorum_domain::types::ids::ConnectionId;
@@ -15,7 +15,7 @@ pub(super) struct LdapsUserPages {
     pub(super) first_page: Option<Vec<ListedUser>>,
 }
 
-#[async_trait]
+#[async_methods]
 impl UserPages for LdapsUserPages {
     async fn next_page(&mut self) -> Result<Option<Vec<ListedUser>>, DirectoryError> {
         if let Some(first) = self.first_page.take() {

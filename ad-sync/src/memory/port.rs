@@ -1,7 +1,7 @@
 //! The `Directory` port of a domain in memory. Each call is one request to its host.
 
 use super::{DomainHost, MemoryDirectory, ReadKind, WriteKind};
-use async_trait::async_trait;
+use passquorum_async_methods::async_methods;
 use passquorum_domain::authentication::secret::Password;
 use passquorum_domain::directory::{
     AccountUse, ClientController, ComputerAccount, ComputerName, DistinguishedName, DomainLockout,
@@ -20,7 +20,7 @@ use passquorum_domain::ports::{
 use passquorum_domain::types::time::Timestamp;
 use std::collections::{BTreeMap, BTreeSet};
 
-#[async_trait]
+#[async_methods]
 impl<H: DomainHost> Directory for MemoryDirectory<H> {
     async fn find_user(&self, name: &LoginName) -> Result<UserLookup, DirectoryError> {
         let name = name.clone();

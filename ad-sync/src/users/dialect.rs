@@ -5,7 +5,7 @@ use crate::connection::schema::LdapSchema;
 use crate::connection::{LdapConnection, LdapEntry};
 use crate::error::LdapRequestError;
 use crate::pool::ControllerLease;
-use async_trait::async_trait;
+use passquorum_async_methods::async_methods;
 use passquorum_domain::authentication::secret::Password;
 use passquorum_domain::directory::{
     AccountStatus, AccountUse, AdSite, DistinguishedName, DomainLockout, DomainPasswordAges,
@@ -72,7 +72,7 @@ pub(crate) struct RightsCheckParams<'a> {
 }
 
 /// The methods are those of the `Directory` port, on one connection.
-#[async_trait]
+#[async_methods]
 pub(crate) trait LdapDialect: TestAccounts + Send + Sync {
     fn schema(&self) -> &'static LdapSchema;
 
@@ -209,7 +209,7 @@ pub(crate) struct TestUser<'a> {
 }
 
 /// How a self-test creates its objects.
-#[async_trait]
+#[async_methods]
 pub(crate) trait TestAccounts {
     /// The server's product and version, for a bug report.
     async fn describe_server(&self, connection: &LdapConnection) -> Result<String, LdapRequestError>;

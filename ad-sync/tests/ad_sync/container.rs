@@ -1,9 +1,9 @@
 //! Runs the conformance suite of the storage container on the demonstration directory.
 
 use crate::people::{CONNECTION, dn};
-use async_trait::async_trait;
 use passquorum_ad_sync::conformance::container::{ContainerFixture, ExternalEditor, verify};
 use passquorum_ad_sync::demo::{self, DemoContainer, DemoDirectory, DemoSeed};
+use passquorum_async_methods::async_methods;
 use passquorum_domain::types::blob::Blob;
 use passquorum_domain::types::ids::RealmId;
 use std::path::PathBuf;
@@ -23,7 +23,7 @@ impl FileEditor {
     }
 }
 
-#[async_trait]
+#[async_methods]
 impl ExternalEditor for FileEditor {
     async fn replace_document(&self, document: &[u8]) {
         let document = serde_json::to_value(Blob::from(document)).unwrap();

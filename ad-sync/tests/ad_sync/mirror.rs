@@ -3,8 +3,8 @@
 
 mod points;
 
-use async_trait::async_trait;
 use passquorum_ad_sync::mirror::{ContainerProvider, MirrorEvent, MirrorStatus, MirrorTask, MirrorTiming};
+use passquorum_async_methods::async_methods;
 use passquorum_domain::config::{ConfigChange, GeneralSettings, RealmConfig};
 use passquorum_domain::ports::{
     ChangeMarker, Clock, ConnectionPoints, ContainerContent, ContainerError, DirectoryError,
@@ -71,7 +71,7 @@ impl FakeContainer {
     }
 }
 
-#[async_trait]
+#[async_methods]
 impl StorageContainer for FakeContainer {
     async fn read(&self) -> Result<Option<ContainerContent>, ContainerError> {
         self.turn().await?;
@@ -143,7 +143,7 @@ struct Reads {
     quorum: watch::Receiver<bool>,
 }
 
-#[async_trait]
+#[async_methods]
 impl LeaderReads for Reads {
     async fn read_as_leader(&self) -> Result<LeaderRead, ReadError> {
         let leadership = *self.leadership.borrow();

@@ -6,9 +6,9 @@ use crate::ldaps::{SERVICE_PASSWORD, names};
 use crate::people::{CONNECTION, dn};
 use crate::relay::Relay;
 use crate::samba::settings;
-use async_trait::async_trait;
 use passquorum_ad_sync::conformance::container::{ContainerFixture, ExternalEditor, verify};
 use passquorum_ad_sync::container;
+use passquorum_async_methods::async_methods;
 use passquorum_domain::directory::DistinguishedName;
 use passquorum_domain::ports::{
     ContainerContent, ContainerError, DirectoryErrorKind, Fence, StorageContainer,
@@ -27,7 +27,7 @@ fn name() -> DistinguishedName {
 }
 
 /// The domain's administrator.
-#[async_trait]
+#[async_methods]
 impl ExternalEditor for DomainController {
     async fn replace_document(&self, document: &[u8]) {
         let text = std::str::from_utf8(document).unwrap();

@@ -2,10 +2,10 @@
 
 use crate::ldaps::{SERVICE_PASSWORD, names};
 use crate::people::{CONNECTION, Layout, dn, fixture};
-use async_trait::async_trait;
 use passquorum_ad_sync::conformance::DirectoryFixture;
 use passquorum_ad_sync::selftest::TestedDomain;
 use passquorum_ad_sync::{ProfileAttributes, ldaps};
+use passquorum_async_methods::async_methods;
 use passquorum_domain::config::LdapsSettings;
 use passquorum_domain::directory::DirectoryKind;
 use passquorum_domain::ports::{
@@ -92,7 +92,7 @@ impl Entropy for Sevens {
 
 struct Results(Vec<SelfTestResult>);
 
-#[async_trait]
+#[async_methods]
 impl SelfTestListener for Results {
     async fn on_result(&mut self, result: SelfTestResult) -> bool {
         self.0.push(result);

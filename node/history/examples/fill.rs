@@ -12,7 +12,7 @@
 #[path = "../tests/shared/samples.rs"]
 mod samples;
 
-use async_trait::async_trait;
+use passquorum_async_methods::async_methods;
 use passquorum_domain::config::{HistoryDatabase, PersonalData, RealmConfig, ReportKind};
 use passquorum_domain::ports::history::{
     CensusUser, History, HistoryEntry, HistoryError, HistoryFilter, HistoryOffset,
@@ -61,7 +61,7 @@ fn readable<T>(result: std::result::Result<T, impl ToString>) -> Read<T> {
     result.map_err(|error| HistoryError(error.to_string()))
 }
 
-#[async_trait]
+#[async_methods]
 impl History for Reader<'_> {
     async fn read_entries(
         &self,

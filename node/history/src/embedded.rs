@@ -6,8 +6,8 @@ mod tables;
 use crate::keys::HistoryKeys;
 use crate::row::{EntryRow, StoreHead, to_i64, to_millis};
 use crate::store::{HistoryStore, Result};
-use async_trait::async_trait;
 use file::SqliteError;
+use passquorum_async_methods::async_methods;
 use passquorum_domain::ports::history::{
     CensusUser, HistoryEntry, HistoryError, HistoryFilter, HistoryOffset,
 };
@@ -102,7 +102,7 @@ impl EmbeddedStore {
     }
 }
 
-#[async_trait]
+#[async_methods]
 impl HistoryStore for EmbeddedStore {
     fn location(&self) -> String {
         self.path.as_ref().map_or_else(|| "memory".to_owned(), |path| path.display().to_string())

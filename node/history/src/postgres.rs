@@ -9,7 +9,7 @@ pub use session::PostgresConnector;
 use crate::keys::HistoryKeys;
 use crate::row::{EntryRow, StoreHead, to_i64, to_millis};
 use crate::store::{HistoryStore, Result};
-use async_trait::async_trait;
+use passquorum_async_methods::async_methods;
 use passquorum_domain::config::PersonalData;
 use passquorum_domain::ports::history::{
     CensusUser, HistoryEntry, HistoryError, HistoryFilter, HistoryOffset,
@@ -100,7 +100,7 @@ impl PostgresStore {
     }
 }
 
-#[async_trait]
+#[async_methods]
 impl HistoryStore for PostgresStore {
     fn location(&self) -> String {
         self.connector.database.label()

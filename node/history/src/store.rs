@@ -1,7 +1,7 @@
 //! The contract of a store.
 
 use crate::row::{EntryRow, StoreHead};
-use async_trait::async_trait;
+use passquorum_async_methods::async_methods;
 use passquorum_domain::ports::history::{
     CensusUser, HistoryEntry, HistoryError, HistoryFilter, HistoryOffset,
 };
@@ -17,7 +17,7 @@ pub(crate) const SCHEMA_VERSION: i64 = 1;
 pub(crate) const EXPIRY_BATCH_SIZE: i64 = 5_000;
 
 /// Each call is one transaction, and may be cancelled.
-#[async_trait]
+#[async_methods]
 pub trait HistoryStore: Send + Sync {
     /// The file, or the server and the database.
     fn location(&self) -> String;

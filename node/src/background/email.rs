@@ -23,7 +23,7 @@ pub(crate) use services::ServicesWithMail;
 pub(crate) use smtp::SmtpTransport;
 
 use crate::keys::keyring::Keyring;
-use async_trait::async_trait;
+use passquorum_async_methods::async_methods;
 use passquorum_domain::config::{Branding, RealmConfig};
 use passquorum_domain::email::{
     EmailClaim, EmailDeliveryError, EmailMessage, EmailResult, EmailSettings, OauthClient, QueuedEmail,
@@ -118,7 +118,7 @@ pub struct SmtpAccount<'a> {
 }
 
 /// Sends one email to one server.
-#[async_trait]
+#[async_methods]
 pub trait EmailTransport: Send + Sync {
     /// May be cancelled at any point.
     async fn send(

@@ -9,7 +9,7 @@ mod process;
 pub(crate) mod sandbox;
 
 use crate::config::AllowedCommand;
-use async_trait::async_trait;
+use passquorum_async_methods::async_methods;
 use passquorum_domain::policy::workflow::Identifier;
 use passquorum_domain::ports::{
     ExtensionError, ExtensionOutcome, ExtensionRunner, ScriptInput, ScriptLog, ScriptOutput,
@@ -150,7 +150,7 @@ fn stopped_error(reason: impl ToString) -> ExtensionError {
     ExtensionError::Stopped(reason.to_string())
 }
 
-#[async_trait]
+#[async_methods]
 impl ExtensionRunner for NodeExtensions {
     async fn check_script(&self, script: &str) -> Result<(), ExtensionError> {
         self.spawn_script(&SandboxInput::parse_only(script), &mut ScriptLog::default()).await.map(drop)
@@ -176,7 +176,7 @@ impl ExtensionRunner for NodeExtensions {
 /// For a node that runs no steps itself.
 pub struct NoExtensions;
 
-#[async_trait]
+#[async_methods]
 impl ExtensionRunner for NoExtensions {
     async fn check_script(&self, _: &str) -> Result<(), ExtensionError> {
         Err(stopped_error("this node does not run scripts"))

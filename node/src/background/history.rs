@@ -10,8 +10,8 @@ mod scrub;
 
 use crate::host::data_dir::DataDir;
 use crate::http::client;
-use async_trait::async_trait;
 use fill::{FillProgress, HistoryFiller};
+use passquorum_async_methods::async_methods;
 use passquorum_domain::config::{HistoryDatabase, PersonalData};
 use passquorum_domain::ports::history::{
     CensusUser, History, HistoryEntry, HistoryError, HistoryFilter, HistoryOffset,
@@ -52,7 +52,7 @@ pub(crate) struct NodeHistory {
 /// The embedded store, as peers read it.
 struct PeerHistoryHandler(Arc<EmbeddedStore>);
 
-#[async_trait]
+#[async_methods]
 impl HistorySource for PeerHistoryHandler {
     async fn handle(&self, request: &[u8]) -> Option<Vec<u8>> {
         peer::handle_request(&*self.0, request).await
@@ -191,7 +191,7 @@ impl NodeHistory {
     }
 }
 
-#[async_trait]
+#[async_methods]
 impl History for NodeHistory {
     async fn read_entries(
         &self,

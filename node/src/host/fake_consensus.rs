@@ -1,7 +1,7 @@
 //! A cluster of one that cannot fail, for tests of code that uses [`Consensus`].
 
 use crate::host::env::{SystemClock, SystemEntropy};
-use async_trait::async_trait;
+use passquorum_async_methods::async_methods;
 use passquorum_domain::ports::{
     Clock as _, ClusterStatus, Consensus, Consistency, LogPositions, ProposeError, ReadError, random_uuid,
 };
@@ -35,7 +35,7 @@ impl FakeConsensus {
     }
 }
 
-#[async_trait]
+#[async_methods]
 impl Consensus for FakeConsensus {
     async fn propose(&self, command: Command) -> Result<CommandOutcome, ProposeError> {
         Ok(self.0.lock().unwrap().apply(command).outcome)

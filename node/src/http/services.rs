@@ -2,8 +2,8 @@
 
 use super::client::{self, HttpEndpoint, OutsideCallLog, SendError};
 use crate::config::OutgoingProxy;
-use async_trait::async_trait;
 use http::{HeaderMap, HeaderName, HeaderValue, Method, header};
+use passquorum_async_methods::async_methods;
 use passquorum_domain::config::factors::HttpMethod;
 use passquorum_domain::ports::{DatagramSocket, ExternalServices, HttpRequest, HttpResponse, ServiceError};
 use passquorum_domain::types::address::HostPort;
@@ -24,7 +24,7 @@ pub(crate) struct NetworkServices {
     pub(crate) proxy: Option<OutgoingProxy>,
 }
 
-#[async_trait]
+#[async_methods]
 impl ExternalServices for NetworkServices {
     async fn send_http(&self, request: HttpRequest) -> Result<HttpResponse, ServiceError> {
         timeout(Duration::from_millis(request.timeout.0), send_http(request, self.proxy.as_ref()))
@@ -112,7 +112,7 @@ async fn send_http(
 
 struct ConnectedUdpSocket(UdpSocket);
 
-#[async_trait]
+#[async_methods]
 impl DatagramSocket for ConnectedUdpSocket {
     async fn send(&mut self, datagram: &[u8]) -> Result<(), ServiceError> {
         self.0.send(datagram).await.map(drop).map_err(unreachable)

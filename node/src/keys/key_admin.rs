@@ -2,7 +2,7 @@
 
 use crate::keys::renewal::CertificateRenewer;
 use crate::keys::rotation::KeyRotation;
-use async_trait::async_trait;
+use passquorum_async_methods::async_methods;
 use passquorum_domain::ports::{CaRequest, Entropy, KeyAdmin, KeyAdminError};
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::types::time::Timestamp;
@@ -17,7 +17,7 @@ pub struct NodeKeyAdmin {
     pub entropy: Arc<dyn Entropy>,
 }
 
-#[async_trait]
+#[async_methods]
 impl KeyAdmin for NodeKeyAdmin {
     async fn renew_certificate(&self, actor: Actor) -> Result<Timestamp, KeyAdminError> {
         Ok(self.renewal.renew(self.entropy.as_ref(), actor).await?)

@@ -27,7 +27,7 @@ use crate::keys::ca::{ValidityPeriod, validity_of_pem};
 use crate::keys::node_keys::{KeyFolder, KeysError, NewTlsKey, TlsPair};
 use crate::keys::site_tls::{SiteTls, SiteTlsError, parse_certified_key};
 use arc_swap::ArcSwap;
-use async_trait::async_trait;
+use passquorum_async_methods::async_methods;
 use passquorum_domain::ports::{Clock, Consensus as _, Entropy, KeyAdminError, MembershipError};
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::Actor;
@@ -47,7 +47,7 @@ const CHECK_INTERVAL: Duration = Duration::from_secs(10);
 /// How many rounds pass after a failed renewal before the next attempt.
 const CHECKS_BEFORE_RETRY: u32 = 6;
 
-#[async_trait]
+#[async_methods]
 pub trait CertificateSource: Send + Sync {
     /// Requests a certificate for a signing request (PKCS#10, PEM). The certificate gets this node's registered
     /// names.
@@ -75,7 +75,7 @@ pub trait CertificateSource: Send + Sync {
     fn is_clock_in_sync(&self) -> bool;
 }
 
-#[async_trait]
+#[async_methods]
 impl CertificateSource for Cluster {
     async fn renew_certificate(&self, csr: String, actor: Actor) -> Result<String, MembershipError> {
         Self::renew_certificate(self, csr, actor).await

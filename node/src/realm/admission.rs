@@ -8,7 +8,7 @@ use crate::keys::ca::{CaError, pin_of_pem};
 use crate::keys::certifier::{CertificateSubject, CertifyError, RealmCertifier};
 use crate::keys::keyring::{Keyring, WrapPublicKey};
 use crate::keys::token::{JoinTokenText, TokenSecret, reveal_api_token};
-use async_trait::async_trait;
+use passquorum_async_methods::async_methods;
 use passquorum_domain::ports::{
     AdmissionError, Clock, Consensus, Consistency, Entropy, JoinGrant, JoinRequest, MembershipError,
     NodeAdmission, ProposeError, ReadError, Vault, VaultError, random_uuid,
@@ -34,7 +34,7 @@ use tokio::time::timeout;
 const KEY_WAIT_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// Adds an admitted node to the Raft membership. May be called on any node.
-#[async_trait]
+#[async_methods]
 pub trait LearnerMembership: Send + Sync {
     /// Adds the node as a learner, which then receives the log.
     async fn add_learner(&self, node: NodeId, cluster_address: &str) -> Result<(), MembershipError>;
@@ -185,7 +185,7 @@ fn validate_node(node: &NewNode, level: FeatureLevel) -> Result<(), AdmissionErr
     }
 }
 
-#[async_trait]
+#[async_methods]
 impl NodeAdmission for RealmAdmission {
     async fn admit(
         &self,

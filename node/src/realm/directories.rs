@@ -5,12 +5,12 @@
 //! vault decrypts the bind passwords, and only the LDAP library receives them.
 
 use super::bind_pause::BindPauses;
-use async_trait::async_trait;
 use passquorum_ad_sync::demo::{DemoContainer, DemoDirectory};
 use passquorum_ad_sync::ldaps::controllers::LdapsControllers;
 use passquorum_ad_sync::mirror::ContainerProvider;
 use passquorum_ad_sync::selftest::TestedDomain;
 use passquorum_ad_sync::{BindPassword, DnsResolver, ProfileAttributes, connection_points, container, ldaps};
+use passquorum_async_methods::async_methods;
 use passquorum_domain::config::{
     DirectoryEndpoint, DomainConnection, LdapsSettings, MirrorSettings, RealmConfig,
 };
@@ -298,7 +298,7 @@ pub(crate) fn board_source(connection: ConnectionId) -> String {
 /// The directories of a DMZ node: there are none.
 pub struct NoDirectories;
 
-#[async_trait]
+#[async_methods]
 impl DirectoryProvider for NoDirectories {
     async fn open(&self, _: ConnectionId) -> Result<Arc<dyn Directory>, DirectoryError> {
         Err(open_error(DirectoryErrorKind::Unreachable))
@@ -319,7 +319,7 @@ fn open_error(reason: DirectoryErrorKind) -> DirectoryError {
     }
 }
 
-#[async_trait]
+#[async_methods]
 impl DirectoryProvider for RealmDirectories {
     async fn open(&self, id: ConnectionId) -> Result<Arc<dyn Directory>, DirectoryError> {
         let state = self.consensus.local_state();

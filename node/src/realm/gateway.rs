@@ -8,7 +8,7 @@
 //! audit, which also names that node. Each address has a limit for concurrent steps and one for steps within a
 //! period, so that other users of the same node are not blocked.
 
-use async_trait::async_trait;
+use passquorum_async_methods::async_methods;
 use passquorum_domain::ports::{Clock, Consensus as _};
 use passquorum_domain::rate_limit::{
     LimitKind, NetworkSource, RefusalCounters, SourceSemaphore, WindowLimiter,
@@ -38,7 +38,7 @@ const RATE_LIMIT_WINDOW: Span = Span::seconds(10);
 /// The voters that work for a DMZ node.
 pub struct GatewayClient(pub Arc<Cluster>);
 
-#[async_trait]
+#[async_methods]
 impl VoterTransport for GatewayClient {
     async fn send(
         &self,
@@ -114,7 +114,7 @@ pub(crate) fn reaches_more(peer: &HealthReport, own: &HealthReport) -> bool {
     has_advantage(peer, own) && !has_advantage(own, peer)
 }
 
-#[async_trait]
+#[async_methods]
 impl VoterTransport for FailoverService {
     async fn send(
         &self,
@@ -237,7 +237,7 @@ impl GatewayServer {
     }
 }
 
-#[async_trait]
+#[async_methods]
 impl Gateway for GatewayServer {
     async fn handle(&self, dmz_node: NodeId, request: Zeroizing<Vec<u8>>) -> Option<Vec<u8>> {
         if !(self.can_serve)() {

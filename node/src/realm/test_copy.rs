@@ -5,7 +5,7 @@ mod directories;
 
 pub(crate) use directories::ReadOnlyDirectories;
 
-use async_trait::async_trait;
+use passquorum_async_methods::async_methods;
 use passquorum_domain::email::SmtpServer;
 use passquorum_domain::ports::{
     AdmissionError, DatagramSocket, ExternalServices, HttpRequest, HttpResponse, JoinGrant, JoinRequest,
@@ -45,7 +45,7 @@ pub(crate) fn confine(ports: Ports) -> Ports {
 /// Neither dials nor listens. A node of the true realm that met the copy's newer epoch would take itself for superseded.
 pub(crate) struct NoNetwork;
 
-#[async_trait]
+#[async_methods]
 impl Net for NoNetwork {
     async fn dial(&self, _: &str) -> io::Result<BoxStream> {
         Err(io::Error::other(REFUSAL))
@@ -56,7 +56,7 @@ impl Net for NoNetwork {
     }
 }
 
-#[async_trait]
+#[async_methods]
 impl NetListener for NoNetwork {
     async fn accept(&mut self) -> io::Result<(BoxStream, IpAddr)> {
         std::future::pending().await
@@ -67,7 +67,7 @@ impl NetListener for NoNetwork {
     }
 }
 
-#[async_trait]
+#[async_methods]
 impl ExternalServices for NoNetwork {
     async fn send_http(&self, _: HttpRequest) -> Result<HttpResponse, ServiceError> {
         Err(ServiceError::Unreachable(REFUSAL.to_owned()))
@@ -89,7 +89,7 @@ impl ExternalServices for NoNetwork {
 /// Admits no node, since a new one would not know that it belongs to a copy.
 struct ClosedAdmission(Arc<dyn NodeAdmission>);
 
-#[async_trait]
+#[async_methods]
 impl NodeAdmission for ClosedAdmission {
     async fn admit(&self, _: JoinRequest, _: FeatureLevel) -> Result<JoinGrant, AdmissionError> {
         Err(AdmissionError::TestCopy)

@@ -36,10 +36,10 @@ use crate::telemetry::log::LogControl;
 use crate::telemetry::metrics::Metrics;
 use crate::telemetry::{audit_log, request_count};
 use arc_swap::ArcSwap;
-use async_trait::async_trait;
 use axum::middleware::from_fn_with_state;
 use components::{NodeComponents, NodeRouters};
 use passquorum_ad_sync::mirror::MirrorStatus;
+use passquorum_async_methods::async_methods;
 use passquorum_domain::ports::{BreachList, Consensus, MembershipError, NoBreachList};
 use passquorum_domain::state::instance::NodeRole;
 use passquorum_domain::types::error_code::ErrorCode;
@@ -377,7 +377,7 @@ async fn run_metrics_upkeep(metrics: Arc<Metrics>, mut stop: shutdown::ShutdownS
     }
 }
 
-#[async_trait]
+#[async_methods]
 impl LearnerMembership for Cluster {
     async fn add_learner(&self, node: NodeId, cluster_address: &str) -> Result<(), MembershipError> {
         Self::add_learner(self, node, cluster_address).await

@@ -6,7 +6,7 @@
 
 use crate::host::shutdown::ShutdownSignal;
 use crate::telemetry::health::HealthChecker;
-use async_trait::async_trait;
+use passquorum_async_methods::async_methods;
 use passquorum_domain::ports::{Consensus as _, LogPositions};
 use passquorum_raft::Cluster;
 use sd_notify::NotifyState;
@@ -19,7 +19,7 @@ use std::{env, io};
 /// How often the node is checked if there is no watchdog.
 const DEFAULT_CHECK_INTERVAL: Duration = Duration::from_secs(2);
 
-#[async_trait]
+#[async_methods]
 pub(crate) trait LivenessProbe: Send {
     /// Whether the node makes progress, as far as this can be found out in the given time.
     async fn is_alive(&mut self, timeout: Duration) -> bool;
@@ -107,7 +107,7 @@ fn count_stalled_checks(count: u32, previous: LogPositions, current: LogPosition
     if is_stalled { count.saturating_add(1) } else { 0 }
 }
 
-#[async_trait]
+#[async_methods]
 impl LivenessProbe for ProgressProbe {
     async fn is_alive(&mut self, timeout: Duration) -> bool {
         let current = self.cluster.status().log;
@@ -131,7 +131,7 @@ mod tests {
 
     struct Given(bool);
 
-    #[async_trait]
+    #[async_methods]
     impl LivenessProbe for Given {
         async fn is_alive(&mut self, _: Duration) -> bool {
             self.0

@@ -4,7 +4,7 @@
 use crate::telemetry::metrics::{Metrics, SUCCESS_LABEL};
 use crate::telemetry::otlp;
 use crate::telemetry::reset_watch::ResetWatch;
-use async_trait::async_trait;
+use passquorum_async_methods::async_methods;
 use passquorum_domain::authentication::lockout::AttemptVerdict;
 use passquorum_domain::authentication::secret::Password;
 use passquorum_domain::config::DomainConnection;
@@ -100,7 +100,7 @@ impl InstrumentedConsensus {
     }
 }
 
-#[async_trait]
+#[async_methods]
 impl Consensus for InstrumentedConsensus {
     async fn propose(&self, command: Command) -> Result<CommandOutcome, ProposeError> {
         let metric = CommandMetric::for_action(&command.action);
@@ -153,7 +153,7 @@ pub(crate) struct InstrumentedDirectories {
     pub(crate) metrics: Arc<Metrics>,
 }
 
-#[async_trait]
+#[async_methods]
 impl DirectoryProvider for InstrumentedDirectories {
     async fn open(&self, connection: ConnectionId) -> Result<Arc<dyn Directory>, DirectoryError> {
         let inner = self.inner.open(connection).await?;
@@ -236,7 +236,7 @@ impl InstrumentedDirectory {
     }
 }
 
-#[async_trait]
+#[async_methods]
 impl Directory for InstrumentedDirectory {
     async fn find_user(&self, name: &LoginName) -> Result<UserLookup, DirectoryError> {
         self.measure("find", self.inner.find_user(name)).await

@@ -70,7 +70,7 @@ use crate::types::finding_board::FindingBoard;
 use crate::types::ids::NodeId;
 use crate::types::storage_engine::StorageEngine;
 use crate::types::time::Timestamp;
-use async_trait::async_trait;
+use passquorum_async_methods::async_methods;
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 
@@ -154,7 +154,7 @@ pub enum Consistency {
 }
 
 /// The replicated state, whichever node leads.
-#[async_trait]
+#[async_methods]
 pub trait Consensus: Send + Sync {
     /// Commits a command and returns its outcome. May be called on any node. Retries use the same request id, so the
     /// command is never applied twice.
@@ -330,7 +330,7 @@ pub enum RemovalMode {
 }
 
 /// Operations on nodes. Each takes an actor for the audit. May be called on any voter.
-#[async_trait]
+#[async_methods]
 pub trait MembershipAdmin: Send + Sync {
     /// Makes a caught-up learner with the voter role a voter.
     async fn promote(&self, node: NodeId, actor: Actor) -> Result<(), MembershipError>;
@@ -461,7 +461,7 @@ impl AdmissionError {
 }
 
 /// Admits nodes and creates tokens. The secret part of a token leaves the process only as the returned text.
-#[async_trait]
+#[async_methods]
 pub trait NodeAdmission: Send + Sync {
     /// Uses a join token up, signs the node's certificate, and adds it as a learner.
     /// `supports` is the highest feature level of the node's program.

@@ -6,7 +6,7 @@ use crate::member::history::HistorySource;
 use crate::tasks::snapshots;
 use crate::transport::request::PeerRequestKind;
 use crate::wire::MembershipChange;
-use async_trait::async_trait;
+use passquorum_async_methods::async_methods;
 use passquorum_domain::ports::{
     ClusterStatus, Consensus, Consistency, LeaderRead, LeaderReads, MembershipAdmin, MembershipError,
     ProposeError, ReadError, RemovalMode, RoleChange, UpgradeAdmin, UpgradeStatus,
@@ -24,7 +24,7 @@ use std::sync::Arc;
 use tokio::sync::watch;
 use zeroize::Zeroizing;
 
-#[async_trait]
+#[async_methods]
 impl Consensus for Cluster {
     async fn propose(&self, command: Command) -> Result<CommandOutcome, ProposeError> {
         self.member.propose(command).await
@@ -58,14 +58,14 @@ impl Consensus for Cluster {
     }
 }
 
-#[async_trait]
+#[async_methods]
 impl LeaderReads for Cluster {
     async fn read_as_leader(&self) -> Result<LeaderRead, ReadError> {
         self.member.read_as_leader().await
     }
 }
 
-#[async_trait]
+#[async_methods]
 impl MembershipAdmin for Cluster {
     async fn promote(&self, node: NodeId, actor: Actor) -> Result<(), MembershipError> {
         self.member.change_membership(MembershipChange::Promote { node, actor }).await.map(drop)
@@ -97,7 +97,7 @@ impl MembershipAdmin for Cluster {
     }
 }
 
-#[async_trait]
+#[async_methods]
 impl UpgradeAdmin for Cluster {
     async fn upgrade_status(&self) -> Result<UpgradeStatus, MembershipError> {
         self.member.upgrade_status().await

@@ -14,8 +14,8 @@ use crate::wire::{
     AddressAnnouncement, CaConfirmation, EmptyMessage, GatewayResponse, MembershipChange, MembershipResponse,
     PreVoteRequest, ReachRequest, RenewalRequest, SnapshotBegin, SnapshotChunk, SnapshotInstall, WireMessage,
 };
-use async_trait::async_trait;
 use openraft::rt::WatchReceiver as _;
+use passquorum_async_methods::async_methods;
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::Command;
 use passquorum_domain::state::instance::NodeRole;
@@ -39,7 +39,7 @@ fn is_leader_only(request: PeerRequestKind) -> bool {
     )
 }
 
-#[async_trait]
+#[async_methods]
 impl PeerService for Member {
     fn admit(&self, peer: &PeerIdentity) -> Result<NodeRole, PeerRefusal> {
         let is_removed =

@@ -3,7 +3,7 @@
 use crate::member::Member;
 use crate::transport::frame::PeerRefusal;
 use crate::transport::request::PeerRequestKind;
-use async_trait::async_trait;
+use passquorum_async_methods::async_methods;
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::NodeId;
 use std::time::Duration;
@@ -12,7 +12,7 @@ use std::time::Duration;
 const RESPONSE_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// Answers peers from this node's history.
-#[async_trait]
+#[async_methods]
 pub trait HistorySource: Send + Sync {
     /// Returns `None` if the question cannot be read, or the store cannot be used now.
     async fn handle(&self, request: &[u8]) -> Option<Vec<u8>>;

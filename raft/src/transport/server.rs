@@ -11,7 +11,7 @@ use super::identity::PeerIdentity;
 use super::request::{PeerRequestKind, may_dial};
 use super::tls::{PeerTls, peer_identity};
 use crate::net::{BoxStream, NetListener};
-use async_trait::async_trait;
+use passquorum_async_methods::async_methods;
 use passquorum_domain::state::instance::NodeRole;
 use passquorum_domain::types::ids::NodeId;
 use std::collections::BTreeMap;
@@ -45,7 +45,7 @@ const WRITE_BATCH_BYTES: usize = 64 * 1024;
 const ACCEPT_RETRY_DELAY: Duration = Duration::from_millis(100);
 
 /// What the server needs from the member.
-#[async_trait]
+#[async_methods]
 pub(crate) trait PeerService: Send + Sync + 'static {
     /// Whether a peer is accepted, and its current role. This is checked again for each request.
     fn admit(&self, peer: &PeerIdentity) -> Result<NodeRole, PeerRefusal>;

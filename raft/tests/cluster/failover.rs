@@ -1,7 +1,7 @@
 //! The failure of one member, or of one request, stays where it is.
 
 use crate::rig::{Disk, Rig, commit, eventually, label, put, tuning};
-use async_trait::async_trait;
+use passquorum_async_methods::async_methods;
 use passquorum_domain::ports::Consensus as _;
 use passquorum_domain::projections::findings::FindingCode;
 use passquorum_domain::state::instance::NodeRole;
@@ -14,7 +14,7 @@ use zeroize::Zeroizing;
 /// Counts its steps, whose answers are too large to send.
 struct OversizedGateway(AtomicUsize);
 
-#[async_trait]
+#[async_methods]
 impl Gateway for OversizedGateway {
     async fn handle(&self, _: NodeId, _: Zeroizing<Vec<u8>>) -> Option<Vec<u8>> {
         self.0.fetch_add(1, Ordering::SeqCst);

@@ -3,7 +3,7 @@
 
 use crate::rig::{Disk, LIMIT, Rig, commit, eventually, identity, label, put, tuning};
 use crate::stranger::{ANSWER, FORBIDDEN, REFUSED, RawPeer, Taken, WELCOME};
-use async_trait::async_trait;
+use passquorum_async_methods::async_methods;
 use passquorum_domain::ports::{
     Consensus, Consistency, MembershipAdmin, ProposeError, ReadError, RemovalMode,
 };
@@ -38,7 +38,7 @@ struct Echo {
     callers: Mutex<Vec<NodeId>>,
 }
 
-#[async_trait]
+#[async_methods]
 impl Gateway for Echo {
     async fn handle(&self, dmz_node: NodeId, request: Zeroizing<Vec<u8>>) -> Option<Vec<u8>> {
         self.callers.lock().unwrap().push(dmz_node);
@@ -144,7 +144,7 @@ async fn repeatable_requests_fail_over_to_the_connected_voter() {
 /// Answers only when the test gives it a permit.
 struct Slow(Semaphore);
 
-#[async_trait]
+#[async_methods]
 impl Gateway for Slow {
     async fn handle(&self, _: NodeId, request: Zeroizing<Vec<u8>>) -> Option<Vec<u8>> {
         self.0.acquire().await.ok()?.forget();

@@ -1,7 +1,7 @@
 //! Which members keep up during faults, elections and load, on the paused clock.
 
 use crate::rig::{Disk, Rig, commit, eventually, put};
-use async_trait::async_trait;
+use passquorum_async_methods::async_methods;
 use passquorum_domain::ports::Consensus;
 use passquorum_domain::state::instance::NodeRole;
 use passquorum_domain::types::ids::NodeId;
@@ -38,7 +38,7 @@ fn spawn_probe(rig: &Rig, id: u64) -> watch::Sender<Duration> {
 /// Takes steps while the value is true, as a node does while it has its keys and is not stopping.
 struct SwitchedGateway(watch::Receiver<bool>);
 
-#[async_trait]
+#[async_methods]
 impl Gateway for SwitchedGateway {
     async fn handle(&self, _: NodeId, _: Zeroizing<Vec<u8>>) -> Option<Vec<u8>> {
         self.0.borrow().then(Vec::new)

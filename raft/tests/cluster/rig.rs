@@ -2,7 +2,7 @@
 //! temporary CA, and waits for conditions with a deadline.
 
 use crate::wires::Wires;
-use async_trait::async_trait;
+use passquorum_async_methods::async_methods;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::ports::{Clock, Consensus, ProposeError};
 use passquorum_domain::state::RealmState;
@@ -88,7 +88,7 @@ struct Bound {
     wires: Option<Wires>,
 }
 
-#[async_trait]
+#[async_methods]
 impl Net for Bound {
     async fn dial(&self, address: &str) -> io::Result<BoxStream> {
         if self.role == NodeRole::DmzLearner {

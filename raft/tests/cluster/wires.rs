@@ -1,7 +1,7 @@
 //! A network in memory. It uses no sockets, so a test can run on tokio's paused clock. That clock stands still while
 //! any task has work, so a busy machine is never mistaken for a silent peer.
 
-use async_trait::async_trait;
+use passquorum_async_methods::async_methods;
 use passquorum_domain::types::ids::NodeId;
 use passquorum_raft::net::{BoxStream, NetListener};
 use std::collections::{BTreeMap, BTreeSet};
@@ -116,7 +116,7 @@ struct End {
     streams: UnboundedReceiver<DuplexStream>,
 }
 
-#[async_trait]
+#[async_methods]
 impl NetListener for End {
     async fn accept(&mut self) -> io::Result<(BoxStream, IpAddr)> {
         let stream = self.streams.recv().await.ok_or(io::ErrorKind::ConnectionAborted)?;

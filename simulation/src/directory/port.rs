@@ -2,11 +2,11 @@
 
 use super::{AccessKind, DC_HOST, SimulatedDirectory, lock};
 use crate::fact_log::AppliedChange;
-use async_trait::async_trait;
 use passquorum_ad_sync::memory::{
     DomainHost, MemoryDirectory, MemoryDomain, MemoryPolicy, MemoryResult, MemoryUser, ReadKind, WriteKind,
     to_error,
 };
+use passquorum_async_methods::async_methods;
 use passquorum_domain::config::DomainConnection;
 use passquorum_domain::directory::ObjectGuid;
 use passquorum_domain::ports::{
@@ -25,7 +25,7 @@ impl SimulatedDirectory {
     }
 }
 
-#[async_trait]
+#[async_methods]
 impl DomainHost for SimulatedDirectory {
     type Password = String;
 
@@ -76,7 +76,7 @@ impl DomainHost for SimulatedDirectory {
     }
 }
 
-#[async_trait]
+#[async_methods]
 impl DirectoryProvider for SimulatedDirectory {
     async fn open(&self, connection: ConnectionId) -> Result<Arc<dyn Directory>, DirectoryError> {
         if connection == self.connection {

@@ -6,8 +6,8 @@ use crate::ca::REALM_ID;
 use crate::context::FaultOrder;
 use crate::context::node::SimulatedNode;
 use crate::invariant::InvariantError;
-use async_trait::async_trait;
 use passquorum_ad_sync::memory::to_error;
+use passquorum_async_methods::async_methods;
 use passquorum_domain::ports::epoch_marks::EpochMarkStore;
 use passquorum_domain::ports::{DirectoryError, DirectoryErrorKind};
 use passquorum_domain::types::ids::RealmId;
@@ -42,7 +42,7 @@ impl SimulatedMarks {
     }
 }
 
-#[async_trait]
+#[async_methods]
 impl EpochMarkStore for SimulatedMarks {
     async fn read_marks(&self) -> Result<Vec<String>, DirectoryError> {
         if self.is_unreachable {

@@ -1,7 +1,7 @@
 //! Planted bugs in the ports of the sites. They test that the invariants notice them. The code under test stays unchanged.
 
 use crate::injected_bug::{InjectedBug, SitesBug};
-use async_trait::async_trait;
+use passquorum_async_methods::async_methods;
 use passquorum_domain::authentication::lockout::{AttemptTarget, AttemptVerdict};
 use passquorum_domain::planted;
 use passquorum_domain::ports::{
@@ -79,7 +79,7 @@ impl BuggyConsensus {
     }
 }
 
-#[async_trait]
+#[async_methods]
 impl Consensus for BuggyConsensus {
     async fn propose(&self, command: Command) -> Result<CommandOutcome, ProposeError> {
         match command.action {

@@ -3,7 +3,7 @@
 
 use super::realm;
 use crate::fact_log::{Fact, FactLog};
-use async_trait::async_trait;
+use passquorum_async_methods::async_methods;
 use passquorum_domain::config::Branding;
 use passquorum_domain::directory::ObjectGuid;
 use passquorum_domain::email::{EmailDeliveryError, EmailMessage, EmailSettings, SmtpServer};
@@ -84,7 +84,7 @@ pub(super) fn code_in(email: &EmailMessage) -> Option<String> {
     numbers.find(|number| number.len() == usize::from(realm::CODE_DIGITS)).map(str::to_owned)
 }
 
-#[async_trait]
+#[async_methods]
 impl EmailTransport for SimulatedMailer {
     async fn send(
         &self,

@@ -2,7 +2,7 @@
 
 use super::mailer::code_in;
 use crate::fact_log::{Fact, FactLog, RunNumber};
-use async_trait::async_trait;
+use passquorum_async_methods::async_methods;
 use passquorum_domain::authentication::lockout::AttemptTarget;
 use passquorum_domain::email::EmailMessage;
 use passquorum_domain::ports::{ClusterStatus, Consensus, Consistency, ProposeError, ReadError, Vault};
@@ -44,7 +44,7 @@ fn again(command: &Command) -> Command {
     Command { request: RequestId::internal(command.at, another), ..command.clone() }
 }
 
-#[async_trait]
+#[async_methods]
 impl Consensus for RecordingConsensus {
     async fn propose(&self, command: Command) -> Result<CommandOutcome, ProposeError> {
         let node = self.inner.node_id();

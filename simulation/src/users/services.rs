@@ -3,8 +3,8 @@
 
 use super::realm;
 use crate::fact_log::{Fact, FactLog};
-use async_trait::async_trait;
 use md5::{Digest as _, Md5};
+use passquorum_async_methods::async_methods;
 use passquorum_domain::directory::ObjectGuid;
 use passquorum_domain::ports::{DatagramSocket, ExternalServices, HttpRequest, HttpResponse, ServiceError};
 use passquorum_domain::types::address::HostPort;
@@ -107,7 +107,7 @@ fn revealed(hidden: &[u8], authenticator: &[u8]) -> String {
     bytes.take_while(|byte| *byte != 0).map(char::from).collect()
 }
 
-#[async_trait]
+#[async_methods]
 impl ExternalServices for SimulatedServices {
     async fn send_http(&self, request: HttpRequest) -> Result<HttpResponse, ServiceError> {
         let body = String::from_utf8_lossy(&request.body).into_owned();
@@ -131,7 +131,7 @@ struct SimulatedSocket {
     answer: Option<Vec<u8>>,
 }
 
-#[async_trait]
+#[async_methods]
 impl DatagramSocket for SimulatedSocket {
     async fn send(&mut self, datagram: &[u8]) -> Result<(), ServiceError> {
         self.answer = self.services.answer(datagram);

@@ -11,8 +11,8 @@ use crate::directory::SimulatedController;
 use crate::fact_log::FactLog;
 use crate::injected_bug::SitesBug;
 use crate::keys::SimulatedKeys;
-use async_trait::async_trait;
 use axum::Router;
+use passquorum_async_methods::async_methods;
 use passquorum_domain::policy::qa::HashCost;
 use passquorum_domain::ports::history::NoHistory;
 use passquorum_domain::ports::{
@@ -47,7 +47,7 @@ pub(super) struct SimulatedSites {
 /// Keys and certificates do not change in a run.
 struct NoKeyAdmin;
 
-#[async_trait]
+#[async_methods]
 impl KeyAdmin for NoKeyAdmin {
     async fn renew_certificate(&self, _: Actor) -> Result<Timestamp, KeyAdminError> {
         Err(VaultError::NoKey.into())

@@ -41,7 +41,7 @@ use crate::locale::{MessageKey, Texts};
 use crate::run::{RunContext, RunValues, StepResult, update};
 use crate::visitor::FormData;
 use crate::visitor::step_form::StepForm;
-use futures::future::BoxFuture;
+use passquorum_async_methods::async_methods;
 use passquorum_domain::config::factors::FactorSettings;
 use passquorum_domain::directory::UserRecord;
 use passquorum_domain::policy::ManagementPolicy;
@@ -49,9 +49,7 @@ use passquorum_domain::policy::workflow::{Activity, EditProfile, RegisterMethods
 use passquorum_domain::types::language::Language;
 
 /// One kind of activity. The type of its settings implements this.
-///
-/// The futures are boxed by hand. The bounds that `async_trait` adds make the compiler prove `Send` again for each method, which
-/// adds half to the time of checking this crate.
+#[async_methods]
 pub(crate) trait ActivityHandler: Sync {
     /// Its name for administrators.
     fn label(&self) -> &'static str;
@@ -79,29 +77,22 @@ pub(crate) trait ActivityHandler: Sync {
 
     /// The content of its page. `form` is the last input, if the page is shown again. This counts, sends and changes
     /// nothing.
-    fn show<'a>(
-        &'a self,
-        context: &'a RunContext<'_>,
-        form: Option<&'a FormData>,
-        texts: &'a Texts,
-    ) -> BoxFuture<'a, Result<StepForm, AppError>>;
+    async fn show(
+        &self,
+        context: &RunContext<'_>,
+        form: Option<&FormData>,
+        texts: &Texts,
+    ) -> Result<StepForm, AppError>;
 
     /// A preview of its page, which needs no user and reads nothing. None if it has no page.
     fn example(&self, context: &PreviewContext<'_>) -> Option<StepForm>;
 
     /// Handles the submitted form. An activity that may have a script or command does its work through [`hooks::execute`].
-    fn submit<'a>(
-        &'a self,
-        context: &'a RunContext<'_>,
-        form: &'a FormData,
-    ) -> BoxFuture<'a, Result<StepResult, AppError>>;
+    async fn submit(&self, context: &RunContext<'_>, form: &FormData) -> Result<StepResult, AppError>;
 
     /// Why the user cannot complete it now, whatever they enter. Nothing is counted and nothing is changed.
-    fn obstacle<'a>(
-        &'a self,
-        _: &'a RunContext<'_>,
-    ) -> BoxFuture<'a, Result<Option<&'static str>, AppError>> {
-        Box::pin(async move { Ok(None) })
+    async fn obstacle(&self, _: &RunContext<'_>) -> Result<Option<&'static str>, AppError> {
+        Ok(None)
     }
 
     /// Whether a field keeps its input when the page is shown again. Never true for a secret.

@@ -41,9 +41,9 @@ use crate::error::field_errors::FieldErrors;
 use crate::locale::{Message, MessageKey, Texts};
 use crate::visitor::FormData;
 use crate::visitor::step_form::StepForm;
-use async_trait::async_trait;
 use guard::ChangePermit;
 use openid::RealmIssuer;
+use passquorum_async_methods::async_methods;
 use passquorum_domain::authentication::credential::CredentialKind;
 use passquorum_domain::config::factors::FactorSettings;
 use passquorum_domain::policy::workflow::Factor;
@@ -57,7 +57,7 @@ pub(crate) const AUTH_FORM_KIND: &str = "AuthenticateWithFactor";
 pub(crate) const REGISTRATION_FORM_KIND: &str = "RegisterMethods";
 
 /// One or more pages that prove a claim or register a credential.
-#[async_trait]
+#[async_methods]
 pub trait MethodDialogue: Send + Sync {
     /// The page at the claim's position. This counts, sends and changes nothing.
     async fn build_form(&self, claim: &IdentityClaim<'_>) -> Result<StepForm, AppError>;
@@ -75,7 +75,7 @@ pub trait MethodDialogue: Send + Sync {
     }
 }
 
-#[async_trait]
+#[async_methods]
 pub trait FactorMethod: MethodDialogue {
     /// Its entry in a choice of methods.
     fn label(&self, texts: &Texts) -> String;

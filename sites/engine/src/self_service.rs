@@ -30,14 +30,14 @@ use crate::error::field_errors::FieldErrors;
 use crate::run::{RunConfig, RunOutcome, RunProgress};
 use crate::visitor::session::SealedRun;
 use crate::visitor::{FormData, Visitor};
-use async_trait::async_trait;
+use passquorum_async_methods::async_methods;
 use passquorum_domain::policy::workflow::{AcceptAgreement, Activity, RestartOnError, WorkflowKind};
 use passquorum_domain::types::ids::WorkflowId;
 use passquorum_domain::types::language::Language;
 use serde::{Deserialize, Serialize};
 use tasks::RequestedTask;
 
-#[async_trait]
+#[async_methods]
 pub trait SelfService: Send + Sync {
     /// The token for forms outside a run.
     async fn csrf_token(&self, visitor: &Visitor) -> Result<String, AppError>;

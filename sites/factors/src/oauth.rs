@@ -142,7 +142,7 @@ pub(crate) fn basic_authorization(client: &str, secret: &str) -> Zeroizing<Strin
 #[cfg(test)]
 mod tests {
     use super::*;
-    use async_trait::async_trait;
+    use passquorum_async_methods::async_methods;
     use passquorum_domain::ports::{DatagramSocket, HttpResponse};
     use passquorum_domain::types::address::HostPort;
 
@@ -150,7 +150,7 @@ mod tests {
     #[derive(Default)]
     struct TokenServer(Mutex<Vec<String>>);
 
-    #[async_trait]
+    #[async_methods]
     impl ExternalServices for TokenServer {
         async fn send_http(&self, request: HttpRequest) -> Result<HttpResponse, ServiceError> {
             let mut forms = self.0.lock().unwrap();

@@ -7,10 +7,10 @@ use super::ndjson::stream_ndjson;
 use super::problem::ApiError;
 use super::request::{PathParam, RawBody};
 use super::types::SelfTestLine;
-use async_trait::async_trait;
 use axum::Extension;
 use axum::extract::State;
 use axum::response::Response;
+use passquorum_async_methods::async_methods;
 use passquorum_domain::config::DirectoryEndpoint;
 use passquorum_domain::directory::DistinguishedName;
 use passquorum_domain::ports::{SelfTestListener, SelfTestOutcome, SelfTestRequest, SelfTestResult};
@@ -37,7 +37,7 @@ struct StreamingListener {
     has_passed_check: bool,
 }
 
-#[async_trait]
+#[async_methods]
 impl SelfTestListener for StreamingListener {
     async fn on_result(&mut self, result: SelfTestResult) -> bool {
         let has_failed = result.outcome == SelfTestOutcome::Failed;

@@ -4,8 +4,8 @@
 
 use crate::browser::*;
 use crate::fakes::*;
-use async_trait::async_trait;
 use http::StatusCode;
+use passquorum_async_methods::async_methods;
 use passquorum_domain::ports::Vault;
 use passquorum_domain::state::ticket::TicketState;
 use passquorum_domain::types::error_code::ErrorCode;
@@ -37,7 +37,7 @@ impl Wire {
     }
 }
 
-#[async_trait]
+#[async_methods]
 impl VoterTransport for Wire {
     async fn send(
         &self,
@@ -83,7 +83,7 @@ async fn a_visitor_registers_and_resets_through_a_node_that_holds_no_key() {
 /// A voter of a later release, which asks for something that this one does not know.
 struct LaterVoter(Arc<Wire>);
 
-#[async_trait]
+#[async_methods]
 impl VoterTransport for LaterVoter {
     async fn send(
         &self,

@@ -16,6 +16,7 @@ const OURS: &[(&str, &[&str])] = &[
     ("passquorum-allocator", &[]),
     ("passquorum-glibc", &[]),
     ("passquorum-manual", &[]),
+    (MACRO, &[]),
     (
         "passquorum-fill-users",
         &[
@@ -124,6 +125,9 @@ const OURS: &[(&str, &[&str])] = &[
 /// The rig links none of our crates, so the tests of any crate may use it.
 const RIG: &str = "passquorum-tests";
 
+/// Any crate may use it.
+const MACRO: &str = "passquorum-async-methods";
+
 /// Restricted third-party crates, each with the packages that may use it. The domain uses none of them.
 const FOREIGN: [(&str, &[&str]); 19] = [
     ("brotli-decompressor", &["passquorum-sites"]),
@@ -173,7 +177,8 @@ fn crates_depend_on_one_another_only_as_listed() {
                 && (dependency.name == RIG
                     || dependency.name == package.name
                     || OURS_IN_TESTS.contains(&(package.name.as_str(), dependency.name.as_str())));
-            if ours && !is_exempt && !allowed.contains(&dependency.name.as_str()) {
+            if ours && !is_exempt && dependency.name != MACRO && !allowed.contains(&dependency.name.as_str())
+            {
                 wrong.push(format!("{} must not depend on {}", package.name, dependency.name));
             }
         }

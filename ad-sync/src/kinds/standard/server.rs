@@ -4,7 +4,7 @@ use crate::connection::schema::LdapSchema;
 use crate::connection::{AttributeChange, LdapConnection, LdapEntry};
 use crate::error::LdapRequestError;
 use crate::users::dialect::AccountState;
-use async_trait::async_trait;
+use passquorum_async_methods::async_methods;
 use passquorum_domain::directory::{DomainLockout, DomainPasswordRules, RulesSource};
 use passquorum_domain::types::time::{Span, Timestamp};
 
@@ -58,7 +58,7 @@ impl ServerPolicy {
     };
 }
 
-#[async_trait]
+#[async_methods]
 pub(crate) trait StandardServer: Sync {
     fn schema(&self) -> &'static LdapSchema;
 

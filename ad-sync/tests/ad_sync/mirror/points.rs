@@ -13,7 +13,7 @@ pub(super) struct FakePoints {
     removed: Mutex<Vec<String>>,
 }
 
-#[async_trait]
+#[async_methods]
 impl ConnectionPoints for FakePoints {
     async fn change_marker(&self) -> Result<ChangeMarker, PointsError> {
         Ok(ChangeMarker::from_hash(&format!("{:?}", self.held.lock().unwrap())))

@@ -7,7 +7,7 @@ use crate::keys::keyring::Keyring;
 use crate::keys::sealed_file::{
     ParseRecipientError, ReadBackKey, Recipient, SealedFileHeader, SealedFileKind, SealedFileWriter,
 };
-use async_trait::async_trait;
+use passquorum_async_methods::async_methods;
 use passquorum_domain::ports::{
     BackupError, BackupFile, BackupService, Clock, Consensus, Consistency, Entropy, Vault, VaultError,
     random_uuid,
@@ -153,7 +153,7 @@ impl RealmBackups {
     }
 }
 
-#[async_trait]
+#[async_methods]
 impl BackupService for RealmBackups {
     async fn start_backup(
         &self,
@@ -246,7 +246,7 @@ impl Write for ChunkWriter<'_> {
 
 struct ChunkReceiver(mpsc::Receiver<ChunkResult>);
 
-#[async_trait]
+#[async_methods]
 impl BackupFile for ChunkReceiver {
     async fn next_chunk(&mut self) -> Option<ChunkResult> {
         self.0.recv().await

@@ -53,7 +53,7 @@ pub(super) async fn publish(
 #[cfg(test)]
 pub(super) mod tests {
     use super::*;
-    use async_trait::async_trait;
+    use passquorum_async_methods::async_methods;
     use passquorum_domain::config::passwords::empty_rule_set;
     use passquorum_domain::directory::DistinguishedName;
     use passquorum_domain::ports::ContainerContent;
@@ -68,7 +68,7 @@ pub(super) mod tests {
         pub(in crate::background::controllers) Mutex<Vec<ContainerContent>>,
     );
 
-    #[async_trait]
+    #[async_methods]
     impl StorageContainer for Written {
         async fn read(&self) -> Result<Option<ContainerContent>, ContainerError> {
             Ok(self.0.lock().unwrap().last().cloned())

@@ -4,7 +4,7 @@ use super::decrypt_account;
 use super::smtp::{NO_AUTH_MECHANISM, SmtpTransport};
 use crate::http::services::NetworkServices;
 use crate::keys::keyring::Keyring;
-use async_trait::async_trait;
+use passquorum_async_methods::async_methods;
 use passquorum_containment::contain_async;
 use passquorum_domain::email::{EmailDeliveryError, SmtpServer};
 use passquorum_domain::ports::{
@@ -21,7 +21,7 @@ pub(crate) struct ServicesWithMail {
     pub(crate) keyring: Arc<Keyring>,
 }
 
-#[async_trait]
+#[async_methods]
 impl ExternalServices for ServicesWithMail {
     async fn send_http(&self, request: HttpRequest) -> Result<HttpResponse, ServiceError> {
         self.network.send_http(request).await

@@ -5,7 +5,6 @@ use super::{DataSentFlag, EmailTransport, SendOutcome, SmtpAccount, TransientErr
 use crate::host::env::SystemClock;
 use crate::http::client::{self, OutsideCallLog, TrustError};
 use crate::http::services::NetworkServices;
-use async_trait::async_trait;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use lettre::Address;
@@ -19,6 +18,7 @@ use mail_builder::MessageBuilder;
 use mail_builder::headers::address::Address as Mailbox;
 use mail_builder::headers::date::Date;
 use mail_builder::headers::text::Text;
+use passquorum_async_methods::async_methods;
 use passquorum_containment::{contain, contain_async};
 use passquorum_domain::config::Branding;
 use passquorum_domain::email::OauthClient;
@@ -79,7 +79,7 @@ impl SmtpTransport {
     }
 }
 
-#[async_trait]
+#[async_methods]
 impl EmailTransport for SmtpTransport {
     async fn send(
         &self,

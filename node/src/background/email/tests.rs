@@ -32,7 +32,7 @@ impl Clock for Watch {
 
 struct Reads(Arc<FakeConsensus>);
 
-#[async_trait]
+#[async_methods]
 impl LeaderReads for Reads {
     async fn read_as_leader(&self) -> Result<LeaderRead, ReadError> {
         Ok(LeaderRead { term: TERM, index: 1, state: self.0.local_state() })
@@ -51,7 +51,7 @@ struct Servers {
     senders: Mutex<Vec<(String, bool)>>,
 }
 
-#[async_trait]
+#[async_methods]
 impl EmailTransport for Servers {
     async fn send(
         &self,

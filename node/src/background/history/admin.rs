@@ -1,7 +1,7 @@
 //! What operators ask of a node's history: its status, a check, and a move to another database.
 
 use super::{NodeHistory, Result};
-use async_trait::async_trait;
+use passquorum_async_methods::async_methods;
 use passquorum_domain::config::{HistoryDatabase, RealmConfig};
 use passquorum_domain::ports::Consensus as _;
 use passquorum_domain::ports::history::HistoryError;
@@ -52,7 +52,7 @@ impl NodeHistory {
     }
 }
 
-#[async_trait]
+#[async_methods]
 impl HistoryAdmin for NodeHistory {
     async fn status(&self) -> Result<HistoryStatus> {
         let config = self.config()?;

@@ -8,7 +8,6 @@ use crate::host::shutdown::{self, ShutdownTrigger};
 use crate::http::connection;
 use crate::keys::bootstrap::RealmBootstrap;
 use crate::keys::node_keys::NewKeys;
-use async_trait::async_trait;
 use axum::Router;
 use axum::body::Bytes;
 use axum::response::IntoResponse as _;
@@ -17,6 +16,7 @@ use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use hmac::{Hmac, KeyInit as _, Mac as _};
 use http::{HeaderMap, header};
+use passquorum_async_methods::async_methods;
 use passquorum_domain::config::{ConfigChange, GeneralSettings, RealmConfig};
 use passquorum_domain::ports::{ClusterStatus, Consistency, LeaderRead, ProposeError, ReadError, Vault as _};
 use passquorum_domain::state::audit::{AuditEvent, AuditRecord, Site, verify_chain};
@@ -52,7 +52,7 @@ struct Cluster {
     refused: watch::Sender<u32>,
 }
 
-#[async_trait]
+#[async_methods]
 impl Consensus for Cluster {
     async fn propose(&self, command: Command) -> Result<CommandOutcome, ProposeError> {
         let outcome = self.alone.propose(command).await;
@@ -77,7 +77,7 @@ impl Consensus for Cluster {
     }
 }
 
-#[async_trait]
+#[async_methods]
 impl LeaderReads for Cluster {
     async fn read_as_leader(&self) -> Result<LeaderRead, ReadError> {
         let confirmed = *self.confirmed.borrow();
@@ -218,7 +218,7 @@ fn checked(headers: &HeaderMap, body: &[u8]) -> String {
 
 struct NoNames;
 
-#[async_trait]
+#[async_methods]
 impl LogonNames for NoNames {
     async fn resolve(&self, _: BTreeSet<KeyedHash>) -> NamesByHash {
         NamesByHash::new()

@@ -3,7 +3,7 @@
 
 use super::{CertificateRenewer, CertificateSource, RenewalError};
 use crate::keys::node_keys::is_signed_by;
-use async_trait::async_trait;
+use passquorum_async_methods::async_methods;
 use passquorum_domain::ports::Entropy;
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::Actor;
@@ -20,7 +20,7 @@ const RETRY_DELAY: Duration = Duration::from_secs(1);
 const MAX_RETRY_DELAY: Duration = Duration::from_secs(30);
 
 /// A node's certificate and the CAs that it trusts: in files, or in the simulation's memory.
-#[async_trait]
+#[async_methods]
 pub trait CredentialStore: Send + Sync {
     fn node(&self) -> NodeId;
 
@@ -105,7 +105,7 @@ pub fn apply_trust(
     Ok(trust)
 }
 
-#[async_trait]
+#[async_methods]
 impl CredentialStore for CertificateRenewer {
     fn node(&self) -> NodeId {
         self.peers.identity().node

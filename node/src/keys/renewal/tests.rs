@@ -53,7 +53,7 @@ impl Source {
     }
 }
 
-#[async_trait]
+#[async_methods]
 impl CertificateSource for Source {
     async fn renew_certificate(&self, csr: String, _: Actor) -> Result<String, MembershipError> {
         self.requests.send_modify(|requests| *requests += 1);

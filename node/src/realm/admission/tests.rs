@@ -16,7 +16,7 @@ use std::sync::atomic::{AtomicU64, Ordering};
 
 struct NoMember;
 
-#[async_trait]
+#[async_methods]
 impl LearnerMembership for NoMember {
     async fn add_learner(&self, _: NodeId, _: &str) -> Result<(), MembershipError> {
         Err(MembershipError::Propose(ProposeError::NoQuorum))

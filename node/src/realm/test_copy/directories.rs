@@ -1,6 +1,6 @@
 //! The directories of a test copy: it reads them, writes nothing, and does not repeat a refused bind.
 
-use async_trait::async_trait;
+use passquorum_async_methods::async_methods;
 use passquorum_domain::authentication::secret::Password;
 use passquorum_domain::config::DomainConnection;
 use passquorum_domain::directory::{
@@ -49,7 +49,7 @@ impl ReadOnlyDirectories {
     }
 }
 
-#[async_trait]
+#[async_methods]
 impl DirectoryProvider for ReadOnlyDirectories {
     async fn open(&self, connection: ConnectionId) -> Result<Arc<dyn Directory>> {
         let inner = self.inner.open(connection).await?;
@@ -121,7 +121,7 @@ impl ReadOnlyDirectory {
     }
 }
 
-#[async_trait]
+#[async_methods]
 impl Directory for ReadOnlyDirectory {
     async fn find_user(&self, name: &LoginName) -> Result<UserLookup> {
         self.read(self.inner.find_user(name)).await

@@ -2,7 +2,7 @@
 
 use super::{ProposeError, ReadError, VaultError};
 use crate::types::error_code::ErrorCode;
-use async_trait::async_trait;
+use passquorum_async_methods::async_methods;
 
 /// A backup could not be started or completed.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
@@ -41,7 +41,7 @@ impl BackupError {
 }
 
 /// Makes backups. What leaves the process is sealed to its recipient.
-#[async_trait]
+#[async_methods]
 pub trait BackupService: Send + Sync {
     /// Commits an audit record for the actor, then starts a backup of the realm at one log index. It contains
     /// every write that was acknowledged before. There is one backup at a time.
@@ -61,7 +61,7 @@ pub trait BackupService: Send + Sync {
 }
 
 /// A backup that is under way, piece by piece.
-#[async_trait]
+#[async_methods]
 pub trait BackupFile: Send {
     /// The next piece; `None` after the last. Readers refuse a file without its last piece.
     async fn next_chunk(&mut self) -> Option<Result<Vec<u8>, BackupError>>;

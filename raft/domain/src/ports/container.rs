@@ -6,7 +6,7 @@
 
 use super::{DirectoryError, DirectoryErrorKind};
 use crate::types::blob::Blob;
-use async_trait::async_trait;
+use passquorum_async_methods::async_methods;
 use serde::{Deserialize, Serialize};
 use std::fmt;
 use std::hash::{DefaultHasher, Hash, Hasher as _};
@@ -119,7 +119,7 @@ impl From<DirectoryError> for ContainerError {
 }
 
 /// One container on one domain controller.
-#[async_trait]
+#[async_methods]
 pub trait StorageContainer: Send + Sync {
     /// Its content; `None` if it does not exist yet, or was emptied.
     async fn read(&self) -> Result<Option<ContainerContent>, ContainerError>;

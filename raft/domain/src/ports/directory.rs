@@ -16,7 +16,7 @@ use crate::policy::workflow::UserAttribute;
 use crate::ports::ObjectQuery;
 use crate::ports::rights::{RightsQuery, RightsReport};
 use crate::types::time::Timestamp;
-use async_trait::async_trait;
+use passquorum_async_methods::async_methods;
 use passquorum_rules::context::AttributeName;
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
@@ -129,14 +129,14 @@ pub enum ProfileFilter {
 }
 
 /// A list of users that is read page by page. After a failure it has to be started again.
-#[async_trait]
+#[async_methods]
 pub trait UserPages: Send {
     /// The next users; `None` after the last.
     async fn next_page(&mut self) -> Result<Option<Vec<ListedUser>>, DirectoryError>;
 }
 
 /// Pages that are already in memory.
-#[async_trait]
+#[async_methods]
 impl UserPages for std::vec::IntoIter<Vec<ListedUser>> {
     async fn next_page(&mut self) -> Result<Option<Vec<ListedUser>>, DirectoryError> {
         Ok(Iterator::next(self))
@@ -155,7 +155,7 @@ pub struct PasswordOwner {
 /// One domain. Calls on a [`UserRef`] go to its `dc` while that one can be reached.
 ///
 /// Attributes have the names of Active Directory, which other kinds of server translate. Every implementation must pass the same conformance suite.
-#[async_trait]
+#[async_methods]
 pub trait Directory: Send + Sync {
     /// Looks a user up by sAMAccountName, userPrincipalName, mail or the value of an attribute.
     async fn find_user(&self, name: &LoginName) -> Result<UserLookup, DirectoryError>;

@@ -9,11 +9,11 @@ use crate::config::DomainConnection;
 use crate::directory::ControllerAddress;
 use crate::types::finding::Finding;
 use crate::types::ids::ConnectionId;
-use async_trait::async_trait;
+use passquorum_async_methods::async_methods;
 use std::sync::Arc;
 
 /// The directories of the realm's domain connections.
-#[async_trait]
+#[async_methods]
 pub trait DirectoryProvider: Send + Sync {
     /// The directory of one connection, as the present configuration describes it.
     async fn open(&self, connection: ConnectionId) -> Result<Arc<dyn Directory>, DirectoryError>;

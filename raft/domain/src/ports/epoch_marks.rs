@@ -1,10 +1,10 @@
 //! The place in a directory where a recovered or restored realm leaves the mark of its epoch.
 
 use super::directory_error::DirectoryError;
-use async_trait::async_trait;
+use passquorum_async_methods::async_methods;
 
 /// A set of texts. Each is added and removed alone, so that realms and other programs can share it.
-#[async_trait]
+#[async_methods]
 pub trait EpochMarkStore: Send + Sync {
     /// All texts, whoever wrote them.
     async fn read_marks(&self) -> Result<Vec<String>, DirectoryError>;

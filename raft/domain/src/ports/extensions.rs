@@ -4,7 +4,7 @@
 use crate::policy::workflow::Identifier;
 use crate::types::error_code::ErrorCode;
 use crate::types::utc::DateTimeParts;
-use async_trait::async_trait;
+use passquorum_async_methods::async_methods;
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, VecDeque};
 use std::fmt;
@@ -204,7 +204,7 @@ impl From<Result<ScriptOutput, ExtensionError>> for ExtensionOutcome {
 }
 
 /// Runs scripts and commands. Every run ends, and none can stop the node.
-#[async_trait]
+#[async_methods]
 pub trait ExtensionRunner: Send + Sync {
     /// Reads a script without running it; [`ExtensionError::Script`] says where it is wrong.
     async fn check_script(&self, script: &str) -> Result<(), ExtensionError>;

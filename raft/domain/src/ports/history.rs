@@ -4,7 +4,7 @@ use crate::directory::DistinguishedName;
 use crate::state::audit::{Actor, ChainHash, EventOutcome};
 use crate::types::ids::{ConnectionId, KeyedHash, PolicyId};
 use crate::types::time::Timestamp;
-use async_trait::async_trait;
+use passquorum_async_methods::async_methods;
 use serde::{Deserialize, Serialize};
 
 /// An audit record in its flat form.
@@ -104,7 +104,7 @@ pub enum CensusRegistration {
 pub struct HistoryError(pub String);
 
 /// The history of the realm, as this node reaches it.
-#[async_trait]
+#[async_methods]
 pub trait History: Send + Sync {
     /// Returns up to `limit` entries from before a place, latest first. It first stores what this node has applied, so
     /// the entries include the window.
@@ -157,7 +157,7 @@ impl NoHistory {
     }
 }
 
-#[async_trait]
+#[async_methods]
 impl History for NoHistory {
     async fn read_entries(
         &self,

@@ -3,7 +3,7 @@
 use super::history::{HistoryError, NoHistory};
 use crate::config::{HistoryDatabase, RetentionHold};
 use crate::types::time::Timestamp;
-use async_trait::async_trait;
+use passquorum_async_methods::async_methods;
 use serde::{Deserialize, Serialize};
 
 /// The stores that one node uses.
@@ -104,7 +104,7 @@ pub enum CurrentDatabase {
     Abandoned,
 }
 
-#[async_trait]
+#[async_methods]
 pub trait HistoryAdmin: Send + Sync {
     async fn status(&self) -> Result<HistoryStatus, HistoryError>;
 
@@ -123,7 +123,7 @@ fn no_history_error<T>() -> Result<T, HistoryError> {
     Err(HistoryError("this node keeps no history; ask a voter".to_owned()))
 }
 
-#[async_trait]
+#[async_methods]
 impl HistoryAdmin for NoHistory {
     async fn status(&self) -> Result<HistoryStatus, HistoryError> {
         no_history_error()

@@ -5,7 +5,7 @@ use crate::state::audit::Actor;
 use crate::state::outcome::Rejection;
 use crate::types::error_code::ErrorCode;
 use crate::types::time::Timestamp;
-use async_trait::async_trait;
+use passquorum_async_methods::async_methods;
 use zeroize::Zeroizing;
 
 /// What an operator asks of the CA's replacement.
@@ -71,7 +71,7 @@ impl KeyAdminError {
 }
 
 /// Operations on certificates and keys. Each takes an actor for the audit.
-#[async_trait]
+#[async_methods]
 pub trait KeyAdmin: Send + Sync {
     /// Renews this node's certificate and returns the new expiry time.
     async fn renew_certificate(&self, actor: Actor) -> Result<Timestamp, KeyAdminError>;

@@ -3,7 +3,7 @@
 use super::ReadError;
 use crate::state::RealmState;
 use crate::types::ids::NodeId;
-use async_trait::async_trait;
+use passquorum_async_methods::async_methods;
 use std::sync::Arc;
 
 /// The leader, as one node knows it.
@@ -37,7 +37,7 @@ pub struct LeaderRead {
 }
 
 /// Reads that only the leader can do.
-#[async_trait]
+#[async_methods]
 pub trait LeaderReads: Send + Sync {
     /// A linearizable read, confirmed by a quorum for this node's own term. Fails on any node but the leader.
     async fn read_as_leader(&self) -> Result<LeaderRead, ReadError>;

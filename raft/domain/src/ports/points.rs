@@ -8,7 +8,7 @@ use super::{ChangeMarker, DirectoryError, DirectoryErrorKind, Fence};
 use crate::ports::connection_point::{ConnectionPoint, ExistingPoint};
 use crate::types::ids::NodeId;
 use crate::types::time::Timestamp;
-use async_trait::async_trait;
+use passquorum_async_methods::async_methods;
 
 /// Points were not read or not written.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
@@ -44,7 +44,7 @@ fn remedy_hint(error: &DirectoryError) -> &'static str {
 }
 
 /// The service connection points of one domain.
-#[async_trait]
+#[async_methods]
 pub trait ConnectionPoints: Send + Sync {
     /// Returns a mark that changes whenever a point does.
     async fn change_marker(&self) -> Result<ChangeMarker, PointsError>;

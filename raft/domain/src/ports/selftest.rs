@@ -2,7 +2,7 @@
 
 use super::Entropy;
 use crate::directory::DistinguishedName;
-use async_trait::async_trait;
+use passquorum_async_methods::async_methods;
 use secrecy::SecretString;
 use serde::{Deserialize, Serialize};
 
@@ -60,7 +60,7 @@ impl SelfTestResult {
     }
 }
 
-#[async_trait]
+#[async_methods]
 pub trait SelfTestListener: Send {
     /// Returns whether the test should go on. It removes its objects either way.
     async fn on_result(&mut self, result: SelfTestResult) -> bool;

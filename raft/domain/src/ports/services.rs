@@ -6,11 +6,11 @@ use crate::email::SmtpServer;
 use crate::types::address::HostPort;
 use crate::types::time::Span;
 use crate::webhook::WebhookUrl;
-use async_trait::async_trait;
+use passquorum_async_methods::async_methods;
 use serde::{Deserialize, Serialize};
 use zeroize::Zeroizing;
 
-#[async_trait]
+#[async_methods]
 pub trait ExternalServices: Send + Sync {
     /// Sends one request on a new connection. A redirect is returned, not followed.
     async fn send_http(&self, request: HttpRequest) -> Result<HttpResponse, ServiceError>;
@@ -45,7 +45,7 @@ impl ServiceCheckFailure {
     }
 }
 
-#[async_trait]
+#[async_methods]
 pub trait DatagramSocket: Send {
     async fn send(&mut self, datagram: &[u8]) -> Result<(), ServiceError>;
 

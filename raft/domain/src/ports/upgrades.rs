@@ -5,7 +5,7 @@ use crate::state::audit::Actor;
 use crate::state::instance::NodeRole;
 use crate::types::feature_level::FeatureLevel;
 use crate::types::ids::NodeId;
-use async_trait::async_trait;
+use passquorum_async_methods::async_methods;
 use serde::{Deserialize, Serialize};
 
 /// What a node's program supports.
@@ -81,7 +81,7 @@ impl UpgradeStatus {
 }
 
 /// Operations on the feature level. May be called on any voter.
-#[async_trait]
+#[async_methods]
 pub trait UpgradeAdmin: Send + Sync {
     /// Queries the feature level that each node's program supports.
     async fn upgrade_status(&self) -> Result<UpgradeStatus, MembershipError>;

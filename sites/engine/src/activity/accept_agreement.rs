@@ -8,9 +8,10 @@ use crate::locale::{MessageKey, Texts, text};
 use crate::run::{RunContext, StepResult};
 use crate::visitor::FormData;
 use crate::visitor::step_form::{InputKind, Paragraph, StepField, StepForm};
-use futures::future::BoxFuture;
+use passquorum_async_methods::async_methods;
 use passquorum_domain::policy::workflow::{AcceptAgreement, AgreementParameter};
 
+#[async_methods]
 impl ActivityHandler for AcceptAgreement {
     fn label(&self) -> &'static str {
         "Display user agreement"
@@ -28,13 +29,13 @@ impl ActivityHandler for AcceptAgreement {
         Some(MessageKey("part-agreement"))
     }
 
-    fn show<'a>(
-        &'a self,
-        context: &'a RunContext<'_>,
-        _: Option<&'a FormData>,
-        texts: &'a Texts,
-    ) -> BoxFuture<'a, Result<StepForm, AppError>> {
-        Box::pin(async move { Ok(build_form(split_paragraphs(&render_text(context, self).await?), texts)) })
+    async fn show(
+        &self,
+        context: &RunContext<'_>,
+        _: Option<&FormData>,
+        texts: &Texts,
+    ) -> Result<StepForm, AppError> {
+        Ok(build_form(split_paragraphs(&render_text(context, self).await?), texts))
     }
 
     fn example(&self, context: &PreviewContext<'_>) -> Option<StepForm> {
@@ -47,19 +48,13 @@ impl ActivityHandler for AcceptAgreement {
         Some(build_form(split_paragraphs(&text), context.texts))
     }
 
-    fn submit<'a>(
-        &'a self,
-        _: &'a RunContext<'_>,
-        form: &'a FormData,
-    ) -> BoxFuture<'a, Result<StepResult, AppError>> {
-        Box::pin(async move {
-            if form.text("accept").is_some() {
-                return Ok(StepResult::passed());
-            }
-            let mut problems = FieldErrors::default();
-            problems.add("accept", text::ACCEPT_FIRST);
-            Ok(StepResult::retry(problems))
-        })
+    async fn submit(&self, _: &RunContext<'_>, form: &FormData) -> Result<StepResult, AppError> {
+        if form.text("accept").is_some() {
+            return Ok(StepResult::passed());
+        }
+        let mut problems = FieldErrors::default();
+        problems.add("accept", text::ACCEPT_FIRST);
+        Ok(StepResult::retry(problems))
     }
 }
 

@@ -13,7 +13,7 @@ use crate::run::{RunContext, StepResult, count_attempt, task_changed_error};
 use crate::users::decoy;
 use crate::visitor::FormData;
 use crate::visitor::step_form::{Paragraph, StepField, StepForm, TextInputKind};
-use futures::future::BoxFuture;
+use passquorum_async_methods::async_methods;
 use passquorum_domain::authentication::grant::MethodId;
 use passquorum_domain::authentication::method_attempt::GuessableMethod;
 use passquorum_domain::authentication::secret::SecurityAnswer;
@@ -30,6 +30,7 @@ use passquorum_domain::types::time::Span;
 /// The most answers that are read from a form. No page asks for more.
 const MAX_ANSWERS: usize = 100;
 
+#[async_methods]
 impl ActivityHandler for QuestionAuthentication {
     fn label(&self) -> &'static str {
         "Authenticate with security questions"
@@ -47,90 +48,79 @@ impl ActivityHandler for QuestionAuthentication {
         Some(MessageKey("part-questions"))
     }
 
-    fn show<'a>(
-        &'a self,
-        context: &'a RunContext<'_>,
-        _: Option<&'a FormData>,
-        texts: &'a Texts,
-    ) -> BoxFuture<'a, Result<StepForm, AppError>> {
-        Box::pin(async move { Ok(build_form(&load_questions(context, self).await?, texts)) })
+    async fn show(
+        &self,
+        context: &RunContext<'_>,
+        _: Option<&FormData>,
+        texts: &Texts,
+    ) -> Result<StepForm, AppError> {
+        Ok(build_form(&load_questions(context, self).await?, texts))
     }
 
     fn example(&self, context: &PreviewContext<'_>) -> Option<StepForm> {
         Some(build_form(&preview_questions(self, &context.policy.qa, context.language), context.texts))
     }
 
-    fn submit<'a>(
-        &'a self,
-        context: &'a RunContext<'_>,
-        form: &'a FormData,
-    ) -> BoxFuture<'a, Result<StepResult, AppError>> {
-        Box::pin(async move {
-            let mut problems = FieldErrors::default();
-            let answers = parse_answers(form, &mut problems);
-            if !problems.is_empty() {
-                return Ok(StepResult::retry(problems));
+    async fn submit(&self, context: &RunContext<'_>, form: &FormData) -> Result<StepResult, AppError> {
+        let mut problems = FieldErrors::default();
+        let answers = parse_answers(form, &mut problems);
+        if !problems.is_empty() {
+            return Ok(StepResult::retry(problems));
+        }
+        let app = context.app;
+        let attempt = count_attempt(
+            context,
+            Some(GuessableMethod::Questions),
+            answers.iter().map(SecurityAnswer::expose),
+        )
+        .await?;
+        let stored = load_profile(context).await?;
+        if matches!(stored, StoredProfile::Rewritten(_)) {
+            audit_rewritten_profile(context).await;
+        }
+        let profile = stored.into_profile();
+        let selected = select_questions(context, self, profile.as_ref())?;
+        let answer_count = answers.len();
+        let mut answers = answers;
+        // Hash at most one answer per question, so that the cost is the same with and without a profile.
+        answers.truncate(selected.texts.len());
+        let results = match (profile, selected.indices) {
+            (Some(profile), Some(indices)) => {
+                app.hasher.run(move || profile.verify(&indices, &answers)).await??
             }
-            let app = context.app;
-            let attempt = count_attempt(
-                context,
-                Some(GuessableMethod::Questions),
-                answers.iter().map(SecurityAnswer::expose),
-            )
-            .await?;
-            let stored = load_profile(context).await?;
-            if matches!(stored, StoredProfile::Rewritten(_)) {
-                audit_rewritten_profile(context).await;
+            _ => {
+                let cost = app.settings.answer_cost;
+                app.hasher.run(move || verify_dummy(&answers, cost)).await??
             }
-            let profile = stored.into_profile();
-            let selected = select_questions(context, self, profile.as_ref())?;
-            let answer_count = answers.len();
-            let mut answers = answers;
-            // Hash at most one answer per question, so that the cost is the same with and without a profile.
-            answers.truncate(selected.texts.len());
-            let results = match (profile, selected.indices) {
-                (Some(profile), Some(indices)) => {
-                    app.hasher.run(move || profile.verify(&indices, &answers)).await??
-                }
-                _ => {
-                    let cost = app.settings.answer_cost;
-                    app.hasher.run(move || verify_dummy(&answers, cost)).await??
-                }
-            };
-            // A step that asked no question proves nothing.
-            let question_count = selected.texts.len();
-            let all_correct = question_count > 0
-                && answer_count == question_count
-                && results.len() == question_count
-                && results.iter().all(|is_correct| *is_correct);
-            let detail = failure::detail(&context.audit_note(), &[failure::QUESTIONS, failure::WRONG]);
-            attempt.commit_result(&app.ports, (!all_correct).then_some(detail)).await?;
-            if all_correct {
-                return Ok(StepResult::passed().by_method(MethodId::Answers));
+        };
+        // A step that asked no question proves nothing.
+        let question_count = selected.texts.len();
+        let all_correct = question_count > 0
+            && answer_count == question_count
+            && results.len() == question_count
+            && results.iter().all(|is_correct| *is_correct);
+        let detail = failure::detail(&context.audit_note(), &[failure::QUESTIONS, failure::WRONG]);
+        attempt.commit_result(&app.ports, (!all_correct).then_some(detail)).await?;
+        if all_correct {
+            return Ok(StepResult::passed().by_method(MethodId::Answers));
+        }
+        if self.name_wrong {
+            for (index, _) in results.iter().enumerate().filter(|(_, is_correct)| !**is_correct) {
+                problems.add(format!("answer-{index}"), text::WRONG_ANSWER);
             }
-            if self.name_wrong {
-                for (index, _) in results.iter().enumerate().filter(|(_, is_correct)| !**is_correct) {
-                    problems.add(format!("answer-{index}"), text::WRONG_ANSWER);
-                }
-            }
-            problems
-                .add("", attempt.attempts_left_message(text::WRONG_ANSWERS, context.policy()?, &app.ports)?);
-            Ok(StepResult::retry(problems))
-        })
+        }
+        problems.add("", attempt.attempts_left_message(text::WRONG_ANSWERS, context.policy()?, &app.ports)?);
+        Ok(StepResult::retry(problems))
     }
 
-    fn obstacle<'a>(
-        &'a self,
-        context: &'a RunContext<'_>,
-    ) -> BoxFuture<'a, Result<Option<&'static str>, AppError>> {
-        Box::pin(async move {
-            const NOT_REGISTERED: &str = "The user cannot pass: they have not registered, or have registered too few of these questions.";
-            let profile = load_profile(context).await?.into_profile();
-            let passes = select_questions(context, self, profile.as_ref())?
-                .indices
-                .is_some_and(|indices| !indices.is_empty());
-            Ok((!passes || context.is_suspended(&MethodId::Answers)).then_some(NOT_REGISTERED))
-        })
+    async fn obstacle(&self, context: &RunContext<'_>) -> Result<Option<&'static str>, AppError> {
+        const NOT_REGISTERED: &str =
+            "The user cannot pass: they have not registered, or have registered too few of these questions.";
+        let profile = load_profile(context).await?.into_profile();
+        let passes = select_questions(context, self, profile.as_ref())?
+            .indices
+            .is_some_and(|indices| !indices.is_empty());
+        Ok((!passes || context.is_suspended(&MethodId::Answers)).then_some(NOT_REGISTERED))
     }
 }
 

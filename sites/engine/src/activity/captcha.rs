@@ -17,7 +17,7 @@ use crate::visitor::FormData;
 use crate::visitor::origin::VisitorOrigin;
 use crate::visitor::step_form::{InputKind, Paragraph, StepField, StepForm, TextInputKind};
 use data_encoding::HEXLOWER;
-use futures::future::BoxFuture;
+use passquorum_async_methods::async_methods;
 use passquorum_domain::policy::workflow::Captcha;
 use passquorum_domain::types::time::{Span, Timestamp};
 use subtle::ConstantTimeEq as _;
@@ -25,6 +25,7 @@ use subtle::ConstantTimeEq as _;
 /// The form field that sends the challenge back.
 const CHALLENGE_FIELD: &str = "challenge";
 
+#[async_methods]
 impl ActivityHandler for Captcha {
     fn label(&self) -> &'static str {
         "Display CAPTCHA"
@@ -61,31 +62,23 @@ impl ActivityHandler for Captcha {
         Some(MessageKey("part-captcha"))
     }
 
-    fn show<'a>(
-        &'a self,
-        context: &'a RunContext<'_>,
-        input: Option<&'a FormData>,
-        texts: &'a Texts,
-    ) -> BoxFuture<'a, Result<StepForm, AppError>> {
-        Box::pin(async move {
-            let challenge = CaptchaCheck::for_step(context, *self).page_challenge(input)?;
-            Ok(build_form(challenge.text, self.difficulty, challenge.terms, pause_seconds(*self), texts))
-        })
+    async fn show(
+        &self,
+        context: &RunContext<'_>,
+        input: Option<&FormData>,
+        texts: &Texts,
+    ) -> Result<StepForm, AppError> {
+        let challenge = CaptchaCheck::for_step(context, *self).page_challenge(input)?;
+        Ok(build_form(challenge.text, self.difficulty, challenge.terms, pause_seconds(*self), texts))
     }
 
     fn example(&self, context: &PreviewContext<'_>) -> Option<StepForm> {
         Some(build_form("example".to_owned(), self.difficulty, (3, 4), pause_seconds(*self), context.texts))
     }
 
-    fn submit<'a>(
-        &'a self,
-        context: &'a RunContext<'_>,
-        form: &'a FormData,
-    ) -> BoxFuture<'a, Result<StepResult, AppError>> {
-        Box::pin(async move {
-            let problems = CaptchaCheck::for_step(context, *self).verify(form).await?;
-            Ok(if problems.is_empty() { StepResult::passed() } else { StepResult::retry(problems) })
-        })
+    async fn submit(&self, context: &RunContext<'_>, form: &FormData) -> Result<StepResult, AppError> {
+        let problems = CaptchaCheck::for_step(context, *self).verify(form).await?;
+        Ok(if problems.is_empty() { StepResult::passed() } else { StepResult::retry(problems) })
     }
 
     fn retains_input(&self, field: &str) -> bool {

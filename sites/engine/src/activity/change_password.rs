@@ -13,12 +13,13 @@ use crate::passwords::UserRules;
 use crate::run::{ActivityState, RunContext, StepResult, prepare_change, proof_basis};
 use crate::visitor::FormData;
 use crate::visitor::step_form::StepForm;
-use futures::future::BoxFuture;
+use passquorum_async_methods::async_methods;
 use passquorum_domain::directory::UserRecord;
 use passquorum_domain::policy::workflow::{ChangePassword, PasswordAuthentication};
 use passquorum_domain::state::ticket::TicketKind;
 use passquorum_domain::types::feature_level::FeatureLevel;
 
+#[async_methods]
 impl ActivityHandler for ChangePassword {
     fn label(&self) -> &'static str {
         "Change password"
@@ -40,82 +41,69 @@ impl ActivityHandler for ChangePassword {
         Some("Would change the password.".to_owned())
     }
 
-    fn show<'a>(
-        &'a self,
-        context: &'a RunContext<'_>,
-        _: Option<&'a FormData>,
-        texts: &'a Texts,
-    ) -> BoxFuture<'a, Result<StepForm, AppError>> {
-        Box::pin(async move {
-            let rules = page_rules(context).await?;
-            if verifies_first(context) {
-                return Ok(check_password::build_form(texts));
-            }
-            new_password::show(context, true, &rules, texts).await
-        })
+    async fn show(
+        &self,
+        context: &RunContext<'_>,
+        _: Option<&FormData>,
+        texts: &Texts,
+    ) -> Result<StepForm, AppError> {
+        let rules = page_rules(context).await?;
+        if verifies_first(context) {
+            return Ok(check_password::build_form(texts));
+        }
+        new_password::show(context, true, &rules, texts).await
     }
 
     fn example(&self, context: &PreviewContext<'_>) -> Option<StepForm> {
         Some(new_password::preview(true, context))
     }
 
-    fn submit<'a>(
-        &'a self,
-        context: &'a RunContext<'_>,
-        form: &'a FormData,
-    ) -> BoxFuture<'a, Result<StepResult, AppError>> {
-        Box::pin(async move {
-            if verifies_first(context) && form.text("current").is_none() {
-                return verify_user(context, form).await;
-            }
-            let mut problems = FieldErrors::default();
-            let current = problems.check("current", form.password("current"));
-            let new = new_password::parse(form, &mut problems);
-            let (Some(current), Some(new)) = (current, new) else { return Ok(StepResult::retry(problems)) };
-            if current.expose() == new.expose() {
-                problems.add("new", text::SAME_AS_CURRENT);
-            }
-            // A refusal before the proof costs no attempt, but it may use only rules that hold for every name.
-            if !new_password::has_password_policies(context) {
-                let rules = UserRules::for_anonymous(context.config(), context.policy()?);
-                rules.validate(context.app, &new, None, context.language(), &mut problems).await?;
-            }
-            if !problems.is_empty() {
-                return Ok(StepResult::retry(problems));
-            }
-            if let PasswordCheckOutcome::Wrong(attempt) =
-                check_password::verify_password(context, &current).await?
-            {
-                problems.add(
-                    "current",
-                    attempt.attempts_left_message(
-                        text::WRONG_PASSWORD,
-                        context.policy()?,
-                        &context.app.ports,
-                    )?,
-                );
-                return Ok(StepResult::retry(problems));
-            }
-            let user = context.require_user()?.clone();
-            proof_basis::check_no_objection(context)?;
-            new_password::check_may_change(context).await?;
-            let rules = new_password::load_rules(context).await?;
-            let Some(accepted) =
-                rules.validate(context.app, &new, Some(&current), context.language(), &mut problems).await?
-            else {
-                return Ok(StepResult::retry(problems));
-            };
-            let ports = context.app.ports.clone();
-            let directory = context.open_directory(&user).await?;
-            let reuse = rules.min_age_refusal(&ports, &*directory).await.or(accepted.reuse_refusal());
-            let delivery = context.prepare_delivery(&new, context.connected_accounts().await?).await?;
-            let work = async move {
-                accepted.set_with(directory.change_password(&user, &current, &new), &ports, &*directory).await
-            };
-            let ticketed = delivery.run_after(prepare_change(context, TicketKind::Change, work).await?);
-            hooks::execute_ticketed(context, ticketed, |outcome| new_password::step_result(outcome, reuse))
-                .await
-        })
+    async fn submit(&self, context: &RunContext<'_>, form: &FormData) -> Result<StepResult, AppError> {
+        if verifies_first(context) && form.text("current").is_none() {
+            return verify_user(context, form).await;
+        }
+        let mut problems = FieldErrors::default();
+        let current = problems.check("current", form.password("current"));
+        let new = new_password::parse(form, &mut problems);
+        let (Some(current), Some(new)) = (current, new) else { return Ok(StepResult::retry(problems)) };
+        if current.expose() == new.expose() {
+            problems.add("new", text::SAME_AS_CURRENT);
+        }
+        // A refusal before the proof costs no attempt, but it may use only rules that hold for every name.
+        if !new_password::has_password_policies(context) {
+            let rules = UserRules::for_anonymous(context.config(), context.policy()?);
+            rules.validate(context.app, &new, None, context.language(), &mut problems).await?;
+        }
+        if !problems.is_empty() {
+            return Ok(StepResult::retry(problems));
+        }
+        if let PasswordCheckOutcome::Wrong(attempt) =
+            check_password::verify_password(context, &current).await?
+        {
+            problems.add(
+                "current",
+                attempt.attempts_left_message(text::WRONG_PASSWORD, context.policy()?, &context.app.ports)?,
+            );
+            return Ok(StepResult::retry(problems));
+        }
+        let user = context.require_user()?.clone();
+        proof_basis::check_no_objection(context)?;
+        new_password::check_may_change(context).await?;
+        let rules = new_password::load_rules(context).await?;
+        let Some(accepted) =
+            rules.validate(context.app, &new, Some(&current), context.language(), &mut problems).await?
+        else {
+            return Ok(StepResult::retry(problems));
+        };
+        let ports = context.app.ports.clone();
+        let directory = context.open_directory(&user).await?;
+        let reuse = rules.min_age_refusal(&ports, &*directory).await.or(accepted.reuse_refusal());
+        let delivery = context.prepare_delivery(&new, context.connected_accounts().await?).await?;
+        let work = async move {
+            accepted.set_with(directory.change_password(&user, &current, &new), &ports, &*directory).await
+        };
+        let ticketed = delivery.run_after(prepare_change(context, TicketKind::Change, work).await?);
+        hooks::execute_ticketed(context, ticketed, |outcome| new_password::step_result(outcome, reuse)).await
     }
 }
 

@@ -9,9 +9,10 @@ use crate::methods::{MethodOutcome, method_for, method_id};
 use crate::run::{ActivityState, RunContext, StepResult};
 use crate::visitor::FormData;
 use crate::visitor::step_form::StepForm;
-use futures::future::BoxFuture;
+use passquorum_async_methods::async_methods;
 use passquorum_domain::policy::workflow::{Factor, FactorAuthentication, MethodStrength};
 
+#[async_methods]
 impl ActivityHandler for FactorAuthentication {
     fn label(&self) -> &'static str {
         "Authenticate with a strong method"
@@ -40,44 +41,33 @@ impl ActivityHandler for FactorAuthentication {
         Some(MessageKey("part-methods"))
     }
 
-    fn show<'a>(
-        &'a self,
-        context: &'a RunContext<'_>,
-        _: Option<&'a FormData>,
-        _: &'a Texts,
-    ) -> BoxFuture<'a, Result<StepForm, AppError>> {
-        Box::pin(async move {
-            let method = method_for(&self.factor, &context.config().general.factors)?;
-            method.build_form(&context.identity_claim(&self.factor)).await
-        })
+    async fn show(
+        &self,
+        context: &RunContext<'_>,
+        _: Option<&FormData>,
+        _: &Texts,
+    ) -> Result<StepForm, AppError> {
+        let method = method_for(&self.factor, &context.config().general.factors)?;
+        method.build_form(&context.identity_claim(&self.factor)).await
     }
 
     fn example(&self, context: &PreviewContext<'_>) -> Option<StepForm> {
         Some(method_for(&self.factor, context.factors).ok()?.preview(context.texts))
     }
 
-    fn submit<'a>(
-        &'a self,
-        context: &'a RunContext<'_>,
-        form: &'a FormData,
-    ) -> BoxFuture<'a, Result<StepResult, AppError>> {
-        Box::pin(prove(context, &self.factor, form, StepResult::passed()))
+    async fn submit(&self, context: &RunContext<'_>, form: &FormData) -> Result<StepResult, AppError> {
+        prove(context, &self.factor, form, StepResult::passed()).await
     }
 
-    fn obstacle<'a>(
-        &'a self,
-        context: &'a RunContext<'_>,
-    ) -> BoxFuture<'a, Result<Option<&'static str>, AppError>> {
-        Box::pin(async move {
-            let settings = &context.config().general.factors;
-            if method_for(&self.factor, settings).is_err() {
-                return Ok(Some("This method is not set up."));
-            }
-            let is_registered =
-                methods::is_available(&self.factor, settings, context.identity_claim(&self.factor).owner())
-                    .await?;
-            Ok((!is_registered).then_some("The user has not registered this method."))
-        })
+    async fn obstacle(&self, context: &RunContext<'_>) -> Result<Option<&'static str>, AppError> {
+        let settings = &context.config().general.factors;
+        if method_for(&self.factor, settings).is_err() {
+            return Ok(Some("This method is not set up."));
+        }
+        let is_registered =
+            methods::is_available(&self.factor, settings, context.identity_claim(&self.factor).owner())
+                .await?;
+        Ok((!is_registered).then_some("The user has not registered this method."))
     }
 }
 

@@ -12,7 +12,7 @@ use crate::methods::passcodes::PasscodeSource;
 use crate::run::{RunContext, RunSubject, StepResult, proof_basis};
 use crate::visitor::FormData;
 use crate::visitor::step_form::{Paragraph, StepField, StepForm, TextInputKind};
-use futures::future::BoxFuture;
+use passquorum_async_methods::async_methods;
 use passquorum_domain::authentication::passcode::PasscodeText;
 use passquorum_domain::directory::UserRecord;
 use passquorum_domain::policy::workflow::PasscodeAuthentication;
@@ -21,6 +21,7 @@ use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::KeyedHash;
 use passquorum_domain::types::time::Timestamp;
 
+#[async_methods]
 impl ActivityHandler for PasscodeAuthentication {
     fn label(&self) -> &'static str {
         "Authenticate with a temporary access code"
@@ -42,89 +43,77 @@ impl ActivityHandler for PasscodeAuthentication {
         Some("Would use up the temporary access code.".to_owned())
     }
 
-    fn show<'a>(
-        &'a self,
-        _: &'a RunContext<'_>,
-        _: Option<&'a FormData>,
-        texts: &'a Texts,
-    ) -> BoxFuture<'a, Result<StepForm, AppError>> {
-        Box::pin(async move { Ok(build_form(texts)) })
+    async fn show(
+        &self,
+        _: &RunContext<'_>,
+        _: Option<&FormData>,
+        texts: &Texts,
+    ) -> Result<StepForm, AppError> {
+        Ok(build_form(texts))
     }
 
     fn example(&self, context: &PreviewContext<'_>) -> Option<StepForm> {
         Some(build_form(context.texts))
     }
 
-    fn submit<'a>(
-        &'a self,
-        context: &'a RunContext<'_>,
-        form: &'a FormData,
-    ) -> BoxFuture<'a, Result<StepResult, AppError>> {
-        Box::pin(async move {
-            let mut problems = FieldErrors::default();
-            let Ok(input) = PasscodeText::parse(form.text("passcode").unwrap_or("")) else {
-                let min_len = PasscodeText::MIN_LENGTH;
-                let max_len = PasscodeText::MAX_LENGTH;
-                problems.add(
-                    "passcode",
-                    MessageKey("not-a-passcode").with("least", min_len).with("most", max_len),
+    async fn submit(&self, context: &RunContext<'_>, form: &FormData) -> Result<StepResult, AppError> {
+        let mut problems = FieldErrors::default();
+        let Ok(input) = PasscodeText::parse(form.text("passcode").unwrap_or("")) else {
+            let min_len = PasscodeText::MIN_LENGTH;
+            let max_len = PasscodeText::MAX_LENGTH;
+            problems
+                .add("passcode", MessageKey("not-a-passcode").with("least", min_len).with("most", max_len));
+            return Ok(StepResult::retry(problems));
+        };
+        let (source, secret) = resolve_passcode(context, &input).await?;
+        let to_action = |subject, secret| Action::SpendPasscode { subject, secret };
+        let result = spend_code(
+            context,
+            "passcode",
+            text::WRONG_PASSCODE,
+            secret,
+            input.guessable_method(),
+            to_action,
+        )
+        .await?;
+        if result.is_passed() {
+            if source == PasscodeSource::Administrator
+                && context.standing().await?.passcode_needs_password(context.config())
+            {
+                return Err(
+                    AppError::new(ErrorCode::Forbidden).with_message(MessageKey("passcode-only-at-sign-in"))
                 );
-                return Ok(StepResult::retry(problems));
-            };
-            let (source, secret) = resolve_passcode(context, &input).await?;
-            let to_action = |subject, secret| Action::SpendPasscode { subject, secret };
-            let result = spend_code(
-                context,
-                "passcode",
-                text::WRONG_PASSCODE,
-                secret,
-                input.guessable_method(),
-                to_action,
-            )
-            .await?;
-            if result.is_passed() {
-                if source == PasscodeSource::Administrator
-                    && context.standing().await?.passcode_needs_password(context.config())
-                {
-                    return Err(AppError::new(ErrorCode::Forbidden)
-                        .with_message(MessageKey("passcode-only-at-sign-in")));
-                }
-                // The user may have become privileged after the assignment.
-                if source == PasscodeSource::Helpdesk {
-                    let status = context.standing().await?;
-                    if status.may_be_privileged() {
-                        let reason = if status.is_unknown() {
-                            MessageKey("standing-unknown")
-                        } else {
-                            text::PASSCODE_NOT_FOR_STAFF
-                        };
-                        return Err(AppError::new(ErrorCode::Forbidden).with_message(reason));
-                    }
-                }
-                proof_basis::verify_after_proof(context).await?;
-                private_address::drop_after_passcode(context).await?;
-            } else if let Some(from) = find_delay_end(context, &secret) {
-                problems.add(
-                    "passcode",
-                    MessageKey("passcode-not-yet").with("from", passcodes::round_up_start(from)),
-                );
-                return Ok(StepResult::retry(problems));
             }
-            Ok(result)
-        })
+            // The user may have become privileged after the assignment.
+            if source == PasscodeSource::Helpdesk {
+                let status = context.standing().await?;
+                if status.may_be_privileged() {
+                    let reason = if status.is_unknown() {
+                        MessageKey("standing-unknown")
+                    } else {
+                        text::PASSCODE_NOT_FOR_STAFF
+                    };
+                    return Err(AppError::new(ErrorCode::Forbidden).with_message(reason));
+                }
+            }
+            proof_basis::verify_after_proof(context).await?;
+            private_address::drop_after_passcode(context).await?;
+        } else if let Some(from) = find_delay_end(context, &secret) {
+            problems.add(
+                "passcode",
+                MessageKey("passcode-not-yet").with("from", passcodes::round_up_start(from)),
+            );
+            return Ok(StepResult::retry(problems));
+        }
+        Ok(result)
     }
 
-    fn obstacle<'a>(
-        &'a self,
-        context: &'a RunContext<'_>,
-    ) -> BoxFuture<'a, Result<Option<&'static str>, AppError>> {
-        Box::pin(async move {
-            let ports = &context.app.ports;
-            let state = ports.current_state().await?;
-            let has_passcode =
-                state.passcode(context.subject(), ports.now()).is_some_and(|stored| stored.link.is_none());
-            Ok((!has_passcode).then_some("The user currently has no temporary access code."))
-        })
+    async fn obstacle(&self, context: &RunContext<'_>) -> Result<Option<&'static str>, AppError> {
+        let ports = &context.app.ports;
+        let state = ports.current_state().await?;
+        let has_passcode =
+            state.passcode(context.subject(), ports.now()).is_some_and(|stored| stored.link.is_none());
+        Ok((!has_passcode).then_some("The user currently has no temporary access code."))
     }
 }
 

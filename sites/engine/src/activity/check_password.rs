@@ -8,12 +8,13 @@ use crate::locale::{MessageKey, Texts, text};
 use crate::run::{RunContext, StepResult, count_attempt};
 use crate::visitor::FormData;
 use crate::visitor::step_form::{Paragraph, StepField, StepForm, TextInputKind};
-use futures::future::BoxFuture;
+use passquorum_async_methods::async_methods;
 use passquorum_domain::authentication::method_attempt::GuessableMethod;
 use passquorum_domain::authentication::secret::Password;
 use passquorum_domain::policy::workflow::PasswordAuthentication;
 use passquorum_domain::ports::PasswordCheck;
 
+#[async_methods]
 impl ActivityHandler for PasswordAuthentication {
     fn label(&self) -> &'static str {
         "Authenticate with password"
@@ -31,44 +32,38 @@ impl ActivityHandler for PasswordAuthentication {
         Some(MessageKey("part-password"))
     }
 
-    fn show<'a>(
-        &'a self,
-        _: &'a RunContext<'_>,
-        _: Option<&'a FormData>,
-        texts: &'a Texts,
-    ) -> BoxFuture<'a, Result<StepForm, AppError>> {
-        Box::pin(async move { Ok(build_form(texts)) })
+    async fn show(
+        &self,
+        _: &RunContext<'_>,
+        _: Option<&FormData>,
+        texts: &Texts,
+    ) -> Result<StepForm, AppError> {
+        Ok(build_form(texts))
     }
 
     fn example(&self, context: &PreviewContext<'_>) -> Option<StepForm> {
         Some(build_form(context.texts))
     }
 
-    fn submit<'a>(
-        &'a self,
-        context: &'a RunContext<'_>,
-        form: &'a FormData,
-    ) -> BoxFuture<'a, Result<StepResult, AppError>> {
-        Box::pin(async move {
-            let mut problems = FieldErrors::default();
-            let Some(password) = problems.check("password", form.password("password")) else {
-                return Ok(StepResult::retry(problems));
-            };
-            match verify_password(context, &password).await? {
-                PasswordCheckOutcome::Correct => Ok(StepResult::passed()),
-                PasswordCheckOutcome::Wrong(attempt) => {
-                    problems.add(
-                        "password",
-                        attempt.attempts_left_message(
-                            text::WRONG_PASSWORD,
-                            context.policy()?,
-                            &context.app.ports,
-                        )?,
-                    );
-                    Ok(StepResult::retry(problems))
-                }
+    async fn submit(&self, context: &RunContext<'_>, form: &FormData) -> Result<StepResult, AppError> {
+        let mut problems = FieldErrors::default();
+        let Some(password) = problems.check("password", form.password("password")) else {
+            return Ok(StepResult::retry(problems));
+        };
+        match verify_password(context, &password).await? {
+            PasswordCheckOutcome::Correct => Ok(StepResult::passed()),
+            PasswordCheckOutcome::Wrong(attempt) => {
+                problems.add(
+                    "password",
+                    attempt.attempts_left_message(
+                        text::WRONG_PASSWORD,
+                        context.policy()?,
+                        &context.app.ports,
+                    )?,
+                );
+                Ok(StepResult::retry(problems))
             }
-        })
+        }
     }
 }
 

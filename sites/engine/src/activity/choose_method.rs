@@ -15,7 +15,7 @@ use crate::methods::factor_status::FactorStatus;
 use crate::run::{ActivityState, RunContext, StepResult};
 use crate::visitor::FormData;
 use crate::visitor::step_form::{InputKind, Paragraph, StepButton, StepChoice, StepField, StepForm};
-use futures::future::BoxFuture;
+use passquorum_async_methods::async_methods;
 use passquorum_domain::config::factors::FactorSettings;
 use passquorum_domain::policy::workflow::{Activity, AuthenticationMethod, AuthenticationMethods, Factor};
 use passquorum_domain::types::error_code::ErrorCode;
@@ -25,6 +25,7 @@ use remaining::{OfferedMethod, RemainingMethods};
 /// The field of the button that leads back to the choice.
 const OTHER_METHOD_BUTTON: &str = "other";
 
+#[async_methods]
 impl ActivityHandler for AuthenticationMethods {
     fn label(&self) -> &'static str {
         "Authentication methods"
@@ -42,85 +43,69 @@ impl ActivityHandler for AuthenticationMethods {
         Some(MessageKey("part-methods"))
     }
 
-    fn show<'a>(
-        &'a self,
-        context: &'a RunContext<'_>,
-        input: Option<&'a FormData>,
-        texts: &'a Texts,
-    ) -> BoxFuture<'a, Result<StepForm, AppError>> {
-        Box::pin(async move {
-            if let Some((_, method)) = selected_method(context, self) {
-                let page = handler(&method.to_activity()).show(context, input, texts).await?;
-                return Ok(with_back_button(page, texts));
-            }
-            if needs_legacy_form(context) {
-                return Ok(build_legacy_form(&self.offered, texts));
-            }
-            let texts = context.texts();
-            let has_passed = context.progress.activity_state.passed_methods != 0;
-            let mut form = build_form(
-                &available_methods(context, self).await?,
-                &context.config().general.factors,
-                &texts,
-            );
-            if has_passed {
-                form.title = texts.text("methods-another-title");
-                form.text = vec![Paragraph::muted([texts.text("methods-another-lead")])];
-            } else if self.needs.missing_count(&[]) > 1 {
-                let has_passkey = self.offered.contains(&AuthenticationMethod::Factor(Factor::Passkey));
-                let needed = match self.needs.passkey_suffices && has_passkey {
-                    true => MessageKey("methods-needed-or-passkey"),
-                    false => MessageKey("methods-needed"),
-                };
-                form.text.push(texts.format(&needed.with("count", self.needs.missing_count(&[]))).into());
-            }
-            Ok(form)
-        })
+    async fn show(
+        &self,
+        context: &RunContext<'_>,
+        input: Option<&FormData>,
+        texts: &Texts,
+    ) -> Result<StepForm, AppError> {
+        if let Some((_, method)) = selected_method(context, self) {
+            let page = handler(&method.to_activity()).show(context, input, texts).await?;
+            return Ok(with_back_button(page, texts));
+        }
+        if needs_legacy_form(context) {
+            return Ok(build_legacy_form(&self.offered, texts));
+        }
+        let texts = context.texts();
+        let has_passed = context.progress.activity_state.passed_methods != 0;
+        let mut form =
+            build_form(&available_methods(context, self).await?, &context.config().general.factors, &texts);
+        if has_passed {
+            form.title = texts.text("methods-another-title");
+            form.text = vec![Paragraph::muted([texts.text("methods-another-lead")])];
+        } else if self.needs.missing_count(&[]) > 1 {
+            let has_passkey = self.offered.contains(&AuthenticationMethod::Factor(Factor::Passkey));
+            let needed = match self.needs.passkey_suffices && has_passkey {
+                true => MessageKey("methods-needed-or-passkey"),
+                false => MessageKey("methods-needed"),
+            };
+            form.text.push(texts.format(&needed.with("count", self.needs.missing_count(&[]))).into());
+        }
+        Ok(form)
     }
 
     fn example(&self, context: &PreviewContext<'_>) -> Option<StepForm> {
         Some(build_form(&remaining::with_indices(&self.offered), context.factors, context.texts))
     }
 
-    fn submit<'a>(
-        &'a self,
-        context: &'a RunContext<'_>,
-        form: &'a FormData,
-    ) -> BoxFuture<'a, Result<StepResult, AppError>> {
-        Box::pin(async move {
-            let Some((index, method)) = selected_method(context, self) else {
-                return select_method(context, self, form).await;
-            };
-            if form.text(OTHER_METHOD_BUTTON).is_some() {
-                // The run still remembers that a code was sent by email.
-                let state =
-                    ActivityState { method: None, pending: None, ..context.progress.activity_state.clone() };
-                return Ok(StepResult::stay(state));
-            }
-            let result = handler(&method.to_activity()).submit(context, form).await?;
-            if !result.is_passed() {
-                return Ok(result);
-            }
-            Ok(StepResult {
-                strength: result.strength,
-                method: result.method,
-                ..complete_method(context, self, index).await?
-            })
+    async fn submit(&self, context: &RunContext<'_>, form: &FormData) -> Result<StepResult, AppError> {
+        let Some((index, method)) = selected_method(context, self) else {
+            return select_method(context, self, form).await;
+        };
+        if form.text(OTHER_METHOD_BUTTON).is_some() {
+            // The run still remembers that a code was sent by email.
+            let state =
+                ActivityState { method: None, pending: None, ..context.progress.activity_state.clone() };
+            return Ok(StepResult::stay(state));
+        }
+        let result = handler(&method.to_activity()).submit(context, form).await?;
+        if !result.is_passed() {
+            return Ok(result);
+        }
+        Ok(StepResult {
+            strength: result.strength,
+            method: result.method,
+            ..complete_method(context, self, index).await?
         })
     }
 
-    fn obstacle<'a>(
-        &'a self,
-        context: &'a RunContext<'_>,
-    ) -> BoxFuture<'a, Result<Option<&'static str>, AppError>> {
-        Box::pin(async move {
-            Ok(match RemainingMethods::for_user(context, self, 0).await? {
-                RemainingMethods::TooFew if self.accepts_any_one() => {
-                    Some("The user cannot use any of these methods.")
-                }
-                RemainingMethods::TooFew => Some("The user cannot use enough of these methods."),
-                RemainingMethods::Nothing | RemainingMethods::OneOf(_) => None,
-            })
+    async fn obstacle(&self, context: &RunContext<'_>) -> Result<Option<&'static str>, AppError> {
+        Ok(match RemainingMethods::for_user(context, self, 0).await? {
+            RemainingMethods::TooFew if self.accepts_any_one() => {
+                Some("The user cannot use any of these methods.")
+            }
+            RemainingMethods::TooFew => Some("The user cannot use enough of these methods."),
+            RemainingMethods::Nothing | RemainingMethods::OneOf(_) => None,
         })
     }
 }

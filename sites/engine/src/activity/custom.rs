@@ -9,7 +9,7 @@ use crate::locale::{Message, MessageKey, Texts};
 use crate::run::{NextStep, RunContext, StepResult, TicketedOutcome, prepare_change};
 use crate::visitor::FormData;
 use crate::visitor::step_form::{InputKind, Paragraph, StepChoice, StepField, StepForm, TextInputKind};
-use futures::future::BoxFuture;
+use passquorum_async_methods::async_methods;
 use passquorum_domain::directory::UserRecord;
 use passquorum_domain::policy::workflow::{
     ControlInputError, ControlKind, CustomActivity, FormControl, Identifier, TextBounds,
@@ -18,6 +18,7 @@ use passquorum_domain::state::ticket::TicketKind;
 use passquorum_domain::types::language::Language;
 use serde::{Deserialize, Serialize};
 
+#[async_methods]
 impl ActivityHandler for CustomActivity {
     fn label(&self) -> &'static str {
         "Custom activity"
@@ -40,46 +41,40 @@ impl ActivityHandler for CustomActivity {
         Some(format!("Would run the command {command} on the node."))
     }
 
-    fn show<'a>(
-        &'a self,
-        context: &'a RunContext<'_>,
-        input: Option<&'a FormData>,
-        texts: &'a Texts,
-    ) -> BoxFuture<'a, Result<StepForm, AppError>> {
-        Box::pin(async move { Ok(build_form(load_form(context, self, input).await?, texts)) })
+    async fn show(
+        &self,
+        context: &RunContext<'_>,
+        input: Option<&FormData>,
+        texts: &Texts,
+    ) -> Result<StepForm, AppError> {
+        Ok(build_form(load_form(context, self, input).await?, texts))
     }
 
     fn example(&self, context: &PreviewContext<'_>) -> Option<StepForm> {
         Some(build_form(localize_form(self, context.language, Vec::new(), None), context.texts))
     }
 
-    fn submit<'a>(
-        &'a self,
-        context: &'a RunContext<'_>,
-        form: &'a FormData,
-    ) -> BoxFuture<'a, Result<StepResult, AppError>> {
-        Box::pin(async move {
-            let mut problems = FieldErrors::default();
-            let input = parse_input(self, context.language(), form, &mut problems);
-            if !problems.is_empty() {
-                return Ok(StepResult::retry(problems));
+    async fn submit(&self, context: &RunContext<'_>, form: &FormData) -> Result<StepResult, AppError> {
+        let mut problems = FieldErrors::default();
+        let input = parse_input(self, context.language(), form, &mut problems);
+        if !problems.is_empty() {
+            return Ok(StepResult::retry(problems));
+        }
+        let script = PreparedScript::for_run(context, &self.script, &self.reads).await?;
+        let values = match script.pre_execute(&without_secrets(self, &input)).await? {
+            Ok(values) => values,
+            Err(reason) => return Ok(StepResult::retry(refusal_field_errors(reason))),
+        };
+        let Some(command) = &self.command else { return Ok(StepResult::scripted(values)) };
+        let work = script.run_command(command, input, values);
+        Ok(match prepare_change(context, TicketKind::RunCommand, work).await?.await? {
+            TicketedOutcome::Done((None, values)) => StepResult::scripted(values),
+            TicketedOutcome::Done((Some(reason), _)) => {
+                StepResult::after_ticket(NextStep::Retry(refusal_field_errors(reason)))
             }
-            let script = PreparedScript::for_run(context, &self.script, &self.reads).await?;
-            let values = match script.pre_execute(&without_secrets(self, &input)).await? {
-                Ok(values) => values,
-                Err(reason) => return Ok(StepResult::retry(refusal_field_errors(reason))),
-            };
-            let Some(command) = &self.command else { return Ok(StepResult::scripted(values)) };
-            let work = script.run_command(command, input, values);
-            Ok(match prepare_change(context, TicketKind::RunCommand, work).await?.await? {
-                TicketedOutcome::Done((None, values)) => StepResult::scripted(values),
-                TicketedOutcome::Done((Some(reason), _)) => {
-                    StepResult::after_ticket(NextStep::Retry(refusal_field_errors(reason)))
-                }
-                TicketedOutcome::Refused(error) => StepResult::failed(error.into()),
-                TicketedOutcome::Unknown => StepResult::unknown(),
-                TicketedOutcome::NotOpened(error) => StepResult::failed(error),
-            })
+            TicketedOutcome::Refused(error) => StepResult::failed(error.into()),
+            TicketedOutcome::Unknown => StepResult::unknown(),
+            TicketedOutcome::NotOpened(error) => StepResult::failed(error),
         })
     }
 

@@ -13,7 +13,7 @@ use crate::visitor::FormData;
 use crate::visitor::step_form::{
     InputKind, Legend, Paragraph, StepButton, StepChoice, StepField, StepFieldGroup, StepForm, TextInputKind,
 };
-use futures::future::BoxFuture;
+use passquorum_async_methods::async_methods;
 use passquorum_domain::directory::UserRecord;
 use passquorum_domain::policy::profile::RequirementsDigest;
 use passquorum_domain::policy::qa::{
@@ -27,6 +27,7 @@ use passquorum_domain::types::ids::QuestionId;
 use passquorum_domain::types::language::Language;
 use serde::{Deserialize, Serialize};
 
+#[async_methods]
 impl ActivityHandler for EditProfile {
     fn label(&self) -> &'static str {
         "Edit security questions"
@@ -59,24 +60,22 @@ impl ActivityHandler for EditProfile {
         Some("Would store the new security questions and answers.".to_owned())
     }
 
-    fn show<'a>(
-        &'a self,
-        context: &'a RunContext<'_>,
-        input: Option<&'a FormData>,
-        texts: &'a Texts,
-    ) -> BoxFuture<'a, Result<StepForm, AppError>> {
-        Box::pin(async move {
-            if let Some(page) = confirm::show_if_needed(context).await? {
-                return Ok(page);
-            }
-            let qa = &context.policy()?.qa;
-            Ok(build_form(
-                load_slots(context, qa, input).await?,
-                qa.min_answer_length,
-                qa.min_question_length,
-                texts,
-            ))
-        })
+    async fn show(
+        &self,
+        context: &RunContext<'_>,
+        input: Option<&FormData>,
+        texts: &Texts,
+    ) -> Result<StepForm, AppError> {
+        if let Some(page) = confirm::show_if_needed(context).await? {
+            return Ok(page);
+        }
+        let qa = &context.policy()?.qa;
+        Ok(build_form(
+            load_slots(context, qa, input).await?,
+            qa.min_answer_length,
+            qa.min_question_length,
+            texts,
+        ))
     }
 
     fn example(&self, context: &PreviewContext<'_>) -> Option<StepForm> {
@@ -90,50 +89,43 @@ impl ActivityHandler for EditProfile {
         ))
     }
 
-    fn submit<'a>(
-        &'a self,
-        context: &'a RunContext<'_>,
-        form: &'a FormData,
-    ) -> BoxFuture<'a, Result<StepResult, AppError>> {
-        Box::pin(async move {
-            let permit = match confirm::obtain_permit(context, form).await? {
-                Ok(permit) => permit,
-                Err(result) => return Ok(result),
-            };
-            let qa = &context.policy()?.qa;
-            let mut problems = FieldErrors::default();
-            let answers = parse_answers(qa, context.language(), form, &mut problems);
-            if !problems.is_empty() {
-                return Ok(StepResult::retry(problems));
-            }
-            let app = context.app;
-            let user = context.require_user()?.clone();
-            let directory = context.open_directory(&user).await?;
-            let expected = directory.read_profile(&user).await?;
-            let mut salts = (0..answers.len())
-                .map(|_| {
-                    let mut salt = [0; 16];
-                    app.ports.entropy.fill(&mut salt);
-                    salt
-                })
-                .collect::<Vec<_>>()
-                .into_iter();
-            let cost = app.settings.answer_cost;
-            let sealed_answers = stored_answers::seal_all(&*app.ports.vault, user.guid, qa, &answers)?;
-            let level = app.ports.consensus.local_state().level();
-            let register =
-                move || QaProfile::from_answers(answers, level, cost, || salts.next().unwrap_or_default());
-            let profile = stored_answers::attach(app.hasher.run(register).await??, sealed_answers);
-            let former = profile_store::open(&app.ports, &user, &expected).into_profile().unwrap_or_default();
-            let profile = QaProfile { entries: profile.entries, ..former };
-            let registered = RegisteredProfile { profile, requirements: RequirementsDigest::from_policy(qa) };
-            let sealed = profile_store::seal_for(&app.ports, &user, registered, &expected)?;
-            let work = async move {
-                profile_store::write(&permit, &*directory, &user, &expected, Some(&sealed)).await
-            };
-            let ticketed = prepare_change(context, TicketKind::WriteProfile, work).await?;
-            hooks::execute_ticketed(context, ticketed, step_result).await
-        })
+    async fn submit(&self, context: &RunContext<'_>, form: &FormData) -> Result<StepResult, AppError> {
+        let permit = match confirm::obtain_permit(context, form).await? {
+            Ok(permit) => permit,
+            Err(result) => return Ok(result),
+        };
+        let qa = &context.policy()?.qa;
+        let mut problems = FieldErrors::default();
+        let answers = parse_answers(qa, context.language(), form, &mut problems);
+        if !problems.is_empty() {
+            return Ok(StepResult::retry(problems));
+        }
+        let app = context.app;
+        let user = context.require_user()?.clone();
+        let directory = context.open_directory(&user).await?;
+        let expected = directory.read_profile(&user).await?;
+        let mut salts = (0..answers.len())
+            .map(|_| {
+                let mut salt = [0; 16];
+                app.ports.entropy.fill(&mut salt);
+                salt
+            })
+            .collect::<Vec<_>>()
+            .into_iter();
+        let cost = app.settings.answer_cost;
+        let sealed_answers = stored_answers::seal_all(&*app.ports.vault, user.guid, qa, &answers)?;
+        let level = app.ports.consensus.local_state().level();
+        let register =
+            move || QaProfile::from_answers(answers, level, cost, || salts.next().unwrap_or_default());
+        let profile = stored_answers::attach(app.hasher.run(register).await??, sealed_answers);
+        let former = profile_store::open(&app.ports, &user, &expected).into_profile().unwrap_or_default();
+        let profile = QaProfile { entries: profile.entries, ..former };
+        let registered = RegisteredProfile { profile, requirements: RequirementsDigest::from_policy(qa) };
+        let sealed = profile_store::seal_for(&app.ports, &user, registered, &expected)?;
+        let work =
+            async move { profile_store::write(&permit, &*directory, &user, &expected, Some(&sealed)).await };
+        let ticketed = prepare_change(context, TicketKind::WriteProfile, work).await?;
+        hooks::execute_ticketed(context, ticketed, step_result).await
     }
 
     fn retains_input(&self, field: &str) -> bool {

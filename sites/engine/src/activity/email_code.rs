@@ -20,7 +20,7 @@ use crate::run::{ActivityState, RunContext, StepResult, task_changed_error};
 use crate::users::decoy;
 use crate::visitor::FormData;
 use crate::visitor::step_form::{Paragraph, StepButton, StepField, StepForm, TextInputKind};
-use futures::future::BoxFuture;
+use passquorum_async_methods::async_methods;
 use passquorum_domain::authentication::email_code::{EmailCodeText, NewEmailCode};
 use passquorum_domain::authentication::grant::MethodId;
 use passquorum_domain::authentication::method_attempt::GuessableMethod;
@@ -44,6 +44,7 @@ const ADDRESS_OPTIONS: &[SettingOption] = &[
     option("private-or-directory", "The private address, or the address in the directory if there is none"),
 ];
 
+#[async_methods]
 impl ActivityHandler for EmailCodeAuthentication {
     fn label(&self) -> &'static str {
         "Authenticate with a code by email"
@@ -92,22 +93,20 @@ impl ActivityHandler for EmailCodeAuthentication {
         Some(format!("Would send a code to {to}."))
     }
 
-    fn show<'a>(
-        &'a self,
-        context: &'a RunContext<'_>,
-        _: Option<&'a FormData>,
-        texts: &'a Texts,
-    ) -> BoxFuture<'a, Result<StepForm, AppError>> {
-        Box::pin(async move {
-            let to = describe_address(context, self.to).await?;
-            Ok(build_form(
-                &to,
-                context.progress.activity_state.code_sent,
-                self.digits,
-                lifetime_minutes(*self),
-                texts,
-            ))
-        })
+    async fn show(
+        &self,
+        context: &RunContext<'_>,
+        _: Option<&FormData>,
+        texts: &Texts,
+    ) -> Result<StepForm, AppError> {
+        let to = describe_address(context, self.to).await?;
+        Ok(build_form(
+            &to,
+            context.progress.activity_state.code_sent,
+            self.digits,
+            lifetime_minutes(*self),
+            texts,
+        ))
     }
 
     fn example(&self, context: &PreviewContext<'_>) -> Option<StepForm> {
@@ -115,54 +114,43 @@ impl ActivityHandler for EmailCodeAuthentication {
         Some(build_form(&to, false, self.digits, lifetime_minutes(*self), context.texts))
     }
 
-    fn submit<'a>(
-        &'a self,
-        context: &'a RunContext<'_>,
-        form: &'a FormData,
-    ) -> BoxFuture<'a, Result<StepResult, AppError>> {
-        Box::pin(async move {
-            let state = &context.progress.activity_state;
-            let is_send = form.text(SEND_BUTTON).is_some();
-            if !is_send && !state.code_sent {
-                let mut problems = FieldErrors::default();
-                problems.add("", text::NO_CODE_SENT);
-                return Ok(StepResult::retry(problems));
-            }
-            let profile = load_profile_if_needed(context, self.to).await?;
-            let is_rewritten = matches!(profile, StoredProfile::Rewritten(_));
-            let private = profile.into_private_address();
-            let purpose = CodePurpose::Identity(self.to, private.as_ref());
-            if !is_send {
-                return Ok(verify_code(context, *self, purpose, form)
-                    .await?
-                    .by_method(address_id(private.as_ref())));
-            }
-            let recipient = find_recipient(context, self.to, private.clone()).await?;
-            let to = recipient.as_ref().map(|(record, address)| (record, address));
-            if let Err(problems) = send_code(context, *self, purpose, to).await? {
-                return Ok(StepResult::retry(problems));
-            }
-            if is_rewritten {
-                audit_rewritten_profile(context).await;
-            }
-            Ok(StepResult::stay(ActivityState { code_sent: true, ..state.clone() }))
-        })
+    async fn submit(&self, context: &RunContext<'_>, form: &FormData) -> Result<StepResult, AppError> {
+        let state = &context.progress.activity_state;
+        let is_send = form.text(SEND_BUTTON).is_some();
+        if !is_send && !state.code_sent {
+            let mut problems = FieldErrors::default();
+            problems.add("", text::NO_CODE_SENT);
+            return Ok(StepResult::retry(problems));
+        }
+        let profile = load_profile_if_needed(context, self.to).await?;
+        let is_rewritten = matches!(profile, StoredProfile::Rewritten(_));
+        let private = profile.into_private_address();
+        let purpose = CodePurpose::Identity(self.to, private.as_ref());
+        if !is_send {
+            return Ok(verify_code(context, *self, purpose, form)
+                .await?
+                .by_method(address_id(private.as_ref())));
+        }
+        let recipient = find_recipient(context, self.to, private.clone()).await?;
+        let to = recipient.as_ref().map(|(record, address)| (record, address));
+        if let Err(problems) = send_code(context, *self, purpose, to).await? {
+            return Ok(StepResult::retry(problems));
+        }
+        if is_rewritten {
+            audit_rewritten_profile(context).await;
+        }
+        Ok(StepResult::stay(ActivityState { code_sent: true, ..state.clone() }))
     }
 
-    fn obstacle<'a>(
-        &'a self,
-        context: &'a RunContext<'_>,
-    ) -> BoxFuture<'a, Result<Option<&'static str>, AppError>> {
-        Box::pin(async move {
-            let private = load_profile_if_needed(context, self.to).await?.into_private_address();
-            let has_address = !context.is_suspended(&address_id(private.as_ref()))
-                && find_recipient(context, self.to, private).await?.is_some();
-            Ok((!has_address).then_some(match self.to {
-                CodeAddress::Directory => "The directory has no address for a code.",
-                CodeAddress::Private => "The user has no private address for a code.",
-                CodeAddress::PrivateOrDirectory => "The user has no address for a code.",
-            }))
-        })
+    async fn obstacle(&self, context: &RunContext<'_>) -> Result<Option<&'static str>, AppError> {
+        let private = load_profile_if_needed(context, self.to).await?.into_private_address();
+        let has_address = !context.is_suspended(&address_id(private.as_ref()))
+            && find_recipient(context, self.to, private).await?.is_some();
+        Ok((!has_address).then_some(match self.to {
+            CodeAddress::Directory => "The directory has no address for a code.",
+            CodeAddress::Private => "The user has no private address for a code.",
+            CodeAddress::PrivateOrDirectory => "The user has no address for a code.",
+        }))
     }
 }
 

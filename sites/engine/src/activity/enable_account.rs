@@ -6,11 +6,12 @@ use crate::locale::{MessageKey, Texts};
 use crate::run::{RunContext, StepResult, TicketedOutcome, prepare_change};
 use crate::visitor::FormData;
 use crate::visitor::step_form::{StepButton, StepForm};
-use futures::future::BoxFuture;
+use passquorum_async_methods::async_methods;
 use passquorum_domain::directory::UserRecord;
 use passquorum_domain::policy::workflow::EnableAccount;
 use passquorum_domain::state::ticket::TicketKind;
 
+#[async_methods]
 impl ActivityHandler for EnableAccount {
     fn label(&self) -> &'static str {
         "Enable account"
@@ -33,31 +34,25 @@ impl ActivityHandler for EnableAccount {
         Some(format!("Would enable the account.{remark}"))
     }
 
-    fn show<'a>(
-        &'a self,
-        _: &'a RunContext<'_>,
-        _: Option<&'a FormData>,
-        texts: &'a Texts,
-    ) -> BoxFuture<'a, Result<StepForm, AppError>> {
-        Box::pin(async move { Ok(build_form(texts)) })
+    async fn show(
+        &self,
+        _: &RunContext<'_>,
+        _: Option<&FormData>,
+        texts: &Texts,
+    ) -> Result<StepForm, AppError> {
+        Ok(build_form(texts))
     }
 
     fn example(&self, context: &PreviewContext<'_>) -> Option<StepForm> {
         Some(build_form(context.texts))
     }
 
-    fn submit<'a>(
-        &'a self,
-        context: &'a RunContext<'_>,
-        _: &'a FormData,
-    ) -> BoxFuture<'a, Result<StepResult, AppError>> {
-        Box::pin(async move {
-            let user = context.require_user()?.clone();
-            let directory = context.open_directory(&user).await?;
-            let work = async move { directory.enable(&user).await };
-            let ticketed = prepare_change(context, TicketKind::Enable, work).await?;
-            hooks::execute_ticketed(context, ticketed, TicketedOutcome::into_step_result).await
-        })
+    async fn submit(&self, context: &RunContext<'_>, _: &FormData) -> Result<StepResult, AppError> {
+        let user = context.require_user()?.clone();
+        let directory = context.open_directory(&user).await?;
+        let work = async move { directory.enable(&user).await };
+        let ticketed = prepare_change(context, TicketKind::Enable, work).await?;
+        hooks::execute_ticketed(context, ticketed, TicketedOutcome::into_step_result).await
     }
 }
 

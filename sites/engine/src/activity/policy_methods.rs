@@ -7,9 +7,10 @@ use crate::locale::Texts;
 use crate::run::{RunContext, StepResult};
 use crate::visitor::FormData;
 use crate::visitor::step_form::StepForm;
-use futures::future::BoxFuture;
+use passquorum_async_methods::async_methods;
 use passquorum_domain::policy::workflow::{PolicyMethodsAuthentication, RegisterPolicyMethods};
 
+#[async_methods]
 impl ActivityHandler for PolicyMethodsAuthentication {
     fn label(&self) -> &'static str {
         "Authenticate with the policy's methods"
@@ -23,28 +24,20 @@ impl ActivityHandler for PolicyMethodsAuthentication {
         "Asks for the methods that the policy offers."
     }
 
-    fn show<'a>(
-        &'a self,
-        _: &'a RunContext<'_>,
-        _: Option<&'a FormData>,
-        _: &'a Texts,
-    ) -> BoxFuture<'a, Result<StepForm, AppError>> {
-        Box::pin(async move { Err(no_page_error()) })
+    async fn show(&self, _: &RunContext<'_>, _: Option<&FormData>, _: &Texts) -> Result<StepForm, AppError> {
+        Err(no_page_error())
     }
 
     fn example(&self, _: &PreviewContext<'_>) -> Option<StepForm> {
         None
     }
 
-    fn submit<'a>(
-        &'a self,
-        _: &'a RunContext<'_>,
-        _: &'a FormData,
-    ) -> BoxFuture<'a, Result<StepResult, AppError>> {
-        Box::pin(async move { Err(no_page_error()) })
+    async fn submit(&self, _: &RunContext<'_>, _: &FormData) -> Result<StepResult, AppError> {
+        Err(no_page_error())
     }
 }
 
+#[async_methods]
 impl ActivityHandler for RegisterPolicyMethods {
     fn label(&self) -> &'static str {
         "Register the policy's methods"
@@ -58,24 +51,15 @@ impl ActivityHandler for RegisterPolicyMethods {
         "Lets the user register the policy's methods until they have enough for a reset."
     }
 
-    fn show<'a>(
-        &'a self,
-        _: &'a RunContext<'_>,
-        _: Option<&'a FormData>,
-        _: &'a Texts,
-    ) -> BoxFuture<'a, Result<StepForm, AppError>> {
-        Box::pin(async move { Err(no_page_error()) })
+    async fn show(&self, _: &RunContext<'_>, _: Option<&FormData>, _: &Texts) -> Result<StepForm, AppError> {
+        Err(no_page_error())
     }
 
     fn example(&self, _: &PreviewContext<'_>) -> Option<StepForm> {
         None
     }
 
-    fn submit<'a>(
-        &'a self,
-        _: &'a RunContext<'_>,
-        _: &'a FormData,
-    ) -> BoxFuture<'a, Result<StepResult, AppError>> {
-        Box::pin(async move { Err(no_page_error()) })
+    async fn submit(&self, _: &RunContext<'_>, _: &FormData) -> Result<StepResult, AppError> {
+        Err(no_page_error())
     }
 }

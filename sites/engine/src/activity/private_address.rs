@@ -19,7 +19,7 @@ use crate::profiles::stored_answers;
 use crate::run::{ActivityState, RunContext, StepResult, prepare_email_removal, remove_email_separately};
 use crate::visitor::FormData;
 use crate::visitor::step_form::{Paragraph, StepButton, StepField, StepForm, TextInputKind};
-use futures::future::BoxFuture;
+use passquorum_async_methods::async_methods;
 use passquorum_domain::directory::{UserRecord, UserRef};
 use passquorum_domain::email::{EmailAddress, ParseEmailAddressError};
 use passquorum_domain::policy::profile::{DirectoryProfile, RequirementsDigest};
@@ -39,6 +39,7 @@ const REMOVE_BUTTON: &str = "remove";
 /// The button that leads back to the address.
 const OTHER_ADDRESS_BUTTON: &str = "other";
 
+#[async_methods]
 impl ActivityHandler for RegisterPrivateAddress {
     fn label(&self) -> &'static str {
         "Register private email address"
@@ -71,57 +72,49 @@ impl ActivityHandler for RegisterPrivateAddress {
         Some("Would send a code to the address that the user enters, and then store the address.".to_owned())
     }
 
-    fn show<'a>(
-        &'a self,
-        context: &'a RunContext<'_>,
-        input: Option<&'a FormData>,
-        texts: &'a Texts,
-    ) -> BoxFuture<'a, Result<StepForm, AppError>> {
-        Box::pin(async move {
-            if let Some(page) = confirmation_page(context, self).await? {
-                return Ok(page);
-            }
-            if let Some(address) = &context.progress.activity_state.address {
-                let code = EmailCodeAuthentication::default();
-                return Ok(build_code_form(
-                    address.as_str().to_owned(),
-                    code.digits,
-                    email_code::lifetime_minutes(code),
-                    texts,
-                ));
-            }
-            Ok(build_form(masked_address(context).await?, input_address(input), !self.required, texts))
-        })
+    async fn show(
+        &self,
+        context: &RunContext<'_>,
+        input: Option<&FormData>,
+        texts: &Texts,
+    ) -> Result<StepForm, AppError> {
+        if let Some(page) = confirmation_page(context, self).await? {
+            return Ok(page);
+        }
+        if let Some(address) = &context.progress.activity_state.address {
+            let code = EmailCodeAuthentication::default();
+            return Ok(build_code_form(
+                address.as_str().to_owned(),
+                code.digits,
+                email_code::lifetime_minutes(code),
+                texts,
+            ));
+        }
+        Ok(build_form(masked_address(context).await?, input_address(input), !self.required, texts))
     }
 
     fn example(&self, context: &PreviewContext<'_>) -> Option<StepForm> {
         Some(build_form(None, String::new(), !self.required, context.texts))
     }
 
-    fn submit<'a>(
-        &'a self,
-        context: &'a RunContext<'_>,
-        form: &'a FormData,
-    ) -> BoxFuture<'a, Result<StepResult, AppError>> {
-        Box::pin(async move {
-            // A user whom the script refused the page can still send its form. Check that now, since a code is emailed
-            // before the script's other phases and the command run.
-            hooks::pre_load(context, self.hooks.as_deref()).await?;
-            if form.text(KEEP_BUTTON).is_some() && may_keep(context, self).await? {
-                return finish_unchanged(context).await;
+    async fn submit(&self, context: &RunContext<'_>, form: &FormData) -> Result<StepResult, AppError> {
+        // A user whom the script refused the page can still send its form. Check that now, since a code is emailed
+        // before the script's other phases and the command run.
+        hooks::pre_load(context, self.hooks.as_deref()).await?;
+        if form.text(KEEP_BUTTON).is_some() && may_keep(context, self).await? {
+            return finish_unchanged(context).await;
+        }
+        let permit = match confirm::obtain_permit(context, form).await? {
+            Ok(permit) => permit,
+            Err(result) => return Ok(result),
+        };
+        match &context.progress.activity_state.address {
+            None => submit_address(context, self, permit, form).await,
+            Some(_) if form.text(OTHER_ADDRESS_BUTTON).is_some() => {
+                Ok(StepResult::stay(ActivityState::default()))
             }
-            let permit = match confirm::obtain_permit(context, form).await? {
-                Ok(permit) => permit,
-                Err(result) => return Ok(result),
-            };
-            match &context.progress.activity_state.address {
-                None => submit_address(context, self, permit, form).await,
-                Some(_) if form.text(OTHER_ADDRESS_BUTTON).is_some() => {
-                    Ok(StepResult::stay(ActivityState::default()))
-                }
-                Some(address) => submit_code(context, permit, address, form).await,
-            }
-        })
+            Some(address) => submit_code(context, permit, address, form).await,
+        }
     }
 
     fn retains_input(&self, field: &str) -> bool {

@@ -21,7 +21,8 @@ use crate::methods::{MethodOutcome, credential_changes, credentials};
 use crate::run::{ActivityState, NestedDialogue, NextStep, RunContext, StepCompletion, StepResult};
 use crate::visitor::FormData;
 use crate::visitor::step_form::{Paragraph, StepButton, StepForm};
-use futures::future::{BoxFuture, OptionFuture, join};
+use futures::future::{OptionFuture, join};
+use passquorum_async_methods::async_methods;
 use overview::{MethodOverview, OverviewAction};
 use passquorum_domain::authentication::credential::CredentialKind;
 use passquorum_domain::directory::UserRecord;
@@ -47,6 +48,7 @@ const METHOD_OPTIONS: &[SettingOption] = &[
     option("questions", "Security questions"),
 ];
 
+#[async_methods]
 impl ActivityHandler for RegisterMethods {
     fn label(&self) -> &'static str {
         "Register methods"
@@ -82,109 +84,101 @@ impl ActivityHandler for RegisterMethods {
         Some("Would store the methods that the user adds, and remove those that they remove.".to_owned())
     }
 
-    fn show<'a>(
-        &'a self,
-        context: &'a RunContext<'_>,
-        form: Option<&'a FormData>,
-        _: &'a Texts,
-    ) -> BoxFuture<'a, Result<StepForm, AppError>> {
-        Box::pin(async move {
-            let texts = context.texts();
-            let factors = &context.config().general.factors;
-            let shows_ability = context.is_in_browser() && registration_target(context).is_none();
-            let ability = OptionFuture::from(shows_ability.then(|| context.reset_ability()));
-            let (decision, ability) = join(context.authorize_method_change(), ability).await;
-            let (nested, confirm_factors) = match (decision?, registration_target(context)) {
-                (GuardDecision::NeedsConfirmation(confirm_factors), _) => {
-                    (confirm::show_factor(context, &confirm_factors).await?, Some(confirm_factors))
-                }
-                (GuardDecision::Granted(_), None) => (None, None),
-                (GuardDecision::Granted(permit), Some(RegistrationTarget::Credential(kind))) => {
-                    let page = methods::registration_dialogue(kind, factors, permit)?
-                        .build_form(&context.identity_claim(&kind))
-                        .await?;
-                    (Some(page.prefill(form)), None)
-                }
-                (GuardDecision::Granted(_), Some(RegistrationTarget::Activity(activity))) => {
-                    (Some(handler(&activity).show(context, form, &texts).await?), None)
-                }
-            };
-            let Some(mut page) = nested else {
-                let mut overview = MethodOverview::load(context, self).await?;
-                overview.ability = ability.flatten();
-                let is_blocked = confirm_factors.is_some()
-                    && context.is_first_registration_refused().await?
-                    && matches!(finish(context, &overview, self).await?.next, NextStep::Retry(_));
-                let mut page = overview.into_form(confirm_factors.as_deref(), factors, &texts);
-                if context.progress.activity_state.credential_added {
-                    page.text.insert(0, Paragraph::with_emphasis(String::new(), texts.text("methods-added")));
-                }
-                if is_blocked {
-                    // Only the first group helps: it leads to a passcode.
-                    page.groups.truncate(1);
-                    page.buttons.clear();
-                }
-                return context.explain_refused_registration(page).await;
-            };
-            page.buttons.push(StepButton::new(BACK_BUTTON, texts.text("methods-back")));
-            Ok(StepForm { kind: methods::REGISTRATION_FORM_KIND.to_owned(), ..page })
-        })
+    async fn show(
+        &self,
+        context: &RunContext<'_>,
+        form: Option<&FormData>,
+        _: &Texts,
+    ) -> Result<StepForm, AppError> {
+        let texts = context.texts();
+        let factors = &context.config().general.factors;
+        let shows_ability = context.is_in_browser() && registration_target(context).is_none();
+        let ability = OptionFuture::from(shows_ability.then(|| context.reset_ability()));
+        let (decision, ability) = join(context.authorize_method_change(), ability).await;
+        let (nested, confirm_factors) = match (decision?, registration_target(context)) {
+            (GuardDecision::NeedsConfirmation(confirm_factors), _) => {
+                (confirm::show_factor(context, &confirm_factors).await?, Some(confirm_factors))
+            }
+            (GuardDecision::Granted(_), None) => (None, None),
+            (GuardDecision::Granted(permit), Some(RegistrationTarget::Credential(kind))) => {
+                let page = methods::registration_dialogue(kind, factors, permit)?
+                    .build_form(&context.identity_claim(&kind))
+                    .await?;
+                (Some(page.prefill(form)), None)
+            }
+            (GuardDecision::Granted(_), Some(RegistrationTarget::Activity(activity))) => {
+                (Some(handler(&activity).show(context, form, &texts).await?), None)
+            }
+        };
+        let Some(mut page) = nested else {
+            let mut overview = MethodOverview::load(context, self).await?;
+            overview.ability = ability.flatten();
+            let is_blocked = confirm_factors.is_some()
+                && context.is_first_registration_refused().await?
+                && matches!(finish(context, &overview, self).await?.next, NextStep::Retry(_));
+            let mut page = overview.into_form(confirm_factors.as_deref(), factors, &texts);
+            if context.progress.activity_state.credential_added {
+                page.text.insert(0, Paragraph::with_emphasis(String::new(), texts.text("methods-added")));
+            }
+            if is_blocked {
+                // Only the first group helps: it leads to a passcode.
+                page.groups.truncate(1);
+                page.buttons.clear();
+            }
+            return context.explain_refused_registration(page).await;
+        };
+        page.buttons.push(StepButton::new(BACK_BUTTON, texts.text("methods-back")));
+        Ok(StepForm { kind: methods::REGISTRATION_FORM_KIND.to_owned(), ..page })
     }
 
     fn example(&self, context: &PreviewContext<'_>) -> Option<StepForm> {
         self.part().map(|_| MethodOverview::empty(self).into_form(None, context.factors, context.texts))
     }
 
-    fn submit<'a>(
-        &'a self,
-        context: &'a RunContext<'_>,
-        form: &'a FormData,
-    ) -> BoxFuture<'a, Result<StepResult, AppError>> {
-        Box::pin(async move {
-            let overview = context.progress.activity_state.restarted();
-            if form.text(BACK_BUTTON).is_some() {
-                if has_unregistered_app_key(context).await? {
-                    return Ok(StepResult::stay(overview));
-                }
-                // The next dialogue gets other keys and codes.
-                return Ok(StepResult::after_ticket(NextStep::Stay(overview)));
+    async fn submit(&self, context: &RunContext<'_>, form: &FormData) -> Result<StepResult, AppError> {
+        let overview = context.progress.activity_state.restarted();
+        if form.text(BACK_BUTTON).is_some() {
+            if has_unregistered_app_key(context).await? {
+                return Ok(StepResult::stay(overview));
             }
-            let permit = match context.authorize_method_change().await? {
-                GuardDecision::Granted(permit) => permit,
-                GuardDecision::NeedsConfirmation(confirm_factors) => {
-                    return submit_unconfirmed(context, self, &confirm_factors, form).await;
-                }
-            };
-            match registration_target(context) {
-                None => submit_overview(context, self, permit, form).await,
-                Some(RegistrationTarget::Credential(kind)) => {
-                    let outcome = enrol(context, kind, permit, form).await?;
-                    Ok(step_result(
-                        context,
-                        outcome,
-                        MethodStrength::for_credential_kind(kind),
-                        StepResult::after_ticket(NextStep::Stay(ActivityState {
-                            credential_added: true,
-                            ..overview
-                        })),
-                    ))
-                }
-                Some(RegistrationTarget::Activity(activity)) => {
-                    let nested = context.progress.activity_state.nested_dialogue.clone();
-                    let mut result = handler(&activity).submit(context, form).await?;
-                    result.next = match result.next {
-                        NextStep::Advance(StepCompletion::Changed | StepCompletion::Unchanged) => {
-                            NextStep::Stay(overview)
-                        }
-                        NextStep::Stay(state) if !result.ticket_used => {
-                            NextStep::Stay(ActivityState { nested_dialogue: nested, ..state })
-                        }
-                        other => other,
-                    };
-                    Ok(result)
-                }
+            // The next dialogue gets other keys and codes.
+            return Ok(StepResult::after_ticket(NextStep::Stay(overview)));
+        }
+        let permit = match context.authorize_method_change().await? {
+            GuardDecision::Granted(permit) => permit,
+            GuardDecision::NeedsConfirmation(confirm_factors) => {
+                return submit_unconfirmed(context, self, &confirm_factors, form).await;
             }
-        })
+        };
+        match registration_target(context) {
+            None => submit_overview(context, self, permit, form).await,
+            Some(RegistrationTarget::Credential(kind)) => {
+                let outcome = enrol(context, kind, permit, form).await?;
+                Ok(step_result(
+                    context,
+                    outcome,
+                    MethodStrength::for_credential_kind(kind),
+                    StepResult::after_ticket(NextStep::Stay(ActivityState {
+                        credential_added: true,
+                        ..overview
+                    })),
+                ))
+            }
+            Some(RegistrationTarget::Activity(activity)) => {
+                let nested = context.progress.activity_state.nested_dialogue.clone();
+                let mut result = handler(&activity).submit(context, form).await?;
+                result.next = match result.next {
+                    NextStep::Advance(StepCompletion::Changed | StepCompletion::Unchanged) => {
+                        NextStep::Stay(overview)
+                    }
+                    NextStep::Stay(state) if !result.ticket_used => {
+                        NextStep::Stay(ActivityState { nested_dialogue: nested, ..state })
+                    }
+                    other => other,
+                };
+                Ok(result)
+            }
+        }
     }
 
     fn retains_input(&self, field: &str) -> bool {

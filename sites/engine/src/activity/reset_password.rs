@@ -14,7 +14,7 @@ use crate::passwords::{AcceptedPassword, CONTRADICTORY_RULES, UserRules};
 use crate::run::{RunContext, StepResult, TicketedOutcome, prepare_change};
 use crate::visitor::FormData;
 use crate::visitor::step_form::{Legend, StepField, StepFieldGroup, StepForm, TextInputKind};
-use futures::future::BoxFuture;
+use passquorum_async_methods::async_methods;
 use passquorum_domain::authentication::secret::Password;
 use passquorum_domain::directory::{UserRecord, UserRef};
 use passquorum_domain::policy::workflow::ResetPassword;
@@ -24,6 +24,7 @@ use passquorum_domain::state::ticket::TicketKind;
 use passquorum_offline::code::ResponseCode;
 use std::ops::ControlFlow;
 
+#[async_methods]
 impl ActivityHandler for ResetPassword {
     fn label(&self) -> &'static str {
         "Reset password"
@@ -73,77 +74,60 @@ impl ActivityHandler for ResetPassword {
         Some(format!("Would set the new password{unlocks}{must_change}."))
     }
 
-    fn show<'a>(
-        &'a self,
-        context: &'a RunContext<'_>,
-        input: Option<&'a FormData>,
-        texts: &'a Texts,
-    ) -> BoxFuture<'a, Result<StepForm, AppError>> {
-        Box::pin(async move {
-            let rules = page_rules(context).await?;
-            let Some(challenge) = &context.progress.offline else {
-                return new_password::show(context, false, &rules, texts).await;
-            };
-            let page = new_password::show(context, false, &rules, &context.texts()).await?;
-            Ok(with_offline_fields(self, context, page, challenge).prefill(input))
-        })
+    async fn show(
+        &self,
+        context: &RunContext<'_>,
+        input: Option<&FormData>,
+        texts: &Texts,
+    ) -> Result<StepForm, AppError> {
+        let rules = page_rules(context).await?;
+        let Some(challenge) = &context.progress.offline else {
+            return new_password::show(context, false, &rules, texts).await;
+        };
+        let page = new_password::show(context, false, &rules, &context.texts()).await?;
+        Ok(with_offline_fields(self, context, page, challenge).prefill(input))
     }
 
-    fn obstacle<'a>(
-        &'a self,
-        context: &'a RunContext<'_>,
-    ) -> BoxFuture<'a, Result<Option<&'static str>, AppError>> {
-        Box::pin(async move {
-            let rules = new_password::load_rules(context).await?;
-            Ok(rules.is_contradictory().then_some(CONTRADICTORY_RULES))
-        })
+    async fn obstacle(&self, context: &RunContext<'_>) -> Result<Option<&'static str>, AppError> {
+        let rules = new_password::load_rules(context).await?;
+        Ok(rules.is_contradictory().then_some(CONTRADICTORY_RULES))
     }
 
     fn example(&self, context: &PreviewContext<'_>) -> Option<StepForm> {
         Some(new_password::preview(false, context))
     }
 
-    fn submit<'a>(
-        &'a self,
-        context: &'a RunContext<'_>,
-        form: &'a FormData,
-    ) -> BoxFuture<'a, Result<StepResult, AppError>> {
-        Box::pin(async move {
-            let user = context.require_user()?.clone();
-            check_allowed(context).await?;
-            let mut problems = FieldErrors::default();
-            let challenge = read_challenge(self, context, form, &mut problems).await?;
-            let Some(new) = new_password::parse(form, &mut problems).filter(|_| problems.is_empty()) else {
-                return Ok(StepResult::retry(problems));
-            };
-            let directory = context.open_directory(&user).await?;
-            // This comes before the rules: by the rule on history, a repeated form has a password that was used before.
-            let pending = match prepare_offline(context, challenge, &new).await? {
-                ControlFlow::Continue(pending) => pending,
-                ControlFlow::Break(result) => return Ok(result),
-            };
+    async fn submit(&self, context: &RunContext<'_>, form: &FormData) -> Result<StepResult, AppError> {
+        let user = context.require_user()?.clone();
+        check_allowed(context).await?;
+        let mut problems = FieldErrors::default();
+        let challenge = read_challenge(self, context, form, &mut problems).await?;
+        let Some(new) = new_password::parse(form, &mut problems).filter(|_| problems.is_empty()) else {
+            return Ok(StepResult::retry(problems));
+        };
+        let directory = context.open_directory(&user).await?;
+        // This comes before the rules: by the rule on history, a repeated form has a password that was used before.
+        let pending = match prepare_offline(context, challenge, &new).await? {
+            ControlFlow::Continue(pending) => pending,
+            ControlFlow::Break(result) => return Ok(result),
+        };
 
-            let Some(accepted) = judge_password(context, &new, &mut problems).await? else {
-                return Ok(StepResult::retry(problems));
-            };
-            spend_link(context, &user).await?;
+        let Some(accepted) = judge_password(context, &new, &mut problems).await? else {
+            return Ok(StepResult::retry(problems));
+        };
+        spend_link(context, &user).await?;
 
-            let reuse = accepted.reuse_refusal();
-            let delivery = context.prepare_delivery(&new, context.connected_accounts().await?).await?;
-            let options = ResetOptions { unlock: self.unlock, must_change: self.must_change };
-            let ports = context.app.ports.clone();
-            let set_password = async move {
-                accepted
-                    .set_with(directory.reset_password(&user, &new, options), &ports, &*directory)
-                    .await?;
-                Ok(offline::commit_response(pending, &ports).await)
-            };
-            let ticketed = prepare_change(context, TicketKind::Reset, set_password).await?;
-            hooks::execute_ticketed(context, delivery.run_after(ticketed), |outcome| {
-                step_result(outcome, reuse)
-            })
+        let reuse = accepted.reuse_refusal();
+        let delivery = context.prepare_delivery(&new, context.connected_accounts().await?).await?;
+        let options = ResetOptions { unlock: self.unlock, must_change: self.must_change };
+        let ports = context.app.ports.clone();
+        let set_password = async move {
+            accepted.set_with(directory.reset_password(&user, &new, options), &ports, &*directory).await?;
+            Ok(offline::commit_response(pending, &ports).await)
+        };
+        let ticketed = prepare_change(context, TicketKind::Reset, set_password).await?;
+        hooks::execute_ticketed(context, delivery.run_after(ticketed), |outcome| step_result(outcome, reuse))
             .await
-        })
     }
 
     fn retains_input(&self, field: &str) -> bool {

@@ -6,10 +6,11 @@ use crate::locale::Texts;
 use crate::run::{RunContext, StepResult};
 use crate::visitor::FormData;
 use crate::visitor::step_form::StepForm;
-use futures::future::BoxFuture;
+use passquorum_async_methods::async_methods;
 use passquorum_domain::directory::UserRecord;
 use passquorum_domain::policy::workflow::RestartOnError;
 
+#[async_methods]
 impl ActivityHandler for RestartOnError {
     fn label(&self) -> &'static str {
         "Restart workflow if an error occurs"
@@ -27,24 +28,15 @@ impl ActivityHandler for RestartOnError {
         Some("Would return to the first step if a later activity fails.".to_owned())
     }
 
-    fn show<'a>(
-        &'a self,
-        _: &'a RunContext<'_>,
-        _: Option<&'a FormData>,
-        _: &'a Texts,
-    ) -> BoxFuture<'a, Result<StepForm, AppError>> {
-        Box::pin(async move { Err(no_page_error()) })
+    async fn show(&self, _: &RunContext<'_>, _: Option<&FormData>, _: &Texts) -> Result<StepForm, AppError> {
+        Err(no_page_error())
     }
 
     fn example(&self, _: &PreviewContext<'_>) -> Option<StepForm> {
         None
     }
 
-    fn submit<'a>(
-        &'a self,
-        _: &'a RunContext<'_>,
-        _: &'a FormData,
-    ) -> BoxFuture<'a, Result<StepResult, AppError>> {
-        Box::pin(async move { Err(no_page_error()) })
+    async fn submit(&self, _: &RunContext<'_>, _: &FormData) -> Result<StepResult, AppError> {
+        Err(no_page_error())
     }
 }

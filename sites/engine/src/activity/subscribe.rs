@@ -12,7 +12,7 @@ use crate::visitor::FormData;
 use crate::visitor::step_form::{
     InputKind, Legend, Paragraph, StepButton, StepField, StepFieldGroup, StepForm,
 };
-use futures::future::BoxFuture;
+use passquorum_async_methods::async_methods;
 use passquorum_domain::directory::UserRecord;
 use passquorum_domain::policy::workflow::{NotificationEvent, SubscribeToNotifications};
 use passquorum_domain::state::audit::Actor;
@@ -40,6 +40,7 @@ const NOTIFICATION_OPTIONS: &[SettingOption] = &[
     ),
 ];
 
+#[async_methods]
 impl ActivityHandler for SubscribeToNotifications {
     fn label(&self) -> &'static str {
         "Subscribe to notifications"
@@ -72,40 +73,32 @@ impl ActivityHandler for SubscribeToNotifications {
         Some("Would store the chosen notifications.".to_owned())
     }
 
-    fn show<'a>(
-        &'a self,
-        context: &'a RunContext<'_>,
-        _: Option<&'a FormData>,
-        texts: &'a Texts,
-    ) -> BoxFuture<'a, Result<StepForm, AppError>> {
-        Box::pin(async move {
-            Ok(build_form(&load_choices(context, self).await?, &mandatory_events(self), texts))
-        })
+    async fn show(
+        &self,
+        context: &RunContext<'_>,
+        _: Option<&FormData>,
+        texts: &Texts,
+    ) -> Result<StepForm, AppError> {
+        Ok(build_form(&load_choices(context, self).await?, &mandatory_events(self), texts))
     }
 
     fn example(&self, context: &PreviewContext<'_>) -> Option<StepForm> {
         Some(build_form(&choices(self, |_| false), &mandatory_events(self), context.texts))
     }
 
-    fn submit<'a>(
-        &'a self,
-        context: &'a RunContext<'_>,
-        form: &'a FormData,
-    ) -> BoxFuture<'a, Result<StepResult, AppError>> {
-        Box::pin(async move {
-            context.require_user()?;
-            let subject = context.subject();
-            let is_off = |event: &&NotificationEvent| form.text(&format!("tell-{}", event.name())).is_none();
-            let events: BTreeSet<_> = self.offered.iter().filter(is_off).copied().collect();
-            let action = Action::TurnOffNotifications { subject, events };
-            let ports = context.app.ports.clone();
-            let detail = Some(ports.seal_detail(&context.audit_note())?);
-            let work = async move {
-                ports.commit_with_detail(Actor::User(subject), action, detail).await?;
-                Ok(StepResult::changed())
-            };
-            hooks::execute(context, Box::pin(work)).await
-        })
+    async fn submit(&self, context: &RunContext<'_>, form: &FormData) -> Result<StepResult, AppError> {
+        context.require_user()?;
+        let subject = context.subject();
+        let is_off = |event: &&NotificationEvent| form.text(&format!("tell-{}", event.name())).is_none();
+        let events: BTreeSet<_> = self.offered.iter().filter(is_off).copied().collect();
+        let action = Action::TurnOffNotifications { subject, events };
+        let ports = context.app.ports.clone();
+        let detail = Some(ports.seal_detail(&context.audit_note())?);
+        let work = async move {
+            ports.commit_with_detail(Actor::User(subject), action, detail).await?;
+            Ok(StepResult::changed())
+        };
+        hooks::execute(context, Box::pin(work)).await
     }
 }
 

@@ -7,13 +7,14 @@ use crate::locale::{MessageKey, Texts};
 use crate::run::{NextStep, RunContext, StepCompletion, StepResult, TicketedOutcome, prepare_change};
 use crate::visitor::FormData;
 use crate::visitor::step_form::{StepButton, StepForm};
-use futures::future::BoxFuture;
+use passquorum_async_methods::async_methods;
 use passquorum_domain::directory::UserRecord;
 use passquorum_domain::policy::workflow::UnlockAccount;
 use passquorum_domain::ports::logon_state::ExpectedState;
 use passquorum_domain::state::ticket::TicketKind;
 use passquorum_domain::types::feature_level::FeatureLevel;
 
+#[async_methods]
 impl ActivityHandler for UnlockAccount {
     fn label(&self) -> &'static str {
         "Unlock account"
@@ -36,40 +37,33 @@ impl ActivityHandler for UnlockAccount {
         Some(format!("Would unlock the account.{remark}"))
     }
 
-    fn show<'a>(
-        &'a self,
-        _: &'a RunContext<'_>,
-        _: Option<&'a FormData>,
-        texts: &'a Texts,
-    ) -> BoxFuture<'a, Result<StepForm, AppError>> {
-        Box::pin(async move { Ok(build_form(texts)) })
+    async fn show(
+        &self,
+        _: &RunContext<'_>,
+        _: Option<&FormData>,
+        texts: &Texts,
+    ) -> Result<StepForm, AppError> {
+        Ok(build_form(texts))
     }
 
     fn example(&self, context: &PreviewContext<'_>) -> Option<StepForm> {
         Some(build_form(context.texts))
     }
 
-    fn submit<'a>(
-        &'a self,
-        context: &'a RunContext<'_>,
-        _: &'a FormData,
-    ) -> BoxFuture<'a, Result<StepResult, AppError>> {
-        Box::pin(async move {
-            let user = context.require_user()?.clone();
-            let directory = context.open_directory(&user).await?;
-            // Unlock in any case: a server that did not answer may have a lock.
-            let was_locked = directory.logon_state(&user, ExpectedState::default()).await?.status.locked;
-            let can_report_unchanged =
-                context.app.ports.consensus.local_state().level() >= FeatureLevel::SEVENTH;
-            let work = async move { directory.unlock(&user).await };
-            let to_result = if was_locked || !can_report_unchanged {
-                TicketedOutcome::into_step_result
-            } else {
-                unchanged_result
-            };
-            let ticketed = prepare_change(context, TicketKind::Unlock, work).await?;
-            hooks::execute_ticketed(context, ticketed, to_result).await
-        })
+    async fn submit(&self, context: &RunContext<'_>, _: &FormData) -> Result<StepResult, AppError> {
+        let user = context.require_user()?.clone();
+        let directory = context.open_directory(&user).await?;
+        // Unlock in any case: a server that did not answer may have a lock.
+        let was_locked = directory.logon_state(&user, ExpectedState::default()).await?.status.locked;
+        let can_report_unchanged = context.app.ports.consensus.local_state().level() >= FeatureLevel::SEVENTH;
+        let work = async move { directory.unlock(&user).await };
+        let to_result = if was_locked || !can_report_unchanged {
+            TicketedOutcome::into_step_result
+        } else {
+            unchanged_result
+        };
+        let ticketed = prepare_change(context, TicketKind::Unlock, work).await?;
+        hooks::execute_ticketed(context, ticketed, to_result).await
     }
 }
 

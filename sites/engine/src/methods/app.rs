@@ -10,7 +10,7 @@ use crate::error::AppError;
 use crate::locale::{MessageKey, Texts, text};
 use crate::visitor::FormData;
 use crate::visitor::step_form::{InputKind, Paragraph, StepField, StepForm, TextInputKind};
-use async_trait::async_trait;
+use passquorum_async_methods::async_methods;
 use passquorum_domain::authentication::credential::{Credential, CredentialKind, CredentialUse};
 use passquorum_domain::authentication::email_code::EmailCodeText;
 use passquorum_domain::state::RealmState;
@@ -21,7 +21,7 @@ const CODE_FIELD: &str = "code";
 
 pub(super) struct AppMethod;
 
-#[async_trait]
+#[async_methods]
 impl FactorMethod for AppMethod {
     fn label(&self, texts: &Texts) -> String {
         texts.text("method-app")
@@ -38,7 +38,7 @@ impl FactorMethod for AppMethod {
     }
 }
 
-#[async_trait]
+#[async_methods]
 impl MethodDialogue for AppMethod {
     async fn build_form(&self, claim: &IdentityClaim<'_>) -> Result<StepForm, AppError> {
         let mut form = self.preview(&claim.texts);
@@ -86,7 +86,7 @@ impl MethodDialogue for AppMethod {
 
 pub(super) struct AppRegistration(pub(super) ChangePermit);
 
-#[async_trait]
+#[async_methods]
 impl MethodDialogue for AppRegistration {
     async fn build_form(&self, claim: &IdentityClaim<'_>) -> Result<StepForm, AppError> {
         let texts = &claim.texts;

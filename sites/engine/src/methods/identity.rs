@@ -10,7 +10,7 @@ use crate::locale::{MessageKey, Texts};
 use crate::users::UserMatch;
 use crate::visitor::FormData;
 use crate::visitor::step_form::{InputKind, Paragraph, StepField, StepForm};
-use async_trait::async_trait;
+use passquorum_async_methods::async_methods;
 use passquorum_domain::config::factors::OidcIssuer;
 use passquorum_domain::policy::workflow::UserAttribute;
 use passquorum_factors::openid::AuthorizationFlow;
@@ -43,7 +43,7 @@ impl OpenIdMethod<'_> {
     }
 }
 
-#[async_trait]
+#[async_methods]
 impl FactorMethod for OpenIdMethod<'_> {
     fn label(&self, texts: &Texts) -> String {
         self.0.format_with_label(MessageKey("method-identity"), texts)
@@ -62,7 +62,7 @@ impl FactorMethod for OpenIdMethod<'_> {
     }
 }
 
-#[async_trait]
+#[async_methods]
 impl MethodDialogue for OpenIdMethod<'_> {
     fn is_external_factor(&self) -> bool {
         true

@@ -13,7 +13,7 @@ use crate::visitor::FormData;
 use crate::visitor::step_form::{
     ACCEPTED_PASSKEYS_FIELD, InputKind, Paragraph, StepButton, StepField, StepForm,
 };
-use async_trait::async_trait;
+use passquorum_async_methods::async_methods;
 use passquorum_domain::authentication::credential::{CredentialKind, CredentialUse};
 use passquorum_domain::config::factors::FactorSettings;
 use passquorum_domain::state::RealmState;
@@ -50,7 +50,7 @@ impl PasskeyMethod {
     }
 }
 
-#[async_trait]
+#[async_methods]
 impl FactorMethod for PasskeyMethod {
     fn label(&self, texts: &Texts) -> String {
         texts.text("method-passkey")
@@ -69,7 +69,7 @@ impl FactorMethod for PasskeyMethod {
     }
 }
 
-#[async_trait]
+#[async_methods]
 impl MethodDialogue for PasskeyMethod {
     async fn build_form(&self, claim: &IdentityClaim<'_>) -> Result<StepForm, AppError> {
         Ok(self.page(&derive_challenge(claim)?, &claim.texts))
@@ -103,7 +103,7 @@ impl MethodDialogue for PasskeyMethod {
 
 pub(super) struct PasskeyRegistration(pub(super) PasskeyMethod, pub(super) ChangePermit);
 
-#[async_trait]
+#[async_methods]
 impl MethodDialogue for PasskeyRegistration {
     async fn build_form(&self, claim: &IdentityClaim<'_>) -> Result<StepForm, AppError> {
         let texts = &claim.texts;

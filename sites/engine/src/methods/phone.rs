@@ -10,7 +10,7 @@ use crate::error::AppError;
 use crate::locale::MessageKey;
 use crate::visitor::FormData;
 use crate::visitor::step_form::{Paragraph, StepButton, StepField, StepForm, TextInputKind};
-use async_trait::async_trait;
+use passquorum_async_methods::async_methods;
 use passquorum_domain::authentication::credential::CredentialKind;
 use passquorum_domain::config::factors::{FactorSettings, MessageProvider};
 use passquorum_domain::types::time::Span;
@@ -86,7 +86,7 @@ impl<'s> PhoneRegistration<'s> {
     }
 }
 
-#[async_trait]
+#[async_methods]
 impl MethodDialogue for PhoneRegistration<'_> {
     async fn build_form(&self, claim: &IdentityClaim<'_>) -> Result<StepForm, AppError> {
         if let Some(sender) = self.pending_provider(claim).await?

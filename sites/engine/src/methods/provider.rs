@@ -17,7 +17,7 @@ use crate::error::AppError;
 use crate::locale::{MessageKey, Texts};
 use crate::visitor::FormData;
 use crate::visitor::step_form::{InputKind, Paragraph, StepButton, StepField, StepForm, TextInputKind};
-use async_trait::async_trait;
+use passquorum_async_methods::async_methods;
 use passquorum_domain::authentication::credential::{CredentialKind, CredentialUse};
 use passquorum_domain::authentication::grant::MethodId;
 use passquorum_domain::config::factors::{MessageChannel, MessageProvider, ProviderParameter};
@@ -42,7 +42,7 @@ pub(super) enum ProviderOutcome {
     Unconfirmed(MethodOutcome),
 }
 
-#[async_trait]
+#[async_methods]
 impl FactorMethod for ProviderMethod<'_> {
     fn label(&self, _: &Texts) -> String {
         self.0.label.clone()
@@ -57,7 +57,7 @@ impl FactorMethod for ProviderMethod<'_> {
     }
 }
 
-#[async_trait]
+#[async_methods]
 impl MethodDialogue for ProviderMethod<'_> {
     fn is_external_factor(&self) -> bool {
         true

@@ -12,7 +12,7 @@ use crate::error::AppError;
 use crate::locale::{MessageKey, Texts, text};
 use crate::visitor::FormData;
 use crate::visitor::step_form::{Paragraph, StepButton, StepField, StepForm, TextInputKind};
-use async_trait::async_trait;
+use passquorum_async_methods::async_methods;
 use passquorum_domain::authentication::exchange::ExchangeKind;
 use passquorum_domain::authentication::lockout::LockoutSettings;
 use passquorum_domain::authentication::method_attempt::GuessableMethod;
@@ -53,7 +53,7 @@ struct RadiusRound {
     has_grace: bool,
 }
 
-#[async_trait]
+#[async_methods]
 impl FactorMethod for RadiusMethod<'_> {
     fn label(&self, _: &Texts) -> String {
         self.0.label.clone()
@@ -68,7 +68,7 @@ impl FactorMethod for RadiusMethod<'_> {
     }
 }
 
-#[async_trait]
+#[async_methods]
 impl MethodDialogue for RadiusMethod<'_> {
     fn is_external_factor(&self) -> bool {
         true

@@ -10,7 +10,7 @@ use crate::error::AppError;
 use crate::locale::{MessageKey, Texts};
 use crate::visitor::FormData;
 use crate::visitor::step_form::{InputKind, Paragraph, StepButton, StepField, StepForm, TextInputKind};
-use async_trait::async_trait;
+use passquorum_async_methods::async_methods;
 use passquorum_domain::authentication::credential::{Credential, CredentialKind, CredentialUse};
 use passquorum_domain::authentication::passcode::PasscodeText;
 use passquorum_domain::state::RealmState;
@@ -24,7 +24,7 @@ const CODE_LEN: usize = 15;
 
 pub(super) struct RecoveryCodeMethod;
 
-#[async_trait]
+#[async_methods]
 impl FactorMethod for RecoveryCodeMethod {
     fn label(&self, texts: &Texts) -> String {
         texts.text("method-recovery-code")
@@ -50,7 +50,7 @@ impl FactorMethod for RecoveryCodeMethod {
     }
 }
 
-#[async_trait]
+#[async_methods]
 impl MethodDialogue for RecoveryCodeMethod {
     async fn build_form(&self, claim: &IdentityClaim<'_>) -> Result<StepForm, AppError> {
         Ok(self.preview(&claim.texts))
@@ -89,7 +89,7 @@ impl MethodDialogue for RecoveryCodeMethod {
 /// Its form stores the codes, whatever it holds. So the caller can send an empty one before it shows them.
 pub(super) struct RecoveryCodeRegistration(pub(super) ChangePermit);
 
-#[async_trait]
+#[async_methods]
 impl MethodDialogue for RecoveryCodeRegistration {
     async fn build_form(&self, claim: &IdentityClaim<'_>) -> Result<StepForm, AppError> {
         let texts = &claim.texts;

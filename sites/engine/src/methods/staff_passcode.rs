@@ -10,7 +10,7 @@ use crate::locale::{MessageKey, text};
 use crate::visitor::FormData;
 use crate::visitor::session::BrowserId;
 use crate::visitor::step_form::{Paragraph, StepField, StepForm, TextInputKind};
-use async_trait::async_trait;
+use passquorum_async_methods::async_methods;
 use passquorum_domain::authentication::grant::GrantKind;
 use passquorum_domain::authentication::method_attempt::GuessableMethod;
 use passquorum_domain::authentication::passcode::PasscodeText;
@@ -24,7 +24,7 @@ pub(crate) const PASSCODE_FIELD: &str = "passcode";
 
 pub(crate) struct StaffPasscode;
 
-#[async_trait]
+#[async_methods]
 impl MethodDialogue for StaffPasscode {
     async fn build_form(&self, claim: &IdentityClaim<'_>) -> Result<StepForm, AppError> {
         let texts = &claim.texts;

@@ -3,7 +3,7 @@
 
 use crate::ports::Ports;
 use crate::profiles::census;
-use async_trait::async_trait;
+use passquorum_async_methods::async_methods;
 use passquorum_domain::types::ids::KeyedHash;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -17,7 +17,7 @@ const RETRY_DELAY: Duration = Duration::from_secs(60);
 
 pub type NamesByHash = BTreeMap<KeyedHash, String>;
 
-#[async_trait]
+#[async_methods]
 pub trait LogonNames: Send + Sync {
     /// The names of those of these users who are found soon.
     async fn resolve(&self, users: BTreeSet<KeyedHash>) -> NamesByHash;
@@ -71,7 +71,7 @@ impl CensusNames {
     }
 }
 
-#[async_trait]
+#[async_methods]
 impl LogonNames for CensusNames {
     async fn resolve(&self, users: BTreeSet<KeyedHash>) -> NamesByHash {
         let mut names = NamesByHash::new();

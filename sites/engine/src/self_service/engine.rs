@@ -18,7 +18,7 @@ use crate::run::{self, NextStep, RunConfig, RunContext, RunOutcome, RunProgress}
 use crate::visitor::session::{SealedCookie, SealedRun, store};
 use crate::visitor::{FormData, Visitor, csrf};
 use crate::{activity, offline, request_log};
-use async_trait::async_trait;
+use passquorum_async_methods::async_methods;
 use passquorum_domain::directory::ClientController;
 use passquorum_domain::policy::workflow::{Activity, WorkflowKind};
 use passquorum_domain::state::RealmState;
@@ -35,7 +35,7 @@ const EXTEND_MARKER: &str = "extend";
 #[derive(Clone)]
 pub struct Engine(pub App);
 
-#[async_trait]
+#[async_methods]
 impl SelfService for Engine {
     async fn csrf_token(&self, visitor: &Visitor) -> Result<String, AppError> {
         self.derive_csrf_token(visitor).map_err(|error| error.localize(&self.texts_in(None)))

@@ -9,13 +9,13 @@ use crate::error::AppError;
 use crate::first_password::CODE_FIELD;
 use crate::visitor::session::SealedRun;
 use crate::visitor::{FormData, Visitor};
-use async_trait::async_trait;
+use passquorum_async_methods::async_methods;
 use passquorum_domain::policy::workflow::WorkflowKind;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::language::Language;
 
 /// Sends a request to a voter, which passes it to [`dispatch`].
-#[async_trait]
+#[async_methods]
 pub trait VoterTransport: Send + Sync {
     async fn send(
         &self,
@@ -24,7 +24,7 @@ pub trait VoterTransport: Send + Sync {
     ) -> Result<SelfServiceResponse, AppError>;
 }
 
-#[async_trait]
+#[async_methods]
 impl<T: VoterTransport> SelfService for T {
     async fn csrf_token(&self, visitor: &Visitor) -> Result<String, AppError> {
         match self.send(visitor, SelfServiceRequest::Enter).await? {

@@ -2,9 +2,9 @@
 
 use super::keys::JwkSet;
 use super::*;
-use async_trait::async_trait;
 use base64::Engine as _;
 use base64::engine::general_purpose::{STANDARD, URL_SAFE_NO_PAD as BASE64};
+use passquorum_async_methods::async_methods;
 use passquorum_domain::ports::{DatagramSocket, HttpResponse, ServiceError};
 use passquorum_domain::types::address::HostPort;
 use proptest::prelude::*;
@@ -98,7 +98,7 @@ impl Played {
     }
 }
 
-#[async_trait]
+#[async_methods]
 impl ExternalServices for Played {
     async fn send_http(&self, request: HttpRequest) -> Result<HttpResponse, ServiceError> {
         let body = match request.url.as_str().rsplit('/').next().unwrap() {

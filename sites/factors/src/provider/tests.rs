@@ -1,7 +1,7 @@
 //! Tests of the requests to a provider, and of what its answers mean.
 
 use super::*;
-use async_trait::async_trait;
+use passquorum_async_methods::async_methods;
 use passquorum_domain::config::factors::ProviderTemplate;
 use passquorum_domain::ports::{DatagramSocket, HttpResponse};
 use passquorum_domain::types::address::HostPort;
@@ -9,7 +9,7 @@ use proptest::prelude::*;
 
 struct Answers(u16, &'static str);
 
-#[async_trait]
+#[async_methods]
 impl ExternalServices for Answers {
     async fn send_http(&self, request: HttpRequest) -> Result<HttpResponse, ServiceError> {
         let is_token = request.url.path().ends_with("/token");

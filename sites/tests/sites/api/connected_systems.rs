@@ -2,7 +2,7 @@
 
 use super::Api;
 use crate::fakes::POLICY;
-use async_trait::async_trait;
+use passquorum_async_methods::async_methods;
 use passquorum_domain::ports::{
     DatagramSocket, ExternalServices, HttpRequest, HttpResponse, ServiceError, Vault,
 };
@@ -54,7 +54,7 @@ async fn a_token_is_in_no_answer_and_does_not_follow_a_system_to_another_url() {
 
 struct HtmlService(Result<u16, ServiceError>);
 
-#[async_trait]
+#[async_methods]
 impl ExternalServices for HtmlService {
     async fn send_http(&self, _: HttpRequest) -> Result<HttpResponse, ServiceError> {
         self.0.clone().map(|status| HttpResponse { status, body: b"<html>".to_vec().into() })

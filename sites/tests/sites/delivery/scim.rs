@@ -1,7 +1,7 @@
 //! Answers of a SCIM service that the real one in the end-to-end tests does not give.
 
 use super::*;
-use async_trait::async_trait;
+use passquorum_async_methods::async_methods;
 use passquorum_domain::config::factors::HttpMethod;
 use passquorum_domain::ports::{DatagramSocket, ExternalServices, HttpRequest, HttpResponse, ServiceError};
 use passquorum_domain::types::address::HostPort;
@@ -21,7 +21,7 @@ struct ScimService {
     patched: Mutex<Vec<(String, Value)>>,
 }
 
-#[async_trait]
+#[async_methods]
 impl ExternalServices for ScimService {
     async fn send_http(&self, request: HttpRequest) -> Result<HttpResponse, ServiceError> {
         assert!(

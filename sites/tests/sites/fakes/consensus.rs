@@ -3,7 +3,7 @@
 #![expect(clippy::unwrap_used, reason = "a fake that is wrong must stop the test")]
 
 use super::{CONNECTION, lock};
-use async_trait::async_trait;
+use passquorum_async_methods::async_methods;
 use passquorum_domain::config::{ConfigChange, MirrorSettings};
 use passquorum_domain::directory::DistinguishedName;
 use passquorum_domain::ports::*;
@@ -132,7 +132,7 @@ fn assert_site_learner_could_serve(Command { actor, action, .. }: &Command) {
     }
 }
 
-#[async_trait]
+#[async_methods]
 impl LeaderReads for FakeConsensus {
     async fn read_as_leader(&self) -> Result<LeaderRead, ReadError> {
         let state = self.read(Consistency::Linearizable).await?;
@@ -140,7 +140,7 @@ impl LeaderReads for FakeConsensus {
     }
 }
 
-#[async_trait]
+#[async_methods]
 impl Consensus for FakeConsensus {
     async fn propose(&self, command: Command) -> Result<CommandOutcome, ProposeError> {
         assert_site_learner_could_serve(&command);

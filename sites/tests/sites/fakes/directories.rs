@@ -1,7 +1,7 @@
 //! The connections of the realm, which all lead to one domain in memory.
 
 use super::{CONNECTION, FakeDirectory, FakeHost, SECOND, lock};
-use async_trait::async_trait;
+use passquorum_async_methods::async_methods;
 use passquorum_domain::config::{DirectoryEndpoint, DomainConnection};
 use passquorum_domain::directory::{ControllerAddress, DirectoryKind, DistinguishedName};
 use passquorum_domain::ports::discovery::{DiscoveredController, DiscoveredDomain};
@@ -12,7 +12,7 @@ use std::sync::Arc;
 /// One domain, reached through two connections.
 pub(super) struct OneDomain(pub(super) Arc<FakeDirectory>, pub(super) Arc<FakeDirectory>);
 
-#[async_trait]
+#[async_methods]
 impl DirectoryProvider for OneDomain {
     async fn open(&self, connection: ConnectionId) -> Result<Arc<dyn Directory>, DirectoryError> {
         match connection {

@@ -5,11 +5,11 @@
 use super::legacy_objects::Legacy;
 use super::realm::dn;
 use super::{FakeClock, lock};
-use async_trait::async_trait;
 use passquorum_ad_sync::memory::{
     DirectoryEvent, DomainHost, MemoryDirectory, MemoryDomain, MemoryPolicy, MemoryResult, MemoryUser,
     ReadKind, WriteKind,
 };
+use passquorum_async_methods::async_methods;
 use passquorum_domain::directory::*;
 use passquorum_domain::ports::*;
 use passquorum_domain::types::time::{Span, Timestamp};
@@ -209,7 +209,7 @@ impl FakeHost {
 /// Time stands still in this domain.
 const NOW: Timestamp = Timestamp(0);
 
-#[async_trait]
+#[async_methods]
 impl DomainHost for FakeHost {
     type Password = String;
 

@@ -2,7 +2,7 @@
 
 #![expect(clippy::unwrap_used, reason = "a fake that is wrong must stop the test")]
 
-use async_trait::async_trait;
+use passquorum_async_methods::async_methods;
 use passquorum_domain::policy::workflow::Identifier;
 use passquorum_domain::ports::{
     ExtensionError, ExtensionOutcome, ExtensionRunner, ScriptError, ScriptInput, ScriptLog, ScriptOutput,
@@ -50,7 +50,7 @@ impl FakeExtensions {
     }
 }
 
-#[async_trait]
+#[async_methods]
 impl ExtensionRunner for FakeExtensions {
     async fn check_script(&self, script: &str) -> Result<(), ExtensionError> {
         let before = script.split(Self::SLIP).next().unwrap();

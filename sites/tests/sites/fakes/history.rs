@@ -1,7 +1,7 @@
 //! A history in memory: entries that a test has put there, followed by the window of the state.
 
 use super::{FakeConsensus, FakeVault};
-use async_trait::async_trait;
+use passquorum_async_methods::async_methods;
 use passquorum_domain::ports::history::{
     CensusUser, History, HistoryEntry, HistoryError, HistoryFilter, HistoryOffset,
 };
@@ -52,7 +52,7 @@ impl FakeHistory {
     }
 }
 
-#[async_trait]
+#[async_methods]
 impl History for FakeHistory {
     async fn read_entries(
         &self,

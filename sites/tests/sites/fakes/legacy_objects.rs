@@ -3,7 +3,7 @@
 #![expect(clippy::unwrap_used, reason = "a fake that is wrong must stop the test")]
 
 use super::{FakeHost, lock};
-use async_trait::async_trait;
+use passquorum_async_methods::async_methods;
 use passquorum_domain::directory::DistinguishedName;
 use passquorum_domain::ports::connection_point::{ConnectionPoint, ExistingPoint};
 use passquorum_domain::ports::*;
@@ -36,7 +36,7 @@ impl Legacy {
     }
 }
 
-#[async_trait]
+#[async_methods]
 impl ConnectionPoints for Legacy {
     async fn change_marker(&self) -> Result<ChangeMarker, PointsError> {
         Ok(ChangeMarker(0))
@@ -63,7 +63,7 @@ impl ConnectionPoints for Legacy {
     }
 }
 
-#[async_trait]
+#[async_methods]
 impl StorageContainer for Legacy {
     async fn read(&self) -> Result<Option<ContainerContent>, ContainerError> {
         Ok(lock(&self.held).clone())

@@ -1,7 +1,7 @@
 //! Outside services that a test plays itself. Any other cannot be reached.
 
 use super::lock;
-use async_trait::async_trait;
+use passquorum_async_methods::async_methods;
 use passquorum_domain::ports::{DatagramSocket, ExternalServices, HttpRequest, HttpResponse, ServiceError};
 use passquorum_domain::types::address::HostPort;
 use std::sync::{Arc, Mutex};
@@ -16,7 +16,7 @@ impl FakeServices {
     }
 }
 
-#[async_trait]
+#[async_methods]
 impl ExternalServices for FakeServices {
     async fn send_http(&self, request: HttpRequest) -> Result<HttpResponse, ServiceError> {
         self.played()?.send_http(request).await

@@ -1,6 +1,6 @@
 //! Operations on nodes, tokens and backups, as a cluster of two voters would answer them.
 
-use async_trait::async_trait;
+use passquorum_async_methods::async_methods;
 use passquorum_domain::ports::*;
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::instance::NodeRole;
@@ -16,7 +16,7 @@ use uuid::Uuid;
 /// Node 2 can be promoted and removed, node 3 removed by force; any node can lead. The join token `good` is valid.
 pub(super) struct Verbs;
 
-#[async_trait]
+#[async_methods]
 impl MembershipAdmin for Verbs {
     async fn promote(&self, node: NodeId, _: Actor) -> Result<(), MembershipError> {
         if node == NodeId(2) { Ok(()) } else { Err(MembershipError::NoSuchNode(node)) }
@@ -49,7 +49,7 @@ impl MembershipAdmin for Verbs {
     }
 }
 
-#[async_trait]
+#[async_methods]
 impl KeyAdmin for Verbs {
     async fn renew_certificate(&self, _: Actor) -> Result<Timestamp, KeyAdminError> {
         Ok(Timestamp(7))
@@ -69,7 +69,7 @@ impl KeyAdmin for Verbs {
 }
 
 /// Node 2 runs the earlier release.
-#[async_trait]
+#[async_methods]
 impl UpgradeAdmin for Verbs {
     async fn upgrade_status(&self) -> Result<UpgradeStatus, MembershipError> {
         let node = |number, supports| NodeSupport {
@@ -88,7 +88,7 @@ impl UpgradeAdmin for Verbs {
     }
 }
 
-#[async_trait]
+#[async_methods]
 impl NodeAdmission for Verbs {
     async fn admit(
         &self,
@@ -141,7 +141,7 @@ impl NodeAdmission for Verbs {
 }
 
 /// The recipient `good` gets a backup in two pieces. For `breaks` it fails after the first.
-#[async_trait]
+#[async_methods]
 impl BackupService for Verbs {
     async fn start_backup(
         &self,
@@ -168,7 +168,7 @@ impl BackupService for Verbs {
 
 struct Pieces(std::vec::IntoIter<Result<Vec<u8>, BackupError>>);
 
-#[async_trait]
+#[async_methods]
 impl BackupFile for Pieces {
     async fn next_chunk(&mut self) -> Option<Result<Vec<u8>, BackupError>> {
         self.0.next()

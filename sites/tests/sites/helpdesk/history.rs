@@ -6,7 +6,7 @@ use super::{lock_out, operator};
 use crate::browser::{Browser, Page, register};
 use crate::fakes::{CONNECTION, Controller, World};
 use crate::helpdesk_tasks::{act, all, configure, named};
-use async_trait::async_trait;
+use passquorum_async_methods::async_methods;
 use passquorum_domain::config::PersonalData;
 use passquorum_domain::ports::history::{
     CensusRegistration, CensusUser, History, HistoryEntry, HistoryError, HistoryFilter, HistoryOffset,
@@ -99,7 +99,7 @@ async fn each_thing_that_happened_is_one_sentence() {
 /// A history store with these entries, whose census knows every user as `EXAMPLE\former`.
 struct Stored(Vec<HistoryEntry>);
 
-#[async_trait]
+#[async_methods]
 impl History for Stored {
     async fn read_entries(
         &self,

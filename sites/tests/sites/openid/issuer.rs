@@ -3,9 +3,9 @@
 #![expect(clippy::unwrap_used, clippy::indexing_slicing, reason = "a fake that is wrong must stop the test")]
 
 use crate::fakes::{FakeClock, World};
-use async_trait::async_trait;
 use base64::Engine as _;
 use base64::engine::general_purpose::{STANDARD, URL_SAFE_NO_PAD as BASE64};
+use passquorum_async_methods::async_methods;
 use passquorum_domain::config::ConfigChange;
 use passquorum_domain::config::factors::{FactorSettings, OidcIssuer};
 use passquorum_domain::ports::{
@@ -124,7 +124,7 @@ impl State {
     }
 }
 
-#[async_trait]
+#[async_methods]
 impl ExternalServices for Played {
     async fn send_http(&self, request: HttpRequest) -> Result<HttpResponse, ServiceError> {
         // Other requests run meanwhile.

@@ -1,7 +1,7 @@
 //! RADIUS servers and a provider that note each request and take a second to answer.
 
-use async_trait::async_trait;
 use md5::{Digest as _, Md5};
+use passquorum_async_methods::async_methods;
 use passquorum_domain::ports::{DatagramSocket, ExternalServices, HttpRequest, HttpResponse, ServiceError};
 use passquorum_domain::types::address::HostPort;
 use passquorum_domain::types::time::Span;
@@ -85,7 +85,7 @@ pub(super) async fn pass(span: Span) {
     timeout(Duration::from_millis(span.0), std::future::pending::<()>()).await.unwrap_err();
 }
 
-#[async_trait]
+#[async_methods]
 impl ExternalServices for Played {
     async fn send_http(&self, request: HttpRequest) -> Result<HttpResponse, ServiceError> {
         let path = request.url.path();
@@ -145,7 +145,7 @@ pub(super) fn attribute(packet: &[u8], kind: u8) -> Option<&[u8]> {
     None
 }
 
-#[async_trait]
+#[async_methods]
 impl DatagramSocket for Socket {
     /// The answer depends on the password alone, so that any name could pass.
     async fn send(&mut self, request: &[u8]) -> Result<(), ServiceError> {

@@ -3,7 +3,7 @@
 #![expect(clippy::unwrap_used, reason = "what a test reads must be there")]
 
 use crate::fakes::World;
-use async_trait::async_trait;
+use passquorum_async_methods::async_methods;
 use passquorum_domain::ports::history::{
     CensusUser, History, HistoryEntry, HistoryError, HistoryFilter, HistoryOffset,
 };
@@ -27,7 +27,7 @@ struct Census {
     users: watch::Sender<Vec<CensusUser>>,
 }
 
-#[async_trait]
+#[async_methods]
 impl History for Census {
     async fn read_entries(
         &self,

@@ -13,7 +13,7 @@ use crate::notify::enable_email;
 use crate::openid::issuer;
 use crate::services::{play, played};
 use crate::sign_in::second_factor::group;
-use async_trait::async_trait;
+use passquorum_async_methods::async_methods;
 use passquorum_domain::directory::{DistinguishedName, LoginName, ObjectGuid};
 use passquorum_domain::email::NoticeRecipients;
 use passquorum_domain::policy::workflow::{RegistrableMethod, WorkflowKind};
@@ -56,7 +56,7 @@ pub(super) struct OutsideServices {
     pub(super) providers: Arc<played::Played>,
 }
 
-#[async_trait]
+#[async_methods]
 impl ExternalServices for OutsideServices {
     async fn send_http(&self, request: HttpRequest) -> Result<HttpResponse, ServiceError> {
         if request.url.as_str().starts_with(issuer::URL) {
