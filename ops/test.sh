@@ -16,8 +16,8 @@ readonly fresh_seeds=25
 readonly test_log=target/test.log
 
 # The suite NAME is the function suite_NAME.
-readonly standard_suites=(lints quick cli journeys failures faults grid upgrade features licences advisories)
-readonly slow_suites=(e2e proxies operations rig laptop window windows year seeds slow-failures slow-grid)
+readonly standard_suites=(lints quick cli journeys failures grid upgrade licences advisories)
+readonly slow_suites=(faults e2e proxies operations rig laptop window windows full-size year features seeds slow-failures slow-grid)
 # The tests of tests/tests/e2e that make up `journeys`. The suite `e2e` has the rest.
 readonly journeys=(
     attempts:: backup::a_scheduled factors:: first_password:: helpdesk_methods:: impostor:: journey:: mail_code::
@@ -222,7 +222,11 @@ suite_cli() { run_unprivileged --test cli --test processes --; }
 # These tests wait most of their time, so more of them are begun than there are processors.
 suite_journeys() { run_tests --test e2e -- --test-threads 4 "${journeys[@]}"; }
 suite_e2e() { run_tests --test e2e -- --test-threads 4 "${journeys[@]/#/--skip=}"; }
-suite_faults() { run_tests --test faults -- --test-threads 4 --skip upgrade::; }
+
+suite_faults() {
+    run_tests --test faults -- --test-threads 4 --skip upgrade::
+    run_upgrade_tests faults
+}
 
 suite_failures() {
     # The grid's quick cells have networks of their own, and mostly wait once their realms are up.
@@ -236,11 +240,15 @@ suite_operations() { run_tests --test operations -- --skip upgrade::; }
 suite_rig() { run_tests --test rig --; }
 suite_laptop() { run_tests --test laptop --; }
 suite_window() { run_tests --test window --; }
+suite_full-size() { PASSQUORUM_FULL_SIZE=yes PROPTEST_CASES=256 run_tests --; }
 suite_year() { PASSQUORUM_EMPLOYEES=200 run_tests --test sites -- --show-output company_year::; }
 suite_features() { await features || failed+=("$current"); }
 suite_seeds() { await seeds || failed+=("$current"); }
 
-suite_upgrade() {
+suite_upgrade() { run_upgrade_tests operations; }
+
+# run_upgrade_tests TARGET
+run_upgrade_tests() {
     local code=0
     await previous || code=$?
     if ((code == 2)); then
@@ -250,7 +258,7 @@ suite_upgrade() {
     elif ((code != 0)); then
         return "$code"
     fi
-    run_tests --test operations --test faults -- upgrade::
+    run_tests --test "$1" -- upgrade::
 }
 
 suite_slow-failures() {
@@ -310,10 +318,10 @@ for suite in "${chosen[@]}"; do
         break
     fi
 done
-if is_chosen upgrade; then aside previous ops/aside.sh ops/previous-release.sh; fi
-if is_chosen features; then aside features ops/aside.sh ops/check-features.sh; fi
+if is_chosen upgrade || is_chosen faults; then aside previous ops/aside.sh ops/previous-release.sh; fi
 if is_chosen licences || is_chosen advisories; then aside deny prepare_deny; fi
 run_chosen "${standard_suites[@]:1}"
+if is_chosen features; then aside features ops/aside.sh ops/check-features.sh; fi
 if is_chosen windows; then aside windows env CROSS_LINT=yes ops/aside.sh ops/windows.sh build target/windows/early; fi
 if is_chosen seeds; then aside seeds run_seeds; fi
 run_chosen "${slow_suites[@]}"

@@ -21,6 +21,8 @@ use uuid::Uuid;
 const FORM: PayloadKind = PayloadKind::new(9999, 1);
 
 proptest! {
+    #![proptest_config(ProptestConfig::with_cases(24))]
+
     #[test]
     fn a_tree_reads_back_as_the_same_configuration_and_its_plan_is_empty(config in arbitrary::config()) {
         let tree = ConfigTree::from_config(&config).unwrap();

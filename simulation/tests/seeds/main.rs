@@ -7,7 +7,18 @@ mod planted_bugs;
 mod program;
 
 use passquorum_simulation::saved_seeds;
-use program::simulate;
+use program::{reproducible_trace, simulate};
+
+#[test]
+fn each_seed_gives_a_trace_of_its_own() {
+    assert_ne!(reproducible_trace(3), reproducible_trace(13));
+}
+
+#[test]
+fn sixty_seeds_of_the_domain_alone_are_clean() {
+    let output = simulate(&["--domain", "300", "--seeds", "0..60"]);
+    assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stdout));
+}
 
 #[test]
 fn fresh_seeds_are_clean() {

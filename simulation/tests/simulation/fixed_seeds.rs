@@ -1,26 +1,14 @@
-//! Runs the program `simulate` with a few seeds, and checks how seeds are planned and saved.
+//! Runs the program `simulate` with one seed, and checks how seeds are planned and saved.
 
-use crate::program::simulate;
-use passquorum_simulation::runner::{SeedCase, SeedResult};
+use crate::program::reproducible_trace;
+use passquorum_simulation::runner::SeedCase;
 use passquorum_simulation::saved_seeds;
 use passquorum_simulation::scenario::Scenario;
 use std::collections::BTreeSet;
 
-fn line(seed: u64) -> SeedResult {
-    let output = simulate(&["--json", "--seed", &seed.to_string()]);
-    serde_json::from_slice(&output.stdout).unwrap()
-}
-
 #[test]
 fn the_same_seed_gives_the_same_trace_in_two_processes() {
-    let [one, other] = [3, 13].map(|seed| {
-        let first = line(seed);
-        assert!(first.operations > 0 && !first.trace.is_empty());
-        assert_eq!(first.broken, None);
-        assert_eq!(first, line(seed));
-        first.trace
-    });
-    assert_ne!(one, other);
+    reproducible_trace(3);
 }
 
 #[test]

@@ -21,8 +21,8 @@ mod rogue;
 use passquorum_simulation::domain_run::simulator;
 
 #[test]
-fn sixty_seeds_of_the_domain_alone_are_clean() {
-    for seed in 0..60 {
+fn ten_seeds_of_the_domain_alone_are_clean() {
+    for seed in 0..10 {
         let report = simulator::run(seed, 300);
         assert!(report.is_ok(), "seed {seed}: {report:?}");
     }

@@ -8,6 +8,7 @@ mod treatment;
 
 use crate::daily_tasks::hire;
 use crate::fakes::{SECOND, World};
+use crate::size::sample;
 use passquorum_domain::directory::DistinguishedName;
 use passquorum_sites_engine::configuration::tracking;
 use references::{Effect, Reference};
@@ -120,13 +121,13 @@ async fn realm(level: u32, reference: Reference) -> World {
 }
 
 /// One line for each pair of a reference and an event after which some user is treated wrongly.
-async fn failing_cells(level: u32) -> Vec<String> {
+async fn failing_cells(level: u32, events: &[Event], mut is_sampled: impl FnMut() -> bool) -> Vec<String> {
     let mut failures = Vec::new();
     for reference in Reference::ALL {
         let before = observe(&realm(level, reference).await, reference).await;
         let (member, outsider) = (&before[0], &before[2]);
         assert_ne!(member, outsider, "{reference:?} has no effect that this test sees");
-        for event in Event::ALL {
+        for event in events.iter().copied().filter(|_| is_sampled()) {
             let expected =
                 event.expected_members(reference).map(|is_member| if is_member { member } else { outsider });
             let world = realm(level, reference).await;
@@ -144,20 +145,18 @@ async fn failing_cells(level: u32) -> Vec<String> {
             }
         }
     }
-    let cells = Reference::ALL.len() * Event::ALL.len();
-    eprintln!("{}\nlevel {level}: {} of {cells} cells fail", failures.join("\n"), failures.len());
     failures
 }
 
 #[tokio::test]
 async fn every_reference_follows_its_object() {
-    assert_eq!(failing_cells(10).await.len(), 0);
+    assert_eq!(failing_cells(10, &Event::ALL, sample(5)).await, [""; 0]);
 }
 
 /// Level 9 records no ids, so this shows that each row of the grid can fail.
 #[tokio::test]
 async fn without_ids_a_rename_breaks_every_reference() {
-    let failures = failing_cells(9).await;
+    let failures = failing_cells(9, &[Event::Rename], || true).await;
     for reference in Reference::ALL {
         let cell = format!("{reference:?} x Rename,");
         assert!(failures.iter().any(|failure| failure.starts_with(&cell)), "{reference:?}");

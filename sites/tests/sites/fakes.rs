@@ -128,7 +128,7 @@ impl World {
         ];
         let consensus = Arc::new(FakeConsensus {
             marked: Mutex::new(state.clone()),
-            state: Mutex::new(state),
+            state: Mutex::new(Arc::new(state)),
             quorum: Mutex::new(Quorum::Whole),
             is_alone: Mutex::new(false),
             behind: Mutex::default(),

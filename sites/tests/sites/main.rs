@@ -69,6 +69,7 @@ mod settings_search;
 mod setup;
 mod shared_activities;
 mod sign_in;
+mod size;
 mod staff;
 mod staff_fuzzing;
 mod static_files;

@@ -4,6 +4,7 @@
 
 use crate::browser::{ANSWERS, Browser, Page, STEP, register, start};
 use crate::fakes::{CONNECTION, Controller, POLICY, World};
+use crate::size::size;
 use crate::staff::{administrator, concrete, fields_of, location, look, save, send, set, sign_in};
 use http::{Method, StatusCode};
 use passquorum_domain::config::admin_role::{AdminRole, AdministratorGroup};
@@ -133,7 +134,7 @@ async fn every_route_is_open_to_the_roles_that_it_is_for_and_to_no_other() {
 #[tokio::test]
 async fn no_page_leads_to_what_its_reader_may_not() {
     let world = realm();
-    for (name, _) in PASSWORDS {
+    for (name, _) in PASSWORDS.into_iter().take(size(2, PASSWORDS.len())) {
         let mut browser = signed_in(&world, name).await;
         let mut seen = BTreeSet::new();
         let mut next = vec!["/admin/".to_owned()];

@@ -1,5 +1,5 @@
 //! A trial in a realm of this release and the previous one: catch-ups by snapshot, transfers of leadership, killed
-//! leaders and the way back. It belongs to the suite `upgrade`, which builds the previous release.
+//! leaders and the way back. `ops/previous-release.sh` builds the previous release.
 //!
 //! A node takes a snapshot after 5,000 entries and keeps 10,000, which would take minutes. So the realm begins with a
 //! recovery, after which an empty node needs a snapshot. And a node writes a fresh snapshot when its own is damaged.

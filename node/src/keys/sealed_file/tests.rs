@@ -186,6 +186,8 @@ fn a_generated_passphrase_is_long_and_never_the_same_and_a_chosen_one_not_short(
 }
 
 proptest! {
+    #![proptest_config(ProptestConfig::with_cases(32))]
+
     #[test]
     fn a_flipped_bit_is_never_accepted(
         length in 0usize..100_000, at: prop::sample::Index, bit in 0..8_u32

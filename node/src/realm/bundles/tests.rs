@@ -76,6 +76,8 @@ fn all_of(config: &RealmConfig) -> BundledWorkflows {
 }
 
 proptest! {
+    #![proptest_config(ProptestConfig::with_cases(32))]
+
     #[test]
     fn what_one_realm_signs_another_reads_as_it_was(config in arbitrary::config()) {
         let contents = all_of(&config);

@@ -29,6 +29,7 @@ mod projection;
 #[cfg(test)]
 mod properties;
 #[cfg(test)]
+mod restore;
 mod revocation;
 #[cfg(test)]
 mod safeguard_formats;

@@ -6,7 +6,6 @@ use crate::commands::{
 };
 use passquorum_domain::authentication::email_code::{EmailCode, NewEmailCode};
 use passquorum_domain::authentication::lockout::{AttemptTarget, AttemptVerdict, LockoutSettings};
-use passquorum_domain::state::approval::Approval;
 use passquorum_domain::state::audit::{Actor, verify_chain};
 use passquorum_domain::state::command::{Action, Command, TrustChange};
 use passquorum_domain::state::outcome::{CommandEffect, Rejection};
@@ -160,12 +159,7 @@ proptest! {
             changed.retain(|key| {
                 !matches!(key, CellKey::Totals | CellKey::Request(_)) && before.cell(key) != state.cell(key)
             });
-            if before.is_sweep_due(at) {
-                prop_assert!(!changed.is_empty());
-            } else {
-                changed.retain(|key| !is_swept_early(before.cell(key), at));
-                prop_assert_eq!(changed, []);
-            }
+            prop_assert_eq!(before.is_sweep_due(at), !changed.is_empty(), "{:?}", changed);
         }
     }
 
@@ -237,16 +231,6 @@ fn wrong_tries_use_a_code_up_whatever_clears_the_persons_counter() {
 
 fn is_definite(ticket: &Ticket) -> bool {
     matches!(&ticket.state, TicketState::Closed { result, .. } if *result != TicketResult::Unknown)
-}
-
-/// A sweep removes two things for which none is due: a call whose run has ended, and an approval from before clocks
-/// were set back.
-fn is_swept_early(cell: Option<StateCell>, at: Timestamp) -> bool {
-    match cell {
-        Some(StateCell::Call(call)) => call.run.is_some() && at < call.until,
-        Some(StateCell::Approval(approval)) => approval.until > at.plus(Approval::PENDING_LIFETIME),
-        _ => false,
-    }
 }
 
 /// The user, the secret and the end of the passcode or link that an action issues.

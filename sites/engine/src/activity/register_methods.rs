@@ -22,8 +22,8 @@ use crate::run::{ActivityState, NestedDialogue, NextStep, RunContext, StepComple
 use crate::visitor::FormData;
 use crate::visitor::step_form::{Paragraph, StepButton, StepForm};
 use futures::future::{OptionFuture, join};
-use passquorum_async_methods::async_methods;
 use overview::{MethodOverview, OverviewAction};
+use passquorum_async_methods::async_methods;
 use passquorum_domain::authentication::credential::CredentialKind;
 use passquorum_domain::directory::UserRecord;
 use passquorum_domain::policy::workflow::{

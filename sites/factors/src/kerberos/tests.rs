@@ -101,7 +101,7 @@ proptest! {
 
 proptest! {
     // Each case derives a key.
-    #![proptest_config(ProptestConfig::with_cases(32))]
+    #![proptest_config(ProptestConfig::with_cases(8))]
     #[test]
     fn a_changed_request_is_refused_or_is_the_same_request(place: prop::sample::Index, change in 1_u8..) {
         static TOKEN: LazyLock<Vec<u8>> = LazyLock::new(|| GOOD.to_spnego().unwrap());

@@ -37,14 +37,14 @@ pub(crate) enum Quorum {
 }
 
 pub(crate) struct FakeConsensus {
-    pub(super) state: Mutex<RealmState>,
+    pub(super) state: Mutex<Arc<RealmState>>,
     /// What storage would restore: it learns only of the cells that commands have marked.
     pub(super) marked: Mutex<RealmState>,
     pub(super) quorum: Mutex<Quorum>,
     /// Whether the status shows only the first node, as after `init`.
     pub(crate) is_alone: Mutex<bool>,
     /// The stale state that this node sees while it lags.
-    pub(super) behind: Mutex<Option<RealmState>>,
+    pub(super) behind: Mutex<Option<Arc<RealmState>>>,
     /// The term in which this node leads.
     pub(crate) term: Mutex<u64>,
     pub(super) board: Arc<FindingBoard>,
@@ -59,22 +59,26 @@ impl FakeConsensus {
 
     /// Freezes this node's local state, as if replication lagged.
     pub(crate) fn fall_behind(&self) {
-        *lock(&self.behind) = Some(self.state());
+        *lock(&self.behind) = Some(self.shared_state());
     }
 
     pub(crate) fn state(&self) -> RealmState {
-        lock(&self.state).clone()
+        RealmState::clone(&self.shared_state())
+    }
+
+    fn shared_state(&self) -> Arc<RealmState> {
+        Arc::clone(&lock(&self.state))
     }
 
     pub(crate) fn set_state(&self, state: RealmState) {
         self.assert_changes_are_marked();
         lock(&self.marked).clone_from(&state);
-        *lock(&self.state) = state;
+        *lock(&self.state) = Arc::new(state);
     }
 
     pub(crate) fn commit(&self, command: Command) -> CommandOutcome {
         let (mut state, mut marked) = (lock(&self.state), lock(&self.marked));
-        let applied = state.apply(command);
+        let applied = Arc::make_mut(&mut state).apply(command);
         for key in applied.touched {
             match state.cell(&key) {
                 Some(cell) => marked.restore_cell(key, cell).unwrap(),
@@ -88,7 +92,7 @@ impl FakeConsensus {
         let (state, marked) = (lock(&self.state), lock(&self.marked));
         let mut keys = state.cell_keys().chain(marked.cell_keys());
         assert!(
-            *state == *marked,
+            **state == *marked,
             "the marked cells restore another state; the first that differs: {:?}",
             keys.find(|key| state.cell(key) != marked.cell(key))
         );
@@ -148,7 +152,7 @@ impl Consensus for FakeConsensus {
         match quorum {
             Quorum::Whole => {
                 let needs = command.action.required_level();
-                let level = self.state().level();
+                let level = self.shared_state().level();
                 if needs > level {
                     return Err(ProposeError::LevelTooLow { needs, level });
                 }
@@ -181,14 +185,14 @@ impl Consensus for FakeConsensus {
             Consistency::Linearizable if quorum == Quorum::Flooded => Err(ReadError::Busy),
             Consistency::Linearizable if quorum == Quorum::Far => {
                 tokio::time::sleep(Self::ROUND_TRIP).await;
-                Ok(Arc::new(self.state()))
+                Ok(self.shared_state())
             }
-            Consistency::Linearizable => Ok(Arc::new(self.state())),
+            Consistency::Linearizable => Ok(self.shared_state()),
         }
     }
 
     fn local_state(&self) -> Arc<RealmState> {
-        Arc::new(lock(&self.behind).clone().unwrap_or_else(|| self.state()))
+        lock(&self.behind).clone().unwrap_or_else(|| self.shared_state())
     }
 
     fn board(&self) -> Arc<FindingBoard> {
@@ -219,14 +223,14 @@ impl Consensus for FakeConsensus {
             node: NodeId(1),
             leader: Some(NodeId(1)),
             term: 3,
-            revision: self.state().config().map_or(0, |config| config.revision.0),
+            revision: self.shared_state().config().map_or(0, |config| config.revision.0),
             quorum: matches!(*lock(&self.quorum), Quorum::Whole | Quorum::Far),
             checked: None,
             clock_ahead_ms: None,
             clock_fit: true,
             takes_part: true,
             state_bytes: 0,
-            level: self.state().level(),
+            level: self.shared_state().level(),
             log: LogPositions::default(),
             members: [
                 member(1, MemberRole::Voter, true),

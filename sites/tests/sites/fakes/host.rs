@@ -2,25 +2,27 @@
 
 #![expect(clippy::unwrap_used, clippy::indexing_slicing, reason = "a fake that is wrong must stop the test")]
 
-use chacha20poly1305::ChaCha20Poly1305;
-use chacha20poly1305::aead::{Aead, KeyInit, Payload};
-use hmac::{Hmac, Mac};
 use passquorum_domain::authentication::secret::Password;
 use passquorum_domain::ports::*;
 use passquorum_domain::types::blob::Blob;
 use passquorum_domain::types::ids::KeyedHash;
 use passquorum_domain::types::sealed::{KeyPurpose, Sealed};
 use passquorum_domain::types::time::{Span, Timestamp};
-use sha2::Sha256;
+use ring::aead::{Aad, CHACHA20_POLY1305, LessSafeKey, Nonce, UnboundKey};
+use ring::hmac;
 use std::sync::Mutex;
 use std::sync::atomic::{AtomicU64, Ordering};
 use uuid::Uuid;
 use zeroize::Zeroizing;
 
-/// A fixed key, the first generation; nonces count up.
+/// A fixed key, the first generation; nonces count up. It uses ring, which is fast in an unoptimised build too.
 pub(crate) struct FakeVault(pub(super) AtomicU64);
 
 impl FakeVault {
+    fn key() -> LessSafeKey {
+        LessSafeKey::new(UnboundKey::new(&CHACHA20_POLY1305, &[7; 32]).unwrap())
+    }
+
     fn bound(purpose: KeyPurpose, context: &[u8]) -> Vec<u8> {
         [format!("{purpose:?}|").as_bytes(), context].concat()
     }
@@ -30,9 +32,8 @@ impl Vault for FakeVault {
     fn seal(&self, purpose: KeyPurpose, context: &[u8], plaintext: &[u8]) -> Result<Sealed, VaultError> {
         let mut nonce = [0; 12];
         nonce[..8].copy_from_slice(&self.0.fetch_add(1, Ordering::Relaxed).to_be_bytes());
-        let payload = Payload { msg: plaintext, aad: &Self::bound(purpose, context) };
-        let cipher = ChaCha20Poly1305::new(&[7; 32].into());
-        let text = cipher.encrypt(&nonce.into(), payload).unwrap();
+        let (aad, mut text) = (Aad::from(Self::bound(purpose, context)), plaintext.to_vec());
+        Self::key().seal_in_place_append_tag(Nonce::assume_unique_for_key(nonce), aad, &mut text).unwrap();
         Ok(Sealed(Blob::from([&Sealed::header(1), nonce.as_slice(), &text].concat())))
     }
 
@@ -44,15 +45,14 @@ impl Vault for FakeVault {
     ) -> Result<Zeroizing<Vec<u8>>, VaultError> {
         let body = sealed.0.as_bytes().strip_prefix(&Sealed::header(1)).ok_or(VaultError::DoesNotOpen)?;
         let (nonce, text) = body.split_first_chunk::<12>().ok_or(VaultError::DoesNotOpen)?;
-        let payload = Payload { msg: text, aad: &Self::bound(purpose, context) };
-        let clear = ChaCha20Poly1305::new(&[7; 32].into()).decrypt(nonce.into(), payload);
-        clear.map(Zeroizing::new).map_err(|_| VaultError::DoesNotOpen)
+        let (aad, mut text) = (Aad::from(Self::bound(purpose, context)), text.to_vec());
+        let clear = Self::key().open_in_place(Nonce::assume_unique_for_key(*nonce), aad, &mut text);
+        clear.map(|clear| Zeroizing::new(clear.to_vec())).map_err(|_| VaultError::DoesNotOpen)
     }
 
     fn keyed_hash(&self, purpose: KeyPurpose, data: &[u8]) -> Result<KeyedHash, VaultError> {
-        let mut mac = Hmac::<Sha256>::new_from_slice(&[9; 32]).unwrap();
-        mac.update(&Self::bound(purpose, data));
-        Ok(KeyedHash(mac.finalize().into_bytes().into()))
+        let tag = hmac::sign(&hmac::Key::new(hmac::HMAC_SHA256, &[9; 32]), &Self::bound(purpose, data));
+        Ok(KeyedHash(tag.as_ref().try_into().unwrap()))
     }
 }
 

@@ -6,6 +6,7 @@ mod rows;
 mod scene;
 mod sessions;
 
+use crate::size::sample;
 use events::Event;
 use passquorum_domain::authentication::grant::GrantKind;
 use passquorum_domain::types::feature_level::FeatureLevel;
@@ -39,9 +40,9 @@ fn rows_of(kind: GrantKind) -> Vec<Row> {
     }
 }
 
-/// Plays every cell of these events, and reports all wrong ones together.
-async fn check(level: FeatureLevel, events: &[Event]) {
-    let mut scene = Scene::new(level).await;
+/// Plays the cells of these events, and reports all wrong ones together.
+async fn check(events: &[Event], mut is_sampled: impl FnMut() -> bool) {
+    let mut scene = Scene::new(FeatureLevel::CURRENT).await;
     let before_grant = scene.snapshot();
     let mut total = 0;
     let mut wrong = Vec::new();
@@ -50,7 +51,7 @@ async fn check(level: FeatureLevel, events: &[Event]) {
         let grant = row.grant(&scene).await;
         let after_grant = scene.snapshot();
         for person in row.people() {
-            for event in events.iter().filter(|event| event.applies_to(row, person)) {
+            for event in events.iter().filter(|event| event.applies_to(row, person) && is_sampled()) {
                 scene.restore(&after_grant);
                 total += 1;
                 let works = event.play(&scene, person, grant.clone()).await;
@@ -66,15 +67,15 @@ async fn check(level: FeatureLevel, events: &[Event]) {
 
 #[tokio::test]
 async fn every_grant_works_if_nothing_happens() {
-    check(FeatureLevel::CURRENT, &[Event::Nothing]).await;
+    check(&[Event::Nothing], || true).await;
 }
 
 #[tokio::test]
 async fn a_loss_of_trust_ends_every_grant_that_rests_on_it() {
-    check(FeatureLevel::CURRENT, &Event::LOSSES_OF_TRUST).await;
+    check(&Event::LOSSES_OF_TRUST, sample(5)).await;
 }
 
 #[tokio::test]
 async fn a_harmless_event_ends_no_grant() {
-    check(FeatureLevel::CURRENT, &Event::HARMLESS).await;
+    check(&Event::HARMLESS, sample(7)).await;
 }

@@ -5,6 +5,7 @@ use crate::factors::{SITE, shown};
 use crate::notify::{enable_email, letters};
 use crate::services::{NUMBER, play, proof};
 use crate::sign_in::second_factor::FACTOR;
+use crate::size::size;
 use passquorum_domain::email::NoticeRecipients;
 use passquorum_domain::planted::{self, PlantedBug};
 use passquorum_factors::passkey::SoftwareAuthenticator;
@@ -182,24 +183,31 @@ async fn attack(case: &Case) -> Result<(), TestCaseError> {
     Ok(())
 }
 
-fn search(plant: Option<PlantedBug>) -> Result<(), String> {
+const CASES: usize = 48;
+
+fn search(plant: Option<PlantedBug>, cases: usize) -> Result<(), String> {
     planted::set(plant);
     let runtime =
         tokio::runtime::Builder::new_current_thread().enable_time().start_paused(true).build().unwrap();
-    let config = Config { cases: 48, max_shrink_iters: 0, failure_persistence: None, ..Config::default() };
+    let config = Config {
+        cases: cases.try_into().unwrap(),
+        max_shrink_iters: 0,
+        failure_persistence: None,
+        ..Config::default()
+    };
     let mut runner = TestRunner::new_with_rng(config, TestRunner::deterministic().new_rng());
     runner.run(&case(), |case| runtime.block_on(attack(&case))).map_err(|found| found.to_string())
 }
 
 #[test]
 fn the_password_alone_changes_no_method_and_opens_no_session_that_needs_a_second_factor() {
-    search(None).unwrap();
+    search(None, size(6, CASES)).unwrap();
 }
 
 #[test]
 fn the_thief_finds_each_planted_bug() {
     for plant in [PlantedBug::IgnoreOutsideFactors, PlantedBug::KeepRevokedProofs] {
-        let found = search(Some(plant)).unwrap_err();
+        let found = search(Some(plant), CASES).unwrap_err();
         assert!(found.contains("CredentialId") || found.contains("ProfileValue"), "{plant:?}: {found}");
     }
 }

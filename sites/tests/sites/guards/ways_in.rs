@@ -15,6 +15,7 @@ use self::scenario::{
 use self::situation::Situation;
 use super::*;
 use crate::notify::enable_email;
+use crate::size::size;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::email::NoticeRecipients;
 use passquorum_domain::planted::{self, PlantedBug};
@@ -23,10 +24,6 @@ use passquorum_domain::policy::preset::PolicyPreset;
 use passquorum_domain::ports::Clock as _;
 use passquorum_sites_engine::configuration::attack_paths::{AttackAsset, AttackPathAnalysis, PolicyAudit};
 use passquorum_sites_engine::configuration::save_warnings::warnings;
-
-const RANDOM_CASES: usize = 80;
-const TACTIC_CASES: usize = 16;
-const OWNER_CASES: usize = 6;
 
 fn config(world: &World) -> RealmConfig {
     RealmConfig::clone(world.consensus.state().config().unwrap())
@@ -86,7 +83,7 @@ fn engine_and_analysis_agree_under_random_safeguards() {
 
 #[test]
 fn no_tactic_opens_a_way_that_the_analysis_does_not_name() {
-    for scenario in Scenario::series().take(TACTIC_CASES) {
+    for scenario in Scenario::series().take(size(2, 16)) {
         let scenario = scenario.with_safeguards().with_random_tactics();
         let result = play(&scenario);
         assert!(result.is_ok(), "{}", describe(&scenario, &format!("{result:?}")));
@@ -144,7 +141,7 @@ fn each_tactic_gets_only_as_far_as_the_rules_allow() {
 #[test]
 fn an_owner_who_has_lost_everything_gets_back_in_despite_objections() {
     for preset in PolicyPreset::ALL {
-        for mut scenario in recommended(preset).take(OWNER_CASES) {
+        for mut scenario in recommended(preset).take(size(1, 6)) {
             scenario.assets =
                 (scenario.seed & 1 == 0).then_some(AttackAsset::InsideAccess).into_iter().collect();
             if scenario.seed & 4 != 0 {
@@ -172,14 +169,15 @@ fn the_owners_objection_ends_a_takeover() {
 fn play_random(scenarios: impl Iterator<Item = Scenario>) {
     let mut failures = String::new();
     let mut successes = 0;
-    for scenario in scenarios.take(RANDOM_CASES) {
+    let cases = size(10, 80);
+    for scenario in scenarios.take(cases) {
         match play(&scenario) {
             Ok(got_in) => successes += usize::from(got_in),
             Err(violation) => failures += &describe(&scenario, &format!("{violation:?}")),
         }
     }
     assert!(failures.is_empty(), "{failures}");
-    assert!((RANDOM_CASES / 10..RANDOM_CASES * 9 / 10).contains(&successes), "{successes} attacks succeeded");
+    assert!((cases / 10..cases * 9 / 10).contains(&successes), "{successes} attacks succeeded");
 }
 
 #[test]

@@ -3,6 +3,7 @@
 use super::*;
 use crate::fakes::Controller;
 use crate::services::{NUMBER, play};
+use crate::size::sample;
 use passquorum_domain::policy::workflow::WorkflowKind;
 use passquorum_sites::PeerAddress;
 use passquorum_sites_engine::configuration::consequences;
@@ -83,9 +84,13 @@ async fn the_answer_equals_a_real_attempt() {
         group: DistinguishedName::parse("CN=Staff,DC=example,DC=com").unwrap(),
     };
     let mut outcomes = std::collections::BTreeSet::new();
+    let mut is_sampled = sample(4);
     for (label, change) in changes {
         for methods in method_sets {
             for (name, is_listed) in [("alice", false), ("alice", true), ("root", false)] {
+                if !is_sampled() {
+                    continue;
+                }
                 let case = format!("{label}, {methods:?}, {name}, in a privileged group: {is_listed}");
                 let world = world(PolicyPreset::Standard);
                 let real = Box::pin(attempt_resets(&world, name, methods, |policy| {

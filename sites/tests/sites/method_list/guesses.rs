@@ -4,6 +4,7 @@ use super::*;
 use crate::fakes::Quorum;
 use crate::sign_in::enrolment::passcode;
 use crate::sign_in::second_factor::{PASSWORD, is_in};
+use crate::size::size;
 use crate::staff::sign_in;
 use passquorum_domain::config::attempts::AttemptSettings;
 use passquorum_domain::directory::ObjectGuid;
@@ -181,13 +182,14 @@ async fn staff_whose_password_is_off_sign_in_with_an_administrators_passcode() {
 }
 
 #[tokio::test]
-async fn a_thousand_users_behind_one_address_register_and_its_wrong_attempts_stay_limited() {
+async fn many_users_behind_one_address_register_and_its_wrong_attempts_stay_limited() {
     let world = set_up();
     let nodes = ["n1", "n2", "n3"].map(|name| world.node(name));
-    for number in 0..1000_u16 {
+    let users = size(120, 1000);
+    for number in 0..users {
         let mut user = world.directory.user("alice");
         let name = format!("user{number}");
-        user.record.user.guid = ObjectGuid(Uuid::from_u128(u128::from(number) + 1).into_bytes());
+        user.record.user.guid = ObjectGuid(Uuid::from_u128(number as u128 + 1).into_bytes());
         (user.record.account, user.record.upn) = (name.clone(), None);
         world.directory.add(user);
         let mut browser = Browser::new(nodes[0].clone());
@@ -198,7 +200,7 @@ async fn a_thousand_users_behind_one_address_register_and_its_wrong_attempts_sta
         world.directory.remove(&name);
         world.clock.forward(Span(250));
     }
-    assert_eq!(world.consensus.state().all_credentials().count(), 1000);
+    assert_eq!(world.consensus.state().all_credentials().count(), users);
     for number in 0..=100 {
         let mut browser = Browser::new(nodes[2].clone());
         let page = start(&mut browser, "register", &format!("guess{number}")).await;

@@ -235,6 +235,8 @@ fn a_task_that_ran_by_a_clock_that_was_weeks_ahead_begins_anew() {
 }
 
 proptest! {
+    #![proptest_config(ProptestConfig::with_cases(64))]
+
     /// Every account is invited once, whenever it was created. Runs may be late, early, twice a day or weeks apart, and
     /// the clock may jump.
     #[test]

@@ -4,6 +4,7 @@ use super::rows::{Approver, Entrance, Issuer, Row};
 use super::scene::{Person, Scene, assert_ok, json_of};
 use super::sessions::{Session, StaffEntrance};
 use crate::helpdesk_tasks::by_method::subject;
+use crate::size::sample;
 use crate::staff::sign_in;
 use passquorum_domain::authentication::credential::CredentialKind;
 use passquorum_domain::config::ReportKind;
@@ -83,6 +84,7 @@ async fn no_marker_of_an_erased_person_is_left() {
     let mut scene = Scene::new(FeatureLevel::TENTH).await;
     let snapshot = scene.snapshot();
     let mut left = BTreeSet::new();
+    let mut is_sampled = sample(5);
     for row in [
         Row::Run(Entrance::Dmz),
         Row::CallersBrowser,
@@ -91,8 +93,11 @@ async fn no_marker_of_an_erased_person_is_left() {
         Row::PasscodeAtSignIn,
         Row::Link,
     ] {
-        for (person, has_census) in
-            row.people().into_iter().flat_map(|person| [(person, true), (person, false)])
+        for (person, has_census) in row
+            .people()
+            .into_iter()
+            .flat_map(|person| [(person, true), (person, false)])
+            .filter(|_| is_sampled())
         {
             scene.restore(&snapshot);
             let account = person.account();
