@@ -40,10 +40,10 @@ mod users;
 mod webhooks;
 
 use crate::extract::{CsrfCheckedForm, RequestContext};
+use crate::routing;
 use crate::staff::{self, StaffRoute};
 use crate::view::navigation::SiteMap;
 use axum::extract::State;
-use axum::routing;
 use cluster::node_url;
 use directory::{connections, legacy};
 use factors::{passcode, test_page};

@@ -63,7 +63,7 @@ use axum::Router;
 use axum::extract::{DefaultBodyLimit, Request, State};
 use axum::middleware::{Next, from_fn_with_state};
 use axum::response::Response;
-use axum::routing::{self, MethodRouter};
+use axum::routing::{MethodRouter, any};
 use http::Method;
 use passquorum_domain::state::token::ApiScope;
 use passquorum_sites_engine::app::App;
@@ -159,9 +159,9 @@ pub(crate) fn router(app: &App) -> Router {
             );
             router.route(route.path, (route.handler)().route_layer(layer))
         })
-        .route("/api", routing::any(problem::no_such_route))
-        .route("/api/", routing::any(problem::no_such_route))
-        .route("/api/{*rest}", routing::any(problem::no_such_route))
+        .route("/api", any(problem::no_such_route))
+        .route("/api/", any(problem::no_such_route))
+        .route("/api/{*rest}", any(problem::no_such_route))
         .method_not_allowed_fallback(problem::no_such_method)
         .with_state(state)
 }

@@ -8,9 +8,10 @@ mod pages;
 mod search;
 
 use crate::extract::{CsrfCheckedForm, RequestContext};
+use crate::routing;
 use crate::staff::{self, StaffRoute};
 use axum::extract::State;
-use axum::routing::{self, MethodRouter};
+use axum::routing::MethodRouter;
 use http::Method;
 use operator::OperatorRequest;
 use passquorum_domain::policy::helpdesk::HelpdeskTask;

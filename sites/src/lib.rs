@@ -22,6 +22,7 @@ pub mod fuzzing;
 mod headers;
 mod legacy_paths;
 mod page_error;
+mod routing;
 mod self_service;
 mod staff;
 mod static_files;
@@ -43,8 +44,9 @@ pub use passquorum_sites_engine::staff::permission::Permission;
 
 use crate::api::ApiError;
 use crate::extract::computer::ComputerParams;
+use crate::routing::get;
 use axum::response::Redirect;
-use axum::routing::{MethodRouter, get};
+use axum::routing::MethodRouter;
 use axum::{Extension, Router};
 use extract::entry_point::EntryPoint;
 use passquorum_domain::policy::safeguards::Location;

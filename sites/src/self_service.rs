@@ -24,13 +24,13 @@ use crate::extract::cookies;
 use crate::extract::entry_point::EntryPoint;
 use crate::extract::tab::BrowserTab;
 use crate::page_error::PageError;
+use crate::routing::{get, post};
 use crate::view;
 use axum::Router;
 use axum::extract::State;
 use axum::middleware::from_fn_with_state;
 use axum::response::Redirect;
 use axum::response::Response;
-use axum::routing::get;
 use http::header;
 use passquorum_domain::policy::workflow::WorkflowKind;
 use passquorum_offline::record;
@@ -66,9 +66,9 @@ struct SiteContext {
 pub(crate) fn routes(app: &App, port: Arc<dyn SelfService>) -> Router<App> {
     let context_for = |entry_point| SiteContext { app: app.clone(), port: Arc::clone(&port), entry_point };
     let links = Router::new()
-        .route(LINK_PATH, get(first_password::show_page).post(first_password::submit_code))
-        .route(MANAGER_PATH, get(approval::show_form).post(approval::submit_form))
-        .route(OBJECTION_PATH, get(objection::show_page).post(objection::submit_form))
+        .route(LINK_PATH, get(first_password::show_page).merge(post(first_password::submit_code)))
+        .route(MANAGER_PATH, get(approval::show_form).merge(post(approval::submit_form)))
+        .route(OBJECTION_PATH, get(objection::show_page).merge(post(objection::submit_form)))
         .route(&format!("{OBJECTION_PATH}%{{code}}"), get(objection::redirect_encoded_link))
         .route(record::PAGE_PATH, get(identify::redirect_to_offline_reset))
         .with_state(context_for(EntryPoint::Browser));
@@ -78,11 +78,14 @@ pub(crate) fn routes(app: &App, port: Arc<dyn SelfService>) -> Router<App> {
         let search = format!("{}search/{{task}}", entry_point.home_path());
         let pages = Router::new()
             .route(entry_point.home_path(), get(home::show_home))
-            .route(&start, get(identify::show_form).post(identify::submit_form))
-            .route(&format!("{}call", entry_point.home_path()), get(call::show_form).post(call::submit_form))
-            .route(&search, get(search_page::show_search).post(search_page::submit_search))
+            .route(&start, get(identify::show_form).merge(post(identify::submit_form)))
+            .route(
+                &format!("{}call", entry_point.home_path()),
+                get(call::show_form).merge(post(call::submit_form)),
+            )
+            .route(&search, get(search_page::show_search).merge(post(search_page::submit_search)))
             .route_layer(from_fn_with_state(context.clone(), leave::end_run_middleware))
-            .route(entry_point.step_path(), get(step::show_step).post(step::submit_step));
+            .route(entry_point.step_path(), get(step::show_step).merge(post(step::submit_step)));
         router.merge(pages.with_state(context))
     })
 }

@@ -5,10 +5,10 @@
 
 pub(crate) mod negotiation;
 
+use crate::routing::get;
 use crate::static_files::negotiation::ContentCoding;
 use axum::Router;
 use axum::response::{IntoResponse, Response};
-use axum::routing::get;
 use data_encoding::HEXLOWER;
 use http::{HeaderMap, StatusCode, Uri, header};
 use ring::digest::{SHA256, digest};

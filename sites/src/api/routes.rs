@@ -6,7 +6,8 @@ use super::{
     methods, nodes, offline, openapi, passwords, personal_data, profiles, reports, rights, runs, safeguards,
     scripts, selftest, setup, sign_out, status, tasks, tokens, upgrade, users, webhooks, workflows,
 };
-use axum::routing::{self, MethodRouter};
+use crate::routing;
+use axum::routing::MethodRouter;
 use http::Method;
 use passquorum_domain::state::token::ApiScope;
 

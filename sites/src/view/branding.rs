@@ -4,11 +4,11 @@
 //! The logo has its own Content Security Policy. If a visitor opens it directly, nothing in it is run or loaded.
 
 use crate::page_error::PageError;
+use crate::routing::get;
 use crate::static_files::{self, CACHE_CONTROL_IMMUTABLE};
 use axum::Router;
 use axum::extract::{Path, State};
 use axum::response::{IntoResponse, Response};
-use axum::routing::get;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use http::{HeaderValue, header};
