@@ -6,7 +6,6 @@
     reason = "a page without what it must have stops the test"
 )]
 
-use crate::released_api;
 use axum::Router;
 use axum::body::Body;
 use http::{Request, StatusCode, header};
@@ -78,7 +77,9 @@ impl Browser {
             parts.headers.iter().map(|(name, value)| name.as_str().len() + value.len() + 4).sum();
         assert!(headers <= MAX_HEADER_BYTES, "a response has {headers} bytes of headers");
         let bytes = body.collect().await.unwrap().to_bytes();
-        released_api::check(&method, uri.path(), parts.status, &parts.headers, &bytes);
+        // A fuzz target uses this browser too, and has no golden files.
+        #[cfg(test)]
+        crate::released_api::check(&method, uri.path(), parts.status, &parts.headers, &bytes);
         let page = Page {
             status: parts.status,
             headers: parts.headers,

@@ -2,7 +2,7 @@
 #![no_main]
 
 #[path = "../../../sites/tests/sites/browser.rs"]
-#[expect(dead_code)]
+#[expect(dead_code, unused_variables)]
 mod browser;
 #[path = "../../../sites/tests/sites/fakes.rs"]
 #[expect(dead_code, unused_imports)]
