@@ -1,6 +1,7 @@
 //! Decides when a drill may run on a real realm, and when it must be stopped.
 
 use super::load::LoadGenerator;
+use crate::cli::args::DrillName;
 use crate::cli::client::LocalClient;
 use crate::cli::commands::CliError;
 use passquorum_domain::config::RealmConfig;
@@ -11,8 +12,6 @@ use passquorum_sites::api::types::{KeysResponse, NodeResponse};
 use std::time::Duration;
 use tokio::time::{Instant, interval, timeout};
 
-/// A realm with fewer voters cannot spare one.
-const MIN_VOTERS: usize = 3;
 const POLL_INTERVAL: Duration = Duration::from_millis(200);
 /// The leader asks each voter every five seconds whether it is up. A voter that was only delayed answers the next
 /// time. One that stays silent for longer counts as gone.
@@ -42,8 +41,8 @@ impl LiveRealm {
     }
 
     /// All reasons against a drill now.
-    pub(super) fn blockers(&self) -> Vec<String> {
-        let mut blockers = status_blockers(&self.status);
+    pub(super) fn blockers(&self, drill: DrillName) -> Vec<String> {
+        let mut blockers = status_blockers(&self.status, drill);
         for leaving in self.nodes.iter().filter(|node| node.leaving_since.is_some()) {
             blockers.push(format!("node {} is being removed", leaving.id));
         }
@@ -58,12 +57,14 @@ fn voters(status: &ClusterStatus) -> impl Iterator<Item = &MemberStatus> {
     status.members.iter().filter(|member| member.role == MemberRole::Voter)
 }
 
-fn status_blockers(status: &ClusterStatus) -> Vec<String> {
+fn status_blockers(status: &ClusterStatus, drill: DrillName) -> Vec<String> {
     let serious = findings(status).into_iter().filter(|finding| finding.severity < Severity::Note);
     let mut blockers: Vec<String> = serious.map(|finding| finding.what).collect();
-    let count = voters(status).count();
-    if count < MIN_VOTERS {
-        blockers.push(format!("the realm has {count} voters and cannot spare one without losing quorum"));
+    if drill == DrillName::KillLeader && voters(status).count() < 2 {
+        blockers.push(
+            "the realm has no other voter that could lead; to move the vote, run passquorum node switch"
+                .to_owned(),
+        );
     }
     for voter in voters(status) {
         if voter.is_responsive.is_none() {
@@ -157,14 +158,16 @@ mod tests {
     fn after(change: impl FnOnce(&mut ClusterStatus)) -> String {
         let mut status = healthy(3);
         change(&mut status);
-        status_blockers(&status).join("\n")
+        status_blockers(&status, DrillName::KillLeader).join("\n")
     }
 
     #[test]
-    fn a_healthy_realm_that_can_spare_a_voter_allows_a_drill() {
-        assert_eq!(status_blockers(&healthy(3)), Vec::<String>::new());
-        assert_eq!(status_blockers(&healthy(5)), Vec::<String>::new());
-        assert!(status_blockers(&healthy(1)).join("").contains("cannot spare one"));
+    fn only_a_transfer_of_leadership_needs_a_second_voter() {
+        for voters in [2, 3, 5] {
+            assert_eq!(status_blockers(&healthy(voters), DrillName::KillLeader), Vec::<String>::new());
+        }
+        assert!(status_blockers(&healthy(1), DrillName::KillLeader).join("").contains("no other voter"));
+        assert_eq!(status_blockers(&healthy(1), DrillName::RestoreBackup), Vec::<String>::new());
     }
 
     #[test]

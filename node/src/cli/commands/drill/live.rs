@@ -63,7 +63,7 @@ pub(super) async fn run(args: DrillArgs) -> Result<(), CliError> {
     let data = data_dir(&node_dir(&args))?;
     let client = LocalClient::new(data.clone());
     let realm = LiveRealm::fetch(&client).await?;
-    let blockers = realm.blockers();
+    let blockers = realm.blockers(drill);
     if !blockers.is_empty() {
         return Err(CliError::unavailable(format!("nothing was done:\n  {}", blockers.join("\n  "))));
     }

@@ -68,6 +68,30 @@ impl DrillReport {
         self.results.violations.is_empty()
     }
 
+    /// What a reader might take "ok" to cover.
+    fn not_tested(&self) -> Vec<&'static str> {
+        let DrillResults { drill, live, .. } = self.results;
+        let mut parts = Vec::new();
+        if live {
+            parts.push(
+                "resets, the directory and the load balancer: the load only writes labels, through this node",
+            );
+        } else {
+            parts.push(
+                "your realm, directory, network and load balancer: the drill ran on a cluster of its own",
+            );
+        }
+        parts.extend(match drill {
+            DrillName::KillLeader if live => Some("the crash of a leader"),
+            DrillName::RotateKeys if live => Some("the renewal of the other nodes' certificates"),
+            DrillName::RestoreBackup if live => {
+                Some("your backup files and their key, and the start of a restored node: the drill took a backup of its own")
+            }
+            _ => None,
+        });
+        parts
+    }
+
     /// The file name: time and drill.
     pub(super) fn file_name(&self) -> String {
         let at = utc::strftime(self.results.at, "%Y%m%dT%H%M%SZ");
@@ -105,6 +129,7 @@ impl DrillReport {
             "ok": self.is_ok(),
             "measures": self.results.metrics,
             "remarks": self.results.remarks,
+            "not_tested": self.not_tested(),
             "faults": self.results.violations,
             "timeline": timeline,
         })
@@ -130,6 +155,7 @@ impl DrillReport {
         line(format!("  {} requests, {} of them failed", self.results.outcomes.len(), self.failed));
         self.results.metrics.iter().for_each(|(name, value)| line(format!("  {name}: {value}")));
         self.results.remarks.iter().for_each(|remark| line(format!("  {remark}")));
+        self.not_tested().iter().for_each(|part| line(format!("  not tested: {part}")));
         line(format!("\n  acknowledged writes over {:.1} s:", self.duration.as_secs_f64()));
         line(format!("  |{}|", render_histogram(&self.acknowledged, self.duration)));
         for (at, message) in &self.results.events {
@@ -205,6 +231,10 @@ mod tests {
         assert_eq!(json["failures"], json!({ "refused": 1 }));
         assert_eq!(json["timeline"][0], json!({ "at_ms": 250, "what": "broken" }));
         assert!(report.to_text().contains("0.2 s  broken") || report.to_text().contains("0.3 s  broken"));
+        let untested = json["not_tested"][0].as_str().unwrap();
+        assert!(
+            untested.contains("directory") && report.to_text().contains(&format!("not tested: {untested}"))
+        );
         assert_eq!(report.file_name(), "20270115T080000Z-kill-leader.json");
     }
 
