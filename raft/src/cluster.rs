@@ -11,7 +11,7 @@ pub mod rogue;
 mod service;
 mod supersede;
 
-use crate::cluster::error::ClusterStartError;
+use crate::cluster::error::{ClusterStartError, SupersededError};
 use crate::election::{self, leadership};
 use crate::gateway::GatewayDispatcher;
 use crate::integrity::evidence::DivergenceEvidence;
@@ -26,6 +26,7 @@ use crate::replication::Raft;
 use crate::replication::network::NetworkFactory;
 use crate::replication::state_machine::Replica;
 use crate::replication::witness::WitnessTable;
+use crate::tasks::newer_copy::{self, NewerCopies};
 use crate::tasks::{
     announce, comparison, engines, introduction, leader, missed_roles, snapshots, state_publisher,
     supersession,
@@ -38,7 +39,7 @@ use crate::types::{NodeInfo, TypeConfig};
 use crate::wire::introduction::{HighWaterMark, IntroductionRequest};
 use crate::wire::{MembershipChange, RenewalRequest};
 use openraft::RaftLogReader as _;
-use openraft::errors::{InitializeError, RaftError};
+use openraft::errors::{Fatal, InitializeError, RaftError};
 use openraft::rt::WatchReceiver as _;
 use passquorum_domain::ports::{Clock, Leadership, MembershipError};
 use passquorum_domain::rate_limit::RefusalCounters;
@@ -158,10 +159,11 @@ impl Cluster {
         }
         let records = store.log.records();
         bootstrap::check_not_expelled(&records)?;
-        if store::SupersessionRecord::load(&records)?.stopped_by.is_some() {
-            return Err(ClusterStartError::Superseded);
+        if let Some(epoch) = store::SupersessionRecord::load(&records)?.stopped_by {
+            return Err(SupersededError { successor: store::load_successor(&records, epoch)? }.into());
         }
         let is_ahead = store::load_is_ahead(&records)?;
+        let newer_copies = NewerCopies::new(store::load_newer_copies(&records)?);
         let overrides = store::load_address_overrides(&records)?;
         let listener = net
             .listen(&listen)
@@ -210,7 +212,7 @@ impl Cluster {
             durable,
             engine,
             engines: watch::Sender::default(),
-            leader_contact: LeaderContact::new(),
+            leader_contact: LeaderContact::new(tuning.request_timeout),
             dispatcher: GatewayDispatcher::new(Arc::clone(&clock), Arc::clone(&refusals)),
             clock,
             tuning,
@@ -229,15 +231,18 @@ impl Cluster {
             membership_lock: Default::default(),
             admission_lock: Default::default(),
             integrity: IntegrityMonitor::new(integrity_store, peers, witnesses),
+            newer_copies,
             signer: OnceLock::new(),
             history: OnceLock::new(),
         });
         if is_ahead {
             member.stop_following();
         }
-        if member.is_superseded_at_start().await {
+        let (is_superseded, positions) =
+            tokio::join!(member.is_superseded_at_start(), member.fetch_positions());
+        if is_superseded {
             drop(raft.shutdown().await);
-            return Err(ClusterStartError::Superseded);
+            return Err(member.supersession().into());
         }
         let (state_sender, states) = watch::channel(state);
         let phase = watch::Sender::new(MemberPhase::Running);
@@ -254,6 +259,7 @@ impl Cluster {
             tasks.spawn(peer_addresses::expire_overrides(Arc::clone(&member)));
         }
         tasks.spawn(missed_roles::run(Arc::downgrade(&member)));
+        tasks.spawn(newer_copy::run(Arc::downgrade(&member), positions));
         tasks.spawn(supersession::run(Arc::downgrade(&member)));
         tasks.spawn(reverse_stream::run(Arc::downgrade(&member)));
         tasks.spawn(introduction::run(Arc::downgrade(&member), introduction));
@@ -370,10 +376,13 @@ impl Cluster {
         self.member.integrity.evidence.borrow().clone()
     }
 
-    /// The reason, if the storage has failed.
+    /// The reason, if the storage has failed. Raft may also end by a fault of its own.
     #[must_use]
     pub fn storage_failure(&self) -> Option<String> {
-        self.member.metrics.borrow_watched().running_state.as_ref().err().map(ToString::to_string)
+        match &self.member.metrics.borrow_watched().running_state {
+            Err(error @ Fatal::StorageError(_)) => Some(error.to_string()),
+            _ => None,
+        }
     }
 
     /// Whether Raft responds within this time, with or without a leader. If not, it is stuck or has stopped.

@@ -9,6 +9,9 @@
 //! leader is dead. Then the node starts an election as soon as the lease is over during which no voter grants a vote.
 //! A small random delay prevents two followers from starting at the same time.
 //!
+//! A leader that is heard, but reports no quorum or cannot be asked for its report, loses its voters' trust. Those that reach
+//! one another and can write then elect another leader. The old one does not have to act, so this holds whatever is wrong with it.
+//!
 //! A leader whose disk writes are stalled for the longest election time stops its heartbeats, so that the voters elect another
 //! one. openraft would continue, since it does not wait for the leader's disk. Without heartbeats the leader soon loses its
 //! quorum, and answers no reads either.
@@ -102,7 +105,7 @@ pub(crate) async fn run(member: Weak<Member>) {
             let now = Instant::now();
             disk.observe(&member);
             if member.may_campaign() {
-                let last = member.leader_contact.last();
+                let last = member.leader_contact.last_trusted();
                 let timer = match &mut timer {
                     Some(timer) if timer.since == last => timer,
                     old => old.insert(ElectionTimer::new(&member, last)),
@@ -191,7 +194,7 @@ impl Member {
 
     /// Starts an election if a majority supports it. Returns whether it did.
     async fn campaign(&self) -> bool {
-        let last = self.leader_contact.last();
+        let last = self.leader_contact.last_trusted();
         let deadline = Instant::now() + self.tuning.lease();
         if !timeout_at(deadline, self.wins_pre_vote()).await.unwrap_or(false) {
             tracing::debug!("the pre-vote found no majority for an election");
@@ -199,7 +202,7 @@ impl Member {
         }
         // In the meantime this node may have voted for another candidate or heard from a new leader. Its own next
         // term would end that leader's term. Votes from far away may also have made this node the leader.
-        self.leader_contact.last() == last && self.may_campaign() && self.start_term().await
+        self.leader_contact.last_trusted() == last && self.may_campaign() && self.start_term().await
     }
 
     /// Starts a new term, unless one is being started. Returns false if Raft has stopped. Returns only after this
@@ -222,7 +225,7 @@ impl Member {
         let mut pending: FuturesUnordered<_> = self
             .voters()
             .into_iter()
-            .filter(|voter| *voter != self.node.0)
+            .filter(|voter| *voter != self.node.0 && self.would_replace_leader_with(NodeId(*voter)))
             .filter_map(|voter| {
                 let peer = self.peer(NodeId(voter), self.address_of(NodeId(voter))?);
                 let time_limit = self.tuning.lease();

@@ -9,6 +9,7 @@ pub(crate) mod evidence;
 pub(crate) mod store;
 pub(crate) mod verdict;
 
+use crate::cluster::error::SupersededError;
 use crate::integrity::clock::ClockStatus;
 use crate::integrity::evidence::DivergenceEvidence;
 use crate::replication::witness::WitnessTable;
@@ -17,8 +18,8 @@ use crate::transport::gate::PeerGate;
 use crate::transport::request::PeerRequestKind;
 use passquorum_domain::types::ids::NodeId;
 use std::collections::BTreeMap;
-use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::{Arc, OnceLock};
 use store::{ExpulsionReason, IntegrityStore};
 use tokio::sync::watch;
 
@@ -39,6 +40,8 @@ pub(crate) struct IntegrityMonitor {
     pub(crate) clock: watch::Sender<ClockStatus>,
     /// Set when a member has done everything that is necessary before it leaves for good.
     pub(crate) expulsion: watch::Sender<Option<ExpulsionReason>>,
+    /// Set when a newer epoch has stopped this member.
+    pub(crate) supersession: OnceLock<SupersededError>,
 }
 
 impl IntegrityMonitor {
@@ -54,6 +57,7 @@ impl IntegrityMonitor {
             evidence: watch::Sender::new(None),
             clock: watch::Sender::new(ClockStatus::default()),
             expulsion: watch::Sender::new(None),
+            supersession: OnceLock::new(),
         }
     }
 
@@ -75,7 +79,11 @@ impl IntegrityMonitor {
     /// Whether this member answers such a request of a peer.
     pub(crate) fn answers(&self, request: PeerRequestKind) -> bool {
         self.is_serving()
-            || self.is_ahead() && matches!(request, PeerRequestKind::Health | PeerRequestKind::Level)
+            || self.is_ahead()
+                && matches!(
+                    request,
+                    PeerRequestKind::Health | PeerRequestKind::Level | PeerRequestKind::Position
+                )
     }
 
     pub(crate) fn is_ahead(&self) -> bool {

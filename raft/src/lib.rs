@@ -46,9 +46,9 @@ pub use cluster::bootstrap::{
     EPOCH_TERM_BITS, LogEnd, RecoveredState, create_storage, fill_store, recover_state, recover_store,
     resume_superseded,
 };
-pub use cluster::error::{ClusterStartError, format_with_code, storage_code};
+pub use cluster::error::{ClusterStartError, SupersededError, format_with_code, storage_code};
 pub use cluster::peer_addresses::{PeerAddressError, set_peer_addresses};
-pub use cluster::peer_probe::{ServingPeer, check_not_a_copy, find_serving_peer};
+pub use cluster::peer_probe::{ProbeAnswer, ServingPeer, check_not_a_copy, find_serving_peer};
 #[cfg(feature = "planted")]
 pub use cluster::rogue;
 pub use cluster::{AppliedLogId, Cluster, ClusterSettings, MemberPhase, MemberProgress};

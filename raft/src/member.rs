@@ -29,6 +29,7 @@ use crate::replication::Raft;
 use crate::replication::peer::PeerClient;
 use crate::replication::snapshot_stream;
 use crate::replication::state_machine::Replica;
+use crate::tasks::newer_copy::NewerCopies;
 use crate::transport::client::PeerPool;
 use crate::transport::request::PeerRequestKind;
 use crate::types::TypeConfig;
@@ -101,6 +102,7 @@ pub(crate) struct Member {
     /// meanwhile.
     pub(crate) admission_lock: RwLock<()>,
     pub(crate) integrity: IntegrityMonitor,
+    pub(crate) newer_copies: NewerCopies,
     /// Signs certificates. The node sets it during its start.
     pub(crate) signer: OnceLock<Arc<dyn CertificateSigner>>,
     /// Answers peers that copy the history. A node that holds keys sets it during its start.

@@ -364,6 +364,7 @@ impl Member {
             ProposeResponse::Forbidden => Err(self.forbidden_error().into()),
             ProposeResponse::ClockSkew => Err(ProposeError::ClockSkew.into()),
             ProposeResponse::Busy => Err(ProposeError::Busy.into()),
+            ProposeResponse::RolledBack => Err(ProposeError::RolledBack.into()),
             // A leader proposes nothing here that its own feature level does not allow.
             ProposeResponse::LevelTooLow(level) => {
                 Err(refusal_error(format!("the realm runs at feature level {level}")).into())

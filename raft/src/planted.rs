@@ -21,6 +21,10 @@ pub enum RaftBug {
     DemoteKeepsVote,
     /// The old voters go on after they have met a site learner that was recovered.
     IgnoreRecoveredLearner,
+    /// A voter supports no other candidate as long as it hears its leader, even if that one cannot commit.
+    FollowLeaderWithoutQuorum,
+    /// A voter that has found a newer copy at a site learner does not record that.
+    ForgetNewerCopy,
 }
 
 #[cfg(feature = "planted")]

@@ -24,6 +24,7 @@ use passquorum_domain::types::address::HostPort;
 use passquorum_domain::types::blob::Blob;
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::NodeId;
+use passquorum_domain::types::time::Timestamp;
 use passquorum_storage::codec::{self, CodecError, PayloadKind};
 use passquorum_storage::raft_format::{Formatted, RaftFormat};
 use passquorum_storage::raft_types::{Entry, LogId, SnapshotMeta, Vote};
@@ -101,6 +102,17 @@ messages! {
     147 TransferVoteRequest;
     153 ReachRequest;
     154 ReachResponse;
+    155 LogPosition;
+}
+
+/// How far a node has come. A voter sends its own, and a site learner answers with its own.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct LogPosition {
+    #[serde(with = "RaftFormat")]
+    pub(crate) applied: Option<LogId>,
+    /// Whether it has found that the voters lack an entry that it has applied.
+    pub(crate) is_ahead: bool,
+    pub(crate) rollback_accepted_at: Option<Timestamp>,
 }
 
 /// Starts a snapshot, or resumes an interrupted one.
@@ -153,6 +165,8 @@ pub(crate) enum ProposeResponse {
     Busy,
     /// Nothing was done: the realm's current feature level, which is given, does not allow it.
     LevelTooLow(FeatureLevel),
+    /// Nothing was done: a site learner has a newer copy. Programs below feature level 11 never get this answer.
+    RolledBack,
 }
 
 /// A voter's answer to the step of a user.

@@ -36,6 +36,8 @@ pub enum FaultOrder {
     PowerOn(NodeId),
     /// Cuts these nodes off from the others until all faults end.
     Isolate(Vec<NodeId>),
+    /// Cuts the links between these pairs until all faults end.
+    Cut(Vec<(NodeId, NodeId)>),
     EndAll,
 }
 

@@ -137,6 +137,13 @@ impl FaultInjector {
                 self.record_start(format!("cut around {ids:?}"), UNTIL_ORDERED, Fault::Partition(links));
                 self.renew_isolation(sim);
             }
+            FaultOrder::Cut(pairs) => {
+                let host = |id| self.stage.node(id).map(|node| node.host.clone());
+                let directed = pairs.iter().flat_map(|&(a, b)| [(a, b), (b, a)]);
+                let links = directed.filter_map(|(from, to)| host(from).zip(host(to))).collect();
+                self.record_start(format!("cut of {pairs:?}"), UNTIL_ORDERED, Fault::Partition(links));
+                self.renew_isolation(sim);
+            }
             FaultOrder::EndAll => {
                 self.strikes.clear();
                 for fault in std::mem::take(&mut self.ongoing) {

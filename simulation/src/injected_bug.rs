@@ -19,7 +19,7 @@ pub enum InjectedBug {
 }
 
 impl InjectedBug {
-    pub const ALL: [(&'static str, Self); 39] = [
+    pub const ALL: [(&'static str, Self); 41] = [
         ("ack-before-flush", Self::Storage(storage::StorageBug::AckBeforeFlush)),
         ("mirror-without-fence", Self::MirrorWithoutFence),
         ("skip-vote-flush", Self::Storage(storage::StorageBug::SkipVoteFlush)),
@@ -58,6 +58,8 @@ impl InjectedBug {
         ("forget-epoch-mark", Self::Raft(raft::RaftBug::ForgetEpochMark)),
         ("demote-keeps-vote", Self::Raft(raft::RaftBug::DemoteKeepsVote)),
         ("ignore-recovered-learner", Self::Raft(raft::RaftBug::IgnoreRecoveredLearner)),
+        ("follow-leader-without-quorum", Self::Raft(raft::RaftBug::FollowLeaderWithoutQuorum)),
+        ("forget-newer-copy", Self::Raft(raft::RaftBug::ForgetNewerCopy)),
         ("drop-ca-early", Self::Domain(domain::PlantedBug::DropCaEarly)),
     ];
 

@@ -31,6 +31,7 @@ pub mod injected_bug;
 pub mod invariant;
 pub(crate) mod keys;
 pub mod linearizable;
+pub mod link_pattern;
 pub mod mirror;
 pub mod model;
 pub mod monitor;

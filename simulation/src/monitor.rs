@@ -52,6 +52,13 @@ impl InvariantMonitor {
         self.seen().leader
     }
 
+    /// After a rollback of all voters, their terms and log positions are used a second time.
+    pub(crate) fn forget_logs(&self) {
+        let mut seen = self.seen();
+        seen.terms = ElectionSafetyChecker::default();
+        seen.logs.clear();
+    }
+
     /// Records that a node's process ended by itself.
     pub fn ended(&self, node: NodeId, why: &str) {
         self.seen().ended.push((node, why.to_owned()));

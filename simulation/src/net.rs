@@ -2,16 +2,31 @@
 
 use passquorum_async_methods::async_methods;
 use passquorum_raft::net::{BoxStream, Net, NetListener};
+use std::collections::BTreeSet;
 use std::io;
 use std::net::{IpAddr, SocketAddr};
+use std::sync::{Mutex, MutexGuard, PoisonError};
 use turmoil::net::{TcpListener, TcpStream};
 
-#[derive(Debug, Clone, Copy)]
-pub struct SimulatedNet;
+/// The network of one host.
+#[derive(Debug, Default)]
+pub struct SimulatedNet {
+    /// The addresses to which a firewall drops new connections. Those hosts can still connect to this one.
+    blocked: Mutex<BTreeSet<String>>,
+}
+
+impl SimulatedNet {
+    pub(crate) fn blocked(&self) -> MutexGuard<'_, BTreeSet<String>> {
+        self.blocked.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}
 
 #[async_methods]
 impl Net for SimulatedNet {
     async fn dial(&self, address: &str) -> io::Result<BoxStream> {
+        if self.blocked().contains(address) {
+            std::future::pending::<()>().await;
+        }
         Ok(Box::new(TcpStream::connect(address).await?))
     }
 

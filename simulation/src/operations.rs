@@ -1,10 +1,12 @@
 //! Runs in which an operator changes the realm itself. Each script orders crashes and partitions into the middle of its steps, and
 //! repeats a step until it succeeds.
 
+mod liveness;
 mod mark;
 mod operator;
 mod recover;
 mod roles;
+mod rollback;
 mod rotate_ca;
 mod standby;
 mod zones;
@@ -80,6 +82,8 @@ pub(crate) async fn perform(
         RealmOperation::Switch => roles::switch(&mut operator).await?,
         RealmOperation::Recover | RealmOperation::Mark => recover::run(&mut operator).await?,
         RealmOperation::RotateCa => rotate_ca::run(&mut operator).await?,
+        RealmOperation::Liveness => liveness::run(&mut operator).await?,
+        RealmOperation::Rollback => rollback::run(&mut operator).await?,
     }
     Ok(operator.clients)
 }

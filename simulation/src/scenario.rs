@@ -4,6 +4,7 @@
 //! cluster from the work that a partition would disturb.
 
 use crate::injected_bug::InjectedBug;
+use crate::link_pattern::LinkPattern;
 use passquorum_domain::planted::PlantedBug;
 use passquorum_raft::RaftTuning;
 use passquorum_raft::planted::RaftBug;
@@ -42,6 +43,8 @@ pub enum RealmOperation {
     Recover,
     Mark,
     RotateCa,
+    Liveness,
+    Rollback,
 }
 
 impl RealmOperation {
@@ -69,6 +72,8 @@ impl RealmOperation {
             InjectedBug::Raft(RaftBug::DemoteKeepsVote) => Some(Self::Roles),
             InjectedBug::Raft(RaftBug::IgnoreRecoveredLearner) => Some(Self::Recover),
             InjectedBug::Raft(RaftBug::ForgetEpochMark) => Some(Self::Mark),
+            InjectedBug::Raft(RaftBug::FollowLeaderWithoutQuorum) => Some(Self::Liveness),
+            InjectedBug::Raft(RaftBug::ForgetNewerCopy) => Some(Self::Rollback),
             InjectedBug::Domain(PlantedBug::DropCaEarly) => Some(Self::RotateCa),
             _ => None,
         }
@@ -162,11 +167,19 @@ impl Scenario {
         let mut plan = Self::unmixed(seed);
         plan.tuning.dead_voter_after = None;
         let has_one_voter = matches!(operation, RealmOperation::Switch | RealmOperation::Standby)
-            || (operation.is_recovery() && seed.is_multiple_of(2));
+            || ((operation.is_recovery() || operation == RealmOperation::Rollback) && seed.is_multiple_of(2));
+        plan.learners = (true, seed.is_multiple_of(3) && operation != RealmOperation::Rollback);
+        if operation == RealmOperation::Liveness {
+            plan.tuning = RaftTuning::default();
+            plan.tick = Duration::from_millis(10);
+            plan.learners.1 = false;
+            if let Some(pattern) = LinkPattern::for_seed(seed) {
+                (plan.voters, plan.learners.0) = (pattern.voters, false);
+            }
+        }
         Self {
             operation: Some(operation),
             voters: if has_one_voter { 1 } else { plan.voters },
-            learners: (true, seed.is_multiple_of(3)),
             tick: plan.tick.max(Duration::from_millis(5)),
             loss: 0.0,
             clients: 2,

@@ -12,15 +12,19 @@ use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::finding::Finding;
 use passquorum_domain::types::finding_code::FindingCode;
 use passquorum_domain::types::ids::ConnectionId;
+use passquorum_domain::types::time::Span;
 use passquorum_raft::Cluster;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::time::{Instant, sleep};
+use uuid::Uuid;
 
 const TICK: Duration = Duration::from_millis(500);
 const READ_INTERVAL: Duration = Duration::from_secs(10);
 const RIGHTS_INTERVAL: Duration = Duration::from_secs(300);
+/// Several rounds of the two realms' reads.
+const RETURNED_MARK_LIFE: Span = Span::minutes(1);
 
 pub(crate) struct EpochWatcher {
     pub(crate) cluster: Arc<Cluster>,
@@ -33,6 +37,7 @@ struct WatchedStore {
     read_at: Option<Instant>,
     rights_checked_at: Option<Instant>,
     lacks_right: bool,
+    removed_marks: BTreeSet<Uuid>,
 }
 
 impl EpochWatcher {
@@ -82,8 +87,8 @@ impl EpochWatcher {
     ) -> Result<(), DirectoryError> {
         let directory = self.directories.open(connection).await?;
         let Some(store) = directory.epoch_marks() else { return Ok(()) };
-        let compared =
-            compare_marks(&self.cluster, store, self.own_mark.as_ref(), EpochMark::is_authentic).await;
+        let (own, removed) = (self.own_mark.as_ref(), &mut watched.removed_marks);
+        let compared = compare_marks(&self.cluster, store, own, removed, EpochMark::is_authentic).await;
         if is_due(watched.rights_checked_at, RIGHTS_INTERVAL) {
             watched.lacks_right = !store.may_write_marks().await?;
             watched.rights_checked_at = Some(Instant::now());
@@ -92,7 +97,8 @@ impl EpochWatcher {
     }
 }
 
-/// Stops the member if the store has a newer mark. Otherwise adds the node's own mark, if that is missing.
+/// Stops the member if the store has a newer mark. Otherwise adds the node's own mark, if that is missing. `removed` has the
+/// marks that this node has taken out of the store.
 ///
 /// # Errors
 /// The store fails, which stops nothing.
@@ -100,6 +106,7 @@ pub async fn compare_marks(
     cluster: &Cluster,
     store: &dyn EpochMarkStore,
     own: Option<&EpochMark>,
+    removed: &mut BTreeSet<Uuid>,
     is_authentic: fn(&EpochMark, &RealmState) -> bool,
 ) -> Result<(), DirectoryError> {
     let texts = store.read_marks().await?;
@@ -113,7 +120,8 @@ pub async fn compare_marks(
         newer.retain(|mark| is_authentic(mark, &current));
     }
     for mark in &newer {
-        if cluster.supersede(mark.epoch).await {
+        let successor = mark.find_label(&texts).map(|(_, node)| node.to_owned());
+        if cluster.supersede(mark.epoch, successor).await {
             tracing::error!(code = %ErrorCode::Superseded, epoch = mark.epoch, "the directory has the mark of a newer epoch");
             return Ok(());
         }
@@ -121,17 +129,30 @@ pub async fn compare_marks(
     // The operator has overridden these marks, and they would stop each node that joins.
     if is_leader(cluster) {
         for mark in &newer {
+            let label = mark.find_label(&texts);
+            if removed.contains(&mark.id) {
+                let finding = returned_mark_finding(mark, label.map_or("a node", |(_, node)| node));
+                cluster.board().raise_for(finding.on(cluster.node_id()), RETURNED_MARK_LIFE);
+            }
             store.remove_mark(&mark.to_string()).await?;
+            removed.insert(mark.id);
+            if let Some((text, _)) = label {
+                store.remove_mark(text).await?;
+            }
             tracing::warn!(
                 epoch = mark.epoch,
                 "removed the mark of an overridden epoch; make sure that its nodes have stopped"
             );
         }
     }
-    if let Some(text) = own.map(EpochMark::to_string)
-        && !texts.contains(&text)
-    {
-        store.add_mark(&text).await?;
+    if let Some(own) = own.filter(|own| !texts.contains(&own.to_string())) {
+        // The label comes first, since old nodes stop as soon as they read the mark.
+        if let Some(node) = state.instance(cluster.node_id()).filter(|_| own.find_label(&texts).is_none())
+            && let Err(error) = store.add_mark(&own.label(node)).await
+        {
+            tracing::warn!(%error, "cannot write the label of the epoch mark");
+        }
+        store.add_mark(&own.to_string()).await?;
         tracing::info!("wrote the mark of this epoch to the directory");
     }
     Ok(())
@@ -144,6 +165,15 @@ fn is_due(last: Option<Instant>, interval: Duration) -> bool {
 fn is_leader(cluster: &Cluster) -> bool {
     let status = cluster.status();
     status.leader == Some(status.node) && status.quorum
+}
+
+fn returned_mark_finding(mark: &EpochMark, writer: &str) -> Finding {
+    Finding::new(
+        FindingCode::NewerEpochSeen,
+        format!("The mark of the newer epoch {} keeps returning to the directory: {writer} of that epoch still runs.", mark.epoch),
+        "Decide which of the two clusters to keep, and stop the other.",
+    )
+    .about("epoch mark")
 }
 
 fn no_place_notice() -> Finding {

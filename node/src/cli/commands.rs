@@ -41,6 +41,7 @@ mod restore;
 mod restore_ca;
 mod rollback;
 mod run;
+mod running_realm;
 mod safeguards;
 mod script;
 mod secret_input;

@@ -127,8 +127,7 @@ pub enum RotationStepError {
 impl From<RotationStepError> for KeyAdminError {
     fn from(error: RotationStepError) -> Self {
         match error {
-            RotationStepError::Read(ReadError::NoQuorum) => ProposeError::NoQuorum.into(),
-            RotationStepError::Read(ReadError::Busy) => ProposeError::Busy.into(),
+            RotationStepError::Read(error) => ProposeError::from(error).into(),
             RotationStepError::Propose(error) => error.into(),
             RotationStepError::Rejected(error) => error.into(),
             RotationStepError::Vault(error) => error.into(),

@@ -11,7 +11,7 @@ use crate::keys::token::{JoinTokenText, TokenSecret, reveal_api_token};
 use passquorum_async_methods::async_methods;
 use passquorum_domain::ports::{
     AdmissionError, Clock, Consensus, Consistency, Entropy, JoinGrant, JoinRequest, MembershipError,
-    NodeAdmission, ProposeError, ReadError, Vault, VaultError, random_uuid,
+    NodeAdmission, ProposeError, Vault, VaultError, random_uuid,
 };
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::Actor;
@@ -73,10 +73,7 @@ impl RealmAdmission {
 
     async fn read_state(&self) -> Result<Arc<RealmState>, AdmissionError> {
         let result = self.consensus.read(Consistency::Linearizable).await;
-        result.map_err(|error| match error {
-            ReadError::NoQuorum => ProposeError::NoQuorum.into(),
-            ReadError::Busy => ProposeError::Busy.into(),
-        })
+        result.map_err(|error| ProposeError::from(error).into())
     }
 
     /// Creates a join token, and the record that the realm stores of it.

@@ -2,6 +2,8 @@
 //!
 //! Its text is `passquorum-epoch:REALM:EPOCH:ID:SIGNATURE`. The first node of the epoch keeps it in the folder of its store,
 //! so that the two are created, exchanged and set aside together.
+//!
+//! A label beside it, `passquorum-node:ID:TEXT`, names that node. It is not signed, and serves only for messages.
 
 use crate::host::bounded_file;
 use crate::host::secret_file::{self, SecretFileError};
@@ -11,6 +13,7 @@ use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use passquorum_domain::ports::{VaultError, random_uuid};
 use passquorum_domain::state::RealmState;
+use passquorum_domain::state::instance::Instance;
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::RealmId;
 use rustls_pki_types::CertificateDer;
@@ -20,6 +23,8 @@ use std::path::Path;
 use uuid::Uuid;
 
 const PREFIX: &str = "passquorum-epoch";
+const LABEL_PREFIX: &str = "passquorum-node";
+const MAX_LABEL_CHARS: usize = 400;
 const SIGNATURE_PURPOSE: &str = "epoch mark";
 const FILE_NAME: &str = "epoch-mark";
 /// Below this level, a node neither reads nor writes marks in a directory.
@@ -59,6 +64,17 @@ impl EpochMark {
         };
         let canonical = mark.to_string();
         (canonical == text).then_some(mark)
+    }
+
+    pub(crate) fn label(&self, node: &Instance) -> String {
+        format!("{LABEL_PREFIX}:{}:node {} at {}", self.id, node.id, node.cluster_address)
+    }
+
+    /// Its label among the texts of a store, and the node that the label names.
+    pub(crate) fn find_label<'t>(&self, texts: &'t [String]) -> Option<(&'t str, &'t str)> {
+        let prefix = format!("{LABEL_PREFIX}:{}:", self.id);
+        let is_printable = |text: &&String| text.len() <= MAX_LABEL_CHARS && !text.contains(char::is_control);
+        texts.iter().filter(is_printable).find_map(|text| Some((text.as_str(), text.strip_prefix(&prefix)?)))
     }
 
     /// Whether it claims to replace the realm of this state. `own` is the mark that this node has made.

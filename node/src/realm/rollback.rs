@@ -40,8 +40,12 @@ async fn handle_accept(
 
 async fn accept(ports: &Ports, keep_api_tokens: bool) -> Result<AcceptOutcome, AppError> {
     let node = ports.consensus.node_id();
-    let state = ports.current_state().await?;
     let void = Action::VoidAfterRollback { keep_api_tokens };
+    // Voters that wait for this choice read nothing before it.
+    if ports.consensus.is_rolled_back() {
+        ports.commit(Actor::LocalOperator(node), void.clone()).await?;
+    }
+    let state = ports.current_state().await?;
     if state.level() < void.required_level() {
         return Err(AppError::new(ErrorCode::UpgradeUnfinished));
     }

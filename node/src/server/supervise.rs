@@ -12,7 +12,7 @@ use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::ticket::{Ticket, TicketState};
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::storage_engine::{JournalUnsupportedError, StorageEngine};
-use passquorum_raft::{Cluster, MemberPhase};
+use passquorum_raft::{Cluster, MemberPhase, SupersededError};
 use std::io;
 use std::path::PathBuf;
 use std::time::Duration;
@@ -39,8 +39,8 @@ pub enum FatalNodeError {
     /// The disk contains an old copy of the node's data.
     #[error("{}: {} {}", ErrorCode::OldDisk, ErrorCode::OldDisk.meaning(), ErrorCode::OldDisk.remedy())]
     Outdated,
-    #[error("{}: {} {}", ErrorCode::Superseded, ErrorCode::Superseded.meaning(), ErrorCode::Superseded.remedy())]
-    Superseded,
+    #[error(transparent)]
+    Superseded(SupersededError),
     /// The node's state differs from the majority's.
     #[error(
         "{}: this node's state differs from the majority's, so the node has left the cluster for good; the evidence \
@@ -160,10 +160,10 @@ impl Node {
             result = phase.wait_for(|phase| *phase != MemberPhase::Running) => Some(match result.map(|phase| *phase) {
                 Ok(MemberPhase::Removed) => FatalNodeError::Removed,
                 Ok(MemberPhase::Outdated) => FatalNodeError::Outdated,
-                Ok(MemberPhase::Superseded) => FatalNodeError::Superseded,
+                Ok(MemberPhase::Superseded) => FatalNodeError::Superseded(self.cluster.supersession()),
                 Ok(MemberPhase::ProgramTooOld) => FatalNodeError::ProgramTooOld,
                 Ok(MemberPhase::Diverged) => FatalNodeError::Diverged { evidence_dir: self.data.evidence_dir() },
-                _ => storage_error(self.cluster.storage_failure().unwrap_or_default()),
+                _ => self.cluster.storage_failure().map_or_else(|| FatalNodeError::Task("Raft".to_owned()), storage_error),
             }),
         };
         if let Some(failure) = &failure {

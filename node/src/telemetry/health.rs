@@ -40,6 +40,7 @@ use tokio::time::sleep;
 
 const COLLECT_INTERVAL: Duration = Duration::from_secs(1);
 const DISK_REASON: &str = "the disk hangs or fails (PQ-DISK-FAILED)";
+const ROLLBACK_REASON: &str = "the voters were rolled back (PQ-ROLLED-BACK)";
 const NO_READY_VOTER_REASON: &str = "no voter is ready (PQ-NO-VOTER)";
 
 /// The sources from which the health of the node is determined.
@@ -199,8 +200,13 @@ impl HealthChecker {
 
     fn readiness_in(&self, status: &ClusterStatus) -> Readiness {
         let conditions = NodeConditions {
-            probe_failure: (!self.consensus.is_keeping_up())
-                .then(|| explain_failed_probe(status, &self.consensus.board())),
+            probe_failure: (!self.consensus.is_keeping_up()).then(|| {
+                if self.consensus.is_rolled_back() {
+                    ROLLBACK_REASON
+                } else {
+                    explain_failed_probe(status, &self.consensus.board())
+                }
+            }),
             holds_key: self.keyring.has_keys() || !self.role.holds_keys(),
             is_draining: self.is_draining(),
             is_isolated: self.connected_voters.as_ref().is_some_and(|voters| voters.borrow().is_empty()),
@@ -336,6 +342,7 @@ fn evaluate_readiness(status: &ClusterStatus, conditions: NodeConditions) -> Rea
     let keeps_up = probe_failure.is_none();
     let is_member = status.members.iter().any(|member| member.id == status.node);
     let lacks_ready_voter = probe_failure == Some(NO_READY_VOTER_REASON);
+    let is_rolled_back = probe_failure == Some(ROLLBACK_REASON);
     // Monitoring systems compare these texts, so they keep their words.
     let checks = [
         (is_draining, FindingCode::NodeStopping, "the node is stopping"),
@@ -345,10 +352,12 @@ fn evaluate_readiness(status: &ClusterStatus, conditions: NodeConditions) -> Rea
         (!keeps_up && !status.quorum, FindingCode::NoQuorum, "no quorum stands behind the leader"),
         (!is_member, FindingCode::NotMember, "the node is not a member of the realm"),
         (
-            (!keeps_up && status.quorum && !lacks_ready_voter) || probe_failure == Some(DISK_REASON),
+            (!keeps_up && status.quorum && !lacks_ready_voter && !is_rolled_back)
+                || probe_failure == Some(DISK_REASON),
             FindingCode::NodeBehind,
             probe_failure.unwrap_or_default(),
         ),
+        (is_rolled_back, FindingCode::RolledBack, ROLLBACK_REASON),
         (!holds_key, FindingCode::KeysUnavailable, "the realm key has not arrived"),
         (!status.takes_part, FindingCode::NotWelcomed, "the voters have not welcomed the node yet"),
         (

@@ -140,6 +140,10 @@ impl Consensus for InstrumentedConsensus {
         self.inner.is_keeping_up()
     }
 
+    fn is_rolled_back(&self) -> bool {
+        self.inner.is_rolled_back()
+    }
+
     fn board(&self) -> Arc<FindingBoard> {
         self.inner.board()
     }

@@ -50,14 +50,20 @@ async fn only_a_restore_that_replaces_stops_the_realm_until_it_is_resumed() {
     let mut realm = Realm::start_with(&folder.path().join("realm"), &["--nodes", "1"]).await;
     let (old, backup) = (realm.data_dir(1), path("realm.backup"));
     run_ok(&["backup", &backup, "--passphrase-file", "-", "--dir", &old]);
-    for (name, flag) in [("beside", "--yes"), ("new", "--replace")] {
-        let (dir, peers, site) = (path(name), free_address(), free_address());
-        let restore = ["restore", &backup, flag, "--passphrase-file", "-", "--dir", &dir];
+    let peers = free_address();
+    let restore = |name: &str, flags: &[&str]| {
+        let (dir, site) = (path(name), free_address());
+        let restore = ["restore", &backup, "--passphrase-file", "-", "--dir", &dir];
         let node = ["--name", name, "--cluster-address", &peers, "--site-address", &site];
-        let ran = run_ok(&[&restore[..], &node[..]].concat());
-        assert_eq!(ran.err.contains("and restore again, with --replace"), flag != "--replace", "{ran:?}");
-        assert_eq!(Path::new(&dir).join("store/epoch-mark").exists(), flag == "--replace");
-    }
+        let ran = run_with_input(&[&restore[..], &node[..], flags].concat(), PASSPHRASE);
+        (ran, Path::new(&dir).join("store/epoch-mark").exists())
+    };
+    let (ran, has_mark) = restore("beside", &[]);
+    assert!(ran.code == 0 && !has_mark && ran.err.contains("and restore again, with --replace"), "{ran:?}");
+    let (ran, has_mark) = restore("new", &["--replace"]);
+    assert!(ran.code == 1 && !has_mark && ran.err.contains("still leads a majority"), "{ran:?}");
+    let (ran, has_mark) = restore("new", &["--replace", "--yes"]);
+    assert!(ran.code == 0 && has_mark && ran.err.contains("warning: node 1"), "{ran:?}");
     let settings = fs::read_to_string(path("new/node.toml")).unwrap();
     fs::write(
         path("new/node.toml"),
@@ -69,13 +75,20 @@ async fn only_a_restore_that_replaces_stops_the_realm_until_it_is_resumed() {
     let new_process = start_ready(&path("new")).await;
     await_stop(&old, "PQ-SUPERSEDED").await;
     drop((old_process, new_process));
-    assert!(realm.run_until_exit(1).err.contains("PQ-SUPERSEDED"));
+    assert!(realm.run_until_exit(1).err.contains(&format!("replaced by node 2 at {peers}")));
 
     await_marks(&realm, 1).await;
     assert!(run_ok(&["node", "resume", "--dir", &old]).err.contains("passquorum rollback accept"));
     let _old_process = start_ready(&old).await;
     await_marks(&realm, 0).await;
     realm.put(1, "after", "acknowledged").await;
+    assert!(!run_ok(&["status", "--dir", &old]).out.contains("keeps returning"));
+
+    let _new_process = start_ready(&path("new")).await;
+    until("the returning mark is reported", || async {
+        run(&["status", "--json", "--dir", &old]).out.contains("newer-epoch-seen").then_some(())
+    })
+    .await;
 }
 
 #[tokio::test]

@@ -1,59 +1,9 @@
 //! The main site is lost: its site learner becomes the realm, and the other nodes rejoin.
 
-use crate::program::{Ran, free_address, run, start_node};
-use crate::realm::until;
-use passquorum_tests::rig::process::Group;
+use crate::host::Host;
 use serde_json::Value;
 use std::fs;
-use std::path::{Path, PathBuf};
-
-struct Host {
-    dir: PathBuf,
-    site: String,
-}
-
-impl Host {
-    fn create(folder: &Path, name: &str, command: &str) -> Self {
-        let host = Self { dir: folder.join(name), site: free_address() };
-        let peers = free_address();
-        host.must(&format!("{command} --name {name} --cluster-address {peers} --site-address {}", host.site));
-        host
-    }
-
-    fn run(&self, command: &str) -> Ran {
-        run(&command.split(' ').chain(["--dir", self.dir.to_str().unwrap()]).collect::<Vec<_>>())
-    }
-
-    fn must(&self, command: &str) -> Ran {
-        let ran = self.run(command);
-        assert_eq!(ran.code, 0, "{command}: {}", ran.err);
-        ran
-    }
-
-    fn refuses(&self, command: &str, reason: &str) {
-        let before = self.read("keys/node.key");
-        let ran = self.run(command);
-        assert!(ran.code == 1 && ran.err.contains(reason), "{command}: {ran:?}");
-        assert_eq!(self.read("keys/node.key"), before);
-        assert!(self.dir.join("store").is_dir() && !self.dir.join("rejoining").exists());
-    }
-
-    fn read(&self, name: &str) -> Vec<u8> {
-        fs::read(self.dir.join(name)).unwrap()
-    }
-
-    /// The command with which another host joins this one.
-    fn invite(&self, verb: &str, role: &str) -> String {
-        let token = self.must(&format!("token create --role {role}")).out;
-        format!("{verb} --token {} --server https://{}", token.trim(), self.site)
-    }
-
-    async fn start(&self) -> Group {
-        let process = start_node(&self.dir);
-        until("the node is ready", || async { (self.run("status --ready").code == 0).then_some(()) }).await;
-        process
-    }
-}
+use std::path::Path;
 
 #[tokio::test]
 async fn a_site_learner_becomes_the_realm_and_the_other_nodes_rejoin() {
@@ -84,8 +34,9 @@ async fn a_site_learner_becomes_the_realm_and_the_other_nodes_rejoin() {
     }
     let remote_process = remote.start().await;
     assert_eq!(remote.must("methods report --no-recovery-codes").out, "user,dn,email,other_methods\n");
-    main.refuses("run", "PQ-SUPERSEDED");
     second.refuses("recover --yes-i-accept-data-loss", "(remote) was recovered already");
+    assert!(!remote.must("status").out.contains("tried to connect"), "the probe raises no finding");
+    main.refuses("run", "replaced by node 2 at");
     second.refuses("run", "PQ-SUPERSEDED");
     drop(remote_process);
     second.refuses("recover --yes-i-accept-data-loss", "passquorum node resume");
@@ -115,5 +66,25 @@ async fn a_site_learner_becomes_the_realm_and_the_other_nodes_rejoin() {
     for host in [&dmz, &main] {
         fs::write(host.dir.join("keys/node.key"), "damaged").unwrap();
         host.refuses(&forced, "must not get the realm's keys");
+    }
+}
+
+#[tokio::test]
+async fn a_node_that_was_removed_while_it_was_stopped_is_not_recovered() {
+    let folder = tempfile::tempdir().unwrap();
+    let main = Host::create(folder.path(), "main", "init");
+    let _main_process = main.start().await;
+    for (id, role) in [(2, "site-learner"), (3, "voter")] {
+        let host = Host::create(folder.path(), role, &main.invite("join", role));
+        let process = host.start().await;
+        host.must("node list");
+        // The node keeps a registry in which it is still a member.
+        let copy = host.dir.with_extension("copy");
+        process.stop().await.unwrap();
+        host.copy_to(&copy);
+        let process = host.start().await;
+        main.must(&format!("node remove {id} --force"));
+        drop(process);
+        Host { dir: copy, ..host }.refuses("recover --yes-i-accept-data-loss", "this node was removed");
     }
 }

@@ -107,6 +107,21 @@ pub enum ProposeError {
         /// The realm's current level.
         level: FeatureLevel,
     },
+    /// Nothing was done: a site learner has a newer copy, and no operator has chosen yet.
+    #[error(
+        "the voters were rolled back, and wait for an operator; nothing was changed; see passquorum status"
+    )]
+    RolledBack,
+}
+
+impl From<ReadError> for ProposeError {
+    fn from(error: ReadError) -> Self {
+        match error {
+            ReadError::NoQuorum => Self::NoQuorum,
+            ReadError::Busy => Self::Busy,
+            ReadError::RolledBack => Self::RolledBack,
+        }
+    }
 }
 
 impl ProposeError {
@@ -119,6 +134,7 @@ impl ProposeError {
             Self::ClockSkew => ErrorCode::ClockSkew,
             Self::Busy => ErrorCode::Busy,
             Self::LevelTooLow { .. } => ErrorCode::UpgradeUnfinished,
+            Self::RolledBack => ErrorCode::RolledBack,
         }
     }
 }
@@ -132,15 +148,15 @@ pub enum ReadError {
     /// Too many readers wait already.
     #[error("too many reads are waiting; try again in a moment")]
     Busy,
+    /// The state is known to be outdated.
+    #[error("the voters were rolled back, and wait for an operator; see passquorum status")]
+    RolledBack,
 }
 
 impl ReadError {
     #[must_use]
     pub fn code(self) -> ErrorCode {
-        match self {
-            Self::NoQuorum => ErrorCode::NoQuorum,
-            Self::Busy => ErrorCode::Busy,
-        }
+        ProposeError::from(self).code()
     }
 }
 
@@ -177,6 +193,11 @@ pub trait Consensus: Send + Sync {
         self.status().quorum
     }
 
+    /// Whether this voter has found a newer copy at a site learner, and waits for an operator's choice.
+    fn is_rolled_back(&self) -> bool {
+        false
+    }
+
     /// This node's findings, and those that the other nodes have reported. The default keeps nothing.
     fn board(&self) -> Arc<FindingBoard> {
         Arc::default()
@@ -197,7 +218,7 @@ pub struct ClusterStatus {
     /// The feature level that the realm runs at.
     #[serde(default)]
     pub level: FeatureLevel,
-    /// Whether the leader is known to have a quorum now.
+    /// Whether the leader is known to have a quorum now: a majority of the voters that can write.
     pub quorum: bool,
     /// The highest log index at which this node's state was compared with a majority's and found equal.
     pub checked: Option<u64>,
@@ -258,7 +279,7 @@ pub struct MemberStatus {
     /// `None` until then.
     #[serde(rename = "answers", default)]
     pub is_responsive: Option<bool>,
-    /// Whether it lacks an entry that the leader has had for some seconds, or its disk could store none.
+    /// Whether it lacks an entry that the leader has had for some seconds, or its disk has failed or is full.
     #[serde(rename = "stalled", default, skip_serializing_if = "std::ops::Not::not")]
     pub is_stalled: bool,
     /// The engine that it last reported to this node. Programs of earlier releases report none.

@@ -149,6 +149,8 @@ tables! {
         passkey_domains: Arc<Vec<(String, Timestamp)>> as PasskeyDomains => Arc<Vec<(String, Timestamp)>>,
             cell!(PasskeyDomains), [], Keep;
         retention_hold: Option<RetentionHold> as RetentionHold => RetentionHold, cell!(RetentionHold), [], Keep;
+        /// When an operator last chose this state over a newer copy. It only rises.
+        rollback_accepted_at: Option<Timestamp> as RollbackAcceptedAt => Timestamp, cell!(RollbackAcceptedAt), [], Keep;
     }
 
     tables per_user: false {

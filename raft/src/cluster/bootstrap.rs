@@ -37,6 +37,13 @@ pub struct RecoveredState {
     pub(super) overrides: AddressOverrides,
 }
 
+impl RecoveredState {
+    #[must_use]
+    pub fn from_backup(state: RealmState, log_end: LogEnd) -> Self {
+        Self { state: Arc::new(state), log_end, overrides: AddressOverrides::default() }
+    }
+}
+
 fn to_store_error(error: std::io::Error) -> StoreError {
     StoreError::Stopped(error.to_string())
 }

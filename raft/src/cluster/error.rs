@@ -24,6 +24,20 @@ pub fn format_with_code(error: &StoreError) -> String {
     storage_code(error).map_or_else(|| error.to_string(), |code| format!("{code}: {error}"))
 }
 
+/// A newer epoch has stopped this member.
+#[derive(Debug, Clone, Default, thiserror::Error)]
+#[error(
+    "{code}: {} {}{}",
+    ErrorCode::Superseded.meaning(),
+    .successor.as_ref().map(|node| format!("The realm was replaced by {node}. ")).unwrap_or_default(),
+    ErrorCode::Superseded.remedy(),
+    code = ErrorCode::Superseded
+)]
+pub struct SupersededError {
+    /// The number and address of a node of that epoch. Marks of release 0.4.0 name none.
+    pub(crate) successor: Option<String>,
+}
+
 /// Why a node did not start, or could not become a cluster.
 #[derive(Debug, thiserror::Error)]
 pub enum ClusterStartError {
@@ -67,8 +81,8 @@ pub enum ClusterStartError {
         ErrorCode::OldDisk
     )]
     Outdated,
-    #[error("{}: {} {}", ErrorCode::Superseded, ErrorCode::Superseded.meaning(), ErrorCode::Superseded.remedy())]
-    Superseded,
+    #[error(transparent)]
+    Superseded(#[from] SupersededError),
     /// The realm runs at a feature level that this program does not support.
     #[error(
         "{code}: the realm runs at feature level {level}, and this program supports {supported}; nothing was changed; start \

@@ -53,6 +53,10 @@ impl Consensus for Cluster {
         self.member.is_keeping_up()
     }
 
+    fn is_rolled_back(&self) -> bool {
+        self.member.is_rolled_back()
+    }
+
     fn board(&self) -> Arc<FindingBoard> {
         Arc::clone(&self.member.board)
     }

@@ -11,8 +11,9 @@ use crate::transport::server::PeerService;
 use crate::wire::consensus::{AppendRequest, AppendResponse, TransferVoteRequest, VoteRequest};
 use crate::wire::introduction::{IntroductionRequest, IntroductionResponse};
 use crate::wire::{
-    AddressAnnouncement, CaConfirmation, EmptyMessage, GatewayResponse, MembershipChange, MembershipResponse,
-    PreVoteRequest, ReachRequest, RenewalRequest, SnapshotBegin, SnapshotChunk, SnapshotInstall, WireMessage,
+    AddressAnnouncement, CaConfirmation, EmptyMessage, GatewayResponse, LogPosition, MembershipChange,
+    MembershipResponse, PreVoteRequest, ReachRequest, RenewalRequest, SnapshotBegin, SnapshotChunk,
+    SnapshotInstall, WireMessage,
 };
 use openraft::rt::WatchReceiver as _;
 use passquorum_async_methods::async_methods;
@@ -91,8 +92,11 @@ impl PeerService for Member {
                 self.check_leader_log(rpc.vote, rpc.prev_log_id, &rpc.entries).await?;
                 let vote = rpc.vote;
                 let commit = rpc.leader_commit;
-                if vote >= self.metrics.borrow_watched().vote {
-                    // Recorded before the new leader's vote is written to this node's disk.
+                let own_vote = self.metrics.borrow_watched().vote;
+                // Recorded before the new leader's vote is written to this node's disk.
+                if vote > own_vote {
+                    self.leader_contact.record_new_term();
+                } else if vote == own_vote {
                     self.leader_contact.record();
                 }
                 let result = self.raft.append_entries(rpc.into()).await;
@@ -114,7 +118,7 @@ impl PeerService for Member {
                 self.handle_vote(request, transfer_from).await?.into_response()
             }
             PeerRequestKind::PreVote => {
-                self.handle_pre_vote(&PreVoteRequest::decode_request(&payload)?).into_response()
+                self.handle_pre_vote(peer.node, &PreVoteRequest::decode_request(&payload)?).into_response()
             }
             PeerRequestKind::SnapshotBegin => {
                 let begin = SnapshotBegin::decode_request(&payload)?;
@@ -143,7 +147,7 @@ impl PeerService for Member {
                 let command = Command::decode_request(&payload)?;
                 self.propose_for_peer(peer.node, role, command, payload.len()).await.into_response()
             }
-            PeerRequestKind::ReadIndex => self.read_index_for_peer().await.into_response(),
+            PeerRequestKind::ReadIndex => self.read_index_for_peer(role).await.into_response(),
             PeerRequestKind::Report => self.leader_report().into_response(),
             PeerRequestKind::Level => upgrade::local_support().into_response(),
             PeerRequestKind::History => self.serve_history(&payload).await,
@@ -202,6 +206,9 @@ impl PeerService for Member {
             PeerRequestKind::Reach => {
                 let request = ReachRequest::decode_request(&payload)?;
                 self.handle_reach(request).await.into_response()
+            }
+            PeerRequestKind::Position => {
+                self.exchange_position(LogPosition::decode_request(&payload)?).into_response()
             }
             PeerRequestKind::Expel => {
                 self.expel_self(ExpulsionReason::Outdated).await;

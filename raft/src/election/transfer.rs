@@ -124,7 +124,7 @@ impl Member {
             return Ok(());
         }
         // Neither another voter nor this node's timer may start the next term before this election is decided.
-        self.leader_contact.record();
+        self.leader_contact.record_new_term();
         let Ok(TransferRequest { leader, last_log_id }) = TransferRequest::decode(payload) else {
             return self.handle_election_request().await;
         };
@@ -152,9 +152,11 @@ impl Member {
         let state = self.state();
         let is_active =
             |voter: &u64| state.instance(NodeId(*voter)).is_none_or(|instance| instance.is_active());
+        let unwritable = self.board.unwritable_nodes();
         // In an idle realm a dead voter has the whole log too.
         let rank = |voter: &u64| {
-            (matched(voter), self.has_answered_within(NodeId(*voter), self.tuning.election_min))
+            let has_answered = self.has_answered_within(NodeId(*voter), self.tuning.election_min);
+            (!unwritable.contains(&NodeId(*voter)), matched(voter), has_answered)
         };
         let best = voters.filter(is_active).max_by_key(rank).map(NodeId);
         best.ok_or_else(|| MembershipError::QuorumAtRisk("there is no other voter".into()))

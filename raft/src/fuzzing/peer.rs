@@ -14,9 +14,9 @@ use crate::wire::introduction::{IntroductionRequest, IntroductionResponse};
 use crate::wire::member_list::MembersResponse;
 use crate::wire::{
     AddressAnnouncement, CaConfirmation, EmptyMessage, GatewayResponse, LeaderReport, LevelResponse,
-    MembershipChange, MembershipResponse, PreVoteRequest, PreVoteResponse, ProposeResponse, ReachRequest,
-    ReachResponse, ReadIndexResponse, RenewalOutcome, RenewalRequest, SnapshotBegin, SnapshotChunk,
-    SnapshotInstall, SnapshotLength, WireMessage,
+    LogPosition, MembershipChange, MembershipResponse, PreVoteRequest, PreVoteResponse, ProposeResponse,
+    ReachRequest, ReachResponse, ReadIndexResponse, RenewalOutcome, RenewalRequest, SnapshotBegin,
+    SnapshotChunk, SnapshotInstall, SnapshotLength, WireMessage,
 };
 use futures::FutureExt;
 use passquorum_domain::state::command::Command;
@@ -63,6 +63,7 @@ fn decode_request(request: PeerRequestKind, payload: &[u8]) {
         PeerRequestKind::Introduce => drop(IntroductionRequest::decode_request(payload)),
         PeerRequestKind::Announce => drop(AddressAnnouncement::decode_request(payload)),
         PeerRequestKind::Reach => drop(ReachRequest::decode_request(payload)),
+        PeerRequestKind::Position => drop(LogPosition::decode_request(payload)),
         PeerRequestKind::Renew => drop(RenewalRequest::decode_request(payload)),
         PeerRequestKind::Health => drop(HealthMessage::decode(payload)),
         PeerRequestKind::Elect
@@ -123,6 +124,7 @@ pub fn peer_messages(data: &[u8]) {
         147 => roundtrip_message::<TransferVoteRequest>(payload),
         153 => roundtrip_message::<ReachRequest>(payload),
         154 => roundtrip_message::<ReachResponse>(payload),
+        155 => roundtrip_message::<LogPosition>(payload),
         _ => {}
     }
 }

@@ -3,6 +3,7 @@
 //! Both release the storage when the member stops, so that the next process can use the data directory.
 
 use crate::replication::witness::WitnessTable;
+use crate::tasks::newer_copy::CommonRollbacks;
 use crate::transport::address_overrides::AddressOverrides;
 use crate::types::{CommandBatch, TypeConfig};
 use crate::wire::WireMessage;
@@ -31,6 +32,10 @@ const AHEAD_KIND: PayloadKind = PayloadKind::new(145, 1);
 const AHEAD_NAME: &str = "ahead";
 const OVERRIDES_KIND: PayloadKind = PayloadKind::new(149, 1);
 const OVERRIDES_NAME: &str = "addresses";
+const NEWER_COPIES_KIND: PayloadKind = PayloadKind::new(156, 1);
+const NEWER_COPIES_NAME: &str = "newer-copies";
+const SUCCESSOR_KIND: PayloadKind = PayloadKind::new(157, 1);
+const SUCCESSOR_NAME: &str = "superseded-by";
 /// The most entries of the log that are kept as evidence.
 const MAX_EVIDENCE_ENTRIES: u64 = 2000;
 
@@ -67,6 +72,16 @@ impl SupersessionRecord {
 /// Whether this learner has found that it holds entries that the voters have lost.
 pub(crate) fn load_is_ahead(records: &MemberRecords) -> Result<bool, StoreError> {
     Ok(records.read(AHEAD_KIND, AHEAD_NAME)?.unwrap_or(false))
+}
+
+pub(crate) fn load_newer_copies(records: &MemberRecords) -> Result<CommonRollbacks, StoreError> {
+    Ok(records.read(NEWER_COPIES_KIND, NEWER_COPIES_NAME)?.unwrap_or_default())
+}
+
+/// The node of this epoch, if it has stopped this member and is known.
+pub(crate) fn load_successor(records: &MemberRecords, epoch: u32) -> Result<Option<String>, StoreError> {
+    let saved: Option<(u32, Option<String>)> = records.read(SUCCESSOR_KIND, SUCCESSOR_NAME)?;
+    Ok(saved.filter(|saved| saved.0 == epoch).and_then(|(_, successor)| successor))
 }
 
 pub(crate) fn load_address_overrides(records: &MemberRecords) -> Result<AddressOverrides, StoreError> {
@@ -129,12 +144,17 @@ impl IntegrityStore {
     }
 
     /// Stores durably that a newer epoch has stopped this member. Returns false if the operator has overridden that epoch.
-    pub(crate) async fn save_supersession(&self, epoch: u32) -> Result<bool, StoreError> {
+    pub(crate) async fn save_supersession(
+        &self,
+        epoch: u32,
+        successor: Option<String>,
+    ) -> Result<bool, StoreError> {
         let save = move |records: &MemberRecords| {
             let mut record = SupersessionRecord::load(records)?;
             if record.ignored.contains(&epoch) {
                 return Ok(false);
             }
+            records.write(SUCCESSOR_KIND, SUCCESSOR_NAME, &(epoch, successor), Durability::Buffered)?;
             record.stopped_by = Some(epoch);
             record.save(records).map(|()| true)
         };
@@ -144,6 +164,14 @@ impl IntegrityStore {
     /// Stores what [`load_is_ahead`] reads.
     pub(crate) async fn save_is_ahead(&self) -> Result<(), StoreError> {
         self.write(|records| records.write(AHEAD_KIND, AHEAD_NAME, &true, Durability::Synced)).await.map(drop)
+    }
+
+    pub(crate) async fn save_newer_copies(&self, found: CommonRollbacks) -> Result<(), StoreError> {
+        self.write(move |records| {
+            records.write(NEWER_COPIES_KIND, NEWER_COPIES_NAME, &found, Durability::Synced)
+        })
+        .await
+        .map(drop)
     }
 
     /// An entry of the log. `None` if it is purged or unreadable.

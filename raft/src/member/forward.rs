@@ -10,7 +10,7 @@ use crate::transport::client::CallError;
 use crate::transport::request::{MAX_COMMAND_BYTES, PeerRequestKind};
 use crate::wire::{ProposeResponse, WireMessage};
 use bytes::Bytes;
-use passquorum_domain::ports::{ProposeError, ReadError};
+use passquorum_domain::ports::ProposeError;
 use passquorum_domain::state::command::{Action, Command};
 use passquorum_domain::state::instance::NodeRole;
 use passquorum_domain::state::outcome::{CommandOutcome, Rejection};
@@ -54,6 +54,7 @@ impl Member {
                 Ok(ProposeResponse::Committed(outcome)) => return Ok(outcome),
                 Ok(ProposeResponse::NotLeader | ProposeResponse::NoQuorum) => {}
                 Ok(ProposeResponse::ClockSkew) if !in_doubt => return Err(ProposeError::ClockSkew),
+                Ok(ProposeResponse::RolledBack) if !in_doubt => return Err(ProposeError::RolledBack),
                 Ok(ProposeResponse::Forbidden) if !in_doubt => return Err(self.forbidden_error()),
                 Ok(ProposeResponse::LevelTooLow(level)) if !in_doubt => {
                     return Err(ProposeError::LevelTooLow { needs: command.action.required_level(), level });
@@ -65,6 +66,7 @@ impl Member {
                     ProposeResponse::ClockSkew
                     | ProposeResponse::Forbidden
                     | ProposeResponse::Busy
+                    | ProposeResponse::RolledBack
                     | ProposeResponse::LevelTooLow(_),
                 )
                 | Err(PeerError::Call(CallError::Busy)) => return Err(ProposeError::Unknown),
@@ -87,10 +89,7 @@ impl Member {
         if needs <= self.state().level() {
             return Ok(());
         }
-        let state = self.read_linearizable().await.map_err(|error| match error {
-            ReadError::NoQuorum => ProposeError::NoQuorum,
-            ReadError::Busy => ProposeError::Busy,
-        })?;
+        let state = self.read_linearizable().await?;
         let level = state.level();
         if needs <= level { Ok(()) } else { Err(ProposeError::LevelTooLow { needs, level }) }
     }
@@ -106,6 +105,9 @@ impl Member {
         payload: &Bytes,
         deadline: Instant,
     ) -> Result<ProposeResponse, PeerError> {
+        if self.is_stopped_by_rollback(&command.action) {
+            return Ok(ProposeResponse::RolledBack);
+        }
         match self.leader_location() {
             LeaderLocation::Local => {
                 Ok(self.propose_as_leader(command.clone(), payload.len(), deadline).await)
@@ -146,8 +148,11 @@ impl Member {
         if !self.is_leader() {
             return ProposeResponse::NotLeader;
         }
-        if !self.has_quorum() {
+        if !self.has_quorum() || self.newer_copies.is_unchecked() {
             return ProposeResponse::NoQuorum;
+        }
+        if self.is_stopped_by_rollback(&command.action) {
+            return ProposeResponse::RolledBack;
         }
         if abs_diff(command.at, self.clock.now()) > MAX_SKEW {
             return ProposeResponse::ClockSkew;

@@ -12,6 +12,7 @@ use openraft::ReadPolicy;
 use passquorum_domain::ports::{LeaderRead, ReadError};
 use passquorum_domain::rate_limit::{LimitKind, RefusalCounters};
 use passquorum_domain::state::RealmState;
+use passquorum_domain::state::instance::NodeRole;
 use passquorum_storage::PublishedState;
 use std::sync::atomic::Ordering;
 use std::sync::{Arc, Weak};
@@ -112,6 +113,12 @@ impl Member {
     }
 
     async fn read_current(&self) -> Result<Arc<PublishedState<Replica>>, ReadError> {
+        let current = self.catch_up().await;
+        if self.is_rolled_back() { Err(ReadError::RolledBack) } else { current }
+    }
+
+    /// Waits until this node has applied all that the voters have committed.
+    pub(crate) async fn catch_up(&self) -> Result<Arc<PublishedState<Replica>>, ReadError> {
         // A DMZ node sends whole steps to voters and never decides anything itself.
         if !self.integrity.is_serving() || !self.role().holds_keys() {
             return Err(ReadError::NoQuorum);
@@ -152,8 +159,9 @@ impl Member {
     }
 
     /// Answers a peer's request for a read index. It shares the rounds of this node's own readers.
-    pub(crate) async fn read_index_for_peer(&self) -> ReadIndexResponse {
-        if !self.is_leader() {
+    pub(crate) async fn read_index_for_peer(&self, role: NodeRole) -> ReadIndexResponse {
+        // After a rollback, other voters still need reads to find the newer copy themselves.
+        if !self.is_leader() || role != NodeRole::Voter && self.is_rolled_back() {
             return ReadIndexResponse::NotHere;
         }
         let Ok(read_index) = self.reads.enqueue() else { return ReadIndexResponse::NotHere };

@@ -107,6 +107,9 @@ impl Member {
         let leads = matches!(self.leader_location(), LeaderLocation::Local) && self.has_quorum();
         let max_age = PROBE_INTERVAL + if leads { time_limit } else { time_limit * 3 / 5 };
         let has_passed = self.probe_passed_at.borrow().is_some_and(|at| at.elapsed() <= max_age);
-        self.integrity.is_serving() && has_passed && (self.role().holds_keys() || self.has_ready_voter())
+        self.integrity.is_serving()
+            && !self.is_rolled_back()
+            && has_passed
+            && (self.role().holds_keys() || self.has_ready_voter())
     }
 }

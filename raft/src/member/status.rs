@@ -92,7 +92,10 @@ impl Member {
     }
 
     fn store_report(&self, at: Instant, leader: NodeId, report: Option<LeaderReport>) {
-        let Some(report) = report else { return };
+        let Some(mut report) = report else { return };
+        // A leader of release 0.4.0 does not look at disks.
+        report.quorum &= self.is_writable_majority(leader, |_| true);
+        self.update_trust(leader, &report);
         let due = match self.due_entries(report.term) {
             Some(due) if at < due.sampled_at + MAX_ENTRY_DELAY => due,
             earlier => DueEntries {
@@ -102,6 +105,33 @@ impl Member {
             },
         };
         self.last_report.send_replace(Some(ReceivedReport { at, leader, report, due }));
+    }
+
+    fn update_trust(&self, leader: NodeId, report: &LeaderReport) {
+        let had_quorum = |last: &ReceivedReport| last.report.term == report.term && last.report.quorum;
+        if report.quorum {
+            self.leader_contact.renew_trust();
+        } else if self.board.unwritable_nodes().contains(&leader) {
+            self.leader_contact.limit_trust(Duration::ZERO);
+        } else if self.last_report.borrow().as_ref().is_some_and(had_quorum) {
+            // A leader that was only delayed has its quorum back by then.
+            self.leader_contact.limit_trust(POLL_INTERVAL + self.tuning.election_max * 2);
+        }
+    }
+
+    /// The rule for a quorum: the leader can write, and so can a majority of the voters that are present. A voter with a hung disk
+    /// still answers heartbeats, and an idle realm writes nothing, so the nodes' findings say who can write.
+    fn is_writable_majority(&self, leader: NodeId, is_present: impl Fn(NodeId) -> bool) -> bool {
+        let unwritable = self.board.unwritable_nodes();
+        if unwritable.is_empty() {
+            return true;
+        }
+        let groups = self.metrics.borrow_watched().membership_config.get_joint_config().clone();
+        let counts = |voter: &NodeId| !unwritable.contains(voter) && is_present(*voter);
+        !unwritable.contains(&leader)
+            && groups
+                .iter()
+                .all(|group| group.iter().copied().map(NodeId).filter(counts).count() > group.len() / 2)
     }
 
     fn due_entries(&self, term: u64) -> Option<DueEntries> {
@@ -117,7 +147,9 @@ impl Member {
         if !matches!(self.leader_location(), LeaderLocation::Local) {
             return None;
         }
-        let quorum = self.has_quorum();
+        let is_present =
+            |voter| voter == self.node || self.has_answered_within(voter, self.tuning.election_max * 2);
+        let quorum = self.has_quorum() && self.is_writable_majority(self.node, is_present);
         let metrics = self.metrics.borrow_watched();
         let replication = metrics.replication.as_ref()?;
         let members =
@@ -153,6 +185,7 @@ impl Member {
             report.iter().flat_map(|report| report.members.iter().copied()).collect();
         let last_log = report.as_ref().filter(|_| fresh).map(|report| report.last_log);
         let due = report.as_ref().filter(|_| fresh).and_then(|report| self.due_entries(report.term));
+        let unwritable = self.board.unwritable_nodes();
         let clock = *self.integrity.clock.borrow();
         let index = |id: Option<LogId>| id.map_or(0, |id| id.index);
         let metrics = self.metrics.borrow_watched();
@@ -175,7 +208,7 @@ impl Member {
                 applied: reached,
                 lag: last_log.zip(reached).map(|(last, reached)| last.saturating_sub(reached)),
                 is_stalled: due.zip(reached).is_some_and(|(due, reached)| reached < due.index)
-                    || self.board.is_reported(FindingCode::DiskFailed, id),
+                    || unwritable.contains(&id),
                 is_responsive: responsive.get(&id).copied(),
                 engine: if id == self.node {
                     self.own_engine()

@@ -16,7 +16,7 @@ struct RemainingVoters<'a> {
     remaining: &'a BTreeSet<NodeId>,
     /// The remaining voters that are also leaving.
     leaving: &'a BTreeSet<NodeId>,
-    /// The remaining voters that answer.
+    /// The remaining voters that answer and can write.
     alive: &'a BTreeSet<NodeId>,
 }
 
@@ -34,8 +34,8 @@ impl RemainingVoters<'_> {
         }
         let silent: Vec<String> = remaining.difference(self.alive).map(ToString::to_string).collect();
         let silent = match silent.as_slice() {
-            [one] => format!("node {one} does not answer"),
-            many => format!("nodes {} do not answer", many.join(", ")),
+            [one] => format!("node {one} does not answer or cannot write"),
+            many => format!("nodes {} do not answer or cannot write", many.join(", ")),
         };
         let counts = [remaining, &staying].map(|group| (group.intersection(self.alive).count(), group.len()));
         for (alive, total) in counts {
@@ -72,6 +72,8 @@ impl Member {
         let probes = voters.iter().map(|voter| async { self.is_alive(*voter).await.then_some(*voter) });
         let mut alive: BTreeSet<NodeId> =
             futures::future::join_all(probes).await.into_iter().flatten().collect();
+        let unwritable = self.board.unwritable_nodes();
+        alive.retain(|voter| !unwritable.contains(voter));
         let is_target_alive = alive.remove(&target);
         let mut remaining = voters;
         remaining.remove(&target);

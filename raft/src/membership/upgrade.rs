@@ -15,9 +15,7 @@ use crate::transport::tls::peer_certificate;
 use crate::wire::{LevelResponse, MembershipChange, WireMessage};
 use bytes::Bytes;
 use futures::future::join_all;
-use passquorum_domain::ports::{
-    LevelSupport, MembershipError, NodeSupport, ProposeError, ReadError, UpgradeStatus,
-};
+use passquorum_domain::ports::{LevelSupport, MembershipError, NodeSupport, ProposeError, UpgradeStatus};
 use passquorum_domain::projections::findings::upgrade_finding;
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::Actor;
@@ -50,21 +48,13 @@ fn is_version(text: &str) -> bool {
     (1..=64).contains(&text.len()) && text.bytes().all(|byte| byte.is_ascii_graphic())
 }
 
-fn from_read_error(error: ReadError) -> MembershipError {
-    match error {
-        ReadError::NoQuorum => ProposeError::NoQuorum,
-        ReadError::Busy => ProposeError::Busy,
-    }
-    .into()
-}
-
 impl Member {
     /// The state of the upgrade, from the current answers of all nodes.
     pub(crate) async fn upgrade_status(&self) -> Result<UpgradeStatus, MembershipError> {
         if self.role() != NodeRole::Voter {
             return Err(self.forbidden_error().into());
         }
-        let state = self.read_linearizable().await.map_err(from_read_error)?;
+        let state = self.read_linearizable().await.map_err(ProposeError::from)?;
         Ok(self.query_all_levels(&state).await)
     }
 
@@ -121,7 +111,7 @@ impl Member {
             check_ready(&status)?;
             self.wait_for_shared_names(to).await?;
             self.change_membership(MembershipChange::RaiseLevel { to, actor: actor.clone() }).await?;
-            status.level = self.read_linearizable().await.map_err(from_read_error)?.level();
+            status.level = self.read_linearizable().await.map_err(ProposeError::from)?.level();
         }
         Ok(status.level)
     }
@@ -130,7 +120,7 @@ impl Member {
     async fn wait_for_shared_names(&self, to: FeatureLevel) -> Result<(), MembershipError> {
         let deadline = Instant::now() + RENEWAL_TIMEOUT;
         loop {
-            let state = self.read_linearizable().await.map_err(from_read_error)?;
+            let state = self.read_linearizable().await.map_err(ProposeError::from)?;
             match self.check_shared_names(&state, to).await {
                 Err(_) if Instant::now() < deadline => sleep(POLL_INTERVAL).await,
                 result => return result,
@@ -187,7 +177,7 @@ impl Member {
         actor: Actor,
     ) -> Result<NodeId, MembershipChangeError> {
         let _admission = self.admission_lock.write().await;
-        let state = self.read_linearizable().await.map_err(from_read_error)?;
+        let state = self.read_linearizable().await.map_err(ProposeError::from)?;
         let from = state.level();
         if from >= to {
             return Ok(self.node);

@@ -28,7 +28,8 @@ pub(crate) async fn run(member: Weak<Member>) {
         if member.leave_if_switched().await {
             return;
         }
-        if !member.is_leader() && member.leader_contact.last().elapsed() > member.tuning.election_max {
+        if !member.is_leader() && member.leader_contact.last_trusted().elapsed() > member.tuning.election_max
+        {
             for (_, received) in member.request_members(NodeRole::Voter).await {
                 // The promoted node may have to be elected before its vote is committed. Its role is committed already.
                 member.record_members(received.latest);

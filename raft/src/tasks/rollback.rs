@@ -6,10 +6,12 @@
 use crate::member::Member;
 use crate::transport::frame::PeerRefusal;
 use crate::types::CommandBatch;
+use crate::wire::LogPosition;
 use passquorum_domain::state::instance::NodeRole;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::finding::Finding;
-use passquorum_domain::types::finding_code::FindingCode;
+use passquorum_domain::types::finding_code::{FindingCode, Severity};
+use passquorum_domain::types::ids::NodeId;
 use passquorum_storage::raft_types::{Entry, EntryPayload, LogId, Vote};
 
 impl Member {
@@ -65,21 +67,61 @@ impl Member {
         self.integrity.mark_ahead();
         tracing::error!(code = %ErrorCode::RolledBack, "the voters were rolled back: this node holds entries that they have lost");
         let node = self.node;
-        let finding = Finding::new(
-            FindingCode::RolledBack,
-            format!(
-                "The voters were rolled back: node {node} holds entries that they have lost, and follows them no longer."
-            ),
-            format!(
-                "Run `passquorum rollback accept` once, on a voter. Then run `passquorum replace {node}`, and `passquorum rejoin --force` with its token on the node's host."
-            ),
+        let what = format!(
+            "The voters were rolled back: node {node} holds entries that they have lost, and follows them no longer."
         );
-        self.board.set("rollback", vec![finding.on(node)]);
+        let remedy = if self.role().holds_keys() {
+            choice_advice(node)
+        } else {
+            format!("Run `passquorum rollback accept` once, on a voter. Then {}", rejoin_advice(node))
+        };
+        self.board.set("rollback", vec![Finding::new(FindingCode::RolledBack, what, remedy).on(node)]);
+    }
+
+    pub(super) fn position(&self) -> LogPosition {
+        let published = self.published.borrow();
+        LogPosition {
+            applied: published.last_applied,
+            is_ahead: self.integrity.is_ahead(),
+            rollback_accepted_at: published.machine.view().rollback_accepted_at(),
+        }
+    }
+
+    /// Answers a voter. Once the rollback is accepted, a recovery here would lose the voters' new entries.
+    pub(crate) fn exchange_position(&self, voter: LogPosition) -> LogPosition {
+        let own = self.position();
+        if own.is_ahead && voter.rollback_accepted_at > own.rollback_accepted_at {
+            let node = self.node;
+            let what = format!(
+                "The rollback was accepted, but node {node} still holds the entries that were given up."
+            );
+            let finding = Finding {
+                severity: Severity::Warning,
+                impact: FindingCode::OldDisk.impact().to_owned(),
+                ..Finding::new(FindingCode::RolledBack, what, format!("On a voter, {}", rejoin_advice(node)))
+            };
+            self.board.set("rollback", vec![finding.on(node)]);
+        }
+        own
     }
 }
 
+pub(super) fn choice_advice(node: NodeId) -> String {
+    format!(
+        "Stop the voters. Then stop node {node}, and run `passquorum recover` on its host: that keeps the newer copy. Only to give \
+         that copy up, run `passquorum rollback accept` once, on a voter. Then {}",
+        rejoin_advice(node)
+    )
+}
+
+fn rejoin_advice(node: NodeId) -> String {
+    format!(
+        "run `passquorum replace {node}`, and `passquorum rejoin --force` with its token on the node's host."
+    )
+}
+
 /// Whether no log can hold both entries. In one log, leaders only grow with the index.
-fn exclude_each_other(one: LogId, other: LogId) -> bool {
+pub(super) fn exclude_each_other(one: LogId, other: LogId) -> bool {
     let leaders = one.leader_id.cmp(&other.leader_id);
     leaders.is_ne() && leaders != one.index.cmp(&other.index)
 }

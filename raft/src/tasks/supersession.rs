@@ -3,6 +3,7 @@
 //! Every backup holds the CA's key, so whoever has one can present any epoch. A member therefore stops only for a key
 //! holder of its own registry that it has dialled at the registered address. Any other peer is only reported.
 
+use crate::cluster::error::SupersededError;
 use crate::member::Member;
 use crate::planted::{self, RaftBug};
 use crate::transport::client::NewerPeer;
@@ -91,7 +92,9 @@ impl Member {
 
     async fn is_superseded_by(&self, peers: BTreeMap<NodeId, NewerPeer>) -> bool {
         for (node, NewerPeer { address, epoch }) in peers {
-            if self.is_key_holder_at(node, &address) && self.record_supersession(epoch).await {
+            let successor = format!("node {node} at {address}");
+            if self.is_key_holder_at(node, &address) && self.record_supersession(epoch, Some(successor)).await
+            {
                 self.integrity.stop_serving();
                 tracing::error!(code = %ErrorCode::Superseded, %node, address, epoch, "a node answers with a newer epoch");
                 return true;
@@ -111,11 +114,20 @@ impl Member {
     }
 
     /// Returns whether this member has to stop.
-    pub(crate) async fn record_supersession(&self, epoch: u32) -> bool {
-        self.integrity.store.save_supersession(epoch).await.unwrap_or_else(|error| {
+    pub(crate) async fn record_supersession(&self, epoch: u32, successor: Option<String>) -> bool {
+        let saved = self.integrity.store.save_supersession(epoch, successor.clone()).await;
+        let must_stop = saved.unwrap_or_else(|error| {
             tracing::error!(%error, "cannot record that this node is superseded; do not start it again");
             true
-        })
+        });
+        if must_stop {
+            self.integrity.supersession.get_or_init(|| SupersededError { successor });
+        }
+        must_stop
+    }
+
+    pub(crate) fn supersession(&self) -> SupersededError {
+        self.integrity.supersession.get().cloned().unwrap_or_default()
     }
 
     pub(crate) fn report_newer_epoch(&self, node: NodeId, epoch: u32) {

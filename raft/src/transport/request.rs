@@ -54,6 +54,8 @@ pub(crate) enum PeerRequestKind {
     ForwardStep,
     /// Asks whether the receiver reaches some nodes. Programs below feature level 10 do not know it.
     Reach,
+    /// Asks a site learner how far it has come. Programs below feature level 11 do not know it.
+    Position,
 }
 
 /// The connection for a request. Large requests use a different one, so that they do not delay urgent ones.
@@ -110,7 +112,7 @@ pub(crate) const MAX_RESPONSE_BYTES: usize = 1024 * KIB;
 impl PeerRequestKind {
     /// The columns are: request, number on the wire, class, roles of the sender, roles of the receiver, largest
     /// payload in bytes. A site learner answers what a start or an election needs: it may not know of its promotion yet.
-    const TABLE: [(Self, u8, ConnectionClass, AllowedRoles, AllowedRoles, usize); 25] = {
+    const TABLE: [(Self, u8, ConnectionClass, AllowedRoles, AllowedRoles, usize); 26] = {
         use AllowedRoles::{Dmz, Everyone, KeyHolders, Voters};
         use ConnectionClass::{Forward, Raft, Snapshot};
         [
@@ -138,6 +140,7 @@ impl PeerRequestKind {
             (Self::Health, 22, Forward, Voters, Everyone, HealthMessage::MAX_BYTES),
             (Self::ForwardStep, 23, Forward, KeyHolders, KeyHolders, MAX_STEP_BYTES),
             (Self::Reach, 24, Forward, Voters, KeyHolders, 64 * KIB),
+            (Self::Position, 25, Forward, Voters, KeyHolders, KIB),
             (Self::Members, 34, Forward, Everyone, KeyHolders, KIB),
         ]
     };
@@ -206,6 +209,7 @@ mod tests {
             PeerRequestKind::Health,
             PeerRequestKind::ForwardStep,
             PeerRequestKind::Reach,
+            PeerRequestKind::Position,
         ];
         assert_eq!(variants.len(), PeerRequestKind::TABLE.len());
         for request in variants {
@@ -268,7 +272,8 @@ mod tests {
             Health,
             ForwardStep,
         ]);
-        let for_role_changes = BTreeSet::from([Vote, PreVote, Digests, Introduce, History, Members, Reach]);
+        let for_role_changes =
+            BTreeSet::from([Vote, PreVote, Digests, Introduce, History, Members, Reach, Position]);
         assert_eq!(allowed(NodeRole::Voter, NodeRole::SiteLearner), &follow | &for_role_changes);
         follow.remove(&ForwardStep);
         follow.insert(ReverseStream);

@@ -13,12 +13,13 @@ use closable::OpenStreams;
 use not_yet_valid::{PeerClientVerifier, PeerServerVerifier};
 use passquorum_domain::types::ids::{NodeId, RealmId};
 use rustls::client::danger::ServerCertVerifier as _;
-use rustls::client::{Resumption, WebPkiServerVerifier};
+use rustls::client::{ResolvesClientCert, Resumption, WebPkiServerVerifier};
 use rustls::crypto::CryptoProvider;
 use rustls::server::{NoServerSessionStorage, WebPkiClientVerifier};
+use rustls::sign::CertifiedKey;
 use rustls::time_provider::{DefaultTimeProvider, TimeProvider};
 use rustls::version::TLS13;
-use rustls::{ClientConfig, RootCertStore, ServerConfig};
+use rustls::{ClientConfig, RootCertStore, ServerConfig, SignatureScheme};
 use rustls_pki_types::pem::PemObject;
 use rustls_pki_types::{CertificateDer, PrivateKeyDer, ServerName, UnixTime};
 use std::cmp::Ordering;
@@ -196,11 +197,32 @@ impl PeerTls {
         Ok(TlsStream::Client(connector.connect(name, stream).await?))
     }
 
+    /// Verifies the server's certificate for this name, and presents none. The server then ends the connection.
+    pub(crate) async fn identify(&self, name: String, stream: BoxStream) -> io::Result<PeerIdentity> {
+        let name = ServerName::try_from(name).map_err(io::Error::other)?;
+        let mut config = ClientConfig::clone(&self.configs.load().client);
+        config.client_auth_cert_resolver = Arc::new(NoClientCertificate);
+        peer_identity(&TlsStream::Client(TlsConnector::from(Arc::new(config)).connect(name, stream).await?))
+    }
+
     /// The server side of the handshake.
     pub(crate) async fn accept(&self, stream: BoxStream) -> io::Result<TlsStream<BoxStream>> {
         let stream = self.streams.register(stream);
         let acceptor = TlsAcceptor::from(Arc::clone(&self.configs.load().server));
         Ok(TlsStream::Server(acceptor.accept(stream).await?))
+    }
+}
+
+#[derive(Debug)]
+struct NoClientCertificate;
+
+impl ResolvesClientCert for NoClientCertificate {
+    fn resolve(&self, _issuers: &[&[u8]], _schemes: &[SignatureScheme]) -> Option<Arc<CertifiedKey>> {
+        None
+    }
+
+    fn has_certs(&self) -> bool {
+        false
     }
 }
 

@@ -65,6 +65,8 @@ async fn a_voter_with_its_majority_does_not_start_beside_a_recovered_site_learne
     let voter = rig.crash(NodeId(1)).await;
     let node = Node { disk: Disk::memory(), ..rig.crash(id).await };
     let newer = start_in_next_epoch(&rig, &node, &node.address).await;
-    assert!(matches!(rig.try_restart(voter).await, Err(ClusterStartError::Superseded)));
+    let refusal = rig.try_restart(voter).await.unwrap_err();
+    assert!(matches!(refusal, ClusterStartError::Superseded(_)));
+    assert!(refusal.to_string().contains(&format!("replaced by node {id} at {}", node.address)), "{refusal}");
     newer.halt().await;
 }

@@ -50,3 +50,5 @@ mod unsynced;
 mod upgrade;
 #[cfg(test)]
 mod wires;
+#[cfg(test)]
+mod writable_quorum;

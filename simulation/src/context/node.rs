@@ -17,6 +17,7 @@ use futures::future::BoxFuture;
 use passquorum_domain::ports::{Clock, Entropy};
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::instance::NodeRole;
+use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::NodeId;
 use passquorum_raft::{Cluster, ClusterSettings, MemberPhase, MemberStore, RaftTuning};
 use passquorum_storage::MemoryDisk;
@@ -105,6 +106,7 @@ pub struct SimulatedNode {
     keys: Mutex<Option<MemoryKeyFolder>>,
     exit_reason: Mutex<Option<String>>,
     pub clock: Arc<NodeClock>,
+    pub(crate) net: Arc<SimulatedNet>,
     entropy: Arc<SeededEntropy>,
     surroundings: Arc<SimEnvironment>,
     jobs: Mutex<Option<mpsc::UnboundedSender<NodeJob>>>,
@@ -130,6 +132,7 @@ impl SimulatedNode {
             keys: Mutex::default(),
             exit_reason: Mutex::default(),
             clock: Arc::new(clock),
+            net: Arc::default(),
             entropy: Arc::new(SeededEntropy::new(seed)),
             surroundings,
             jobs: Mutex::default(),
@@ -166,8 +169,7 @@ impl SimulatedNode {
 
     /// Whether it refuses to start, as it must when the service manager tries again.
     pub(crate) fn is_superseded(&self) -> bool {
-        let refusal = passquorum_raft::ClusterStartError::Superseded.to_string();
-        self.exit_reason().is_some_and(|reason| reason.ends_with(&refusal))
+        self.exit_reason().is_some_and(|reason| reason.contains(ErrorCode::Superseded.as_str()))
     }
 
     /// The cluster address of a host.
@@ -237,9 +239,10 @@ impl SimulatedNode {
             tuning: self.surroundings.tuning.clone(),
         };
         let clock: Arc<dyn Clock> = Arc::clone(&self.clock) as Arc<dyn Clock>;
-        let cluster = Cluster::start(settings, store, Arc::new(SimulatedNet), Arc::clone(&tls), clock)
-            .await
-            .map_err(|e| format!("the member does not start: {e}"))?;
+        let cluster =
+            Cluster::start(settings, store, Arc::<SimulatedNet>::clone(&self.net), Arc::clone(&tls), clock)
+                .await
+                .map_err(|e| format!("the member does not start: {e}"))?;
         Ok(ProcessCredentials { folder, tls, cluster })
     }
 

@@ -14,6 +14,7 @@ use passquorum_domain::types::ids::RealmId;
 use passquorum_node::background::epoch_watch::compare_marks;
 use passquorum_node::realm::epoch_mark::EpochMark;
 use rand::RngExt as _;
+use std::collections::BTreeSet;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use tokio::time::{Instant, sleep, timeout};
 use uuid::Uuid;
@@ -35,7 +36,10 @@ impl SimulatedMarks {
     /// One round of the production check, unless the node is down.
     async fn check_on(self, node: &SimulatedNode, own: Option<EpochMark>) {
         let job = node.run_job(move |ports| async move {
-            compare_marks(&ports.cluster, &self, own.as_ref(), |mark, _| mark.signature == SIGNATURE).await
+            compare_marks(&ports.cluster, &self, own.as_ref(), &mut BTreeSet::new(), |mark, _| {
+                mark.signature == SIGNATURE
+            })
+            .await
         });
         drop(timeout(STEP_TIMEOUT, job).await);
         sleep(CHECK_INTERVAL).await;

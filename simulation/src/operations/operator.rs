@@ -59,7 +59,7 @@ impl RealmOperator {
         }
     }
 
-    fn record(&self, step: &str) {
+    pub(super) fn record(&self, step: &str) {
         self.stage.surroundings.trace.record(TraceEventKind::Operator(step.to_owned()));
     }
 

@@ -114,7 +114,7 @@ async fn write_before_loss(
 }
 
 /// Recovers the learner, and cuts its power once more during its first start.
-async fn restart_recovered(
+pub(super) async fn restart_recovered(
     operator: &mut RealmOperator,
     learner: &SimulatedNode,
 ) -> Result<(), InvariantError> {

@@ -42,7 +42,7 @@ async fn set_role(operator: &mut RealmOperator, node: NodeId, role: NodeRole) ->
     check_role(&state, node, role)
 }
 
-async fn order(operator: &mut RealmOperator, change: RoleChange) -> Result<(), InvariantError> {
+pub(super) async fn order(operator: &mut RealmOperator, change: RoleChange) -> Result<(), InvariantError> {
     let step = format!("change roles with {change:?}");
     operator
         .repeat(&step, move |cluster| async move {

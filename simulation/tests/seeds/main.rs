@@ -52,3 +52,16 @@ fn each_operation_survives_its_faults() {
     let output = simulate(&["--operations", "--keep-going", "--seeds", "0..5"]);
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stdout));
 }
+
+#[test]
+fn every_working_majority_commits() {
+    // The first 96 seeds are the patterns of cut links. The others draw their faults.
+    let output = simulate(&["--operation", "liveness", "--keep-going", "--seeds", "0..144"]);
+    assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stdout));
+}
+
+#[test]
+fn the_newer_copy_wins_until_the_operator_chooses() {
+    let output = simulate(&["--operation", "rollback", "--keep-going", "--seeds", "0..12"]);
+    assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stdout));
+}

@@ -9,6 +9,8 @@ mod fixed_seeds;
 #[cfg(test)]
 mod form;
 #[cfg(test)]
+mod liveness;
+#[cfg(test)]
 mod mails_delivered;
 #[cfg(test)]
 mod membership;

@@ -265,6 +265,7 @@ fn prevents_restart(code: ErrorCode) -> bool {
             | ErrorCode::TooManyRequests
             | ErrorCode::DirectoryUnreachable
             | ErrorCode::NoQuorum
+            | ErrorCode::RolledBack
             | ErrorCode::NoVoter
             | ErrorCode::NoBreachList
             | ErrorCode::UnknownOutcome

@@ -17,7 +17,7 @@ use axum::middleware::Next;
 use axum::response::{IntoResponse, Response};
 use http::header::AUTHORIZATION;
 use http::{HeaderMap, Method};
-use passquorum_domain::ports::Consistency;
+use passquorum_domain::ports::{Consistency, ReadError};
 use passquorum_domain::rate_limit::LimitKind;
 use passquorum_domain::state::RealmState as Realm;
 use passquorum_domain::state::audit::Actor;
@@ -181,6 +181,10 @@ impl ApiGuard {
             .ok()
             .and_then(parse_bearer)
             .ok_or_else(|| unauthenticated("the Authorization header contains no API token (pqa1.…)"))?;
+        // The token may have been revoked in the entries that are lost.
+        if self.ports.consensus.is_rolled_back() {
+            return Err(ReadError::RolledBack.into());
+        }
         let unknown = || unauthenticated(INVALID_TOKEN_MESSAGE);
         let hash = self.ports.vault.keyed_hash(KeyPurpose::Token, secret.as_bytes())?;
         let mut state = self.ports.consensus.local_state();

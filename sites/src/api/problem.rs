@@ -148,7 +148,6 @@ fn default_status(code: ErrorCode) -> StatusCode {
         | ErrorCode::Diverged
         | ErrorCode::OldDisk
         | ErrorCode::Superseded
-        | ErrorCode::RolledBack
         | ErrorCode::DiskFailed
         | ErrorCode::ScriptFailed
         | ErrorCode::CommandNotAllowed
@@ -165,6 +164,7 @@ fn default_status(code: ErrorCode) -> StatusCode {
         | ErrorCode::OutboxFull
         | ErrorCode::RealmFull
         | ErrorCode::TestCopy
+        | ErrorCode::RolledBack
         | ErrorCode::ClockSkew
         | ErrorCode::NoBreachList => StatusCode::SERVICE_UNAVAILABLE,
         ErrorCode::UnknownOutcome => StatusCode::GATEWAY_TIMEOUT,

@@ -114,6 +114,7 @@ fn section_name(key: &CellKey) -> &'static str {
         CellKey::Absence(_) => "absent accounts",
         CellKey::PasskeyDomains => "former passkey domains",
         CellKey::RetentionHold => "former retention periods",
+        CellKey::RollbackAcceptedAt => "accepted rollbacks",
         CellKey::Cookie(_) => "stored cookies",
         CellKey::FailingOpen(_) => "RADIUS servers that fail open",
         CellKey::JoinTokenRecord(_) | CellKey::ApiTokenRecord(_) => "uses of tokens",

@@ -1,5 +1,6 @@
 //! Tells the operator what users lose by `recover` or `restore`, before either changes anything.
 
+use super::running_realm::RunningRealm;
 use super::{CliError, confirm, eprint_line};
 use crate::cli::args::RestoreArgs;
 use passquorum_domain::state::RealmState;
@@ -38,10 +39,11 @@ pub(super) fn print(losses: UserLosses, last_entry: Timestamp, now: Timestamp) {
     }
 }
 
-/// Asks only at a terminal. A test copy costs users nothing.
+/// Asks at a terminal. A script must confirm only that it stops a running realm. A test copy costs users nothing.
 pub(super) fn confirm_restore(
     args: &RestoreArgs,
     state: &RealmState,
+    running: Option<RunningRealm>,
     now: Timestamp,
 ) -> Result<(), CliError> {
     if args.test {
@@ -57,7 +59,20 @@ pub(super) fn confirm_restore(
     } else {
         "Without --replace or --test, this creates a second live realm: old nodes that still run keep changing accounts."
     });
-    if args.yes || !stdin().is_terminal() || !stderr().is_terminal() {
+    let has_terminal = stdin().is_terminal() && stderr().is_terminal();
+    if let Some(RunningRealm { evidence, .. }) = running {
+        let objection = format!(
+            "{evidence}. This restore would stop that realm, and lose its changes since the backup. To practise, use --test \
+             instead of --replace"
+        );
+        if !has_terminal && !args.yes && !args.ca.stolen {
+            return Err(CliError::failed(format!(
+                "{objection}. To replace it, add --yes. Nothing was changed"
+            )));
+        }
+        eprint_line(&format!("warning: {objection}."));
+    }
+    if args.yes || !has_terminal {
         return Ok(());
     }
     confirm::require_name("the command's name", "restore", "--yes")

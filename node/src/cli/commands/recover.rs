@@ -6,6 +6,7 @@
 //! and can be started again.
 
 use super::ownership::owned_data_dir;
+use super::running_realm::{self, RunningRealm};
 use super::{CliError, confirm, data_dir, eprint_line, losses, print_line};
 use crate::cli::args::RecoverArgs;
 use crate::host::data_dir::DataDir;
@@ -26,7 +27,7 @@ use passquorum_domain::state::instance::{Instance, NodeRole};
 use passquorum_domain::types::finding_code::FindingCode;
 use passquorum_domain::types::sealed::KeyPurpose;
 use passquorum_domain::types::time::Timestamp;
-use passquorum_raft::{LogEnd, RecoveredState, ServingPeer, find_serving_peer, recover_state};
+use passquorum_raft::{LogEnd, ProbeAnswer, RecoveredState, recover_state};
 use rustix::fs::{CWD, RenameFlags, renameat_with};
 use serde_json::json;
 use std::fs::{DirBuilder, File};
@@ -49,11 +50,7 @@ pub(super) async fn run(args: &RecoverArgs) -> Result<(), CliError> {
     let instance = survivor.state.instance(node).cloned();
     let instance =
         instance.ok_or_else(|| failed(format!("the state of node {node} does not list the node itself")))?;
-    let objection = probe_peers(&survivor, &keys, &env).await.or_else(|| describe_supersession(&data));
-    // Scripts of earlier releases recover voters, so those get only a warning.
-    if let (Some(objection), NodeRole::SiteLearner) = (&objection, instance.role) {
-        return Err(failed(format!("{objection}. Nothing was changed")));
-    }
+    let objection = find_objection(&data, &survivor, instance.role, &keys, &env).await?;
     print_plan(&data, &survivor, &instance);
     let last_entry_at = survivor.state.totals().latest;
     let losses = print_losses(args, &survivor.state, env.clock.now());
@@ -140,23 +137,47 @@ async fn check_no_newer_survivor(
     )))
 }
 
-/// Says why not to recover, if the realm runs on a peer.
-async fn probe_peers(survivor: &RecoveredState, keys: &NodeKeys, env: &NodeEnv) -> Option<String> {
-    let tls = compose::peer_tls(keys)
-        .inspect_err(|error| {
-            eprint_line(&format!("warning: cannot check whether the other nodes run: {error}"))
-        })
-        .ok()?;
-    let peer = find_serving_peer(survivor, Arc::clone(&env.net), tls, Arc::clone(&env.clock)).await?;
-    let (node, fact, remedy) = match peer {
-        ServingPeer::Leader(node) => (node, "still leads a majority of the voters", "Start this node"),
-        ServingPeer::NewerEpoch(node) => (node, "was recovered already", "Run `passquorum rejoin` here"),
+/// Says why not to recover, if the realm runs on a peer. Fails if that forbids a recovery.
+async fn find_objection(
+    data: &DataDir,
+    survivor: &RecoveredState,
+    role: NodeRole,
+    keys: &NodeKeys,
+    env: &NodeEnv,
+) -> Result<Option<String>, CliError> {
+    let running = match compose::peer_tls(keys) {
+        Ok(tls) => running_realm::probe(survivor, tls, env).await,
+        Err(error) => {
+            eprint_line(&format!("warning: cannot check whether the other nodes run: {error}"));
+            None
+        }
     };
-    let name = super::escape_controls(&survivor.state.instance(node)?.name);
-    Some(format!(
-        "node {node} ({name}) {fact}, so a recovery here makes a second realm without its latest writes. {remedy} \
-         instead. To give up that cluster, stop its nodes first"
-    ))
+    let describe = |RunningRealm { answer, evidence }: &RunningRealm| {
+        let remedy = match answer {
+            ProbeAnswer::Removed => "Run `passquorum rejoin --force` here",
+            ProbeAnswer::NewerEpoch => "Run `passquorum rejoin` here",
+            ProbeAnswer::Leader => "Start this node",
+            ProbeAnswer::UnknownCa => {
+                return format!("{evidence}. Check that with `passquorum status` there");
+            }
+        };
+        format!(
+            "{evidence}, so a recovery here makes a second realm without its latest writes. {remedy} instead. To give up that \
+             cluster, stop its nodes first"
+        )
+    };
+    let (proven, unproven) = match running {
+        Some(realm) if realm.answer == ProbeAnswer::UnknownCa => (None, Some(realm)),
+        running => (running, None),
+    };
+    let is_removed = proven.as_ref().is_some_and(|realm| realm.answer == ProbeAnswer::Removed);
+    match proven.as_ref().map(describe).or_else(|| describe_supersession(data)) {
+        // Scripts of earlier releases recover voters, so those get only a warning.
+        Some(objection) if is_removed || role == NodeRole::SiteLearner => {
+            Err(failed(format!("{objection}. Nothing was changed")))
+        }
+        objection => Ok(objection.or_else(|| unproven.as_ref().map(describe))),
+    }
 }
 
 fn describe_supersession(data: &DataDir) -> Option<String> {

@@ -1,7 +1,7 @@
 //! `restore`: makes a new cluster from a backup, with this host as its first node. The new epoch shuts out the nodes
 //! of the earlier cluster. Further nodes join as usual, unless it is a test copy.
 
-use super::{CliError, join, open_file, print_line, restore_ca};
+use super::{CliError, eprint_line, join, losses, open_file, print_line, restore_ca, running_realm};
 use crate::background::backup::Backup;
 use crate::cli::args::RestoreArgs;
 use crate::config::file;
@@ -18,7 +18,7 @@ use passquorum_domain::state::apply::{ApiTokenHandling, FirstNode, NewEpoch};
 use passquorum_domain::state::instance::NodeRole;
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_history::{EmbeddedStore, HistoryKeys};
-use passquorum_raft::LogEnd;
+use passquorum_raft::{LogEnd, RecoveredState};
 use std::fs::File;
 use std::io::BufReader;
 use std::sync::Arc;
@@ -47,10 +47,23 @@ pub(super) async fn run(args: RestoreArgs) -> Result<(), CliError> {
     allowed.map_err(|error| CliError::usage(error.to_string()))?;
 
     let env = NodeEnv::system()?;
-    super::losses::confirm_restore(&args, &state, env.clock.now())?;
     let keyring = Arc::new(Keyring::empty(Arc::clone(&env.entropy)));
     let sealing = state.keys().ok_or(VaultError::NoKey)?.sealing;
     keyring.load_wrap(&wrap_key, header.realm, &key, sealing)?;
+    let certifier = epoch::certifier(Arc::clone(&keyring), &env);
+    let folder = KeyFolder { path: config.data.keys_dir(), protection: env.protection.clone() };
+    let position = LogEnd { term: header.term, index: header.index };
+    let mut running = None;
+    if args.replace {
+        let backup = RecoveredState::from_backup(state.clone(), position);
+        match running_realm::certify_probe(&backup, &certifier, &folder) {
+            Ok(tls) => running = running_realm::probe(&backup, tls, &env).await,
+            Err(error) => {
+                eprint_line(&format!("warning: cannot check whether the old realm runs: {}", error.message))
+            }
+        }
+    }
+    losses::confirm_restore(&args, &state, running, env.clock.now())?;
     let history_keys = HistoryKeys::new(Arc::<Keyring>::clone(&keyring));
     let keys = NewKeys::generate(env.entropy.as_ref())?;
     let first_node = join::describe_node(&config, &keys);
@@ -76,7 +89,6 @@ pub(super) async fn run(args: RestoreArgs) -> Result<(), CliError> {
         cluster_address: &first_node.cluster_address,
         site_url: &first_node.site_url,
     };
-    let certifier = epoch::certifier(keyring, &env);
     let mark = args.replace.then(|| EpochMark::sign(&state, &certifier)).transpose()?;
     notices.extend(args.replace.then(|| epoch_mark::describe_effect(&state)));
     let certified = certifier.sign_for(&state, &subject, &csr)?;
@@ -104,7 +116,6 @@ pub(super) async fn run(args: RestoreArgs) -> Result<(), CliError> {
         let restored = Backup::restore_history(input, &wrap_key, &manifest, &store).await;
         restored.map_err(|error| history_error(&error))?;
     }
-    let position = LogEnd { term: header.term, index: header.index };
     passquorum_raft::create_storage(
         &config.data.store_dir(),
         state,
@@ -116,7 +127,6 @@ pub(super) async fn run(args: RestoreArgs) -> Result<(), CliError> {
     if let Some(mark) = mark {
         mark.save(&config.data.store_dir())?;
     }
-    let folder = KeyFolder { path: config.data.keys_dir(), protection: env.protection };
     keys.save(&folder, &certified.certificate, &ca)?;
     secret_file::write(&config.data.config_file(), file::render(&config).as_bytes())?;
     print_line(&format!(
@@ -131,7 +141,7 @@ pub(super) async fn run(args: RestoreArgs) -> Result<(), CliError> {
         print_line(NEW_KEY_NOTICE)?;
     }
     if !args.test && !args.replace {
-        super::eprint_line(&format!(
+        eprint_line(&format!(
             "warning: this restore does not stop the old realm, so both could change the same accounts. Before you start this \
              node, stop every old node for good. Or empty {dir} and restore again, with --replace to stop them or --test for a trial."
         ));

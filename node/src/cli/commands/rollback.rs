@@ -12,8 +12,12 @@ pub(super) async fn run(RollbackCommand::Accept(args): RollbackCommand) -> Resul
     let client = LocalClient::new(data_dir(&args.local.dir)?);
     let tokens = if args.keep_api_tokens { "join tokens" } else { "join and API tokens" };
     let voided = format!("all temporary access codes, emailed codes, recovery codes, and {tokens}");
-    // Also with --yes: a node that cannot do this says why, before anything is changed.
-    let config: RealmConfig = client.get("/api/v1/config").await?;
+    let config: RealmConfig = client.get("/api/v1/config?consistency=local").await?;
+    eprint_line(
+        "This keeps the voters' older state. All changes since their snapshots are lost: methods that were registered since are \
+         gone, and methods and roles that were removed since work again. If a site learner has a newer copy, `passquorum recover` \
+         on it keeps those changes.",
+    );
     if !args.yes {
         eprint_line(&format!("This voids {voided}. It stops bulk tasks, and pauses offline reset."));
         confirm::require_name("the organisation's name", &config.general.organisation, "--yes")?;

@@ -6,9 +6,9 @@
 mod summary;
 mod verdict;
 
-pub use crate::types::finding::{Finding, FindingCode, Severity};
+pub use crate::types::finding::{FULL_DISK_IMPACT, Finding, FindingCode, Severity};
 pub use summary::current;
-pub use verdict::{FULL_DISK_IMPACT, RealmVerdict, reset_policies, verdict};
+pub use verdict::{RealmVerdict, reset_policies, verdict};
 
 use crate::ports::{ClusterStatus, MemberRole, MemberStatus, UpgradeStatus};
 use crate::state::instance::NodeRole;
@@ -85,7 +85,9 @@ pub const NODE_BEHIND_REMEDY: &str = "After a start, wait until it has caught up
 /// What to do while no majority runs.
 const NO_QUORUM_REMEDY: &str = "Start the nodes that do not answer, or repair the network between them. If their cluster addresses have changed, \
      stop each node and give it the new ones with passquorum node set-peers. Run passquorum recover only if a majority is lost \
-     for good (ops/runbooks/lose-quorum.md), or if its data centre is down for longer than you can wait (ops/runbooks/lose-site.md).";
+     for good (ops/runbooks/lose-quorum.md), or if its data centre is down for longer than you can wait (ops/runbooks/lose-site.md). \
+     Another part of the realm may still run: first run passquorum status on every other voter that you can reach, and do not \
+     recover if one has a quorum.";
 /// A DMZ node cannot tell stopped voters from a firewall.
 const DMZ_NO_QUORUM_REMEDY: &str = "Run passquorum status on a voter. Start the nodes that are down, and let every voter reach this node's \
      cluster port. If the realm was recovered or restored, stop this node and run passquorum rejoin with a new token.";

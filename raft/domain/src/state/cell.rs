@@ -148,6 +148,7 @@ pub enum CellKey {
     PasskeyDomains,
     RetentionHold,
     Absence(KeyedHash),
+    RollbackAcceptedAt,
 }
 
 /// The content of one cell. [`RealmState::restore_cell`] loads it together with its key.
@@ -240,6 +241,7 @@ pub enum StateCell {
     PasskeyDomains(Vec<(String, Timestamp)>),
     RetentionHold(RetentionHold),
     Absence(Absence),
+    RollbackAcceptedAt(Timestamp),
 }
 
 /// A cell's content does not belong to its key: stored data is damaged.

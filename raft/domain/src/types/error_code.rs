@@ -38,7 +38,7 @@ macro_rules! codes {
 
 codes! {
     NoQuorum = "PQ-NO-QUORUM", "A majority of the realm's nodes cannot be reached, so nothing was changed.",
-        "Try again in a moment. If the problem persists, start the stopped nodes or repair the network between them. If the disks of a majority are lost for good, run passquorum recover on a node that is left, as ops/runbooks/lose-quorum.md describes. If their data centre is down for longer than you can wait, follow ops/runbooks/lose-site.md.";
+        "Try again in a moment. If the problem persists, start the stopped nodes or repair the network between them. If the disks of a majority are lost for good, run passquorum recover on a node that is left, as ops/runbooks/lose-quorum.md describes. If their data centre is down for longer than you can wait, follow ops/runbooks/lose-site.md. Another part of the realm may still run: first run passquorum status on every other voter that you can reach, and do not recover if one has a quorum.";
     Busy = "PQ-BUSY", "The node is overloaded, so nothing was done.",
         "Try again in a moment. If the problem persists, look at pq_refused_total in the node's metrics.";
     UnknownOutcome = "PQ-UNKNOWN-OUTCOME", "The request was sent, but its result is not confirmed: it may or may not have taken effect.",
@@ -148,7 +148,7 @@ codes! {
     Superseded = "PQ-SUPERSEDED", "The realm was recovered or restored without this node: it found a newer epoch at another node or in the directory. So this node has stopped, and its data is kept.",
         "Run passquorum rejoin on this host, with a token of the recovered realm. Only if the recovery was a mistake, stop the recovered nodes and run passquorum node resume on this host.";
     RolledBack = "PQ-ROLLED-BACK", "The voters were rolled back to old copies of their disks, so codes and tokens that were used or revoked since are valid again.",
-        "Run passquorum rollback accept on a voter. Then repeat the changes that were lost, above all removals of methods and roles.";
+        "Run passquorum status on a voter. If it names a site learner with a newer copy, stop the voters and run passquorum recover on that node. Otherwise run passquorum rollback accept on a voter. Then repeat the changes that were lost, above all removals of methods and roles.";
     TestCopy = "PQ-TEST-COPY", "This node is a test copy of a realm: it sends nothing and writes to no directory, so nothing was done.",
         "Use the production realm. To replace a lost realm, restore the backup into an empty folder without --test.";
 }

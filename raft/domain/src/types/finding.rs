@@ -8,6 +8,8 @@ use std::collections::BTreeSet;
 
 const MAX_DIAGNOSTIC_CHARS: usize = 300;
 const MAX_TEXT_CHARS: usize = 2000;
+/// Tells a full disk from one that is nearly full.
+pub const FULL_DISK_IMPACT: &str = "The disk is full, so the next change may stop the node.";
 
 /// One problem. Its code, node and subject identify it.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -69,6 +71,12 @@ impl Finding {
     pub fn with_diagnostic(self, text: &str) -> Self {
         let diagnostic: String = sanitize_text(text).chars().take(MAX_DIAGNOSTIC_CHARS).collect();
         Self { diagnostic: diagnostic.trim().to_owned(), ..self }
+    }
+
+    /// Whether it says that its node's disk has failed or is full.
+    #[must_use]
+    pub fn stops_writes(&self) -> bool {
+        self.code == FindingCode::DiskFailed || self.impact == FULL_DISK_IMPACT
     }
 
     pub(super) fn key(&self) -> FindingKey {

@@ -82,9 +82,23 @@ impl FindingBoard {
     /// Whether any node has reported this about `node`.
     #[must_use]
     pub fn is_reported(&self, code: FindingCode, node: NodeId) -> bool {
+        self.lock().reported_findings().any(|finding| finding.code == code && finding.node == Some(node))
+    }
+
+    /// The nodes with a failed or full disk. Every other node counts as able to write, however slow it is.
+    #[must_use]
+    pub fn unwritable_nodes(&self) -> BTreeSet<NodeId> {
         let state = self.lock();
-        let reported = state.peers.values().flat_map(|peer| &peer.report.findings);
-        state.own_findings().chain(reported).any(|finding| finding.code == code && finding.node == Some(node))
+        let failures = state.reported_findings().filter(|finding| finding.stops_writes());
+        failures.filter_map(|finding| finding.node).collect()
+    }
+
+    /// Whether this node, which is `own`, and a peer answer each other's calls.
+    #[must_use]
+    pub fn is_linked(&self, own: NodeId, peer: NodeId) -> bool {
+        let state = self.lock();
+        !state.unanswered.contains(&peer)
+            && state.peers.get(&peer).is_none_or(|peer| !peer.report.unanswered.contains(&own))
     }
 
     /// Replaces the findings that each node derives for itself. They are listed, but not reported to other nodes.
@@ -328,6 +342,10 @@ impl FindingBoard {
 impl BoardState {
     fn own_findings(&self) -> impl Iterator<Item = &Finding> {
         self.findings.values().flatten().chain(self.events.values().map(|event| &event.finding))
+    }
+
+    fn reported_findings(&self) -> impl Iterator<Item = &Finding> {
+        self.own_findings().chain(self.peers.values().flat_map(|peer| &peer.report.findings))
     }
 
     fn record_own_reset(&mut self, alias: &str, mut reset: ResetObservation) {

@@ -26,7 +26,7 @@ macro_rules! cell_kinds {
 // No sequence is long enough to push an audit record or a revision out.
 cell_kinds! {
     stay: Realm Config Totals Instance Keys Level Statistics OfflineKeys DefaultOwner NamingRoots IdOwner
-        SharedId Placement Backups Cas PasskeyDomains Audit Revision;
+        SharedId Placement Backups Cas PasskeyDomains RollbackAcceptedAt Audit Revision;
     are_removed: Wrap JoinToken ApiToken Counter Ticket Label Request Replacement Certificate Passcode Mail
         MailCode TurnedOff Task Webhook EndedSession JoinTokenRecord ApiTokenRecord Credential Exchange
         PasswordRecord Controllers RevokedComputer AnsweredChallenge OfflineResponse BulkTask BulkUsers

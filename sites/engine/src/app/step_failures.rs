@@ -42,6 +42,7 @@ impl StepFailures {
             ErrorCode::Busy | ErrorCode::OutboxFull => return,
             // These have findings that end with their cause.
             ErrorCode::NoQuorum
+            | ErrorCode::RolledBack
             | ErrorCode::ClockSkew
             | ErrorCode::DirectoryRefused
             | ErrorCode::NoBreachList

@@ -14,6 +14,7 @@ impl AppError {
             | ErrorCode::OutboxFull
             | ErrorCode::RealmFull
             | ErrorCode::TestCopy
+            | ErrorCode::RolledBack
             | ErrorCode::ClockSkew
             | ErrorCode::NoBreachList
             | ErrorCode::DirectoryUnreachable => 503,
@@ -45,7 +46,6 @@ impl AppError {
             | ErrorCode::Diverged
             | ErrorCode::OldDisk
             | ErrorCode::Superseded
-            | ErrorCode::RolledBack
             | ErrorCode::DiskFailed
             | ErrorCode::FileDamaged
             | ErrorCode::FileKey

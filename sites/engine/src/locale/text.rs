@@ -118,7 +118,9 @@ pub fn notification_label(event: NotificationEvent) -> MessageKey {
 pub fn error_message(code: ErrorCode) -> Message {
     match code {
         ErrorCode::NoQuorum => MessageKey("happened-no-quorum").into(),
-        ErrorCode::NoVoter | ErrorCode::ClockSkew => MessageKey("happened-no-voter").into(),
+        ErrorCode::NoVoter | ErrorCode::ClockSkew | ErrorCode::RolledBack => {
+            MessageKey("happened-no-voter").into()
+        }
         ErrorCode::Busy => MessageKey("happened-busy").into(),
         ErrorCode::UnknownOutcome => MessageKey("happened-unknown-outcome").into(),
         ErrorCode::Locked => MessageKey("happened-locked").into(),
@@ -149,7 +151,9 @@ pub fn error_message(code: ErrorCode) -> Message {
 /// administrators are the people whom they would call.
 pub fn error_remedy(code: ErrorCode, site: Site) -> Message {
     match (code, site) {
-        (ErrorCode::ClockSkew, Site::SelfService) => MessageKey("remedy-no-quorum").into(),
+        (ErrorCode::ClockSkew | ErrorCode::RolledBack, Site::SelfService) => {
+            MessageKey("remedy-no-quorum").into()
+        }
         (_, Site::SelfService) => {
             visitor_remedy(code).unwrap_or_else(|| MessageKey("remedy-directory-refused").into())
         }
@@ -159,6 +163,7 @@ pub fn error_remedy(code: ErrorCode, site: Site) -> Message {
         (ErrorCode::NoProfile, _) => MessageKey("remedy-staff-no-profile").into(),
         (
             ErrorCode::NoQuorum
+            | ErrorCode::RolledBack
             | ErrorCode::NoVoter
             | ErrorCode::Busy
             | ErrorCode::DirectoryUnreachable
@@ -233,9 +238,11 @@ pub fn format_utc(at: Timestamp) -> String {
 /// The heading of the page for a failure.
 pub fn error_title(code: ErrorCode) -> Message {
     match code {
-        ErrorCode::NoQuorum | ErrorCode::NoVoter | ErrorCode::Busy | ErrorCode::DirectoryUnreachable => {
-            MessageKey("title-no-quorum").into()
-        }
+        ErrorCode::NoQuorum
+        | ErrorCode::NoVoter
+        | ErrorCode::Busy
+        | ErrorCode::RolledBack
+        | ErrorCode::DirectoryUnreachable => MessageKey("title-no-quorum").into(),
         ErrorCode::UnknownOutcome => MessageKey("title-unknown-outcome").into(),
         ErrorCode::Locked | ErrorCode::TooManyRequests => MessageKey("title-locked").into(),
         ErrorCode::TicketUsed => MessageKey("title-ticket-used").into(),

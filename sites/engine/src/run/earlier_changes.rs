@@ -44,6 +44,7 @@ fn implies_no_change(code: ErrorCode) -> bool {
     matches!(
         code,
         ErrorCode::NoQuorum
+            | ErrorCode::RolledBack
             | ErrorCode::NoVoter
             | ErrorCode::Busy
             | ErrorCode::ClockSkew

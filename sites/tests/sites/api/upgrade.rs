@@ -58,10 +58,10 @@ async fn a_node_that_joins_says_what_it_supports_in_a_header_and_else_supports_t
         async move { api.call("POST", "/api/v1/join", &headers, node).await }
     };
     join(vec![]).await.problem(409, "PQ-PROGRAM-TOO-OLD");
-    for old in ["1", "2", "3", "4", "5", "6", "7", "8", "9"] {
+    for old in ["1", "2", "3", "4", "5", "6", "7", "8", "9", "10"] {
         join(vec![("passquorum-supported-level", old)]).await.problem(409, "PQ-PROGRAM-TOO-OLD");
     }
     join(vec![("passquorum-supported-level", "x")]).await.problem(400, "PQ-BAD-INPUT");
     // The level is accepted, and the fake then refuses the unknown token.
-    join(vec![("passquorum-supported-level", "10")]).await.problem(403, "PQ-TOKEN-INVALID");
+    join(vec![("passquorum-supported-level", "11")]).await.problem(403, "PQ-TOKEN-INVALID");
 }

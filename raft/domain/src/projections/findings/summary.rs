@@ -2,7 +2,7 @@
 
 use super::verdict::{PARTIAL_IMPACT, PARTIAL_RESET_IMPACT, reset_policies};
 use super::{Finding, FindingCode, Severity, findings, node_label};
-use crate::ports::{ClusterStatus, Consensus};
+use crate::ports::{ClusterStatus, Consensus, MemberRole, MemberStatus};
 use crate::types::feature_level::FeatureLevel;
 use crate::types::finding::merge_findings;
 use crate::types::finding_board::FindingBoard;
@@ -66,25 +66,48 @@ fn combine(mut status: ClusterStatus, board: &FindingBoard) -> Vec<Finding> {
         // A node that cannot store a vote does not learn of the new leader.
         local.retain(|finding| finding.code != FindingCode::NoQuorum);
     }
+    let without_disks = disk_quorum_finding(&status, &listed);
     local.extend(listed);
+    if let Some(finding) = without_disks {
+        local.retain(|finding| {
+            !matches!(finding.code, FindingCode::NoQuorum | FindingCode::LeaderUnreachable)
+        });
+        local.push(finding);
+    }
     let all = merge_findings(local);
     all.iter().map(|finding| with_remedy_of_cause(finding, &all)).collect()
 }
 
+/// Names the cause if a majority answers, and only its disks keep it from being a quorum.
+fn disk_quorum_finding(status: &ClusterStatus, findings: &[Finding]) -> Option<Finding> {
+    let disk_failure = |voter: &MemberStatus| {
+        findings.iter().find(|finding| finding.node == Some(voter.id) && finding.stops_writes())
+    };
+    let voters = status.members.iter().filter(|member| member.role == MemberRole::Voter);
+    let half = voters.clone().count() / 2;
+    let responsive = voters.filter(|voter| voter.is_responsive != Some(false));
+    let writable = responsive.clone().filter(|voter| disk_failure(voter).is_none()).count();
+    let is_due_to_disks = !status.quorum && responsive.clone().count() > half && writable <= half;
+    let cause = responsive.clone().find_map(disk_failure).filter(|_| is_due_to_disks)?;
+    let message =
+        format!("Too few voters can write, so changes and password resets are not possible. {}", cause.what);
+    Some(Finding::new(FindingCode::NoQuorum, message, &cause.remedy))
+}
+
 fn with_remedy_of_cause(symptom: &Finding, all: &[Finding]) -> Finding {
-    let explains = |code: FindingCode| match symptom.code {
+    let explains = |cause: &Finding| match symptom.code {
         // A learner that is ahead of the voters refuses their leader.
-        _ if code == FindingCode::RolledBack => matches!(
+        _ if cause.code == FindingCode::RolledBack => matches!(
             symptom.code,
             FindingCode::LeaderUnreachable | FindingCode::NodeBehind | FindingCode::NodeUnknown
         ),
-        FindingCode::NodeUnresponsive | FindingCode::NodeNotReached => code.explains_silence(),
-        FindingCode::LeaderUnreachable => code == FindingCode::DiskFailed,
-        FindingCode::NodeBehind => matches!(code, FindingCode::DiskFailed | FindingCode::InboundBlocked),
-        FindingCode::NoVoter | FindingCode::NotWelcomed => code == FindingCode::NodeCertificateExpired,
+        FindingCode::NodeUnresponsive | FindingCode::NodeNotReached => cause.code.explains_silence(),
+        FindingCode::LeaderUnreachable => cause.stops_writes(),
+        FindingCode::NodeBehind => cause.stops_writes() || cause.code == FindingCode::InboundBlocked,
+        FindingCode::NoVoter | FindingCode::NotWelcomed => cause.code == FindingCode::NodeCertificateExpired,
         _ => false,
     };
-    let cause = all.iter().find(|cause| cause.node == symptom.node && explains(cause.code));
+    let cause = all.iter().find(|cause| cause.node == symptom.node && explains(cause));
     Finding { remedy: cause.unwrap_or(symptom).remedy.clone(), ..symptom.clone() }
 }
 
@@ -117,7 +140,8 @@ fn mark_partial(all: &mut [Finding], codes: &[FindingCode], subjects: &[&str]) {
 mod tests {
     use super::*;
     use crate::projections::findings::tests::status;
-    use crate::projections::findings::verdict::{FULL_DISK_IMPACT, ReadyNodes, known_failure};
+    use crate::projections::findings::verdict::{ReadyNodes, known_failure};
+    use crate::types::finding::FULL_DISK_IMPACT;
     use crate::types::health_report::HealthReport;
     use crate::types::ids::NodeId;
 
@@ -149,18 +173,21 @@ mod tests {
     }
 
     #[test]
-    fn full_disks_stop_resets_once_the_other_voters_lack_a_majority() {
+    fn disks_are_named_if_they_keep_a_majority_from_being_a_quorum() {
         let low = |id: u64| finding(FindingCode::DiskLow).with_severity(Severity::Bad).on(NodeId(id));
         let full = |id: u64| Finding { impact: FULL_DISK_IMPACT.to_owned(), ..low(id) };
-        let ready = ReadyNodes::new();
-        assert_eq!(summary(&[full(1), low(2), low(3)], &ready), None);
-        assert_eq!(
-            summary(&combine_with(status(3), vec![full(1), full(2)]), &ready),
-            Some("Users cannot reset")
-        );
-        let mut degraded = status(3);
-        degraded.members[2].is_responsive = Some(false);
-        assert!(known_failure(&[full(1)], &degraded, &ready).is_some());
+        let hung = |id: u64| finding(FindingCode::DiskFailed).on(NodeId(id));
+        let remedy = |silent: &[usize], findings: Vec<Finding>| {
+            let mut status = ClusterStatus { quorum: false, ..status(3) };
+            silent.iter().for_each(|index| status.members[*index].is_responsive = Some(false));
+            let all = combine_with(status, findings);
+            assert_eq!(summary(&all, &ReadyNodes::new()), Some("Users cannot reset"));
+            all.into_iter().find(|finding| finding.code == FindingCode::NoQuorum).unwrap().remedy
+        };
+        assert_eq!(remedy(&[], vec![hung(2), full(3)]), "disk-failed");
+        assert_eq!(remedy(&[2], vec![full(2)]), "disk-low");
+        assert!(remedy(&[], vec![full(1), low(2), low(3)]).contains("may still run"));
+        assert!(remedy(&[1, 2], vec![full(1)]).contains("may still run"));
     }
 
     #[test]

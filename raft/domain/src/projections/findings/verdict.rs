@@ -3,7 +3,7 @@
 use crate::config::RealmConfig;
 use crate::policy::ManagementPolicy;
 use crate::policy::workflow::{Activity, AuthenticationMethod, Factor, WorkflowKind};
-use crate::ports::{ClusterStatus, Consensus, MemberRole};
+use crate::ports::{ClusterStatus, Consensus};
 use crate::types::feature_level::FeatureLevel;
 use crate::types::finding::{Finding, FindingCode, Severity};
 use crate::types::health_report::HealthReport;
@@ -14,8 +14,6 @@ use std::collections::BTreeMap;
 /// The impact of a failed directory beside others. It tells [`verdict()`] that not all users are affected.
 pub(super) const PARTIAL_IMPACT: &str = "Only the users of this directory cannot reset or sign in.";
 pub(super) const PARTIAL_RESET_IMPACT: &str = "Only the users of this directory or policy cannot reset.";
-/// Tells a full disk from one that is nearly full.
-pub const FULL_DISK_IMPACT: &str = "The disk is full, so the next change may stop the node.";
 
 const ALL_CAN: &str = "Users can reset";
 const SOME_CANNOT: &str = "Some users cannot reset";
@@ -90,6 +88,9 @@ pub(super) fn known_failure(
         FindingCode::BalancerLost => {
             !has_balancer && finding.node.is_some_and(|node| ready.contains_key(&node))
         }
+        FindingCode::RolledBack => {
+            ready.is_empty() && finding.severity == Severity::Bad && finding.node.is_some()
+        }
         FindingCode::NodeBehind
         | FindingCode::DiskFailed
         | FindingCode::ClockSkew
@@ -98,9 +99,7 @@ pub(super) fn known_failure(
         }
         _ => false,
     };
-    if let Some(finding) =
-        findings.iter().find(stops_everybody).or_else(|| find_needed_full_disk(findings, status))
-    {
+    if let Some(finding) = findings.iter().find(stops_everybody) {
         return Some(RealmVerdict::new(NONE_CAN, &finding.what));
     }
     let is_avoided = |node: NodeId| has_balancer && holds_keys(status, node) && !ready.contains_key(&node);
@@ -119,19 +118,6 @@ pub(super) fn known_failure(
     let is_total = fails_for_all(None) || !status.members.iter().any(|member| may_serve(member.id));
     let worst = failures.iter().min_by_key(|failure| (is_partial(failure), failure.node))?;
     Some(RealmVerdict::new(if is_total { NONE_CAN } else { SOME_CANNOT }, &worst.what))
-}
-
-/// The full disk of a voter that the majority needs. Rehearsals write nothing, so they still pass.
-fn find_needed_full_disk<'f>(findings: &'f [Finding], status: &ClusterStatus) -> Option<&'f Finding> {
-    let full_disk = |node: NodeId| {
-        findings.iter().find(|finding| finding.node == Some(node) && finding.impact == FULL_DISK_IMPACT)
-    };
-    let voters: Vec<_> = status.members.iter().filter(|member| member.role == MemberRole::Voter).collect();
-    let writable = voters
-        .iter()
-        .filter(|voter| voter.is_responsive != Some(false) && full_disk(voter.id).is_none())
-        .count();
-    voters.iter().find_map(|voter| full_disk(voter.id)).filter(|_| writable * 2 <= voters.len())
 }
 
 fn is_partial(finding: &Finding) -> bool {

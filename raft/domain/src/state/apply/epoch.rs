@@ -9,9 +9,10 @@ use crate::state::audit::AuditEvent;
 use crate::state::command::NewNode;
 use crate::state::instance::{KeyWrap, NodeRole};
 use crate::state::outcome::Rejection;
+use crate::types::feature_level::FeatureLevel;
 use crate::types::ids::NodeId;
 use crate::types::sealed::Sealed;
-use crate::types::time::Timestamp;
+use crate::types::time::{Span, Timestamp};
 use serde::Serialize;
 
 /// The node that starts the epoch.
@@ -85,6 +86,11 @@ pub enum EpochError {
 }
 
 impl RealmState {
+    #[must_use]
+    pub fn rollback_accepted_at(&self) -> Option<Timestamp> {
+        self.rollback_accepted_at
+    }
+
     /// What [`Self::begin_epoch`] would take from users.
     #[must_use]
     pub fn user_losses(&self, now: Timestamp) -> UserLosses {
@@ -196,6 +202,10 @@ impl ApplyContext<'_> {
 
     pub(super) fn void_after_rollback(&mut self, keep_api_tokens: bool) {
         self.audit(AuditEvent::RollbackVoided, None);
+        if self.state.level >= FeatureLevel::ELEVENTH {
+            let at = self.state.rollback_accepted_at.map_or(self.at, |last| self.at.max(last.plus(Span(1))));
+            *self.state.edit().rollback_accepted_at() = Some(at);
+        }
         self.void_one_time_secrets();
         self.void_recovery_codes();
         if !keep_api_tokens {
@@ -229,7 +239,6 @@ mod tests {
     use crate::state::{CellKey, StateCell};
     use crate::types::blob::Blob;
     use crate::types::ids::{ApiTokenId, CredentialId, JoinTokenId, KeyedHash, RealmId, RequestId};
-    use crate::types::time::Span;
     use std::collections::BTreeSet;
     use uuid::Uuid;
 
@@ -372,7 +381,7 @@ mod tests {
     fn an_accepted_rollback_voids_codes_and_tokens_and_keeps_the_nodes() {
         for keep_api_tokens in [false, true] {
             let mut state = realm();
-            state.level = crate::types::feature_level::FeatureLevel::NINTH;
+            state.level = FeatureLevel::NINTH;
             let request = RequestId::Internal(Uuid::from_u128(99));
             let action = Action::VoidAfterRollback { keep_api_tokens };
             let command = Command { request, at: Timestamp(9), actor: Actor::Realm, detail: None, action };
@@ -388,6 +397,19 @@ mod tests {
             assert_eq!(state.api_tokens().count(), usize::from(keep_api_tokens));
             assert_eq!(alone(&state), alone(&realm()));
             assert!(state.audit().any(|record| record.event == AuditEvent::RollbackVoided));
+        }
+    }
+
+    #[test]
+    fn each_accepted_rollback_has_a_later_time_from_level_eleven_on() {
+        for (level, expected) in [(FeatureLevel::TENTH, None), (FeatureLevel::ELEVENTH, Some(Timestamp(10)))]
+        {
+            let mut state = realm();
+            state.level = level;
+            for number in [98, 99] {
+                apply(&mut state, number, Action::VoidAfterRollback { keep_api_tokens: true });
+            }
+            assert_eq!(state.rollback_accepted_at(), expected);
         }
     }
 

@@ -88,6 +88,7 @@ impl RealmState {
             default_owner: _,
             backups: _,
             retention_hold: _,
+            rollback_accepted_at: _,
             offline_keys: _,
             revoked_computers: _,
             streaks_by_length: _,
