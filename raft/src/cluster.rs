@@ -11,14 +11,16 @@ pub mod rogue;
 mod service;
 mod supersede;
 
-use crate::cluster::error::{ClusterStartError, SupersededError};
+use crate::cluster::error::ClusterStartError;
 use crate::election::{self, leadership};
 use crate::gateway::GatewayDispatcher;
 use crate::integrity::evidence::DivergenceEvidence;
 use crate::integrity::store::{ExpulsionReason, IntegrityStore};
+use crate::integrity::superseded::SupersededError;
 use crate::integrity::{IntegrityMonitor, store};
 use crate::member::certificate_signer::CertificateSigner;
 use crate::member::leader_contact::LeaderContact;
+use crate::member::newer_copy::{self, NewerCopies};
 use crate::member::tuning::RaftTuning;
 use crate::member::{Member, proposals, read_index, status};
 use crate::net::Net;
@@ -26,7 +28,6 @@ use crate::replication::Raft;
 use crate::replication::network::NetworkFactory;
 use crate::replication::state_machine::Replica;
 use crate::replication::witness::WitnessTable;
-use crate::tasks::newer_copy::{self, NewerCopies};
 use crate::tasks::{
     announce, comparison, engines, introduction, leader, missed_roles, snapshots, state_publisher,
     supersession,

@@ -7,11 +7,12 @@
 pub(crate) mod clock;
 pub(crate) mod evidence;
 pub(crate) mod store;
+pub(crate) mod superseded;
 pub(crate) mod verdict;
 
-use crate::cluster::error::SupersededError;
 use crate::integrity::clock::ClockStatus;
 use crate::integrity::evidence::DivergenceEvidence;
+use crate::integrity::superseded::SupersededError;
 use crate::replication::witness::WitnessTable;
 use crate::transport::client::PeerPool;
 use crate::transport::gate::PeerGate;

@@ -13,8 +13,6 @@ mod failure_detector;
 pub(crate) mod introduction;
 pub(crate) mod leader;
 pub(crate) mod missed_roles;
-pub(crate) mod newer_copy;
-mod rollback;
 pub(crate) mod snapshots;
 pub(crate) mod state_publisher;
 pub(crate) mod supersession;

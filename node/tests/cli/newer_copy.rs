@@ -39,7 +39,7 @@ async fn revert_voter(folder: &Path) -> RevertedRealm {
     fs::remove_dir_all(&voter.dir).unwrap();
     fs::rename(snapshot, &voter.dir).unwrap();
     let voter_process = start_node(&voter.dir);
-    let status = await_finding(&voter, "Stop the voters.").await;
+    let status = await_finding(&voter, "stop the voters and node 2").await;
     assert!(status.starts_with("Users cannot reset"), "{status}");
     RevertedRealm { voter, learner, voter_process, learner_process, token }
 }
@@ -62,7 +62,7 @@ async fn the_voter_waits_for_a_choice_even_if_the_learner_is_gone() {
         revert_voter(folder.path()).await;
     drop((voter_process, learner_process));
     let _process = start_node(&voter.dir);
-    await_finding(&voter, "Stop the voters.").await;
+    await_finding(&voter, "stop the voters and node 2").await;
     for error in [use_token(&voter, &token), voter.run("token create --role voter").err] {
         assert!(error.contains("PQ-ROLLED-BACK"), "{error}");
     }

@@ -1,5 +1,6 @@
 //! The errors with which a node of the cluster does not start.
 
+use crate::integrity::superseded::SupersededError;
 use crate::member::tuning::TuningError;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::feature_level::FeatureLevel;
@@ -22,20 +23,6 @@ pub fn storage_code(error: &StoreError) -> Option<ErrorCode> {
 #[must_use]
 pub fn format_with_code(error: &StoreError) -> String {
     storage_code(error).map_or_else(|| error.to_string(), |code| format!("{code}: {error}"))
-}
-
-/// A newer epoch has stopped this member.
-#[derive(Debug, Clone, Default, thiserror::Error)]
-#[error(
-    "{code}: {} {}{}",
-    ErrorCode::Superseded.meaning(),
-    .successor.as_ref().map(|node| format!("The realm was replaced by {node}. ")).unwrap_or_default(),
-    ErrorCode::Superseded.remedy(),
-    code = ErrorCode::Superseded
-)]
-pub struct SupersededError {
-    /// The number and address of a node of that epoch. Marks of release 0.4.0 name none.
-    pub(crate) successor: Option<String>,
 }
 
 /// Why a node did not start, or could not become a cluster.

@@ -1,7 +1,7 @@
 //! Stops a member for a newer epoch that its node has found outside the cluster.
 
-use super::error::SupersededError;
 use super::{Cluster, MemberPhase};
+use crate::integrity::superseded::SupersededError;
 use crate::planted::{self, RaftBug};
 
 impl Cluster {

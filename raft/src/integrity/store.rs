@@ -3,20 +3,21 @@
 //! Both release the storage when the member stops, so that the next process can use the data directory.
 
 use crate::replication::witness::WitnessTable;
-use crate::tasks::newer_copy::CommonRollbacks;
 use crate::transport::address_overrides::AddressOverrides;
 use crate::types::{CommandBatch, TypeConfig};
 use crate::wire::WireMessage;
 use crate::wire::incarnation::IncarnationHistory;
 use crate::wire::member_list::MemberList;
 use openraft::RaftLogReader;
+use passquorum_domain::types::ids::NodeId;
+use passquorum_domain::types::time::Timestamp;
 use passquorum_storage::codec::PayloadKind;
 use passquorum_storage::log::LogReader;
 use passquorum_storage::raft_format::Formatted;
 use passquorum_storage::raft_types::Entry;
 use passquorum_storage::{Durability, LogStore, MemberRecords, StoreError, spawn_if_blocking};
 use serde::{Deserialize, Serialize};
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use tokio::sync::Mutex;
 
@@ -73,6 +74,9 @@ impl SupersessionRecord {
 pub(crate) fn load_is_ahead(records: &MemberRecords) -> Result<bool, StoreError> {
     Ok(records.read(AHEAD_KIND, AHEAD_NAME)?.unwrap_or(false))
 }
+
+/// For each learner that was found ahead, the last accepted rollback that both copies have. A later one is the operator's choice.
+pub(crate) type CommonRollbacks = BTreeMap<NodeId, Option<Timestamp>>;
 
 pub(crate) fn load_newer_copies(records: &MemberRecords) -> Result<CommonRollbacks, StoreError> {
     Ok(records.read(NEWER_COPIES_KIND, NEWER_COPIES_NAME)?.unwrap_or_default())

@@ -45,10 +45,9 @@ impl LeaderContact {
         self.lock().trusted_until = Instant::now() + self.trust_life;
     }
 
-    /// Ends the trust after this time at the latest.
-    pub(crate) fn limit_trust(&self, time_left: Duration) {
+    pub(crate) fn end_trust(&self) {
         let mut times = self.lock();
-        times.trusted_until = times.trusted_until.min(Instant::now() + time_left);
+        times.trusted_until = times.trusted_until.min(Instant::now());
     }
 
     /// The time of the last message from a leader, or of this node's last vote for a candidate.

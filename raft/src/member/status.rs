@@ -95,7 +95,7 @@ impl Member {
         let Some(mut report) = report else { return };
         // A leader of release 0.4.0 does not look at disks.
         report.quorum &= self.is_writable_majority(leader, |_| true);
-        self.update_trust(leader, &report);
+        self.update_trust(leader, report.quorum);
         let due = match self.due_entries(report.term) {
             Some(due) if at < due.sampled_at + MAX_ENTRY_DELAY => due,
             earlier => DueEntries {
@@ -107,15 +107,12 @@ impl Member {
         self.last_report.send_replace(Some(ReceivedReport { at, leader, report, due }));
     }
 
-    fn update_trust(&self, leader: NodeId, report: &LeaderReport) {
-        let had_quorum = |last: &ReceivedReport| last.report.term == report.term && last.report.quorum;
-        if report.quorum {
+    fn update_trust(&self, leader: NodeId, has_quorum: bool) {
+        // Too few writable voters are no fault of the leader, which may hear last that their disks work again.
+        if has_quorum || !self.is_writable_majority(self.node, |_| true) {
             self.leader_contact.renew_trust();
         } else if self.board.unwritable_nodes().contains(&leader) {
-            self.leader_contact.limit_trust(Duration::ZERO);
-        } else if self.last_report.borrow().as_ref().is_some_and(had_quorum) {
-            // A leader that was only delayed has its quorum back by then.
-            self.leader_contact.limit_trust(POLL_INTERVAL + self.tuning.election_max * 2);
+            self.leader_contact.end_trust();
         }
     }
 

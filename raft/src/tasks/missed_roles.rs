@@ -77,7 +77,7 @@ impl Member {
         members.await.ok().flatten()
     }
 
-    pub(super) fn other_nodes(&self, role: NodeRole) -> Vec<(NodeId, String)> {
+    pub(crate) fn other_nodes(&self, role: NodeRole) -> Vec<(NodeId, String)> {
         let state = self.state();
         let others = state.instances().filter(|node| node.id != self.node && !node.is_removed());
         others

@@ -3,7 +3,7 @@
 //! Every backup holds the CA's key, so whoever has one can present any epoch. A member therefore stops only for a key
 //! holder of its own registry that it has dialled at the registered address. Any other peer is only reported.
 
-use crate::cluster::error::SupersededError;
+use crate::integrity::superseded::SupersededError;
 use crate::member::Member;
 use crate::planted::{self, RaftBug};
 use crate::transport::client::NewerPeer;

@@ -54,7 +54,7 @@ caught! {
     demote_keeps_vote: "membership", 0;
     drop_ca_early: "mutual-trust", 0;
     endless_codes: "codes-bounded", 4949, "--unmixed";
-    follow_leader_without_quorum: "majority-commits", 96;
+    follow_leader_without_quorum: "majority-commits", 43;
     forget_ends: "ended-runs", 723;
     forget_epoch_mark: "one-realm", 0;
     forget_newer_copy: "newer-copy-wins", 0;

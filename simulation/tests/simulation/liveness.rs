@@ -10,10 +10,9 @@ fn there_is_one_pattern_for_each_graph_with_a_leader() {
     assert_eq!([3, 5].map(count), [6, 90]);
 }
 
+/// The leader reaches one voter of the only majority. This seed stalls with `--plant follow-leader-without-quorum`.
 #[test]
-fn a_majority_replaces_a_leader_that_reaches_only_one_of_its_voters() {
-    let cuts = [(0, 1), (0, 2), (0, 3)];
-    let seed = LinkPattern::all().iter().position(|pattern| pattern.cuts == cuts).unwrap();
-    let output = simulate(&["--operation", "liveness", "--seed", &seed.to_string()]);
+fn a_majority_replaces_a_leader_that_only_one_of_its_voters_hears() {
+    let output = simulate(&["--operation", "liveness", "--seed", "62"]);
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stdout));
 }

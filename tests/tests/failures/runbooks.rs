@@ -116,8 +116,12 @@ async fn lose_quorum(world: &mut World) {
 }
 
 async fn restore_backup(world: &mut World) {
-    kill_all(world).await;
     let file = backup_file(world);
+    let practice = "passquorum restore /srv/realm.backup --test --name trial \
+                    --cluster-address 127.0.0.1:7400 --site-address 0.0.0.0:8443";
+    // The copy is not started, so it listens nowhere. No node has this number.
+    world.run(9, &fill(practice, &[("/srv/realm.backup", &file)]), PASSPHRASE).await;
+    kill_all(world).await;
     let peers = world.cluster_address(1);
     let site = world.site(1).to_owned();
     let values = [

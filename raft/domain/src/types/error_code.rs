@@ -148,7 +148,7 @@ codes! {
     Superseded = "PQ-SUPERSEDED", "The realm was recovered or restored without this node: it found a newer epoch at another node or in the directory. So this node has stopped, and its data is kept.",
         "Run passquorum rejoin on this host, with a token of the recovered realm. Only if the recovery was a mistake, stop the recovered nodes and run passquorum node resume on this host.";
     RolledBack = "PQ-ROLLED-BACK", "The voters were rolled back to old copies of their disks, so codes and tokens that were used or revoked since are valid again.",
-        "Run passquorum status on a voter. If it names a site learner with a newer copy, stop the voters and run passquorum recover on that node. Otherwise run passquorum rollback accept on a voter. Then repeat the changes that were lost, above all removals of methods and roles.";
+        "Run passquorum status on a voter, and follow its advice: it says whether a site learner has a newer copy that you can keep. If not, run passquorum rollback accept on a voter, and repeat the changes that were lost, above all removals of methods and roles.";
     TestCopy = "PQ-TEST-COPY", "This node is a test copy of a realm: it sends nothing and writes to no directory, so nothing was done.",
         "Use the production realm. To replace a lost realm, restore the backup into an empty folder without --test.";
 }

@@ -108,8 +108,8 @@ impl Member {
 
 pub(super) fn choice_advice(node: NodeId) -> String {
     format!(
-        "Stop the voters. Then stop node {node}, and run `passquorum recover` on its host: that keeps the newer copy. Only to give \
-         that copy up, run `passquorum rollback accept` once, on a voter. Then {}",
+        "To keep the newer copy, stop the voters and node {node}, run `passquorum recover` on that node's host, start it, and let the \
+         other nodes rejoin. To give that copy up instead, run `passquorum rollback accept` once, on a voter. Then {}",
         rejoin_advice(node)
     )
 }

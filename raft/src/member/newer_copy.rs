@@ -4,6 +4,7 @@
 //! A voter believes only what it has fetched from the learner's registered address.
 
 use super::rollback::{choice_advice, exclude_each_other};
+use crate::integrity::store::CommonRollbacks;
 use crate::member::Member;
 use crate::planted::{self, RaftBug};
 use crate::transport::request::PeerRequestKind;
@@ -16,8 +17,6 @@ use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::finding::Finding;
 use passquorum_domain::types::finding_code::FindingCode;
 use passquorum_domain::types::ids::NodeId;
-use passquorum_domain::types::time::Timestamp;
-use std::collections::BTreeMap;
 use std::sync::Weak;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
@@ -26,9 +25,6 @@ use tokio::time::sleep;
 
 const POLL_INTERVAL: Duration = Duration::from_secs(1);
 const RESPONSE_TIMEOUT: Duration = Duration::from_secs(3);
-
-/// For each learner that was found ahead, the last accepted rollback that both copies have. A later one is the operator's choice.
-pub(crate) type CommonRollbacks = BTreeMap<NodeId, Option<Timestamp>>;
 
 pub(crate) struct NewerCopies {
     found: watch::Sender<CommonRollbacks>,
@@ -75,8 +71,10 @@ impl Member {
 
     fn newer_copy(&self) -> Option<NodeId> {
         let found = self.newer_copies.found.borrow();
-        let is_undecided = |common: &Option<Timestamp>| self.state().rollback_accepted_at() <= *common;
-        found.iter().find(|(_, common)| is_undecided(common)).map(|(node, _)| *node)
+        found
+            .iter()
+            .find(|(_, common)| self.state().rollback_accepted_at() <= **common)
+            .map(|(node, _)| *node)
     }
 
     /// Whether this action has to wait for the operator's choice.
