@@ -139,8 +139,8 @@ async fn dmz_node_reports_unreachable_voters() {
     assert!(refused.err.contains("PQ-NOT-THIS-NODE"), "{}", refused.err);
     assert!(refused.err.contains(&realm.node(1).health), "{}", refused.err);
 
-    check_dmz_metrics(&dmz.dir).await;
-    assert!(dmz.get("/metrics").await.1.contains("\npq_perimeter_voters "));
+    let metrics = dmz.get("/metrics").await.1;
+    assert!(metrics.contains("\npq_perimeter_voters "));
     let renewal = run(&["node", "renew", "--dir", dmz.data_dir()]);
     assert_eq!(renewal.code, 0, "{}", renewal.err);
 
@@ -155,6 +155,8 @@ async fn dmz_node_reports_unreachable_voters() {
 
     realm.kill(3).await;
     dmz.wait_for_response(|status, text| status == 503 && text.contains("PQ-NO-VOTER")).await;
+    // Only now is the node sure to have a finding.
+    check_dmz_metrics(&(metrics + dmz.get("/metrics").await.1.as_str()));
     // A new run in the same browser would end the first one.
     let mut another = Visitor::of(&dmz);
     assert_eq!(another.open("/self-service/").await, 200, "the front page needs no voter");

@@ -49,8 +49,8 @@ async fn scrape(dir: &Path) -> String {
 }
 
 /// Compares the metrics of a DMZ node.
-pub(crate) async fn check_dmz_metrics(dir: &Path) {
-    hold("perimeter-metrics.txt", &parse(&scrape(dir).await));
+pub(crate) fn check_dmz_metrics(scraped: &str) {
+    hold("perimeter-metrics.txt", &parse(scraped));
 }
 
 /// Compares the metrics of a voter, together with those about domain controllers.
