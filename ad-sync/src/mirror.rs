@@ -19,7 +19,7 @@ pub use observer::MirrorEvent;
 use observer::MirrorObserver;
 use passquorum_domain::ports::{
     ChangeMarker, Clock, ConnectionPoints, ContainerError, Fence, LeaderRead, LeaderReads, Leadership,
-    PointsError, StorageContainer,
+    PointsError, ReadError, StorageContainer,
 };
 use passquorum_domain::projections::mirror::{MirrorDocument, has_same_projection};
 use passquorum_domain::projections::points::{self, PointAction};
@@ -159,6 +159,8 @@ impl MirrorTask {
                     failed = !self.sync_once(&read, &mut checkpoint, &mut observer).await;
                     read.state
                 }
+                // The rollback has its own finding.
+                Err(ReadError::RolledBack) => states.borrow().clone(),
                 _ => {
                     self.publish_status(MirrorStatus::unconfirmed(), MirrorStatus::unconfirmed());
                     states.borrow().clone()

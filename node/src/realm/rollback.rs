@@ -40,6 +40,9 @@ async fn handle_accept(
 
 async fn accept(ports: &Ports, keep_api_tokens: bool) -> Result<AcceptOutcome, AppError> {
     let node = ports.consensus.node_id();
+    if ports.consensus.local_state().instance(node).is_none_or(|instance| instance.role != NodeRole::Voter) {
+        return Err(AppError::new(ErrorCode::NotThisNode));
+    }
     let void = Action::VoidAfterRollback { keep_api_tokens };
     // Voters that wait for this choice read nothing before it.
     if ports.consensus.is_rolled_back() {
@@ -48,9 +51,6 @@ async fn accept(ports: &Ports, keep_api_tokens: bool) -> Result<AcceptOutcome, A
     let state = ports.current_state().await?;
     if state.level() < void.required_level() {
         return Err(AppError::new(ErrorCode::UpgradeUnfinished));
-    }
-    if state.instance(node).is_none_or(|instance| instance.role != NodeRole::Voter) {
-        return Err(AppError::new(ErrorCode::NotThisNode));
     }
     // The fences go first: one that the leader reads after the voiding counts as a new rollback.
     let rebuilt = match rebuild_mirror(ports, Actor::LocalOperator(node), None).await? {

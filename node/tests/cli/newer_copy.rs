@@ -44,11 +44,10 @@ async fn revert_voter(folder: &Path) -> RevertedRealm {
     RevertedRealm { voter, learner, voter_process, learner_process, token }
 }
 
-/// The error of a request that needs no quorum.
 fn use_token(host: &Host, token: &str) -> String {
     let mut command = command();
     command
-        .arg("status")
+        .args(["config", "show"])
         .env("PASSQUORUM_API_URL", format!("https://{}", host.site))
         .env("PASSQUORUM_API_TOKEN", token);
     command.env("PASSQUORUM_API_CA_FILE", host.dir.join("keys/authority.crt"));
@@ -63,8 +62,9 @@ async fn the_voter_waits_for_a_choice_even_if_the_learner_is_gone() {
     drop((voter_process, learner_process));
     let _process = start_node(&voter.dir);
     await_finding(&voter, "stop the voters and node 2").await;
-    for error in [use_token(&voter, &token), voter.run("token create --role voter").err] {
-        assert!(error.contains("PQ-ROLLED-BACK"), "{error}");
+    let backup = voter.run(&format!("backup {}", folder.path().join("realm.backup").display()));
+    for error in [use_token(&voter, &token), voter.run("token create --role voter").err, backup.err] {
+        assert!(error.contains("PQ-ROLLED-BACK") && !error.contains("passphrase"), "{error}");
     }
     assert_ne!(voter.run("status --ready").code, 0);
 
@@ -76,10 +76,20 @@ async fn the_voter_waits_for_a_choice_even_if_the_learner_is_gone() {
 #[tokio::test]
 async fn a_recovery_on_the_learner_keeps_the_newer_copy() {
     let folder = tempfile::tempdir().unwrap();
-    let RevertedRealm { learner, voter_process, learner_process, .. } = revert_voter(folder.path()).await;
+    let RevertedRealm { voter, learner, voter_process, learner_process, .. } =
+        revert_voter(folder.path()).await;
+    // Each start gives the voter a later term than the learner knows.
+    drop(voter_process);
+    let voter_process = start_node(&voter.dir);
+    await_finding(&voter, "stop the voters and node 2").await;
     drop(voter_process);
     learner_process.stop().await.unwrap();
-    learner.must("recover --yes-i-accept-data-loss");
+    let recover =
+        |other: &Host| format!("recover --yes-i-accept-data-loss --compare {}", other.dir.display());
+    voter.refuses(&recover(&learner), "recover that node instead");
+    let warning = voter.run("recover").err;
+    assert!(warning.contains("node 2 holds entries that it has lost"), "{warning}");
+    learner.must(&recover(&voter));
     let _process = learner.start().await;
     assert!(learner.must("token list").out.contains("newer"));
 }

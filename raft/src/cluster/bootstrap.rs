@@ -9,6 +9,7 @@ use crate::transport::address_overrides::AddressOverrides;
 use crate::types::{NodeInfo, TypeConfig};
 use openraft::RaftLogReader as _;
 use passquorum_domain::state::RealmState;
+use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::NodeId;
 use passquorum_storage::raft_types::{LogId, Membership, log_id};
 use passquorum_storage::{EngineKind, MemberRecords, RaftStore, StoreError};
@@ -34,13 +35,31 @@ pub struct RecoveredState {
     pub state: Arc<RealmState>,
     /// The end of the log.
     pub log_end: LogEnd,
+    /// The site learner in which this voter has found entries that it has lost, unless an operator has given them up.
+    pub newer_copy: Option<NodeId>,
+    /// Whether this learner has found that it holds entries that the voters have lost.
+    is_ahead: bool,
     pub(super) overrides: AddressOverrides,
 }
 
 impl RecoveredState {
     #[must_use]
     pub fn from_backup(state: RealmState, log_end: LogEnd) -> Self {
-        Self { state: Arc::new(state), log_end, overrides: AddressOverrides::default() }
+        let overrides = AddressOverrides::default();
+        Self { state: Arc::new(state), log_end, newer_copy: None, is_ahead: false, overrides }
+    }
+
+    /// Whether this copy has acknowledged writes that `other` lacks. Voters that were rolled back go on to later terms, so the
+    /// ends of the logs decide last.
+    #[must_use]
+    pub fn is_newer_than(&self, other: &Self) -> bool {
+        let rank = |copy: &Self| {
+            let epoch = copy.state.realm().map(|realm| realm.epoch);
+            // Below that level, the voters' state does not show that a rollback was accepted.
+            let is_ahead = copy.is_ahead && copy.state.level() >= FeatureLevel::ELEVENTH;
+            (epoch, copy.state.rollback_accepted_at(), copy.newer_copy.is_none(), is_ahead, copy.log_end)
+        };
+        rank(self) > rank(other)
     }
 }
 
@@ -101,9 +120,12 @@ pub async fn recover_store(
         .map_or(LogEnd { term: 0, index: 0 }, |last| LogEnd { term: last.leader_id.term, index: last.index });
     let published = state.subscribe();
     let state = published.borrow().machine.state();
-    // Damage to this record must not prevent a recovery.
-    let overrides = store::load_address_overrides(&log.records()).unwrap_or_default();
-    Ok(RecoveredState { state, log_end, overrides })
+    // Damage to these records must not prevent a recovery.
+    let records = log.records();
+    let overrides = store::load_address_overrides(&records).unwrap_or_default();
+    let newer_copy = store::find_newer_copy(&store::load_newer_copies(&records).unwrap_or_default(), &state);
+    let is_ahead = store::load_is_ahead(&records).unwrap_or_default();
+    Ok(RecoveredState { state, log_end, newer_copy, is_ahead, overrides })
 }
 
 /// Writes the storage of a node that forms a cluster by itself, from a state with a new epoch. `log_end` is the end

@@ -9,6 +9,7 @@ use crate::wire::WireMessage;
 use crate::wire::incarnation::IncarnationHistory;
 use crate::wire::member_list::MemberList;
 use openraft::RaftLogReader;
+use passquorum_domain::state::RealmState;
 use passquorum_domain::types::ids::NodeId;
 use passquorum_domain::types::time::Timestamp;
 use passquorum_storage::codec::PayloadKind;
@@ -80,6 +81,11 @@ pub(crate) type CommonRollbacks = BTreeMap<NodeId, Option<Timestamp>>;
 
 pub(crate) fn load_newer_copies(records: &MemberRecords) -> Result<CommonRollbacks, StoreError> {
     Ok(records.read(NEWER_COPIES_KIND, NEWER_COPIES_NAME)?.unwrap_or_default())
+}
+
+/// A learner whose entries the operator has not given up.
+pub(crate) fn find_newer_copy(found: &CommonRollbacks, state: &RealmState) -> Option<NodeId> {
+    found.iter().find(|(_, common)| state.rollback_accepted_at() <= **common).map(|(node, _)| *node)
 }
 
 /// The node of this epoch, if it has stopped this member and is known.

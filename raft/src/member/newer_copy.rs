@@ -3,8 +3,8 @@
 //!
 //! A voter believes only what it has fetched from the learner's registered address.
 
-use super::rollback::{choice_advice, exclude_each_other};
-use crate::integrity::store::CommonRollbacks;
+use super::rollback::{STOP_IMPACT, choice_advice, exclude_each_other};
+use crate::integrity::store::{CommonRollbacks, find_newer_copy};
 use crate::member::Member;
 use crate::planted::{self, RaftBug};
 use crate::transport::request::PeerRequestKind;
@@ -71,10 +71,7 @@ impl Member {
 
     fn newer_copy(&self) -> Option<NodeId> {
         let found = self.newer_copies.found.borrow();
-        found
-            .iter()
-            .find(|(_, common)| self.state().rollback_accepted_at() <= **common)
-            .map(|(node, _)| *node)
+        if found.is_empty() { None } else { find_newer_copy(&found, &self.state()) }
     }
 
     /// Whether this action has to wait for the operator's choice.
@@ -127,7 +124,7 @@ impl Member {
     fn report_newer_copy(&self) {
         let finding = self.newer_copy().map(|node| {
             let what = format!("The voters were rolled back: node {node} holds entries that they have lost.");
-            let impact = "The voters accept no proof or API token until you choose a copy.".to_owned();
+            let impact = STOP_IMPACT.to_owned();
             Finding { impact, ..Finding::new(FindingCode::RolledBack, what, choice_advice(node)) }.on(node)
         });
         self.board.set("newer_copy", finding.into_iter().collect());

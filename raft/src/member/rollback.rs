@@ -9,10 +9,13 @@ use crate::types::CommandBatch;
 use crate::wire::LogPosition;
 use passquorum_domain::state::instance::NodeRole;
 use passquorum_domain::types::error_code::ErrorCode;
+use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::finding::Finding;
 use passquorum_domain::types::finding_code::{FindingCode, Severity};
 use passquorum_domain::types::ids::NodeId;
 use passquorum_storage::raft_types::{Entry, EntryPayload, LogId, Vote};
+
+pub(super) const STOP_IMPACT: &str = "The voters accept no proof or API token until you choose a copy.";
 
 impl Member {
     /// Refuses a leader whose log, which has `previous` and `entries`, lacks what this learner has applied.
@@ -70,12 +73,17 @@ impl Member {
         let what = format!(
             "The voters were rolled back: node {node} holds entries that they have lost, and follows them no longer."
         );
+        // A DMZ node does not know whether a site learner has a newer copy too.
         let remedy = if self.role().holds_keys() {
             choice_advice(node)
         } else {
-            format!("Run `passquorum rollback accept` once, on a voter. Then {}", rejoin_advice(node))
+            format!("{} Then {}", ErrorCode::RolledBack.remedy(), rejoin_advice(node))
         };
-        self.board.set("rollback", vec![Finding::new(FindingCode::RolledBack, what, remedy).on(node)]);
+        let mut finding = Finding::new(FindingCode::RolledBack, what, remedy).on(node);
+        if self.role().holds_keys() && self.state().level() >= FeatureLevel::ELEVENTH {
+            STOP_IMPACT.clone_into(&mut finding.impact);
+        }
+        self.board.set("rollback", vec![finding]);
     }
 
     pub(super) fn position(&self) -> LogPosition {

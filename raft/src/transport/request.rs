@@ -140,7 +140,8 @@ impl PeerRequestKind {
             (Self::Health, 22, Forward, Voters, Everyone, HealthMessage::MAX_BYTES),
             (Self::ForwardStep, 23, Forward, KeyHolders, KeyHolders, MAX_STEP_BYTES),
             (Self::Reach, 24, Forward, Voters, KeyHolders, 64 * KIB),
-            (Self::Position, 25, Forward, Voters, KeyHolders, KIB),
+            // A voter that was rolled back may be a site learner to the node that it asks.
+            (Self::Position, 25, Forward, KeyHolders, KeyHolders, KIB),
             (Self::Members, 34, Forward, Everyone, KeyHolders, KIB),
         ]
     };
@@ -242,6 +243,7 @@ mod tests {
             Renew,
             History,
             ForwardStep,
+            Position,
         ]);
         assert_eq!(allowed(NodeRole::SiteLearner, NodeRole::Voter), of_site_learners);
         let of_the_perimeter = BTreeSet::from([Members, Report, Ping, Digests, Introduce, Renew, Gateway]);
@@ -251,7 +253,9 @@ mod tests {
                 let mut expected = BTreeSet::from([Ping]);
                 if other.holds_keys() {
                     expected.extend([Digests, Introduce, Members]);
-                    expected.extend([History, ForwardStep].into_iter().filter(|_| learner.holds_keys()));
+                    expected.extend(
+                        [History, ForwardStep, Position].into_iter().filter(|_| learner.holds_keys()),
+                    );
                 }
                 assert_eq!(allowed(learner, other), expected, "{learner} of {other}");
             }

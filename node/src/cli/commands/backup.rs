@@ -101,8 +101,8 @@ pub(super) async fn download_sealed(
     if file.exists() {
         return Err(CliError::usage(format!("{} already exists; choose another name", file.display())));
     }
-    let open_file::SealTarget { recipient, key } = open_file::choose_recipient(seal)?;
-    let recipient = recipient.to_string();
+    let target = open_file::choose_recipient(seal)?;
+    let recipient = target.recipient.to_string();
     // An earlier release refuses a field that it does not know.
     let body = if with_history {
         json!({ "recipient": recipient, "history": true })
@@ -116,7 +116,8 @@ pub(super) async fn download_sealed(
     }
     let header = SealedFile::read(BufReader::new(saved.reader()?));
     let header = header.map_err(|error| open_file::file_error(file, &error))?.header().clone();
-    Ok(DownloadedFile { file: saved, header, key })
+    target.print_generated_passphrase();
+    Ok(DownloadedFile { file: saved, header, key: target.key })
 }
 
 fn verify(args: &VerifyArgs) -> Result<(), CliError> {

@@ -7,7 +7,7 @@ use crate::keys::keyring::WrapKey;
 use crate::keys::sealed_file::{
     Recipient, RecipientSecret, SealedFile, SealedFileError, generate_passphrase,
 };
-use secrecy::ExposeSecret as _;
+use secrecy::{ExposeSecret as _, SecretString};
 use std::fs::File;
 use std::io::BufReader;
 use std::path::Path;
@@ -17,25 +17,31 @@ pub(super) struct SealTarget {
     pub(super) recipient: Recipient,
     /// The key that opens the file, if this command knows it.
     pub(super) key: Option<WrapKey>,
+    generated_passphrase: Option<SecretString>,
 }
 
-/// Chooses the recipient of a new file. A generated passphrase is printed once, on standard error.
+impl SealTarget {
+    pub(super) fn print_generated_passphrase(&self) {
+        if let Some(passphrase) = &self.generated_passphrase {
+            eprint_line("The passphrase of this file. It is shown only once; keep it apart from the file:");
+            eprint_line(&format!("\n    {}\n", passphrase.expose_secret()));
+        }
+    }
+}
+
+/// Chooses the recipient of a new file.
 pub(super) fn choose_recipient(args: &SealArgs) -> Result<SealTarget, CliError> {
     if let Some(recipient) = &args.recipient {
-        return Ok(SealTarget { recipient: recipient.clone(), key: None });
+        return Ok(SealTarget { recipient: recipient.clone(), key: None, generated_passphrase: None });
     }
     let passphrase = match &args.passphrase_file {
         Some(file) => secret_input::read_new_passphrase(file)?,
-        None => {
-            let passphrase = generate_passphrase(&SystemEntropy);
-            eprint_line("The passphrase of this file. It is shown only once; keep it apart from the file:");
-            eprint_line(&format!("\n    {}\n", passphrase.expose_secret()));
-            passphrase
-        }
+        None => generate_passphrase(&SystemEntropy),
     };
     let result = Recipient::from_passphrase(&passphrase, &SystemEntropy);
     let (recipient, key) = result.map_err(|error| CliError::usage(error.to_string()))?;
-    Ok(SealTarget { recipient, key: Some(key) })
+    let generated_passphrase = args.passphrase_file.is_none().then_some(passphrase);
+    Ok(SealTarget { recipient, key: Some(key), generated_passphrase })
 }
 
 /// Opens a file and returns it with its key.

@@ -54,7 +54,7 @@ pub(super) async fn run(args: &RecoverArgs) -> Result<(), CliError> {
     print_plan(&data, &survivor, &instance);
     let last_entry_at = survivor.state.totals().latest;
     let losses = print_losses(args, &survivor.state, env.clock.now());
-    if let Some(objection) = objection {
+    for objection in objection.into_iter().chain(describe_rollback(&survivor)) {
         eprint_line(&format!("warning: {objection}."));
     }
     confirm_loss(args, &survivor.state)?;
@@ -105,13 +105,13 @@ async fn load_survivor(data: &DataDir) -> Result<RecoveredState, CliError> {
     Ok(survivor)
 }
 
-/// Fails if another surviving node has a more complete log.
+/// Fails if another surviving node has newer data.
 async fn check_no_newer_survivor(
     args: &RecoverArgs,
     data: &DataDir,
     local: &RecoveredState,
 ) -> Result<(), CliError> {
-    let mut best: (LogEnd, PathBuf) = (local.log_end, data.path().to_owned());
+    let mut newest: Option<(RecoveredState, DataDir)> = None;
     for dir in &args.compare {
         let other_data = data_dir(dir)?;
         let _claim = PidFile::acquire(&other_data.pid_file())?;
@@ -119,21 +119,19 @@ async fn check_no_newer_survivor(
         if other.state.realm().map(|realm| realm.id) != local.state.realm().map(|realm| realm.id) {
             return Err(CliError::usage(format!("{} belongs to another realm", dir.display())));
         }
-        eprint_line(&format!("{}: {}", dir.display(), format_position(other.log_end)));
-        if other.log_end > best.0 {
-            best = (other.log_end, other_data.path().to_owned());
+        eprint_line(&format!("{}: {}", dir.display(), format_position(&other)));
+        if other.is_newer_than(newest.as_ref().map_or(local, |(newest, _)| newest)) {
+            newest = Some((other, other_data));
         }
     }
-    if best.0 == local.log_end {
-        return Ok(());
-    }
+    let Some((newest, newest_data)) = newest else { return Ok(()) };
     Err(failed(format!(
         "{} has a more complete log ({}) than {} ({}); recover that node instead, or its newer data is lost. \
          If it is a DMZ node, leave it out",
-        best.1.display(),
-        format_position(best.0),
+        newest_data.path().display(),
+        format_position(&newest),
         data.path().display(),
-        format_position(local.log_end)
+        format_position(local)
     )))
 }
 
@@ -188,8 +186,19 @@ fn describe_supersession(data: &DataDir) -> Option<String> {
     })
 }
 
-fn format_position(position: LogEnd) -> String {
-    format!("log index {} in term {}", position.index, position.term)
+fn describe_rollback(survivor: &RecoveredState) -> Option<String> {
+    survivor.newer_copy.map(|node| {
+        format!(
+            "this voter was rolled back, and node {node} holds entries that it has lost. Recover that node instead. Only if it \
+             is lost, recover here, and then run `passquorum rollback accept`, since revoked API tokens work again"
+        )
+    })
+}
+
+fn format_position(survivor: &RecoveredState) -> String {
+    let LogEnd { index, term } = survivor.log_end;
+    let rollback = if survivor.newer_copy.is_some() { ", after a rollback" } else { "" };
+    format!("log index {index} in term {term}{rollback}")
 }
 
 fn print_plan(data: &DataDir, survivor: &RecoveredState, instance: &Instance) {
@@ -201,7 +210,7 @@ fn print_plan(data: &DataDir, survivor: &RecoveredState, instance: &Instance) {
         super::escape_controls(&instance.name),
         instance.role,
         realm_name(&survivor.state),
-        format_position(survivor.log_end)
+        format_position(survivor)
     ));
     let others = survivor.state.instances().filter(|other| !other.is_removed() && other.id != instance.id);
     let others: Vec<String> =

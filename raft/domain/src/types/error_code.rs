@@ -147,7 +147,7 @@ codes! {
         "Remove the methods of users who have left with passquorum profiles unregister, keep fewer earlier passwords, or serve some domains from a second realm.";
     Superseded = "PQ-SUPERSEDED", "The realm was recovered or restored without this node: it found a newer epoch at another node or in the directory. So this node has stopped, and its data is kept.",
         "Run passquorum rejoin on this host, with a token of the recovered realm. Only if the recovery was a mistake, stop the recovered nodes and run passquorum node resume on this host.";
-    RolledBack = "PQ-ROLLED-BACK", "The voters were rolled back to old copies of their disks, so codes and tokens that were used or revoked since are valid again.",
+    RolledBack = "PQ-ROLLED-BACK", "The voters were rolled back to old copies of their disks. They have lost all later changes, such as which codes were used and which tokens were revoked.",
         "Run passquorum status on a voter, and follow its advice: it says whether a site learner has a newer copy that you can keep. If not, run passquorum rollback accept on a voter, and repeat the changes that were lost, above all removals of methods and roles.";
     TestCopy = "PQ-TEST-COPY", "This node is a test copy of a realm: it sends nothing and writes to no directory, so nothing was done.",
         "Use the production realm. To replace a lost realm, restore the backup into an empty folder without --test.";
