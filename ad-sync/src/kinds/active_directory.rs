@@ -47,11 +47,8 @@ impl LdapDialect for ActiveDirectory {
         connection: &LdapConnection,
         users: &[LdapEntry],
     ) -> Result<Vec<AccountState>, LdapRequestError> {
-        let mut states = Vec::new();
-        for user in users {
-            states.push(state::account_state(connection, user).await?);
-        }
-        Ok(states)
+        let now = state::read_time_if_needed(connection, users).await?;
+        Ok(users.iter().map(|user| state::account_state(user, now)).collect())
     }
 
     async fn read_memberships(

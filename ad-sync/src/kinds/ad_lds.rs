@@ -59,7 +59,7 @@ impl LdapDialect for AdLds {
             StatePart::Status => {
                 &[DISABLED_ATTR, LOCKED_ATTR, PASSWORD_EXPIRED_ATTR, "accountExpires", "pwdLastSet"]
             }
-            StatePart::Expiry => &[DISABLED_ATTR, NEVER_EXPIRES_ATTR, "pwdLastSet"],
+            StatePart::Expiry => &[DISABLED_ATTR, NEVER_EXPIRES_ATTR, "accountExpires", "pwdLastSet"],
         }
     }
 
@@ -68,13 +68,15 @@ impl LdapDialect for AdLds {
         connection: &LdapConnection,
         users: &[LdapEntry],
     ) -> Result<Vec<AccountState>, LdapRequestError> {
+        let now = state::read_time_if_needed(connection, users).await?;
         let mut states = Vec::new();
         for user in users {
             let status = AccountStatus {
                 smart_card_required: false,
                 locked: user.is_true(LOCKED_ATTR),
                 disabled: user.is_true(DISABLED_ATTR),
-                expired: state::has_expired(connection, user.number("accountExpires")).await?,
+                expired: state::has_expired(user, now),
+                not_yet_valid: false,
                 must_change_password: user.is_true(PASSWORD_EXPIRED_ATTR),
             };
             let password_set = user.number("pwdLastSet").and_then(time::from_file_time);

@@ -185,6 +185,7 @@ impl StandardServer for Ds389 {
                 && (is_epoch(UNLOCK_TIME_ATTR) || time_of(UNLOCK_TIME_ATTR).is_some_and(|end| now < end)),
             disabled: user.is_true(DISABLED_ATTR),
             expired: false,
+            not_yet_valid: false,
             must_change_password: (policy.enforces_must_change && is_epoch(EXPIRATION_TIME_ATTR))
                 || password_expires.is_some_and(|end| end <= now),
         };

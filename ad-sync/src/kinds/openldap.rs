@@ -186,12 +186,14 @@ impl StandardServer for OpenLdap {
         let last_use = time_of("pwdLastSuccess").or(password_set).filter(|_| policy.records_binds);
         let is_idle = last_use.zip(policy.max_idle).is_some_and(|(last, max)| last.plus(max) < now);
         let password_expires = password_set.zip(policy.maximum_age).map(|(set, age)| set.plus(age));
+        let is_over = time_of("pwdEndTime").is_some_and(|end| end <= now);
+        let not_yet_valid = !is_over && time_of("pwdStartTime").is_some_and(|start| now < start);
         let status = AccountStatus {
             smart_card_required: false,
             locked: !disabled && (is_idle || (user.text(LOCKED_TIME_ATTR).is_some() && !has_ended)),
             disabled,
-            expired: time_of("pwdEndTime").is_some_and(|end| end <= now)
-                || time_of("pwdStartTime").is_some_and(|start| now < start),
+            expired: is_over || not_yet_valid,
+            not_yet_valid,
             must_change_password: (policy.enforces_must_change && user.is_true(MUST_CHANGE_ATTR))
                 || password_expires.is_some_and(|end| end <= now),
         };

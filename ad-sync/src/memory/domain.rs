@@ -255,7 +255,7 @@ impl<P: StoredPassword> MemoryDomain<P> {
             created: user.created,
             password_expires: user.password_expires.filter(|_| filter.with_expiry),
             password_set: record.password_set.filter(|_| filter.with_expiry),
-            is_disabled: filter.with_disabled_flag && record.status.disabled,
+            status: if filter.with_disabled_flag { record.status } else { Default::default() },
             search_values: (filter.search_attributes().into_iter())
                 .filter_map(|name| Some((name, self.attribute(user, name)?.to_owned())))
                 .collect(),

@@ -191,7 +191,7 @@ fn to_listed_user(
             created: entry.text("whenCreated").and_then(time::parse_generalized),
             password_expires: state.password_expires.filter(|_| is_enabled),
             password_set: state.password_set.filter(|_| is_enabled && state.can_require_change),
-            is_disabled: !is_enabled,
+            status: state.status,
             search_values: search_attributes
                 .iter()
                 .filter_map(|name| Some((*name, search_value(entry, name)?)))

@@ -297,8 +297,8 @@ pub struct ListedUser {
     pub password_expires: Option<Timestamp>,
     /// When the password was set, if that was requested and the domain can demand a change of it.
     pub password_set: Option<Timestamp>,
-    /// Whether the account is disabled, if that was requested.
-    pub is_disabled: bool,
+    /// Its stored flags and dates, if they were requested. What the controller would have to compute, such as a lock, is left out.
+    pub status: AccountStatus,
     /// The values in which operators search, by attribute, if they were requested.
     pub search_values: BTreeMap<&'static str, String>,
 }
@@ -312,7 +312,7 @@ impl From<UserRecord> for ListedUser {
             created: None,
             password_expires: None,
             password_set: None,
-            is_disabled: false,
+            status: AccountStatus::default(),
             search_values: BTreeMap::new(),
         }
     }
@@ -362,13 +362,30 @@ pub struct AccountStatus {
     pub locked: bool,
     /// Disabled by an administrator.
     pub disabled: bool,
-    /// The account itself has expired.
+    /// The account itself has expired, or is not valid yet.
     pub expired: bool,
+    /// It is `expired` only because its first day has not come.
+    #[serde(skip)]
+    pub not_yet_valid: bool,
     /// The password must be changed at next logon, or has expired.
     pub must_change_password: bool,
     /// *Smart card is required*: the domain has replaced the password by a random one.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub smart_card_required: bool,
+}
+
+impl AccountStatus {
+    /// Unlike an account that is not valid yet, it may belong to a leaver.
+    #[must_use]
+    pub fn has_ended(self) -> bool {
+        self.expired && !self.not_yet_valid
+    }
+
+    /// Whether its owner is no longer served.
+    #[must_use]
+    pub fn is_closed(self) -> bool {
+        self.disabled || self.has_ended()
+    }
 }
 
 /// How new an account is.

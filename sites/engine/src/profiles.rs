@@ -14,6 +14,7 @@ pub mod profile_tasks;
 pub(crate) mod question_pool;
 pub(crate) mod removal;
 pub mod reset_ability;
+pub mod reset_obstacle;
 pub mod reset_verdict;
 pub mod stored_answers;
 pub mod user_count;

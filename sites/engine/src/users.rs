@@ -1,6 +1,7 @@
 //! Who a name belongs to: the user in one domain or several, their policy and their roles. Every unknown name looks the same from
 //! outside.
 
+pub(crate) mod closed_account;
 pub mod contact;
 pub mod decoy;
 mod decoy_user;

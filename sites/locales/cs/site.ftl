@@ -628,6 +628,7 @@ with-recovery-code = kódu pro obnovení
 verdict-no-policy = Nemůže resetovat: na tohoto uživatele se nevztahuje žádná zásada
 verdict-not-offered = Nemůže resetovat: zásada resetování nenabízí
 verdict-disabled = Nemůže resetovat: účet je zakázán
+verdict-expired = Nemůže resetovat: platnost účtu vypršela
 verdict-password-managed = Nemůže resetovat: účet má nastaveno „Uživatel nemůže měnit heslo“
 verdict-staff = Nemůže resetovat: pracovníci správy a helpdesku ani chráněné účty nemohou používat zásadu, která má vlastní správce
 verdict-no-notification = Nemůže resetovat: zásada vyžaduje e‑mail o resetování, ale žádný nelze odeslat

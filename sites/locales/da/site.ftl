@@ -549,6 +549,7 @@ with-recovery-code = en genoprettelseskode
 verdict-no-policy = Kan ikke nulstille: Ingen politik gælder for denne bruger
 verdict-not-offered = Kan ikke nulstille: Politikken tilbyder ikke nulstilling
 verdict-disabled = Kan ikke nulstille: Kontoen er deaktiveret
+verdict-expired = Kan ikke nulstille: Kontoen er udløbet
 verdict-password-managed = Kan ikke nulstille: Kontoen har indstillingen ”Brugeren kan ikke skifte adgangskode”
 verdict-staff = Kan ikke nulstille: Administratorer, operatører og beskyttede konti kan ikke bruge en politik, der har sine egne administratorer
 verdict-no-notification = Kan ikke nulstille: Politikken kræver en mail om nulstillingen, og der kan ikke sendes nogen

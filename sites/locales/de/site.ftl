@@ -606,6 +606,7 @@ with-recovery-code = Wiederherstellungscode
 verdict-no-policy = Kann nicht zurücksetzen: Für diesen Benutzer gilt keine Richtlinie
 verdict-not-offered = Kann nicht zurücksetzen: Die Richtlinie bietet kein Zurücksetzen an
 verdict-disabled = Kann nicht zurücksetzen: Das Konto ist deaktiviert
+verdict-expired = Kann nicht zurücksetzen: Das Konto ist abgelaufen
 verdict-password-managed = Kann nicht zurücksetzen: Für das Konto gilt „Benutzer kann Kennwort nicht ändern“
 verdict-staff = Kann nicht zurücksetzen: Administratoren, Helpdesk und geschützte Konten können keine Richtlinie mit eigenen Administratoren nutzen
 verdict-no-notification = Kann nicht zurücksetzen: Die Richtlinie verlangt eine E‑Mail über das Zurücksetzen, aber es kann keine gesendet werden

@@ -586,6 +586,7 @@ with-recovery-code = a recovery code
 verdict-no-policy = Cannot reset: no policy applies to this user
 verdict-not-offered = Cannot reset: the policy does not offer a reset
 verdict-disabled = Cannot reset: the account is disabled
+verdict-expired = Cannot reset: the account has expired
 verdict-password-managed = Cannot reset: the account has “User cannot change password”
 verdict-staff = Cannot reset: administrators, operators and protected accounts cannot use a policy that has its own administrators
 verdict-no-notification = Cannot reset: the policy requires an email about the reset, and none can be sent

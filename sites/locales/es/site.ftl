@@ -588,6 +588,7 @@ with-recovery-code = un código de recuperación
 verdict-no-policy = El usuario no puede restablecer: no se le aplica ninguna directiva
 verdict-not-offered = El usuario no puede restablecer: la directiva no ofrece el restablecimiento
 verdict-disabled = El usuario no puede restablecer: la cuenta está deshabilitada
+verdict-expired = El usuario no puede restablecer: la cuenta ha expirado
 verdict-password-managed = El usuario no puede restablecer: la cuenta tiene la opción «El usuario no puede cambiar la contraseña»
 verdict-staff = El usuario no puede restablecer: el personal de administración o de soporte y las cuentas protegidas no pueden usar una directiva que tiene sus propios administradores
 verdict-no-notification = El usuario no puede restablecer: la directiva exige un correo sobre el restablecimiento y no se puede enviar ninguno

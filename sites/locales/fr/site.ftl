@@ -590,6 +590,7 @@ with-recovery-code = un code de récupération
 verdict-no-policy = Ne peut pas réinitialiser : aucune stratégie ne s’applique à cet utilisateur
 verdict-not-offered = Ne peut pas réinitialiser : la stratégie ne propose pas de réinitialisation
 verdict-disabled = Ne peut pas réinitialiser : le compte est désactivé
+verdict-expired = Ne peut pas réinitialiser : le compte a expiré
 verdict-password-managed = Ne peut pas réinitialiser : le compte a l’option « L’utilisateur ne peut pas changer de mot de passe »
 verdict-staff = Ne peut pas réinitialiser : le personnel d’administration ou d’assistance et les comptes protégés ne peuvent pas utiliser une stratégie qui a ses propres administrateurs
 verdict-no-notification = Ne peut pas réinitialiser : la stratégie exige un e‑mail signalant la réinitialisation, et aucun ne peut être envoyé

@@ -591,6 +591,7 @@ with-recovery-code = un codice di ripristino
 verdict-no-policy = L’utente non può reimpostare: non gli si applica alcun criterio
 verdict-not-offered = L’utente non può reimpostare: il criterio non prevede la reimpostazione
 verdict-disabled = L’utente non può reimpostare: l’account è disabilitato
+verdict-expired = L’utente non può reimpostare: l’account è scaduto
 verdict-password-managed = L’utente non può reimpostare: l’account ha l’opzione «Cambiamento password non consentito»
 verdict-staff = L’utente non può reimpostare: il personale di amministrazione o dell’help desk e gli account protetti non possono usare un criterio che ha amministratori propri
 verdict-no-notification = L’utente non può reimpostare: il criterio richiede un’e‑mail sulla reimpostazione e non è possibile inviarla

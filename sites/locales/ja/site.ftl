@@ -507,6 +507,7 @@ with-recovery-code = 回復コード
 verdict-no-policy = リセット不可: このユーザーに適用されるポリシーがありません
 verdict-not-offered = リセット不可: ポリシーでリセットが提供されていません
 verdict-disabled = リセット不可: アカウントが無効です
+verdict-expired = リセット不可: アカウントの有効期限が切れています
 verdict-password-managed = リセット不可: アカウントに「ユーザーはパスワードを変更できない」が設定されています
 verdict-staff = リセット不可: スタッフと保護されたアカウントは、専任の管理者がいるポリシーを使用できません
 verdict-no-notification = リセット不可: ポリシーでリセットの通知メールが必須ですが、送信できません

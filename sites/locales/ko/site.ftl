@@ -513,6 +513,7 @@ with-recovery-code = 복구 코드
 verdict-no-policy = 재설정 불가: 이 사용자에게 적용되는 정책이 없음
 verdict-not-offered = 재설정 불가: 정책에서 재설정을 제공하지 않음
 verdict-disabled = 재설정 불가: 계정이 사용 안 함으로 설정됨
+verdict-expired = 재설정 불가: 계정이 만료됨
 verdict-password-managed = 재설정 불가: 계정에 “사용자가 암호를 변경할 수 없음”이 설정됨
 verdict-staff = 재설정 불가: 운영 담당자와 보호된 계정은 자체 관리자가 있는 정책을 사용할 수 없음
 verdict-no-notification = 재설정 불가: 정책상 재설정 알림 이메일이 필요하지만 보낼 수 없음

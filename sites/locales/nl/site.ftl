@@ -596,6 +596,7 @@ with-recovery-code = een herstelcode
 verdict-no-policy = Kan niet opnieuw instellen: voor deze gebruiker geldt geen beleid
 verdict-not-offered = Kan niet opnieuw instellen: het beleid biedt die mogelijkheid niet
 verdict-disabled = Kan niet opnieuw instellen: het account is uitgeschakeld
+verdict-expired = Kan niet opnieuw instellen: het account is verlopen
 verdict-password-managed = Kan niet opnieuw instellen: het account heeft de optie ‘Gebruiker kan wachtwoord niet wijzigen’
 verdict-staff = Kan niet opnieuw instellen: beheerders, helpdeskmedewerkers en beschermde accounts kunnen geen beleid gebruiken dat eigen beheerders heeft
 verdict-no-notification = Kan niet opnieuw instellen: het beleid vereist daarover een e‑mail, en die kan niet worden verzonden

@@ -626,6 +626,7 @@ with-recovery-code = kodu odzyskiwania
 verdict-no-policy = Nie może zresetować: tego użytkownika nie dotyczą żadne zasady
 verdict-not-offered = Nie może zresetować: zasady nie przewidują resetowania
 verdict-disabled = Nie może zresetować: konto jest wyłączone
+verdict-expired = Nie może zresetować: konto wygasło
 verdict-password-managed = Nie może zresetować: konto ma ustawienie „Użytkownik nie może zmienić hasła”
 verdict-staff = Nie może zresetować: administratorzy, operatorzy i konta chronione nie mogą korzystać z zasad, które mają własnych administratorów
 verdict-no-notification = Nie może zresetować: zasady wymagają wiadomości e‑mail o resetowaniu, a nie można jej wysłać

@@ -589,6 +589,7 @@ with-recovery-code = um código de recuperação
 verdict-no-policy = Não pode redefinir: nenhuma política se aplica a este usuário
 verdict-not-offered = Não pode redefinir: a política não oferece redefinição
 verdict-disabled = Não pode redefinir: a conta está desabilitada
+verdict-expired = Não pode redefinir: a conta expirou
 verdict-password-managed = Não pode redefinir: a conta tem a opção “O usuário não pode alterar a senha”
 verdict-staff = Não pode redefinir: a equipe de administração e suporte e as contas protegidas não podem usar uma política que tenha administradores próprios
 verdict-no-notification = Não pode redefinir: a política exige um e‑mail sobre a redefinição, e não é possível enviá-lo

@@ -590,6 +590,7 @@ with-recovery-code = um código de recuperação
 verdict-no-policy = O utilizador não pode repor: não se lhe aplica nenhuma política
 verdict-not-offered = O utilizador não pode repor: a política não prevê a reposição
 verdict-disabled = O utilizador não pode repor: a conta está desativada
+verdict-expired = O utilizador não pode repor: a conta expirou
 verdict-password-managed = O utilizador não pode repor: a conta tem a opção «O utilizador não pode alterar a palavra-passe»
 verdict-staff = O utilizador não pode repor: o pessoal de administração e suporte e as contas protegidas não podem utilizar uma política com administradores próprios
 verdict-no-notification = O utilizador não pode repor: a política exige um e‑mail sobre a reposição e não é possível enviá-lo

@@ -547,6 +547,7 @@ with-recovery-code = en återställningskod
 verdict-no-policy = Kan inte återställa: ingen princip gäller för den här användaren
 verdict-not-offered = Kan inte återställa: principen erbjuder ingen återställning
 verdict-disabled = Kan inte återställa: kontot är inaktiverat
+verdict-expired = Kan inte återställa: kontot har upphört att gälla
 verdict-password-managed = Kan inte återställa: kontot har inställningen ”Användaren kan inte ändra lösenordet”
 verdict-staff = Kan inte återställa: administratörer, operatörer och skyddade konton kan inte använda en princip som har egna administratörer
 verdict-no-notification = Kan inte återställa: principen kräver ett e‑postmeddelande om återställningen, och inget kan skickas

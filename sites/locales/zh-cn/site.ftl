@@ -507,6 +507,7 @@ with-recovery-code = 恢复码
 verdict-no-policy = 无法重置：没有适用于此用户的策略
 verdict-not-offered = 无法重置：策略不提供重置功能
 verdict-disabled = 无法重置：账户已禁用
+verdict-expired = 无法重置：账户已过期
 verdict-password-managed = 无法重置：账户设置了“用户不能更改密码”
 verdict-staff = 无法重置：工作人员和受保护的账户不能使用有专属管理员的策略
 verdict-no-notification = 无法重置：策略要求发送重置通知邮件，但邮件无法发送

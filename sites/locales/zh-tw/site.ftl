@@ -507,6 +507,7 @@ with-recovery-code = 復原碼
 verdict-no-policy = 無法重設：沒有適用於此使用者的原則
 verdict-not-offered = 無法重設：原則未提供重設功能
 verdict-disabled = 無法重設：帳戶已停用
+verdict-expired = 無法重設：帳戶已過期
 verdict-password-managed = 無法重設：帳戶已設定「使用者不能變更密碼」
 verdict-staff = 無法重設：工作人員和受保護的帳戶不能使用有專屬系統管理員的原則
 verdict-no-notification = 無法重設：原則要求寄送重設通知郵件，但郵件無法寄出

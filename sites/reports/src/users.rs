@@ -23,6 +23,8 @@ fn user_row(user_list: &UserList<'_>, user: &CensusUser) -> Vec<ReportCell> {
         (_, CensusRegistration::Current) => "Registered",
         (_, CensusRegistration::Disabled) => "Disabled",
         (_, CensusRegistration::InsideOnly) => "Must add a method to reset from outside",
+        (_, CensusRegistration::SmartCard) => "Cannot reset: needs a smart card",
+        (_, CensusRegistration::NoNotification) => "Cannot reset: the required email cannot be sent",
     };
     vec![
         user_list.name_cell(user.subject),
@@ -50,7 +52,8 @@ pub(crate) fn count_by_policy(user_list: &UserList<'_>, table: &mut ReportData) 
         let numbers =
             [CensusRegistration::Current, CensusRegistration::Outdated, CensusRegistration::Missing]
                 .map(|registration| counts.get(&(policy.id, registration)).copied().unwrap_or_default());
-        let head = [ReportCell::text(&policy.name), ReportCell::Number(numbers.iter().sum())];
+        let users = counts.iter().filter(|((id, _), _)| *id == policy.id).map(|(_, count)| count).sum();
+        let head = [ReportCell::text(&policy.name), ReportCell::Number(users)];
         head.into_iter().chain(numbers.map(ReportCell::Number)).collect()
     });
 }
@@ -63,8 +66,10 @@ pub(crate) fn list_served(user_list: &UserList<'_>, table: &mut ReportData) {
 pub(crate) fn list_must_register(user_list: &UserList<'_>, state: &RealmState, table: &mut ReportData) {
     table.add_columns(&USER_COLUMNS);
     table.add_columns(&["Invitation", "Registration deadline"]);
-    let must_register =
-        |user: &&CensusUser| user.policy.is_some() && user.registration != CensusRegistration::Current;
+    let must_register = |user: &&CensusUser| {
+        use CensusRegistration::{InsideOnly, Missing, Outdated};
+        user.policy.is_some() && matches!(user.registration, Missing | Outdated | InsideOnly)
+    };
     table.extend_rows(user_list.current_users().into_iter().filter(must_register), |user| {
         let invitation = state.invitation(user.subject).map(Invitation::describe);
         let deadline = user
@@ -156,6 +161,13 @@ fn reset_location_cell(
     }
     ReportCell::text(match (policy, has_questions) {
         (None, _) => "No",
+        _ if matches!(
+            user.registration,
+            CensusRegistration::SmartCard | CensusRegistration::NoNotification
+        ) =>
+        {
+            "No"
+        }
         _ if user.registration == CensusRegistration::InsideOnly => "Only inside",
         (_, None) => "Unknown",
         (Some(policy), Some(has)) if can_reset_outside(policy.id, user.subject, has) => "Anywhere",

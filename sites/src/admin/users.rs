@@ -18,7 +18,8 @@ use passquorum_sites_engine::helpdesk::search::{self, SearchDepth, SearchScope};
 use passquorum_sites_engine::locale::{MessageKey, text};
 use passquorum_sites_engine::methods::credentials::{self, CredentialSummary};
 use passquorum_sites_engine::profiles::explanation::{self, ExplainedDecision, PolicyExplanation};
-use passquorum_sites_engine::profiles::reset_verdict::{ResetObstacle, ResetVerdict};
+use passquorum_sites_engine::profiles::reset_obstacle::ResetObstacle;
+use passquorum_sites_engine::profiles::reset_verdict::ResetVerdict;
 use passquorum_sites_engine::profiles::user_methods::{self, CredentialSelection};
 use passquorum_sites_engine::staff::permission::Permission;
 use passquorum_sites_engine::users::standing::claims;
@@ -64,6 +65,7 @@ fn remedy_link(
         ResetObstacle::NotRegistered
         | ResetObstacle::TooFewMethods
         | ResetObstacle::Disabled
+        | ResetObstacle::Expired
         | ResetObstacle::PasswordManaged
         | ResetObstacle::NotDelegated
         | ResetObstacle::Locked => return None,

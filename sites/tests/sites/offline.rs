@@ -187,8 +187,9 @@ async fn challenge_is_validated_before_setting_the_password() {
     management::set_revoked(&world.ports(), Actor::Realm, &name, false).await.unwrap();
     let mut phone = Phone::at(world.node("n1"), "LAP1", challenge).await;
     world.directory.edit("alice", |user| user.record.status.expired = true);
-    assert!(phone.set(NEW).await.html.contains("disabled or has expired"));
+    assert!(phone.set(NEW).await.html.contains("This task has ended, because your"));
     world.directory.edit("alice", |user| user.record.status.expired = false);
+    let mut phone = Phone::at(world.node("n1"), "LAP1", challenge).await;
     assert!(response(&phone.set(NEW).await).is_some());
 }
 

@@ -27,22 +27,20 @@ const PASSWORD_EXPIRY_ATTR: &str = "msDS-UserPasswordExpiryTimeComputed";
 pub(super) fn attributes(part: StatePart) -> &'static [&'static str] {
     match part {
         StatePart::Status => &[ACCOUNT_CONTROL_ATTR, COMPUTED_CONTROL_ATTR, "accountExpires", "pwdLastSet"],
-        StatePart::Expiry => &[ACCOUNT_CONTROL_ATTR, PASSWORD_EXPIRY_ATTR, "pwdLastSet"],
+        StatePart::Expiry => &[ACCOUNT_CONTROL_ATTR, PASSWORD_EXPIRY_ATTR, "accountExpires", "pwdLastSet"],
     }
 }
 
-pub(super) async fn account_state(
-    connection: &LdapConnection,
-    user: &LdapEntry,
-) -> Result<AccountState, LdapRequestError> {
+pub(super) fn account_state(user: &LdapEntry, now: Option<i64>) -> AccountState {
     let has_flag = |attribute, flag| user.number(attribute).is_some_and(|bits| bits & flag != 0);
     let is_change_required =
         user.number("pwdLastSet") == Some(0) && !has_flag(ACCOUNT_CONTROL_ATTR, NEVER_EXPIRES_FLAGS);
-    Ok(AccountState {
+    AccountState {
         status: AccountStatus {
             locked: has_flag(COMPUTED_CONTROL_ATTR, LOCKED_OUT),
             disabled: has_flag(ACCOUNT_CONTROL_ATTR, ACCOUNT_DISABLED),
-            expired: has_expired(connection, user.number("accountExpires")).await?,
+            expired: has_expired(user, now),
+            not_yet_valid: false,
             must_change_password: has_flag(COMPUTED_CONTROL_ATTR, PASSWORD_EXPIRED) || is_change_required,
             smart_card_required: has_flag(ACCOUNT_CONTROL_ATTR, SMART_CARD_REQUIRED),
         },
@@ -52,16 +50,28 @@ pub(super) async fn account_state(
         can_require_change: user
             .number(ACCOUNT_CONTROL_ATTR)
             .is_some_and(|bits| bits & NEVER_EXPIRES_FLAGS == 0),
-    })
+    }
 }
 
-/// Whether `accountExpires` is in the past. It counts 100 ns since 1601; 0 and the largest number mean never.
-pub(crate) async fn has_expired(
+/// `accountExpires` counts 100 ns since 1601; 0 and the largest number mean never.
+fn account_end(user: &LdapEntry) -> Option<i64> {
+    user.number("accountExpires").filter(|ticks| *ticks != 0 && *ticks != i64::MAX)
+}
+
+/// The controller's time for [`has_expired`], if one of these accounts has an end.
+pub(crate) async fn read_time_if_needed(
     connection: &LdapConnection,
-    expires: Option<i64>,
-) -> Result<bool, LdapRequestError> {
-    let Some(expires) = expires.filter(|ticks| *ticks != 0 && *ticks != i64::MAX) else { return Ok(false) };
-    Ok(read_server_time(connection).await?.is_some_and(|now| expires <= now))
+    users: &[LdapEntry],
+) -> Result<Option<i64>, LdapRequestError> {
+    if users.iter().any(|user| account_end(user).is_some()) {
+        read_server_time(connection).await
+    } else {
+        Ok(None)
+    }
+}
+
+pub(crate) fn has_expired(user: &LdapEntry, now: Option<i64>) -> bool {
+    account_end(user).zip(now).is_some_and(|(end, now)| end <= now)
 }
 
 /// `lastLogonTimestamp` is written at the first logon, and replicated. Its version is asked for, since a hidden attribute looks like one

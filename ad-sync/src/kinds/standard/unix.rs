@@ -29,7 +29,9 @@ pub(super) fn apply_shadow_dates(
     now: Timestamp,
 ) {
     let date = |attribute| parse_positive(user, attribute).map(|days| Timestamp(Span::days(days).0));
-    state.status.expired |= date("shadowExpire").is_some_and(|end| end <= now);
+    if date("shadowExpire").is_some_and(|end| end <= now) {
+        (state.status.expired, state.status.not_yet_valid) = (true, false);
+    }
     let max_days = parse_positive(user, "shadowMax").filter(|days| *days < UNLIMITED_DAYS);
     let Some((changed, max_days)) = date("shadowLastChange").zip(max_days) else { return };
     state.obstacles.is_shadow_password_expired = changed.plus(Span::days(max_days)) <= now;

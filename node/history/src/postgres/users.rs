@@ -11,12 +11,14 @@ use passquorum_domain::types::time::Timestamp;
 use std::time::SystemTime;
 use tokio_postgres::Client;
 
-const REGISTRATION_STATES: [CensusRegistration; 5] = [
+const REGISTRATION_STATES: [CensusRegistration; 7] = [
     CensusRegistration::Missing,
     CensusRegistration::Outdated,
     CensusRegistration::Current,
     CensusRegistration::Disabled,
     CensusRegistration::InsideOnly,
+    CensusRegistration::SmartCard,
+    CensusRegistration::NoNotification,
 ];
 
 fn registration_name(registration: CensusRegistration) -> &'static str {
@@ -26,6 +28,8 @@ fn registration_name(registration: CensusRegistration) -> &'static str {
         CensusRegistration::Current => "current",
         CensusRegistration::Disabled => "disabled",
         CensusRegistration::InsideOnly => "inside-only",
+        CensusRegistration::SmartCard => "smart-card",
+        CensusRegistration::NoNotification => "no-notification",
     }
 }
 

@@ -14,12 +14,13 @@ use crate::cli::args::{
     ImportProfilesArgs, MigrateArgs, OutputArgs, UnregisterArgs, UserSelectionArgs, UsersArgs,
 };
 use crate::cli::client::LocalClient;
-use passquorum_sites_engine::profiles::profile_tasks::TaskProgress;
+use passquorum_sites_engine::profiles::profile_tasks::{TaskProgress, UNUSED_ANSWERS_WARNING};
 use passquorum_sites_engine::profiles::user_count::{
     PendingUser, PolicyCount, RequiredAction, SkippedDomain, UserCount,
 };
 use progress::ProgressBar;
 use serde_json::{Value, json};
+use std::collections::BTreeSet;
 
 pub(super) async fn migrate(args: &MigrateArgs) -> Result<(), CliError> {
     if !args.dry_run {
@@ -72,25 +73,32 @@ pub(super) async fn import(args: &ImportProfilesArgs) -> Result<(), CliError> {
     answers.errors.iter().for_each(|error| eprint_line(error));
     let mut bar = ProgressBar::new(Some(answers.user_count() as u64));
     bar.add_skipped(answers.skipped_users as u64);
+    let mut warnings = BTreeSet::new();
     for batch in answers.batches {
         let body = json!({ "people": batch, "replace": args.replace, "dry_run": args.dry_run });
-        run_task(&args.output, "/api/v1/profiles/import", &body, &mut bar).await?;
+        warnings.extend(run_task(&args.output, "/api/v1/profiles/import", &body, &mut bar).await?);
+    }
+    bar.clear();
+    for warning in warnings.iter().filter(|warning| warning.starts_with(UNUSED_ANSWERS_WARNING)) {
+        eprint_line(&format!("warning: {}", super::escape_controls(warning)));
     }
     print_summary(&args.output, bar.total(), if args.dry_run { "would be imported" } else { "imported" })
 }
 
-/// Starts one task on the node and follows it to its end.
+/// Starts one task on the node and follows it to its end. Returns its warnings.
 async fn run_task(
     output: &OutputArgs,
     path: &str,
     body: &Value,
     bar: &mut ProgressBar,
-) -> Result<(), CliError> {
+) -> Result<Vec<String>, CliError> {
     let client = LocalClient::new(data_dir(&output.local.dir)?);
     let mut download = client.stream_post(path, body).await?;
     let mut lines = progress::LineBuffer::default();
+    let mut warnings = Vec::new();
     while let Some(chunk) = download.next_chunk().await? {
-        for progress in lines.push_chunk::<TaskProgress>(&chunk)? {
+        for mut progress in lines.push_chunk::<TaskProgress>(&chunk)? {
+            warnings.append(&mut progress.warnings);
             for problem in &progress.problems {
                 bar.clear();
                 eprint_line(&format!(
@@ -103,7 +111,7 @@ async fn run_task(
             bar.update(progress);
         }
     }
-    bar.finish_part()
+    bar.finish_part().map(|()| warnings)
 }
 
 pub(super) async fn count_users(UsersArgs { output, names }: &UsersArgs) -> Result<(), CliError> {

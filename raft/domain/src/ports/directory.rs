@@ -88,7 +88,7 @@ pub struct UserFilter {
     pub foreign_value_in: Option<String>,
     /// Whether to find out when their passwords were set and expire, which costs the controller work for each user.
     pub with_expiry: bool,
-    /// Whether to read which accounts are disabled.
+    /// Whether to read [`ListedUser::status`].
     pub with_disabled_flag: bool,
     /// Whether to read the values in which operators search.
     pub with_search_values: bool,

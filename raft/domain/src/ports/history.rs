@@ -92,10 +92,14 @@ pub enum CensusRegistration {
     /// The user's profile was created under other requirements than the present ones.
     Outdated,
     Current,
-    /// The account is disabled. Stored only from feature level 9, since older programs cannot read it.
+    /// The account is disabled or has expired. Stored only from feature level 9, since older programs cannot read it.
     Disabled,
     /// The user needs another method for a reset from outside. Stored only from feature level 10.
     InsideOnly,
+    /// The account needs a smart card, so it gets no password. This and the next are stored only from feature level 11.
+    SmartCard,
+    /// The policy requires an email about a reset, and none can be sent.
+    NoNotification,
 }
 
 /// Why the history cannot be used now. The text is for administrators and names no secret.

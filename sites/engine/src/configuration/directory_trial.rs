@@ -69,7 +69,7 @@ async fn finds_user(
     let mut pages = directory.list_users(&UserFilter { with_disabled_flag: true, ..filter }).await?;
     while let Some(mut users) = pages.next_page().await? {
         users.retain(|user| {
-            !user.is_disabled && access_account.as_ref().is_none_or(|dn| !dn.is_same(&user.dn))
+            !user.status.is_closed() && access_account.as_ref().is_none_or(|dn| !dn.is_same(&user.dn))
         });
         for user in users {
             let Some(scope) = scope else { return Ok(true) };

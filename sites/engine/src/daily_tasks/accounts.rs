@@ -36,7 +36,7 @@ impl AccountListing {
             while let Some(page) = pages.next_page().await? {
                 for listed in page {
                     let subject = users::subject(ports, &listed.user)?;
-                    if listed.is_disabled {
+                    if listed.status.disabled {
                         listing.disabled.entry(subject).or_default().push(listed.user);
                     } else {
                         listing.enabled.insert(subject);

@@ -65,7 +65,8 @@ impl RegistrationNeed {
             gap,
             factors,
             needs_staff_passcode: settings.staff.first_factor_needs_passcode && !staff_factors.is_empty(),
-            can_be_met: !has_enough || ability.missing().is_none_or(|missing| !missing.suitable.is_empty()),
+            can_be_met: ability.obstacle.is_none()
+                && (!has_enough || ability.missing().is_none_or(|missing| !missing.suitable.is_empty())),
         }))
     }
 

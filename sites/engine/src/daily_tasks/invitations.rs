@@ -21,7 +21,7 @@ use std::collections::{BTreeMap, BTreeSet};
 #[derive(Default)]
 struct InvitationCensus {
     pending: BTreeMap<KeyedHash, (PolicyId, ProfileGap, CensusRegistration)>,
-    /// The users with an open record who have registered or were disabled.
+    /// The users with an open record who have registered, or whom that would not help.
     finished: BTreeSet<KeyedHash>,
 }
 
@@ -121,7 +121,9 @@ fn registration_gap(config: &RealmConfig, state: &RealmState, user: &CensusUser)
         CensusRegistration::Current => {
             has_too_few_methods(config, state, user).then_some(ProfileGap::Missing)
         }
-        CensusRegistration::Disabled => None,
+        CensusRegistration::Disabled | CensusRegistration::SmartCard | CensusRegistration::NoNotification => {
+            None
+        }
     }
 }
 

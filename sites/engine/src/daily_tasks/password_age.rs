@@ -89,7 +89,7 @@ async fn expire_if_too_old(
     };
     let matched = &matches.first;
     let status = matches.first.record.status;
-    if status.disabled || status.must_change_password || matches.is_access_account(config) {
+    if status.is_closed() || status.must_change_password || matches.is_access_account(config) {
         return Ok(PasswordAgeOutcome::Allowed);
     }
     let expiry = age::policy_expiries(ports, config, matched).await?;

@@ -178,7 +178,7 @@ pub async fn send_link(
     let basis = sender
         .basis
         .clone()
-        .unwrap_or_else(|| Basis { was_enabled: !record.status.disabled, ..state.new_basis(subject) });
+        .unwrap_or_else(|| Basis { was_enabled: !record.status.is_closed(), ..state.new_basis(subject) });
     let (valid_from, valid_until) = store_link(ports, &sender, policy, new_link, basis, &note).await?;
     if policy.safeguards.limit_links && state.stored_outcome(sender.request).is_none() {
         notify_account(app, &sender, &account).await;

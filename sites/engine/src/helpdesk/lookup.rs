@@ -191,7 +191,7 @@ async fn load_status(
         is_realm_operator,
         basis: Basis {
             sponsors: vec![grants::staff_sponsor(ports, state, &context.staff, Some(policy.id))?],
-            was_enabled: !record.status.disabled,
+            was_enabled: !record.status.is_closed(),
             ..state.new_basis(subject)
         },
         has_notice_address: !notify::notice_addresses(ports, record, stored.private_address()).is_empty()

@@ -68,7 +68,8 @@ impl TaskReport {
         ];
         let names: Vec<_> =
             obstacles.iter().filter(|(holds, _)| *holds).map(|(_, name)| texts.text(name.0)).collect();
-        if (self.secrets.is_confirmed.is_some() && !names.is_empty()) || (has_new_passcode && status.disabled)
+        if (self.secrets.is_confirmed.is_some() && !names.is_empty())
+            || (has_new_passcode && status.is_closed())
         {
             self.has_obstacle = true;
             let note = MessageKey("account-still-barred").with("reasons", names.join(", "));

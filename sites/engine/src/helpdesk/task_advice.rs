@@ -3,7 +3,7 @@
 use super::outcome;
 use super::person_status::PersonStatus;
 use crate::locale::{Message, MessageKey};
-use crate::profiles::reset_verdict::ResetObstacle;
+use crate::profiles::reset_obstacle::ResetObstacle;
 use passquorum_domain::policy::helpdesk::HelpdeskTask;
 
 impl PersonStatus {
@@ -11,6 +11,7 @@ impl PersonStatus {
     pub fn suggested_task(&self) -> Option<HelpdeskTask> {
         let task = match self.verdict.obstacle {
             Some(ResetObstacle::Disabled) => HelpdeskTask::EnableAccount,
+            Some(ResetObstacle::Expired) => return None,
             _ if self.record.status.locked => HelpdeskTask::UnlockAccount,
             // Unlocking first would let an impostor use their methods.
             _ if self.is_locked_by_objection() => return None,

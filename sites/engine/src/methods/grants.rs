@@ -29,7 +29,7 @@ pub(crate) async fn holds(
     if !state.basis_holds(kind, basis) {
         return Ok(false);
     }
-    if basis.was_enabled && account.status.disabled {
+    if basis.was_enabled && account.status.is_closed() {
         // The grant stays void when the account is enabled again. Below feature level 10 a revocation does that only for runs.
         if kind == GrantKind::Run || state.level() >= FeatureLevel::TENTH {
             revocation::revoke_proofs(ports, &Actor::Realm, basis.user.person, None).await;

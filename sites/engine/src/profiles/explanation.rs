@@ -1,7 +1,8 @@
 //! Explains for administrators whether a user can reset their password, and which policy serves them.
 
 use super::profile_store;
-use super::reset_verdict::{ResetObstacle, ResetVerdict};
+use super::reset_obstacle::ResetObstacle;
+use super::reset_verdict::ResetVerdict;
 use crate::error::AppError;
 use crate::passwords::age::PasswordDates;
 use crate::ports::Ports;

@@ -9,7 +9,7 @@ mod methods_report;
 mod migrate;
 mod unregister;
 
-pub use import::{AnswerHashing, ImportedProfile, import};
+pub use import::{AnswerHashing, ImportedProfile, UNUSED_ANSWERS_WARNING, import};
 pub use methods_report::{MethodsReportKind, MethodsReportProgress, ReportedUser, report_methods};
 pub use migrate::{RewriteHandling, migrate};
 pub(crate) use unregister::is_exempt;

@@ -1,21 +1,23 @@
-//! Whether a user has the methods for their policy's *Forgot my password*, inside and outside, and what is missing.
+//! Whether a user can pass their policy's *Forgot my password*, inside and outside, and what is missing or in the way.
 //!
 //! Registration, invitations, verdicts, counts and plans all ask here.
 
 use super::profile_store::{self, StoredProfile};
 use super::question_pool::QuestionPool;
+use super::reset_obstacle::ResetObstacle;
 use crate::error::AppError;
 use crate::methods::choice::ChoiceRules;
 use crate::methods::factor_status::{self, FactorStatus};
 use crate::methods::{self, FactorOwner, credentials};
 use crate::ports::Ports;
+use crate::users::closed_account::is_closed_for;
 use crate::users::{DirectoryMatch, standing};
 use crate::{notify, users};
 use futures::future::join;
 use passquorum_domain::authentication::credential::CredentialKind;
 use passquorum_domain::authentication::grant::MethodId;
 use passquorum_domain::config::RealmConfig;
-use passquorum_domain::directory::{ListedUser, UserRecord, UserRef};
+use passquorum_domain::directory::{AccountStatus, ListedUser, UserRecord, UserRef};
 use passquorum_domain::email::EmailAddress;
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::methods::ListedMethod;
@@ -38,6 +40,8 @@ pub struct ResetAbility {
     pub inside: ResetAccess,
     /// The same as inside in a realm where nobody is outside.
     pub outside: ResetAccess,
+    /// What stops the reset whatever the user's methods are.
+    pub obstacle: Option<ResetObstacle>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -94,7 +98,8 @@ impl ResetAbility {
     ) -> Result<Self, AppError> {
         let rules = ResetRules::new(state.config().ok_or(Rejection::NoRealm)?, policy);
         let proofs = rules.read_proofs(ports, state, &matched.record, stored).await?;
-        Ok(rules.ability(state, &proofs))
+        let obstacle = rules.read_obstacle(state, matched, &proofs).await?;
+        Ok(ResetAbility { obstacle, ..rules.ability(state, &proofs) })
     }
 
     /// What to register next. None if the user can reset wherever the policy allows it.
@@ -125,7 +130,8 @@ impl UserProofs<'_> {
     }
 
     pub(super) fn has_address(&self) -> bool {
-        self.has_work_address || self.has_private_address
+        (self.has_work_address && !self.suspended.contains(&MethodId::WorkAddress))
+            || (self.has_private_address && !self.suspended.contains(&MethodId::PrivateAddress))
     }
 
     fn receives_code(&self, to: CodeAddress) -> bool {
@@ -321,6 +327,7 @@ impl<'c> ResetRules<'c> {
         }
     }
 
+    /// By the methods alone.
     pub(crate) fn ability(&self, state: &RealmState, proofs: &UserProofs<'_>) -> ResetAbility {
         let inside = self.access(Location::Inside, proofs);
         let outside = if has_outside_visitors(state, self.config) {
@@ -328,7 +335,7 @@ impl<'c> ResetRules<'c> {
         } else {
             inside.clone()
         };
-        ResetAbility { inside, outside }
+        ResetAbility { inside, outside, obstacle: None }
     }
 
     pub(crate) fn access(&self, location: Location, proofs: &UserProofs<'_>) -> ResetAccess {
@@ -374,6 +381,39 @@ impl<'c> ResetRules<'c> {
             AuthenticationMethod::Password(_) => false,
         };
         has_method && to_listed(method).is_some_and(|listed| !proofs.blocked.contains(&listed))
+    }
+
+    /// The first thing that the account itself, and not its methods, puts in the way. Only an access list shows `may_change_password`.
+    pub(crate) fn find_obstacle(
+        &self,
+        state: &RealmState,
+        status: AccountStatus,
+        may_change_password: bool,
+        proofs: &UserProofs<'_>,
+    ) -> Option<ResetObstacle> {
+        let workflow = self.policy.workflow(WorkflowKind::ForgotPassword)?;
+        let obstacles = [
+            (status.has_ended(), ResetObstacle::Expired),
+            (is_closed_for(status, &workflow.activities), ResetObstacle::Disabled),
+            (!self.policy.safeguards.allows_password(status, state.level()), ResetObstacle::SmartCard),
+            (!may_change_password, ResetObstacle::PasswordManaged),
+            (self.lacks_notice(proofs.has_address()), ResetObstacle::NoNotification),
+        ];
+        obstacles.into_iter().find_map(|(holds, obstacle)| holds.then_some(obstacle))
+    }
+
+    pub(super) async fn read_obstacle(
+        &self,
+        state: &RealmState,
+        DirectoryMatch { record, directory }: &DirectoryMatch,
+        proofs: &UserProofs<'_>,
+    ) -> Result<Option<ResetObstacle>, AppError> {
+        Ok(self.find_obstacle(
+            state,
+            record.status,
+            directory.may_change_password(&record.user).await?,
+            proofs,
+        ))
     }
 
     /// Whether the policy requires an email about a reset, and none can be sent.

@@ -3,14 +3,15 @@
 use super::blocked_methods::BlockedMethods;
 use super::profile_store::StoredProfile;
 use super::reset_ability::{MissingMethods, ResetAccess, ResetRules, UserProofs, has_outside_visitors};
+use super::reset_obstacle::ResetObstacle;
 use super::user_methods;
 use crate::error::AppError;
 use crate::locale::{Message, MessageKey};
 use crate::methods::credentials;
 use crate::methods::factor_status::FactorStatus;
 use crate::ports::Ports;
+use crate::users;
 use crate::users::DirectoryMatch;
-use crate::{notify, users};
 use passquorum_domain::authentication::credential::CredentialKind;
 use passquorum_domain::authentication::grant::MethodId;
 use passquorum_domain::authentication::lockout::AttemptTarget;
@@ -18,7 +19,7 @@ use passquorum_domain::config::RealmConfig;
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::methods::ListedMethod;
 use passquorum_domain::policy::safeguards::Location;
-use passquorum_domain::policy::workflow::{Activity, Factor, Workflow, WorkflowKind};
+use passquorum_domain::policy::workflow::{Factor, WorkflowKind};
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::invitation::{Invitation, InvitationStatus};
 use passquorum_domain::state::outcome::Rejection;
@@ -37,28 +38,13 @@ pub struct ResetVerdict {
     pub invitation: Option<Message>,
 }
 
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
-#[serde(rename_all = "kebab-case")]
-pub enum ResetObstacle {
-    NoPolicy,
-    NotOffered,
-    Disabled,
-    PasswordManaged,
-    NotDelegated,
-    SmartCard,
-    Staff,
-    NoNotification,
-    Locked,
-    NotRegistered,
-    TooFewMethods,
-}
-
 impl From<ResetObstacle> for ResetVerdict {
     fn from(obstacle: ResetObstacle) -> Self {
         let text = match obstacle {
             ResetObstacle::NoPolicy => MessageKey("verdict-no-policy"),
             ResetObstacle::NotOffered => MessageKey("verdict-not-offered"),
             ResetObstacle::Disabled => MessageKey("verdict-disabled"),
+            ResetObstacle::Expired => MessageKey("verdict-expired"),
             ResetObstacle::PasswordManaged => MessageKey("verdict-password-managed"),
             ResetObstacle::NotDelegated => MessageKey("verdict-not-delegated"),
             ResetObstacle::SmartCard => MessageKey("smart-card-only"),
@@ -91,12 +77,12 @@ impl ResetVerdict {
         let now = ports.now();
         let record = &matched.record;
         let subject = users::subject(ports, &record.user)?;
-        let Some(reset_workflow) = policy.workflow(WorkflowKind::ForgotPassword) else {
+        if policy.workflow(WorkflowKind::ForgotPassword).is_none() {
             return Ok(ResetObstacle::NotOffered.into());
-        };
-        if let Some(obstacle) =
-            find_account_obstacle(ports, config, policy, reset_workflow, matched, stored).await?
-        {
+        }
+        let rules = ResetRules::at_time(config, policy, now);
+        let mut proofs = rules.read_proofs(ports, state, record, stored).await?;
+        if let Some(obstacle) = rules.read_obstacle(state, matched, &proofs).await? {
             return Ok(obstacle.into());
         }
         if state.locked_until(AttemptTarget::User(subject), now).is_some()
@@ -108,8 +94,6 @@ impl ResetVerdict {
         let suspended = state.suspended_methods(subject);
         let has_answers = stored.has_answers() && !suspended.contains(&MethodId::Answers);
         let is_registered = has_answers || user_methods::has_usable_credential(state, subject);
-        let rules = ResetRules::at_time(config, policy, now);
-        let mut proofs = rules.read_proofs(ports, state, record, stored).await?;
         let factors = proofs.factors.clone();
         let needs_passcode = factors == FactorStatus::Lost;
         let obstacle =
@@ -188,40 +172,14 @@ pub(super) async fn may_reset_without_credentials(
     stored: &StoredProfile,
 ) -> Result<bool, AppError> {
     let config = state.config().ok_or(Rejection::NoRealm)?;
-    let Some(workflow) = policy.workflow(WorkflowKind::ForgotPassword) else { return Ok(false) };
-    if find_account_obstacle(ports, config, policy, workflow, matched, stored).await?.is_some() {
-        return Ok(false);
-    }
     let rules = ResetRules::at_time(config, policy, ports.now());
     let mut proofs = rules.read_proofs(ports, state, &matched.record, stored).await?;
+    if rules.read_obstacle(state, matched, &proofs).await?.is_some() {
+        return Ok(false);
+    }
     proofs.factors = proofs.factors.without_credentials(&config.general.factors);
     proofs.suspended.clear();
     Ok(rules.access(Location::Inside, &proofs).is_ready())
-}
-
-async fn find_account_obstacle(
-    ports: &Ports,
-    config: &RealmConfig,
-    policy: &ManagementPolicy,
-    workflow: &Workflow,
-    DirectoryMatch { record, directory }: &DirectoryMatch,
-    stored: &StoredProfile,
-) -> Result<Option<ResetObstacle>, AppError> {
-    let enables_account = workflow.activities.iter().any(|step| matches!(step, Activity::EnableAccount(_)));
-    if record.status.disabled && !enables_account {
-        return Ok(Some(ResetObstacle::Disabled));
-    }
-    if !policy.safeguards.allows_password(record.status, ports.consensus.local_state().level()) {
-        return Ok(Some(ResetObstacle::SmartCard));
-    }
-    if !directory.may_change_password(&record.user).await? {
-        return Ok(Some(ResetObstacle::PasswordManaged));
-    }
-    let notices = workflow.notices.unwrap_or(policy.notices);
-    let has_address = !notify::notice_addresses(ports, record, stored.private_address()).is_empty();
-    Ok(notify::ensure_notifiable(config, policy, notices, has_address)
-        .is_err()
-        .then_some(ResetObstacle::NoNotification))
 }
 
 fn describe_invitation(invitation: Invitation, deadline: Option<Date>) -> Message {

@@ -10,6 +10,7 @@ mod connection;
 use crate::error::AppError;
 use crate::ports::Ports;
 use crate::profiles::profile_tasks::ProfileTaskError;
+use crate::profiles::reset_obstacle::ResetObstacle;
 use connection::count_connection;
 use futures::future::join;
 use passquorum_domain::config::{DomainConnection, RealmConfig};
@@ -42,7 +43,7 @@ pub struct UserCount {
     /// The users since the last report, for a census.
     #[serde(skip)]
     census_users: Vec<CensusUser>,
-    /// The same for disabled accounts, which are not counted.
+    /// The same for disabled and expired accounts, which are not counted.
     #[serde(skip)]
     disabled_users: Vec<CensusUser>,
     /// The users since the last report, for a plan.
@@ -129,7 +130,8 @@ pub(crate) struct AbilityList {
 #[derive(Clone, Copy)]
 struct UserStatus {
     registered: bool,
-    can_reset: bool,
+    has_enough_methods: bool,
+    obstacle: Option<ResetObstacle>,
     inside_only: bool,
     profile_only: bool,
     has_profile: bool,
@@ -140,7 +142,8 @@ struct UserStatus {
 impl UserStatus {
     fn required_action(self) -> Option<RequiredAction> {
         match self {
-            Self { can_reset: false, .. } => Some(RequiredAction::Register),
+            Self { obstacle: Some(_), .. } => None,
+            Self { has_enough_methods: false, .. } => Some(RequiredAction::Register),
             Self { must_update: true, .. } | Self { inside_only: true, .. } => Some(RequiredAction::Update),
             _ => None,
         }
@@ -148,7 +151,13 @@ impl UserStatus {
 
     fn registration(self, level: FeatureLevel) -> CensusRegistration {
         match self {
-            Self { can_reset: false, .. } => CensusRegistration::Missing,
+            Self { obstacle: Some(ResetObstacle::SmartCard), .. } if level >= FeatureLevel::ELEVENTH => {
+                CensusRegistration::SmartCard
+            }
+            Self { obstacle: Some(ResetObstacle::NoNotification), .. } if level >= FeatureLevel::ELEVENTH => {
+                CensusRegistration::NoNotification
+            }
+            Self { has_enough_methods: false, .. } => CensusRegistration::Missing,
             Self { inside_only: true, .. } if level >= FeatureLevel::TENTH => CensusRegistration::InsideOnly,
             Self { must_update: true, .. } => CensusRegistration::Outdated,
             _ => CensusRegistration::Current,
@@ -411,7 +420,10 @@ impl UserCount {
                 if let Some(policy) = self.policies.get_mut(index) {
                     apply(&mut policy.users, 1);
                     apply(&mut policy.registered, u64::from(status.registered));
-                    apply(&mut policy.can_reset, u64::from(status.can_reset));
+                    apply(
+                        &mut policy.can_reset,
+                        u64::from(status.has_enough_methods && status.obstacle.is_none()),
+                    );
                     apply(&mut policy.inside_only, u64::from(status.inside_only));
                     apply(&mut policy.profile_only, u64::from(status.profile_only));
                     apply(&mut policy.with_profile, u64::from(status.has_profile));

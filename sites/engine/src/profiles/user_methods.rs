@@ -412,7 +412,7 @@ async fn issue_passcode(
     let action = if state.level() >= FeatureLevel::NINTH {
         let basis = Basis {
             sponsors: sponsor.into_iter().collect(),
-            was_enabled: !record.status.disabled,
+            was_enabled: !record.status.is_closed(),
             ..state.new_basis(subject)
         };
         let passcode = HelpdeskPasscode {

@@ -35,7 +35,11 @@ pub(super) async fn list(ports: &Ports, config: &RealmConfig) -> Result<Vec<Role
         while let Some(page) = pages.next_page().await? {
             for listed in page {
                 let name = config.logon_name(scope.connection, &listed.account);
-                holders.push(holder(users::subject(ports, &listed.user)?, Some(name), listed.is_disabled));
+                holders.push(holder(
+                    users::subject(ports, &listed.user)?,
+                    Some(name),
+                    listed.status.disabled,
+                ));
             }
         }
     }

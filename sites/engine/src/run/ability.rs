@@ -3,6 +3,7 @@
 use super::RunContext;
 use crate::locale::MessageKey;
 use crate::profiles::reset_ability::{ResetAbility, ResetAccess};
+use crate::profiles::reset_obstacle::ResetObstacle;
 
 impl RunContext<'_> {
     /// None if it cannot be read. It is only advice, so the page then does without it.
@@ -19,6 +20,14 @@ impl RunContext<'_> {
 
 /// None if the policy has no reset.
 pub(crate) fn describe_ability(ability: &ResetAbility) -> Option<MessageKey> {
+    match ability.obstacle {
+        Some(ResetObstacle::Disabled) => return Some(MessageKey("done-still-disabled")),
+        Some(ResetObstacle::Expired) => return Some(MessageKey("done-still-expired")),
+        Some(ResetObstacle::SmartCard) => return Some(MessageKey("smart-card-only")),
+        Some(ResetObstacle::PasswordManaged) => return Some(MessageKey("password-is-managed")),
+        Some(ResetObstacle::NoNotification) => return Some(MessageKey("reset-needs-notification")),
+        _ => {}
+    }
     Some(match (&ability.inside, &ability.outside) {
         (ResetAccess::Closed, _) => return None,
         (ResetAccess::Missing(_), _) => MessageKey("ability-none"),

@@ -3,9 +3,9 @@
 use super::progress::ConsentPurpose;
 use super::{RunContext, RunProgress};
 use crate::error::AppError;
-use crate::locale::MessageKey;
 use crate::methods::calls::CALL_ENDED;
 use crate::methods::grants;
+use crate::users::closed_account::closed_account_error;
 use passquorum_domain::authentication::call::Call;
 use passquorum_domain::authentication::grant::GrantKind;
 use passquorum_domain::config::RealmConfig;
@@ -86,8 +86,8 @@ pub(super) async fn verify_call(context: &RunContext<'_>) -> Result<bool, AppErr
     if !grants::stored_grant_holds(ports, &*ports.request_state().await?, GrantKind::Call, &account).await? {
         return Err(call_ended_error());
     }
-    if context.progress.position > CONSENT_INDEX && account.status.disabled {
-        return Err(AppError::new(ErrorCode::Forbidden).with_message(MessageKey("task-account-disabled")));
+    if context.progress.position > CONSENT_INDEX && account.status.is_closed() {
+        return Err(closed_account_error(account.status));
     }
     Ok(call.is_confirmed)
 }

@@ -447,7 +447,7 @@ impl ProofBasis {
         Self {
             revocation,
             password: PasswordDate { set: record.password_set },
-            is_disabled: record.status.disabled,
+            is_disabled: record.status.is_closed(),
             is_ordinary: false,
         }
     }

@@ -11,6 +11,7 @@ use super::{RunContext, RunProgress, RunSubject};
 use crate::error::AppError;
 use crate::locale::MessageKey;
 use crate::methods::grants;
+use crate::users::closed_account::{closed_account_error, is_closed_for};
 use passquorum_domain::authentication::grant::{Basis, GrantKind, MethodId, Party};
 use passquorum_domain::authentication::revocation::PasswordDate;
 use passquorum_domain::policy::workflow::Activity;
@@ -68,11 +69,10 @@ pub(crate) async fn verify_after_proof(context: &RunContext<'_>) -> Result<(), A
     if !grants::holds(ports, &ports.consensus.local_state(), GrantKind::Run, &basis, &account).await? {
         return Err(revoked_error());
     }
-    if current.is_disabled
-        && progress.consent != Some(ConsentPurpose::Call)
-        && !run_config.activities().iter().any(|step| matches!(step, Activity::EnableAccount(_)))
+    if progress.consent != Some(ConsentPurpose::Call)
+        && is_closed_for(account.status, run_config.activities())
     {
-        return Err(AppError::new(ErrorCode::Forbidden).with_message(MessageKey("task-account-disabled")));
+        return Err(closed_account_error(account.status));
     }
     if initial.password.is_replaced_by(current.password) && !run_config.has_set_password {
         Err(revoked_error())

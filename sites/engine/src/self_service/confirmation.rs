@@ -63,11 +63,13 @@ pub(super) async fn add_reset_ability(context: &RunContext<'_>, activities: &[Ac
         return;
     }
     let Some(ability) = context.reset_ability().await else { return };
-    if ability.inside.is_ready() && ability.outside.is_ready() {
+    if ability.obstacle.is_none() && ability.inside.is_ready() && ability.outside.is_ready() {
         return;
     }
     let texts = context.texts();
-    if ability.missing().is_some() && page.text == [texts.text("done-methods")] {
+    if (ability.obstacle.is_some() || ability.missing().is_some())
+        && page.text == [texts.text("done-methods")]
+    {
         page.has_warning = true;
         page.text.clear();
     }

@@ -57,7 +57,7 @@ impl RoleMembers {
                         Some(format!("Only {MAX_MEMBERS} members are listed. The group has more."));
                     return Ok(());
                 }
-                let remark = if user.is_disabled { " (disabled)" } else { "" };
+                let remark = if user.status.disabled { " (disabled)" } else { "" };
                 let name = config.logon_name(scope.connection, &user.account);
                 self.names.push(config.general.personal_data.account_name(&name).into_owned() + remark);
             }

@@ -74,7 +74,7 @@ fn enabled_views(
 ) -> Option<DirectoryMatches> {
     let id = config.user_id(&account.record.user);
     let views: Vec<_> = found.iter().filter(|(_, other)| config.user_id(&other.record.user) == id).collect();
-    if !views.iter().any(|(is_named, view)| *is_named && !view.record.status.disabled) {
+    if !views.iter().any(|(is_named, view)| *is_named && !view.record.status.is_closed()) {
         return None;
     }
     DirectoryMatches::new(ports, views.into_iter().map(|(_, view)| view.clone()))

@@ -2,14 +2,17 @@
 
 use super::Api;
 use crate::fakes::{Controller, config, policy};
+use crate::helpdesk_tasks::by_method::edit_policy;
 use passquorum_domain::config::ConfigChange;
+use passquorum_domain::policy::preset::PolicyPreset;
 use passquorum_domain::policy::profile::{AttributeVersion, DirectoryProfile, RequirementsDigest};
 use passquorum_domain::policy::qa::QaProfile;
+use passquorum_domain::policy::workflow::Workflow;
 use passquorum_domain::ports::Vault as _;
 use passquorum_domain::state::audit::{AuditEvent, ProfileTask};
 use passquorum_domain::state::token::ApiScope;
 use passquorum_domain::types::blob::Blob;
-use passquorum_domain::types::ids::{ConnectionId, KeyedHash};
+use passquorum_domain::types::ids::{ConnectionId, KeyedHash, WorkflowId};
 use passquorum_domain::types::sealed::{KeyPurpose, Sealed};
 use passquorum_sites::{RegisteredProfile, seal_profile};
 use serde_json::{Value, json};
@@ -429,6 +432,23 @@ async fn damaged_answers_are_refused_and_doubtful_ones_get_a_warning() {
     }
     let lines = api.task("/api/v1/profiles/import", json!({ "people": [person("alice", "1987.0")] })).await;
     assert!(lines[0]["warnings"][0].as_str().unwrap().starts_with("people[0].answers[3]: "));
+}
+
+#[tokio::test]
+async fn an_import_warns_while_the_policy_asks_no_questions() {
+    let api = Api::new();
+    api.world.raise();
+    let mut numbers = 900..;
+    edit_policy(&api.world, |policy| {
+        policy.workflows = Workflow::defaults(|| WorkflowId(Uuid::from_u128(numbers.next().unwrap())));
+        PolicyPreset::Standard.apply(policy, false);
+    });
+    for (last_day, warns) in [(None, true), (Some("2999-01-01"), false), (Some("2001-01-01"), true)] {
+        let last_day = serde_json::from_value(json!(last_day)).unwrap();
+        edit_policy(&api.world, |policy| policy.methods.as_mut().unwrap().questions_until = last_day);
+        let last = api.bring(&[person("alice", "walnut")], json!({ "dry_run": true })).await;
+        assert_eq!(last["warnings"].to_string().contains("questions_until"), warns, "{last}");
+    }
 }
 
 #[tokio::test]

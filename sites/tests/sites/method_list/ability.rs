@@ -4,11 +4,13 @@ use super::*;
 use crate::fakes::Controller;
 use crate::services::{NUMBER, play};
 use crate::size::sample;
+use passquorum_domain::directory::UserRecord;
 use passquorum_domain::policy::workflow::WorkflowKind;
 use passquorum_sites::PeerAddress;
 use passquorum_sites_engine::configuration::consequences;
 use passquorum_sites_engine::profiles::explanation::{self, PolicyExplanation};
 use passquorum_sites_engine::profiles::reset_ability::ResetAbility;
+use passquorum_sites_engine::profiles::reset_obstacle::ResetObstacle;
 use passquorum_sites_engine::profiles::user_count::{self, PolicyCount};
 
 const OFFICE: [u8; 4] = [10, 1, 2, 3];
@@ -197,4 +199,60 @@ async fn the_verdict_names_methods_that_are_not_enough_alone_outside() {
     assert!(!find(&mut operator, "alice").await.html.contains(text));
     set_networks(&world);
     assert!(find(&mut operator, "alice").await.html.contains(text));
+}
+
+/// Each row has what is wrong with the account, the obstacle, and the user's row in reports.
+#[tokio::test]
+async fn an_obstacle_of_the_account_shows_wherever_a_reset_is_promised() {
+    type Edit = fn(&mut UserRecord);
+    let cases: [(Edit, Option<ResetObstacle>, Option<&str>); 6] = [
+        (|_| {}, None, Some("Registered")),
+        (|user| (user.status.expired, user.status.not_yet_valid) = (true, true), None, Some("Registered")),
+        (|user| user.status.expired = true, Some(ResetObstacle::Expired), None),
+        (|user| user.status.disabled = true, Some(ResetObstacle::Disabled), None),
+        (
+            |user| user.status.smart_card_required = true,
+            Some(ResetObstacle::SmartCard),
+            Some("needs a smart card"),
+        ),
+        (|user| user.email = None, Some(ResetObstacle::NoNotification), Some("email cannot be sent")),
+    ];
+    for (edit, obstacle, row) in cases {
+        let world = world(PolicyPreset::Standard);
+        enable_email(&world, NoticeRecipients { user: true, administrators: false });
+        let (mut registration, _) = overview(&world, "alice", "Alice-0ld-Secret").await;
+        let mut codes = add_codes(&mut registration).await;
+        edit_policy(&world, |policy| policy.safeguards.require_notification = true);
+        world.directory.edit("alice", |user| edit(&mut user.record));
+        let can_reset = obstacle.is_none();
+        let is_promised = registration.get(STEP).await.html.contains("You have enough methods");
+        assert_eq!(is_promised, can_reset, "{obstacle:?}");
+        assert_eq!(read_ability(&world, "alice").await.obstacle, obstacle);
+        let explained =
+            explanation::explain(&world.ports(), &LoginName::parse("alice").unwrap()).await.unwrap();
+        let PolicyExplanation::One { verdict, .. } = explained else { panic!("{obstacle:?}") };
+        assert_eq!((verdict.can_reset, verdict.obstacle), (can_reset, obstacle));
+        assert_eq!(count(&world).await.can_reset, u64::from(can_reset), "{obstacle:?}");
+
+        let mut admin = administrator(&world).await;
+        for (report, expected) in [("served-users", row), ("must-register", None)] {
+            admin.get(&format!("/admin/reports/show?report={report}")).await;
+            let file = admin.post("/admin/reports/show", &[("report", report), ("as", "csv")]).await.html;
+            let line = file.lines().find(|line| line.contains("alice"));
+            assert_eq!(
+                line.map(|line| expected.is_some_and(|text| line.contains(text))),
+                expected.map(|_| true),
+                "{file}"
+            );
+        }
+
+        let mut browser = Browser::new(world.node("n1"));
+        start(&mut browser, "forgot-password", "alice").await;
+        browser.post(STEP, &[("method", RECOVERY)]).await;
+        if browser.post(STEP, &[("code", &codes.pop().unwrap())]).await.heading() == METHODS {
+            browser.post(STEP, &[]).await;
+        }
+        browser.post(STEP, &[("new", "Maple-Harbour-Tulip-47"), ("confirm", "Maple-Harbour-Tulip-47")]).await;
+        assert_eq!(world.directory.user("alice").password != "Alice-0ld-Secret", can_reset, "{obstacle:?}");
+    }
 }

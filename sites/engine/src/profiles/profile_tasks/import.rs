@@ -14,15 +14,22 @@ use crate::users::UserMatch;
 use passquorum_domain::authentication::secret::{SecretError, SecurityAnswer};
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::directory::LoginName;
+use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::profile::RequirementsDigest;
 use passquorum_domain::policy::qa::{
     HashCost, NewAnswer, ProfileQuestion, QaPolicy, QaProfile, QuestionOrigin, SecurityQuestion,
 };
 use passquorum_domain::state::audit::ProfileTask;
 use passquorum_domain::types::error_code::ErrorCode;
+use passquorum_domain::types::ids::PolicyId;
+use passquorum_domain::types::time::Timestamp;
 use passquorum_text::eq_folded;
 use serde::Deserialize;
-use std::sync::Arc;
+use std::collections::BTreeSet;
+use std::sync::{Arc, Mutex, PoisonError};
+
+/// The start of the one warning that only a node can give.
+pub const UNUSED_ANSWERS_WARNING: &str = "the answers do not work under the policy";
 
 /// The answers of one user.
 #[derive(Deserialize)]
@@ -76,11 +83,32 @@ pub async fn import(
 ) -> Result<(), ProfileTaskError> {
     listener.progress.total = Some(profiles.len() as u64);
     listener.progress.warnings = find_warnings(&profiles);
+    let served_by = Mutex::default();
     for profiles in batches(profiles) {
-        let plan = |imported| plan_import(context, hashing, config, imported, replace);
+        let plan = |imported| plan_import(context, hashing, config, imported, replace, &served_by);
         context.run_batch(ProfileTask::Import, profiles, &mut listener, plan).await?;
     }
+    let served_by = served_by.into_inner().unwrap_or_else(PoisonError::into_inner);
+    let policies = config.policies.iter().filter(|policy| served_by.contains(&policy.id));
+    listener
+        .progress
+        .warnings
+        .extend(policies.filter_map(|policy| warn_of_unused_answers(policy, context.ports.now())));
     listener.finish().await
+}
+
+fn warn_of_unused_answers(policy: &ManagementPolicy, now: Timestamp) -> Option<String> {
+    let list = policy.methods.as_ref()?;
+    let asks_questions = list.offers_questions()
+        || list.questions_until.is_some_and(|last| !last.is_past(now))
+        || policy.enabled_activities().any(|step| step.question_settings().is_some());
+    (!asks_questions).then(|| {
+        format!(
+            "{UNUSED_ANSWERS_WARNING} {}, which asks no security questions. To accept them while users register other methods, set a \
+             last day in its setting methods.questions_until",
+            policy.name
+        )
+    })
 }
 
 fn find_warnings(profiles: &[ImportedProfile]) -> Vec<String> {
@@ -103,6 +131,7 @@ async fn plan_import(
     config: &RealmConfig,
     imported: ImportedProfile,
     replace: bool,
+    served_by: &Mutex<BTreeSet<PolicyId>>,
 ) -> Result<ProfileAction, ProfileTaskError> {
     let ImportedProfile { user: login, answers } = imported;
     let failed = |code, reason: String| {
@@ -121,6 +150,7 @@ async fn plan_import(
     let Some((policy, matched)) = users::find_serving_policy(config, &matches).await? else {
         return failed(ErrorCode::NotFound, "no policy serves this user".to_owned());
     };
+    served_by.lock().unwrap_or_else(PoisonError::into_inner).insert(policy.id);
     for (index, input) in answers.iter().enumerate() {
         if let Some(reason) = input.damage() {
             return failed(ErrorCode::BadInput, format!("answers[{index}]: {reason}"));

@@ -125,12 +125,17 @@ pub(super) async fn count_connection(
                 (rules, rules.listed_proofs(&state, &listed, subject, has_profile, is_staff, is_member))
             });
             let reset = reset.as_ref();
-            let can_reset = reset
+            let has_enough_methods = reset
                 .map_or(is_registered, |(rules, proofs)| rules.counts_as_registered(proofs, is_registered));
+            let obstacle =
+                reset.and_then(|(rules, proofs)| rules.find_obstacle(&state, listed.status, true, proofs));
+            let is_closed = listed.status.is_closed();
             let status = UserStatus {
+                obstacle,
                 registered: is_registered,
-                can_reset,
-                inside_only: can_reset
+                has_enough_methods,
+                inside_only: has_enough_methods
+                    && obstacle.is_none()
                     && reset.is_some_and(|(rules, proofs)| rules.ability(&state, proofs).missing().is_some()),
                 has_profile,
                 profile_only: has_profile && reset.is_some_and(|(_, proofs)| !proofs.has_factor()),
@@ -139,10 +144,9 @@ pub(super) async fn count_connection(
                     && index.and_then(outdated_for).is_some_and(|outdated| outdated.contains(&guid)),
                 locked: state.latest_lock_end(subject, now).is_some(),
             };
-            let is_counted =
-                !listed.is_disabled && tally.record(counts, config.user_id(&listed.user), index, status);
+            let is_counted = !is_closed && tally.record(counts, config.user_id(&listed.user), index, status);
             let name = || format!("{}\\{}", connection.alias, listed.account);
-            if list_mode == UserListMode::All && (is_counted || listed.is_disabled) {
+            if list_mode == UserListMode::All && (is_counted || is_closed) {
                 let list = if is_counted { &mut counts.census_users } else { &mut counts.disabled_users };
                 list.push(CensusUser {
                     subject,

@@ -110,7 +110,7 @@ async fn list_users(
             pages => pages?,
         };
         for listed in pages.next_page().await?.unwrap_or_default() {
-            if !listed.is_disabled && !scope.denied_ous.iter().any(|ou| listed.dn.is_within(ou)) {
+            if !listed.status.is_closed() && !scope.denied_ous.iter().any(|ou| listed.dn.is_within(ou)) {
                 found.push(listed.user);
             }
         }

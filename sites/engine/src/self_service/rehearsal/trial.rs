@@ -57,7 +57,7 @@ async fn try_reset(app: &App, user: &UserRef) -> Result<TrialOutcome, AppError> 
     let directory = ports.directories.open(user.connection).await?;
     let record = match directory.read_user(user).await {
         Err(error) if error.reason == DirectoryErrorKind::NotFound => return Ok(TrialOutcome::Skipped),
-        Ok(record) if record.status.disabled => return Ok(TrialOutcome::Skipped),
+        Ok(record) if record.status.is_closed() => return Ok(TrialOutcome::Skipped),
         record => record?,
     };
     let Some(name) = read_login_name(config, &*directory, &record).await? else {
