@@ -47,7 +47,7 @@ caught! {
     apply_reads_clock: "state-match", 0, "--unmixed";
     approve_own_task: "bulk-exact", 2, "--unmixed";
     bulk_skips_user: "bulk-exact", 2, "--unmixed";
-    challenge_of_any_run: "factor-once", 1958, "--unmixed";
+    challenge_of_any_run: "factor-once", 1964, "--unmixed";
     code_of_any_run: "code-in-its-run", 4949, "--unmixed";
     copy_skips_entry: "history-complete", 0, "--unmixed";
     count_after_check: "guesses-bounded", 62, "--unmixed";
@@ -69,16 +69,16 @@ caught! {
     no_request_dedup: "at-most-once", 1080, "--unmixed";
     panic_in_request: "no-panic", 0;
     promote_learner: "learners-refused", 0, "--unmixed";
-    read_without_read_index: "linearizability", 1206, "--unmixed";
+    read_without_read_index: "linearizability", 1215, "--unmixed";
     repeat_exchange: "asked-once", 1958, "--unmixed";
     replay_ticket: "one-change-per-ticket", 1958, "--unmixed";
-    reset_by_name: "reset-of-the-proved", 24976, "--unmixed";
-    reuse_app_code: "factor-once", 1958, "--unmixed";
+    reset_by_name: "reset-of-the-proved", 24994, "--unmixed";
+    reuse_app_code: "factor-once", 1964, "--unmixed";
     reuse_code: "code-in-its-run", 4949, "--unmixed";
     reuse_passcode: "passcode-once", 1958, "--unmixed";
-    reuse_recovery_code: "factor-once", 1958, "--unmixed";
+    reuse_recovery_code: "factor-once", 1964, "--unmixed";
     send_unclaimed: "mails-delivered", 1;
-    skip_vote_flush: "election-safety", 1561, "--unmixed";
+    skip_vote_flush: "election-safety", 1567, "--unmixed";
     snapshot_without_membership: "membership", 0, "--unmixed";
     stop_before_demotion: "standby-serves", 0;
 }
