@@ -17,7 +17,7 @@ readonly test_log=target/test.log
 
 # The suite NAME is the function suite_NAME.
 readonly standard_suites=(lints quick cli journeys failures grid upgrade licences advisories)
-readonly slow_suites=(faults e2e proxies operations rig laptop window windows full-size year features seeds slow-failures slow-grid)
+readonly slow_suites=(faults e2e proxies operations rig laptop window windows full-size large-domain year features seeds slow-failures slow-grid)
 # The tests of tests/tests/e2e that make up `journeys`. The suite `e2e` has the rest.
 readonly journeys=(
     attempts:: backup::a_scheduled factors:: first_password:: helpdesk_methods:: impostor:: journey:: mail_code::
@@ -221,7 +221,8 @@ suite_cli() { run_unprivileged --test cli --test processes --; }
 
 # These tests wait most of their time, so more of them are begun than there are processors.
 suite_journeys() { run_tests --test e2e -- --test-threads 4 "${journeys[@]}"; }
-suite_e2e() { run_tests --test e2e -- --test-threads 4 "${journeys[@]/#/--skip=}"; }
+suite_e2e() { run_tests --test e2e -- --test-threads 4 "${journeys[@]/#/--skip=}" --skip=large_domain::; }
+suite_large-domain() { run_tests --test e2e -- --show-output large_domain::; }
 
 suite_faults() {
     run_tests --test faults -- --test-threads 4 --skip upgrade::

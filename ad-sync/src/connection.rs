@@ -215,9 +215,9 @@ impl LdapConnection {
         self.is_reserved.load(Ordering::Relaxed)
     }
 
-    /// The same connection for a request with this deadline.
-    pub(crate) fn with_deadline(&self, deadline: Instant) -> Self {
-        Self { deadline: Some(deadline), ..self.clone() }
+    /// The same connection for a request with this deadline, or for a list, which has none.
+    pub(crate) fn with_deadline(&self, deadline: impl Into<Option<Instant>>) -> Self {
+        Self { deadline: deadline.into(), ..self.clone() }
     }
 
     /// The time limit for the next answer.

@@ -10,7 +10,7 @@ use crate::error::{self, LdapRequestError};
 use crate::kinds::active_directory::security::{self, CONTROL_ACCESS, SecurityDescriptor};
 use crate::users::dialect::{LdapDialect, ResponseOrigin};
 use crate::users::profile::{self, ProfileAttributes};
-use crate::users::{find, scope, time};
+use crate::users::{find, time};
 use crate::{container, kinds};
 use passquorum_domain::authentication::secret::Password;
 use passquorum_domain::directory::{DirectoryKind, DistinguishedName, LoginName, ObjectGuid, SearchFilter};
@@ -89,9 +89,7 @@ async fn run_task(
         }
         1 => {
             let user = find::read_user(dialect, connection, ORIGIN, USER_GUID).await?;
-            scope::read_memberships(dialect, connection, &user, &[dn("CN=Served")], &[dn("OU=Staff")])
-                .await
-                .map(drop)
+            dialect.read_memberships(connection, &user, &[dn("CN=Served")], &[dn("OU=Staff")]).await.map(drop)
         }
         2 => dialect.password_rules(connection, USER_GUID).await.map(drop),
         3 => dialect.password_ages(connection, USER_GUID).await.map(drop),

@@ -163,7 +163,7 @@ impl Directory for LdapsDirectory {
     ) -> Result<ScopeMemberships, DirectoryError> {
         self.pool
             .run("read groups", ControllerPreference::Named(&user.user.dc), |lease| async move {
-                scope::read_memberships(self.dialect, &lease.connection, user, groups, containers).await
+                self.dialect.read_memberships(&lease.connection, user, groups, containers).await
             })
             .await
     }
@@ -441,7 +441,8 @@ impl Directory for LdapsDirectory {
                 UserCursor::open(self.dialect, &lease.connection, &self.base, filter, &self.attributes)
                     .await?;
             // The first page is read here, where the pool can still try another controller.
-            let first_page = cursor.next_page(self.connection, lease.dc()).await?;
+            let first_page =
+                cursor.next_page(ResponseOrigin { connection: self.connection, dc: lease.dc() }).await?;
             Ok(LdapsUserPages { connection: self.connection, dc: lease.dc().to_owned(), cursor, first_page })
         });
         Ok(Box::new(request.await?))

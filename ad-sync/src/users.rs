@@ -6,6 +6,7 @@ pub(crate) mod dialect;
 pub(crate) mod find;
 pub(crate) mod identity;
 pub(crate) mod list;
+mod members;
 pub(crate) mod objects;
 pub(crate) mod profile;
 pub(crate) mod scope;

@@ -69,6 +69,7 @@ use passquorum_domain::state::token::ApiScope;
 use passquorum_sites_engine::app::App;
 use passquorum_sites_engine::app::source_limits::SourceLimits;
 use passquorum_sites_engine::ports::Ports;
+use passquorum_sites_engine::users::share_reads;
 use std::sync::Arc;
 
 pub use problem::ApiError;
@@ -132,7 +133,7 @@ async fn run_middleware(
     request.extensions_mut().insert(middleware.limits.clone());
     request.extensions_mut().insert(middleware.app.clone());
     let wants_object = single_object::is_preferred(request.headers());
-    let response = middleware.guard.handle(request, next).await;
+    let response = share_reads(middleware.guard.handle(request, next)).await;
     if wants_object { single_object::collect(response).await } else { response }
 }
 

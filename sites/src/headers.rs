@@ -170,7 +170,7 @@ async fn site_middleware(State(app): State<App>, mut request: Request, next: Nex
 /// The line has no path, since that may contain a name or a code.
 async fn run_logged(request: Request, next: Next) -> Response {
     let started = Instant::now();
-    let response = next.run(request).await;
+    let response = passquorum_sites_engine::users::share_reads(next.run(request)).await;
     tracing::debug!(
         status = response.status().as_u16(),
         elapsed_ms = request_log::elapsed_ms(started),

@@ -12,6 +12,7 @@ pub mod https;
 pub mod laptop;
 pub mod layout;
 pub mod ldap;
+pub mod ldap_meter;
 pub mod mail;
 pub mod openid;
 pub mod password_change;

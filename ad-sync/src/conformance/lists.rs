@@ -3,9 +3,9 @@
 use super::{
     ConformanceError, ConformanceResult, ConformanceSuite, expect_eq, expect_error, expect_ok, passed,
 };
-use passquorum_domain::directory::{DistinguishedName, ListedUser, UserRecord};
+use passquorum_domain::directory::{DistinguishedName, UserRecord};
 use passquorum_domain::policy::profile::{ProfileValue, RequirementsDigest};
-use passquorum_domain::ports::{DirectoryErrorKind, ProfileFilter, UserFilter};
+use passquorum_domain::ports::{DirectoryErrorKind, ListedUser, ProfileFilter, UserFilter};
 use passquorum_domain::types::blob::Blob;
 
 impl ConformanceSuite<'_> {
@@ -76,9 +76,19 @@ impl ConformanceSuite<'_> {
             }
             let filter = UserFilter { member_of: Some(group.clone()), ..self.all_users_filter() };
             expect_eq(rule, &self.count_occurrences(rule, &filter, &users).await?, &expected)?;
+
+            let filter = UserFilter { groups: vec![group.clone()], ..self.all_users_filter() };
+            let listed = self.collect_users(rule, &filter).await?;
+            let count_groups = |user| {
+                listed.iter().filter(|entry| is_same_user(entry, user)).map(|entry| entry.groups.len()).sum()
+            };
+            expect_eq("a list shows the same memberships", &Vec::from(users.map(count_groups)), &expected)?;
         }
         let rule = "a list of a missing group is an error";
         let missing_group = DistinguishedName::parse(&format!("CN=nothing-of-that-name,{parent}")).ok();
+        let filter = UserFilter { groups: Vec::from_iter(missing_group.clone()), ..self.all_users_filter() };
+        let unknown = expect_ok(rule, self.directory.list_users(&filter).await)?.unknown_groups().to_vec();
+        expect_eq("a list names the groups that it lacks", &unknown, &filter.groups)?;
         let filter = UserFilter { member_of: missing_group, ..self.all_users_filter() };
         expect_error(rule, self.directory.list_users(&filter).await.map(drop), DirectoryErrorKind::NotFound)?;
 
@@ -91,20 +101,16 @@ impl ConformanceSuite<'_> {
         expect_ok(rule, self.write_profile(user, Some(&profile), None).await)?;
         expect_eq(rule, &self.count_occurrences(rule, &filter, &users).await?, &vec![0, 0, 0])?;
 
-        let rule = "a list of profiles of other requirements contains exactly those with another digest";
-        let requirements = RequirementsDigest::OUTDATED;
-        let with_digest = ProfileValue { sealed: Blob::from(vec![7]), digest: Some(requirements) };
-        for (profile, digest, expected) in [
-            (&with_digest, requirements, vec![0, 0, 0]),
-            (&with_digest, RequirementsDigest::NONE, vec![1, 0, 0]),
-            (&profile, requirements, vec![0, 0, 0]),
-        ] {
-            let filter =
-                UserFilter { profile: ProfileFilter::DigestOtherThan(digest), ..self.all_users_filter() };
-            expect_ok(rule, self.write_profile(user, None, Some(profile)).await)?;
-            expect_eq(rule, &self.count_occurrences(rule, &filter, &users).await?, &expected)?;
-            expect_ok(rule, self.write_profile(user, Some(profile), None).await)?;
-        }
+        let rule = "a list with details has each profile";
+        let with_digest =
+            ProfileValue { sealed: Blob::from(vec![7]), digest: Some(RequirementsDigest::OUTDATED) };
+        expect_ok(rule, self.write_profile(user, None, Some(&with_digest)).await)?;
+        let listed =
+            self.collect_users(rule, &UserFilter { with_details: true, ..self.all_users_filter() }).await?;
+        let found =
+            listed.into_iter().find(|entry| is_same_user(entry, &ordinary)).and_then(|entry| entry.profile);
+        expect_ok(rule, self.write_profile(user, Some(&with_digest), None).await)?;
+        expect_eq(rule, &found, &Some(with_digest))?;
         passed("listed once")
     }
 }

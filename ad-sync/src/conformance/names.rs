@@ -153,6 +153,7 @@ impl ConformanceSuite<'_> {
             &ScopeMemberships {
                 member_of: vec![fixture.outer_group.clone()],
                 not_found: vec![missing],
+                ids: memberships.ids.clone(),
                 ..ScopeMemberships::default()
             },
         )?;
@@ -194,6 +195,7 @@ impl ConformanceSuite<'_> {
             &ScopeMemberships {
                 member_of: vec![parent, spelled],
                 not_found: vec![missing],
+                ids: memberships.ids.clone(),
                 ..ScopeMemberships::default()
             },
         )?;

@@ -25,17 +25,16 @@ impl ConformanceSuite<'_> {
         }
 
         let rule = "a list has the searched values on request only";
-        for (with_search_values, expected) in [(true, Some(fixture_user.email.clone())), (false, None)] {
+        for (attributes, expected) in [(["mail"].into(), Some(fixture_user.email.clone())), ([].into(), None)]
+        {
             let mut pages = expect_ok(
                 rule,
-                self.directory
-                    .list_users(&UserFilter { with_search_values, ..self.all_users_filter() })
-                    .await,
+                self.directory.list_users(&UserFilter { attributes, ..self.all_users_filter() }).await,
             )?;
             let mut emails = Vec::new();
             while let Some(page) = expect_ok(rule, pages.next_page().await)? {
                 let matching = page.into_iter().filter(|listed| listed.account == fixture_user.account);
-                emails.extend(matching.map(|listed| listed.search_values.get("mail").cloned()));
+                emails.extend(matching.map(|listed| listed.values.get("mail").cloned()));
             }
             expect_eq(rule, &emails, &vec![expected])?;
         }

@@ -163,12 +163,6 @@ pub(crate) fn without_prefix(attribute: &str, texts: &[&str]) -> String {
     format!("({attribute}=*)(!{})", with_prefix(attribute, texts))
 }
 
-/// Objects whose value begins with `text`, but not with `excluded`.
-pub(crate) fn with_prefix_except(attribute: &str, text: &str, excluded: &str) -> String {
-    let prefix_filter = |text: &str| format!("({attribute}={}*)", escape(text));
-    format!("(&{}(!{}))", prefix_filter(text), prefix_filter(excluded))
-}
-
 /// The schema's object for the attribute with this name.
 pub(crate) fn attribute_by_name(name: &str) -> String {
     format!("(lDAPDisplayName={})", escape(name))
@@ -216,6 +210,21 @@ pub(crate) fn user_by_guid(schema: &LdapSchema, guid: ObjectGuid) -> String {
         schema,
         &[equal(schema.attribute_name("objectGUID"), schema.guid_format.encode(guid))],
     )
+}
+
+/// The groups and containers with these DNs that meet the condition. OpenLDAP has no index of DNs, so there it matches their namesakes too.
+pub(crate) fn objects_by_name(schema: &LdapSchema, names: &[DistinguishedName], condition: &str) -> String {
+    if schema.is_microsoft() {
+        return format!(
+            "(&{}{condition})",
+            any_of(names.iter().map(|name| equal("distinguishedName", name.as_str())))
+        );
+    }
+    let named = |(class, attribute): (&str, &str)| {
+        let values = names.iter().filter_map(DistinguishedName::first_value);
+        format!("(&{class}{})", any_of(values.map(|value| equal(attribute, value))))
+    };
+    format!("(&(|{}{}){condition})", named(schema.groups), named(schema.containers))
 }
 
 pub(crate) fn objects_by_guid(schema: &LdapSchema, ids: &[ObjectGuid]) -> String {

@@ -18,7 +18,7 @@ use crate::connection::{LdapConnection, LdapEntry};
 use crate::error::LdapRequestError;
 use crate::pool::ControllerLease;
 use crate::users::dialect::{
-    AccountState, GroupMembers, LdapDialect, NewAttributes, ResponseOrigin, RightsCheckParams, StatePart,
+    AccountState, DirectMembers, LdapDialect, NewAttributes, ResponseOrigin, RightsCheckParams, StatePart,
     TestAccounts, TestUser, member_values, single_valued,
 };
 use passquorum_async_methods::async_methods;
@@ -54,18 +54,31 @@ impl LdapDialect for ActiveDirectory {
     async fn read_memberships(
         &self,
         connection: &LdapConnection,
-        guid: ObjectGuid,
+        user: &UserRecord,
         groups: &[DistinguishedName],
+        containers: &[DistinguishedName],
     ) -> Result<ScopeMemberships, LdapRequestError> {
-        groups::read_memberships(connection, guid, groups).await
+        groups::read_memberships(connection, user, groups, containers).await
     }
 
-    async fn group_members(
+    async fn direct_members(
         &self,
         connection: &LdapConnection,
         group: &DistinguishedName,
-    ) -> Result<GroupMembers, LdapRequestError> {
-        groups::members_filter(connection, group).await.map(GroupMembers::Filter)
+    ) -> Result<Option<DirectMembers>, LdapRequestError> {
+        groups::read_members(connection, group).await
+    }
+
+    async fn members_filter(
+        &self,
+        connection: &LdapConnection,
+        group: &DistinguishedName,
+    ) -> Result<Option<String>, LdapRequestError> {
+        groups::members_filter(connection, group).await.map(Some)
+    }
+
+    fn is_protected(&self, entry: &LdapEntry) -> bool {
+        groups::is_protected(entry)
     }
 
     async fn check_password(

@@ -14,7 +14,7 @@ use crate::connection::{AttributeChange, LdapConnection, LdapEntry, filter, guid
 use crate::error::LdapRequestError;
 use crate::pool::ControllerLease;
 use crate::users::dialect::{
-    AccountState, GroupMembers, LdapDialect, NewAttributes, ResponseOrigin, RightsCheckParams, StatePart,
+    AccountState, DirectMembers, LdapDialect, NewAttributes, ResponseOrigin, RightsCheckParams, StatePart,
     TestAccounts, TestUser, member_values, single_valued,
 };
 use crate::users::{find, identity, time};
@@ -23,7 +23,7 @@ use passquorum_async_methods::async_methods;
 use passquorum_domain::authentication::secret::Password;
 use passquorum_domain::directory::{
     AccountStatus, DirectoryKind, DistinguishedName, DomainLockout, DomainPasswordAges, DomainPasswordRules,
-    ObjectGuid,
+    ObjectGuid, UserRecord,
 };
 use passquorum_domain::policy::scope::ScopeMemberships;
 use passquorum_domain::ports::logon_state::AccountObstacles;
@@ -94,18 +94,31 @@ impl LdapDialect for AdLds {
     async fn read_memberships(
         &self,
         connection: &LdapConnection,
-        guid: ObjectGuid,
+        user: &UserRecord,
         groups: &[DistinguishedName],
+        containers: &[DistinguishedName],
     ) -> Result<ScopeMemberships, LdapRequestError> {
-        groups::read_memberships(connection, guid, groups).await
+        groups::read_memberships(connection, user, groups, containers).await
     }
 
-    async fn group_members(
+    async fn direct_members(
         &self,
         connection: &LdapConnection,
         group: &DistinguishedName,
-    ) -> Result<GroupMembers, LdapRequestError> {
-        groups::members_filter(connection, group).await.map(GroupMembers::Filter)
+    ) -> Result<Option<DirectMembers>, LdapRequestError> {
+        groups::read_members(connection, group).await
+    }
+
+    async fn members_filter(
+        &self,
+        connection: &LdapConnection,
+        group: &DistinguishedName,
+    ) -> Result<Option<String>, LdapRequestError> {
+        groups::members_filter(connection, group).await.map(Some)
+    }
+
+    fn is_protected(&self, entry: &LdapEntry) -> bool {
+        groups::is_protected(entry)
     }
 
     async fn check_password(

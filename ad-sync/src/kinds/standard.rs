@@ -16,14 +16,14 @@ use crate::connection::{LdapConnection, LdapEntry, filter};
 use crate::error::LdapRequestError;
 use crate::pool::ControllerLease;
 use crate::users::dialect::{
-    AccountState, GroupMembers, LdapDialect, NewAttributes, ResponseOrigin, RightsCheckParams, StatePart,
+    AccountState, DirectMembers, LdapDialect, NewAttributes, ResponseOrigin, RightsCheckParams, StatePart,
     TestAccounts, TestUser, member_values, single_valued,
 };
 use crate::users::find;
 use passquorum_async_methods::async_methods;
 use passquorum_domain::authentication::secret::Password;
 use passquorum_domain::directory::{
-    DistinguishedName, DomainLockout, DomainPasswordAges, DomainPasswordRules, ObjectGuid,
+    DistinguishedName, DomainLockout, DomainPasswordAges, DomainPasswordRules, ObjectGuid, UserRecord,
 };
 use passquorum_domain::policy::scope::ScopeMemberships;
 use passquorum_domain::ports::{
@@ -61,18 +61,19 @@ impl LdapDialect for StandardDialect {
     async fn read_memberships(
         &self,
         connection: &LdapConnection,
-        guid: ObjectGuid,
+        user: &UserRecord,
         groups: &[DistinguishedName],
+        containers: &[DistinguishedName],
     ) -> Result<ScopeMemberships, LdapRequestError> {
-        groups::read_memberships(connection, guid, groups).await
+        groups::read_memberships(connection, user, groups, containers).await
     }
 
-    async fn group_members(
+    async fn direct_members(
         &self,
         connection: &LdapConnection,
         group: &DistinguishedName,
-    ) -> Result<GroupMembers, LdapRequestError> {
-        groups::read_members(connection, group).await.map(GroupMembers::Known)
+    ) -> Result<Option<DirectMembers>, LdapRequestError> {
+        groups::read_members(connection, group).await
     }
 
     async fn check_password(

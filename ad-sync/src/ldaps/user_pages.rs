@@ -1,10 +1,11 @@
 //! Reads a list of users page by page.
 
 use crate::error;
+use crate::users::dialect::ResponseOrigin;
 use crate::users::list::UserCursor;
 use passquorum_async_methods::async_methods;
-use passquorum_domain::directory::ListedUser;
-use passquorum_domain::ports::{DirectoryError, UserPages};
+use passquorum_domain::directory::DistinguishedName;
+use passquorum_domain::ports::{DirectoryError, ListedUser, UserPages};
 use passquorum_domain::types::ids::ConnectionId;
 
 /// A list of users. All its pages come over the connection on which it began.
@@ -21,7 +22,11 @@ impl UserPages for LdapsUserPages {
         if let Some(first) = self.first_page.take() {
             return Ok(Some(first));
         }
-        let page = self.cursor.next_page(self.connection, &self.dc).await;
+        let page = self.cursor.next_page(ResponseOrigin { connection: self.connection, dc: &self.dc }).await;
         page.map_err(|error| error::from_request_error(&self.dc, "list users", error))
+    }
+
+    fn unknown_groups(&self) -> &[DistinguishedName] {
+        &self.cursor.unknown_groups
     }
 }

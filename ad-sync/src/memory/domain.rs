@@ -3,14 +3,18 @@
 use super::MemoryResult;
 use super::account::{MemoryPolicy, MemoryUser, StoredPassword};
 use super::objects::{DirectoryEvent, ObjectTree, follow_rename};
+use passquorum_async_methods::async_methods;
 use passquorum_domain::directory::{
-    ComputerAccount, ComputerName, DistinguishedName, ForeignMembers, ListedUser, LockoutPolicy, LoginName,
-    ObjectGuid, PersonQuery, UserRecord, implicit_upn,
+    ComputerAccount, ComputerName, DistinguishedName, ForeignMembers, LockoutPolicy, LoginName, ObjectGuid,
+    PersonQuery, UserRecord, implicit_upn,
 };
 use passquorum_domain::policy::scope::ScopeMemberships;
-use passquorum_domain::ports::{DirectoryErrorKind, ObjectKind, ProfileFilter, UserFilter, UserLookup};
+use passquorum_domain::ports::{
+    DirectoryError, DirectoryErrorKind, ListedUser, ObjectKind, ProfileFilter, UserFilter, UserLookup,
+    UserPages,
+};
 use passquorum_domain::types::time::{Span, Timestamp};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 pub struct MemoryDomain<P = String> {
     pub policy: MemoryPolicy,
@@ -205,6 +209,8 @@ impl<P: StoredPassword> MemoryDomain<P> {
         for container in containers {
             memberships.add(container, self.exists(container).then(|| record.dn.is_within(container)));
         }
+        let names = groups.iter().chain(containers);
+        memberships.ids = names.filter_map(|name| Some((name.clone(), self.objects.id_of(name)?))).collect();
         Ok(memberships)
     }
 
@@ -220,7 +226,7 @@ impl<P: StoredPassword> MemoryDomain<P> {
         ComputerAccount { is_member, ..computer.clone() }
     }
 
-    pub(super) fn list_users(&self, filter: &UserFilter, now: Timestamp) -> MemoryResult<Vec<ListedUser>> {
+    pub(super) fn list_users(&self, filter: &UserFilter, now: Timestamp) -> MemoryResult<MemoryPages> {
         if filter
             .member_of
             .as_ref()
@@ -239,27 +245,52 @@ impl<P: StoredPassword> MemoryDomain<P> {
                         user.profile.is_some()
                     }
                     ProfileFilter::InFormerAttribute => user.has_former,
-                    ProfileFilter::DigestOtherThan(digest) => user
-                        .profile
-                        .as_ref()
-                        .and_then(|profile| profile.digest)
-                        .is_some_and(|stored| stored != digest),
                 }
         });
-        Ok(users.map(|user| self.to_listed(user, filter, now)).collect())
+        let page = Some(users.map(|user| self.to_listed(user, filter, now)).collect());
+        let mut unknown_groups = filter.groups.clone();
+        unknown_groups.retain(|group| !self.objects.contains(group, Some(ObjectKind::Group)));
+        Ok(MemoryPages { page, unknown_groups })
     }
 
     fn to_listed(&self, user: &MemoryUser<P>, filter: &UserFilter, now: Timestamp) -> ListedUser {
         let record = user.to_record(&self.policy, now);
+        let user_groups =
+            if filter.groups.is_empty() { BTreeSet::new() } else { self.objects.expand(&user.groups) };
+        let values =
+            filter.attributes.iter().filter_map(|name| Some((*name, self.attribute(user, name)?.to_owned())));
         ListedUser {
             created: user.created,
-            password_expires: user.password_expires.filter(|_| filter.with_expiry),
-            password_set: record.password_set.filter(|_| filter.with_expiry),
-            status: if filter.with_disabled_flag { record.status } else { Default::default() },
-            search_values: (filter.search_attributes().into_iter())
-                .filter_map(|name| Some((name, self.attribute(user, name)?.to_owned())))
+            password_expires: user.password_expires.filter(|_| filter.with_details),
+            password_set: record.password_set.filter(|_| filter.with_details),
+            status: if filter.with_details { record.status } else { Default::default() },
+            is_protected: user.is_protected && filter.with_details,
+            profile: user.profile.clone().filter(|_| filter.with_details),
+            values: values.collect(),
+            groups: filter
+                .groups
+                .iter()
+                .filter(|group| user_groups.contains(&group.normalized()))
+                .cloned()
                 .collect(),
             ..ListedUser::from(record)
         }
+    }
+}
+
+/// A list with one page.
+pub(super) struct MemoryPages {
+    page: Option<Vec<ListedUser>>,
+    unknown_groups: Vec<DistinguishedName>,
+}
+
+#[async_methods]
+impl UserPages for MemoryPages {
+    async fn next_page(&mut self) -> Result<Option<Vec<ListedUser>>, DirectoryError> {
+        Ok(self.page.take())
+    }
+
+    fn unknown_groups(&self) -> &[DistinguishedName] {
+        &self.unknown_groups
     }
 }

@@ -387,7 +387,7 @@ impl<H: DomainHost> Directory for MemoryDirectory<H> {
         let users = self
             .read("list users", ReadKind::Plain, move |domain, now| domain.list_users(&filter, now))
             .await?;
-        Ok(Box::new(vec![users].into_iter()))
+        Ok(Box::new(users))
     }
 
     async fn find_computer(

@@ -9,7 +9,7 @@ use passquorum_async_methods::async_methods;
 use passquorum_domain::authentication::secret::Password;
 use passquorum_domain::directory::{
     AccountStatus, AccountUse, AdSite, DistinguishedName, DomainLockout, DomainPasswordAges,
-    DomainPasswordRules, LockoutPolicy, NormalizedDn, ObjectGuid, UserRecord,
+    DomainPasswordRules, LockoutPolicy, ObjectGuid, UserRecord,
 };
 use passquorum_domain::policy::scope::ScopeMemberships;
 use passquorum_domain::ports::logon_state::AccountObstacles;
@@ -18,7 +18,6 @@ use passquorum_domain::ports::{
 };
 use passquorum_domain::types::ids::ConnectionId;
 use passquorum_domain::types::time::Timestamp;
-use std::collections::BTreeSet;
 
 /// The domain connection and the controller that an answer comes from.
 #[derive(Clone, Copy)]
@@ -44,20 +43,15 @@ pub(crate) struct AccountState {
     pub(crate) obstacles: AccountObstacles,
 }
 
-/// The members of a group, with those of the groups in it.
-pub(crate) enum GroupMembers {
-    /// The server finds them by this filter.
-    Filter(String),
-    Known(KnownMembers),
-}
-
+/// What a group's own entry says of its members.
 #[derive(Default)]
-pub(crate) struct KnownMembers {
-    pub(crate) names: BTreeSet<NormalizedDn>,
+pub(crate) struct DirectMembers {
+    /// Users and groups.
+    pub(crate) names: Vec<String>,
     /// The values of `memberUid`, which servers compare with case (RFC 2307).
-    pub(crate) accounts: BTreeSet<String>,
-    /// The values of `gidNumber` that make one of the groups a user's primary group.
-    pub(crate) gid_numbers: BTreeSet<i64>,
+    pub(crate) accounts: Vec<String>,
+    /// The value of `primaryGroupID` or `gidNumber` that makes it a user's primary group.
+    pub(crate) number: Option<i64>,
 }
 
 /// The account and the objects whose rights to check.
@@ -89,15 +83,31 @@ pub(crate) trait LdapDialect: TestAccounts + Send + Sync {
     async fn read_memberships(
         &self,
         connection: &LdapConnection,
-        guid: ObjectGuid,
+        user: &UserRecord,
         groups: &[DistinguishedName],
+        containers: &[DistinguishedName],
     ) -> Result<ScopeMemberships, LdapRequestError>;
 
-    async fn group_members(
+    /// `None` if the group is missing, or its members cannot be read.
+    async fn direct_members(
         &self,
         connection: &LdapConnection,
         group: &DistinguishedName,
-    ) -> Result<GroupMembers, LdapRequestError>;
+    ) -> Result<Option<DirectMembers>, LdapRequestError>;
+
+    /// `None` if the server cannot search for the members of nested groups.
+    async fn members_filter(
+        &self,
+        _: &LdapConnection,
+        _group: &DistinguishedName,
+    ) -> Result<Option<String>, LdapRequestError> {
+        Ok(None)
+    }
+
+    /// Whether the server protects this user, or the members of this group. The entry has `objectSid` and `adminCount`.
+    fn is_protected(&self, _: &LdapEntry) -> bool {
+        false
+    }
 
     async fn check_password(
         &self,

@@ -3,16 +3,16 @@
 //! All pages of a list come over one connection, since another controller cannot continue the list. When the list
 //! breaks off, the caller starts a new one.
 
-use super::dialect::{AccountState, GroupMembers, KnownMembers, LdapDialect, StatePart};
+use super::dialect::{AccountState, LdapDialect, ResponseOrigin, StatePart};
+use super::members::{self, DnHash, GroupMembers, GroupTree};
 use crate::connection::{LdapConnection, LdapEntry, MAX_PAGE_SIZE, filter};
 use crate::error::LdapRequestError;
 use crate::users::profile::{self, ProfileAttributes};
 use crate::users::time;
-use passquorum_domain::directory::PersonQuery;
-use passquorum_domain::directory::{DistinguishedName, ListedUser, UserRef};
-use passquorum_domain::ports::{DirectoryErrorKind, ProfileFilter, UserFilter};
-use passquorum_domain::types::ids::ConnectionId;
+use passquorum_domain::directory::{DistinguishedName, PersonQuery, UserRef};
+use passquorum_domain::ports::{DirectoryErrorKind, ListedUser, ProfileFilter, UserFilter};
 use std::collections::BTreeSet;
+use std::slice;
 
 /// The most pages without a user in one list. Missing rights can make some pages empty; a broken controller could send
 /// them endlessly.
@@ -22,18 +22,19 @@ const MAX_EMPTY_PAGES: u32 = 1000;
 pub(crate) struct UserCursor {
     dialect: &'static dyn LdapDialect,
     /// The users to keep, if the filter finds more.
-    members: Option<KnownMembers>,
+    members: Option<GroupMembers>,
+    groups: Vec<(DistinguishedName, GroupMembers)>,
+    pub(crate) unknown_groups: Vec<DistinguishedName>,
+    protected: GroupMembers,
     connection: LdapConnection,
     base: DistinguishedName,
     filter: String,
     /// The place where the next page begins.
     position: ListPosition,
     empty_pages: u32,
-    /// Whether to read when each password was set and expires.
-    with_expiry: bool,
-    with_disabled_flag: bool,
-    is_sample: bool,
-    search_attributes: Vec<&'static str>,
+    with_details: bool,
+    values: BTreeSet<&'static str>,
+    profiles: ProfileAttributes,
 }
 
 enum ListPosition {
@@ -51,13 +52,17 @@ impl UserCursor {
         user_filter: &UserFilter,
         profiles: &ProfileAttributes,
     ) -> Result<Self, LdapRequestError> {
+        let connection = &connection.with_deadline(None);
         let mut conditions = Vec::new();
         let mut position = ListPosition::Start;
         let mut members = None;
         if let Some(group) = &user_filter.member_of {
-            match dialect.group_members(connection, group).await? {
-                GroupMembers::Filter(filter) => conditions.push(filter),
-                GroupMembers::Known(group_members) => members = Some(group_members),
+            if let Some(filter) = dialect.members_filter(connection, group).await? {
+                conditions.push(filter);
+            } else {
+                let found =
+                    GroupTree::read(dialect, connection).await?.members(slice::from_ref(group)).await?;
+                members = Some(found.ok_or(LdapRequestError::Reason(DirectoryErrorKind::NotFound))?);
             }
         }
         match user_filter.profile {
@@ -72,10 +77,6 @@ impl UserCursor {
                 Some(former) => conditions.push(profile::presence_filter(former)),
                 None => position = ListPosition::End,
             },
-            ProfileFilter::DigestOtherThan(digest) => {
-                let filters = profiles.names().map(|name| profile::other_digest_filter(name, digest));
-                conditions.push(filter::any_of(filters));
-            }
         }
         conditions.extend(user_filter.foreign_value_in.as_deref().map(profile::foreign_value_filter));
         let base = match &user_filter.base {
@@ -86,47 +87,66 @@ impl UserCursor {
             None => base.clone(),
         };
         let filter = filter::users_where(connection.schema(), &conditions);
-        let with_expiry = user_filter.with_expiry;
-        let search_attributes = user_filter.search_attributes();
-        Ok(Self {
+        let mut cursor = Self {
             dialect,
             members,
+            groups: Vec::new(),
+            unknown_groups: Vec::new(),
+            protected: GroupMembers::default(),
             connection: connection.clone(),
             base,
             filter,
             position,
             empty_pages: 0,
-            with_expiry,
-            with_disabled_flag: user_filter.with_disabled_flag,
-            is_sample: user_filter.is_sample,
-            search_attributes,
-        })
+            with_details: user_filter.with_details,
+            values: user_filter.attributes.clone(),
+            profiles: profiles.clone(),
+        };
+        if !user_filter.groups.is_empty() || (user_filter.with_details && connection.schema().is_microsoft())
+        {
+            let tree = GroupTree::read(dialect, connection).await?;
+            for group in &user_filter.groups {
+                match tree.members(slice::from_ref(group)).await? {
+                    Some(members) => cursor.groups.push((group.clone(), members)),
+                    None => cursor.unknown_groups.push(group.clone()),
+                }
+            }
+            cursor.protected = tree.members(&tree.protected).await?.unwrap_or_default();
+        }
+        Ok(cursor)
+    }
+
+    fn attributes(&self) -> Vec<&str> {
+        let mut attributes = BTreeSet::from(["objectGUID", "sAMAccountName", "whenCreated"]);
+        attributes.extend(&self.values);
+        if self.with_details {
+            attributes.extend(self.dialect.state_attributes(StatePart::Expiry));
+            attributes.extend(self.profiles.names());
+            attributes.extend(
+                ["objectSid", "adminCount"].iter().filter(|_| self.connection.schema().is_microsoft()),
+            );
+        }
+        if self.with_details || self.members.is_some() || !self.groups.is_empty() {
+            attributes.extend(members::user_attributes(&self.connection));
+        }
+        Vec::from_iter(attributes)
     }
 
     /// The next page; `None` after the last.
     pub(crate) async fn next_page(
         &mut self,
-        connection: ConnectionId,
-        dc: &str,
+        origin: ResponseOrigin<'_>,
     ) -> Result<Option<Vec<ListedUser>>, LdapRequestError> {
         let cookie = match std::mem::replace(&mut self.position, ListPosition::End) {
             ListPosition::Start => Vec::new(),
             ListPosition::After(cookie) => cookie,
             ListPosition::End => return Ok(None),
         };
-        let required = ["objectGUID", "sAMAccountName", "whenCreated"];
-        // A computed attribute costs the controller time for each user.
-        let is_needed =
-            |name: &&str| self.with_expiry || (self.with_disabled_flag && !name.ends_with("Computed"));
-        let optional = self.dialect.state_attributes(StatePart::Expiry).iter().copied().filter(is_needed);
-        let optional = optional.chain(self.members.as_ref().map(|_| "gidNumber"));
-        let attributes = required.into_iter().chain(optional).chain(self.search_attributes.iter().copied());
-        let attributes = Vec::from_iter(attributes.collect::<BTreeSet<&str>>());
         let page = self
             .connection
-            .search_page(self.base.as_str(), &self.filter, &attributes, MAX_PAGE_SIZE, cookie)
+            .search_page(self.base.as_str(), &self.filter, &self.attributes(), MAX_PAGE_SIZE, cookie)
             .await?;
-        if !page.cookie.is_empty() && !self.is_sample {
+        if !page.cookie.is_empty() {
             self.connection.reserve();
             self.position = ListPosition::After(page.cookie);
         }
@@ -137,73 +157,66 @@ impl UserCursor {
             return Err(LdapRequestError::NotDone);
         }
         let mut users = page.entries;
-        users.retain(|user| self.members.as_ref().is_none_or(|members| is_member(user, members)));
-        let states = if self.with_expiry || self.with_disabled_flag {
+        if let Some(members) = &self.members {
+            users.retain(|user| {
+                DistinguishedName::parse(user.dn()).is_ok_and(|dn| members.contains(user, DnHash::of(&dn)))
+            });
+        }
+        let states = if self.with_details {
             self.dialect.account_states(&self.connection, &users).await?
         } else {
             vec![AccountState::default(); users.len()]
         };
-        Ok(Some(
-            users
-                .iter()
-                .zip(states)
-                .filter_map(|(user, state)| {
-                    to_listed_user(user, state, connection, dc, &self.search_attributes)
-                })
-                .collect(),
-        ))
+        let mut listed = Vec::new();
+        for (user, state) in users.iter().zip(states) {
+            // One broken object must not end a task for all others.
+            match self.to_listed_user(user, state, origin) {
+                Some(user) => listed.push(user),
+                None => tracing::warn!(
+                    dn = user.dn(),
+                    "left a user out of a list: their account name or GUID cannot be read"
+                ),
+            }
+        }
+        Ok(Some(listed))
     }
-}
 
-fn is_member(user: &LdapEntry, members: &KnownMembers) -> bool {
-    DistinguishedName::parse(user.dn()).is_ok_and(|dn| members.names.contains(&dn.normalized()))
-        || user.texts("sAMAccountName").iter().any(|account| members.accounts.contains(account))
-        || user.number("gidNumber").is_some_and(|number| members.gid_numbers.contains(&number))
-}
-
-/// Of the aliases it is all email addresses, with a space between two.
-fn search_value(entry: &LdapEntry, name: &str) -> Option<String> {
-    if name != PersonQuery::ALIAS_ATTRIBUTE {
-        return entry.text(name).map(str::to_owned);
-    }
-    let aliases = entry.texts(name).iter().filter_map(|alias| alias.split_once(':'));
-    let addresses: Vec<_> =
-        aliases.filter(|(kind, _)| kind.eq_ignore_ascii_case("smtp")).map(|(_, address)| address).collect();
-    (!addresses.is_empty()).then(|| addresses.join(" "))
-}
-
-/// Leaves out a user who cannot be read, so that one broken object does not end a task for all others.
-fn to_listed_user(
-    entry: &LdapEntry,
-    state: AccountState,
-    connection: ConnectionId,
-    dc: &str,
-    search_attributes: &[&'static str],
-) -> Option<ListedUser> {
-    let read = || {
-        let user = UserRef { connection, guid: entry.guid()?, dc: dc.to_owned() };
+    fn to_listed_user(
+        &self,
+        entry: &LdapEntry,
+        state: AccountState,
+        origin: ResponseOrigin<'_>,
+    ) -> Option<ListedUser> {
         let dn = DistinguishedName::parse(entry.dn()).ok()?;
+        let hash = DnHash::of(&dn);
+        let groups = self.groups.iter().filter(|(_, members)| members.contains(entry, hash));
         let is_enabled = !state.status.disabled;
         Some(ListedUser {
-            user,
+            user: UserRef { connection: origin.connection, guid: entry.guid()?, dc: origin.dc.to_owned() },
             dn,
             account: entry.text("sAMAccountName")?.to_owned(),
             created: entry.text("whenCreated").and_then(time::parse_generalized),
             password_expires: state.password_expires.filter(|_| is_enabled),
             password_set: state.password_set.filter(|_| is_enabled && state.can_require_change),
             status: state.status,
-            search_values: search_attributes
-                .iter()
-                .filter_map(|name| Some((*name, search_value(entry, name)?)))
-                .collect(),
+            is_protected: self.dialect.is_protected(entry) || self.protected.contains(entry, hash),
+            profile: self.profiles.find_in(entry),
+            values: self.values.iter().filter_map(|name| Some((*name, value(entry, name)?))).collect(),
+            groups: groups.map(|(name, _)| name.clone()).collect(),
         })
-    };
-    let listed = read();
-    if listed.is_none() {
-        tracing::warn!(
-            dn = entry.dn(),
-            "left a user out of a list: their account name or GUID cannot be read"
-        );
     }
-    listed
+}
+
+/// Of the aliases it is all email addresses, with a space between two.
+fn value(entry: &LdapEntry, name: &str) -> Option<String> {
+    match name {
+        "mail" => entry.email(),
+        PersonQuery::ALIAS_ATTRIBUTE => {
+            let aliases = entry.texts(name).iter().filter_map(|alias| alias.split_once(':'));
+            let smtp = aliases.filter(|(kind, _)| kind.eq_ignore_ascii_case("smtp"));
+            let addresses: Vec<_> = smtp.map(|(_, address)| address).collect();
+            (!addresses.is_empty()).then(|| addresses.join(" "))
+        }
+        _ => entry.text(name).map(str::to_owned),
+    }
 }

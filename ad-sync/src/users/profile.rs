@@ -9,7 +9,7 @@
 //! The attributes of OpenLDAP and 389 take many values, so two writers of a first profile would both succeed. There a constant second
 //! value stands beside the profile, which only one of them can add.
 
-use crate::connection::{AttributeChange, LdapConnection, filter};
+use crate::connection::{AttributeChange, LdapConnection, LdapEntry, filter};
 use crate::error::LdapRequestError;
 use crate::users::identity;
 use crate::users::versions::{self, AttributeNumberCache};
@@ -17,9 +17,7 @@ use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use passquorum_domain::config::DomainConnection;
 use passquorum_domain::directory::ObjectGuid;
-use passquorum_domain::policy::profile::{
-    AttributeVersion, DirectoryProfile, ProfileValue, RequirementsDigest,
-};
+use passquorum_domain::policy::profile::{AttributeVersion, DirectoryProfile, ProfileValue};
 use passquorum_domain::ports::DirectoryErrorKind;
 use passquorum_domain::types::blob::Blob;
 use std::sync::Arc;
@@ -42,12 +40,6 @@ pub(crate) fn presence_filter(attribute: &str) -> String {
 /// The filter for users with a foreign value in this attribute.
 pub(crate) fn foreign_value_filter(attribute: &str) -> String {
     filter::without_prefix(attribute, &PROFILE_PREFIXES)
-}
-
-/// The filter for users whose profile in this attribute has another digest, so that they made it under other
-/// requirements.
-pub(crate) fn other_digest_filter(attribute: &str, digest: RequirementsDigest) -> String {
-    filter::with_prefix_except(attribute, V2_PREFIX, &format!("{V2_PREFIX}{digest}:"))
 }
 
 /// The attributes that hold profiles.
@@ -79,6 +71,11 @@ impl ProfileAttributes {
 
     pub(crate) fn names(&self) -> impl Iterator<Item = &str> {
         std::iter::once(self.current.as_str()).chain(self.former.as_deref())
+    }
+
+    /// The profile of a user who was read with [`Self::names`].
+    pub(crate) fn find_in(&self, entry: &LdapEntry) -> Option<ProfileValue> {
+        self.names().flat_map(|name| entry.values(name)).find_map(|value| decode(value).ok())
     }
 
     /// The replication numbers of [`Self::names`].
@@ -241,6 +238,7 @@ pub(crate) fn decode(value: &[u8]) -> Result<ProfileValue, DirectoryErrorKind> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use passquorum_domain::policy::profile::RequirementsDigest;
     use proptest::prelude::*;
 
     fn value(bytes: &[u8], digest: Option<&str>) -> ProfileValue {

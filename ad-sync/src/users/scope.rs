@@ -3,43 +3,82 @@
 //! Two DNs that are equal as text name the same object. In all other cases the domain controller is asked: it accepts
 //! more spellings than this program knows, and reports missing objects.
 
-use super::dialect::LdapDialect;
-use crate::connection::{LdapConnection, LdapEntry, REFERRAL, filter};
+use crate::connection::{LdapConnection, LdapEntry, MAX_PAGE_SIZE, REFERRAL, filter};
 use crate::error::LdapRequestError;
-use futures::future::{join, try_join_all};
-
-use passquorum_domain::directory::{DistinguishedName, UserRecord};
+use futures::future::try_join_all;
+use ldap3::Scope;
+use passquorum_domain::directory::{DistinguishedName, NormalizedDn, UserRecord};
 use passquorum_domain::policy::scope::ScopeMemberships;
+use std::collections::BTreeMap;
 
 /// Invalid DN syntax (RFC 4511, 4.1.9): no object can have such a name.
 const INVALID_DN_SYNTAX: u32 = 34;
 /// The attribute of a group whose members are the result of a search.
 pub(crate) const MEMBER_URL_ATTR: &str = "memberURL";
 
-pub(crate) async fn read_memberships(
-    dialect: &dyn LdapDialect,
-    connection: &LdapConnection,
-    user: &UserRecord,
-    groups: &[DistinguishedName],
-    containers: &[DistinguishedName],
-) -> Result<ScopeMemberships, LdapRequestError> {
-    let containment = containers.iter().map(|container| async move {
-        if user.dn.is_within(container) {
-            return Ok(Some(true));
+/// The entries of some groups and containers.
+pub(crate) struct NamedEntries(BTreeMap<NormalizedDn, LdapEntry>);
+
+impl NamedEntries {
+    /// Takes one search, and a further one only for each name that is missing or has an unusual spelling.
+    pub(crate) async fn read(
+        connection: &LdapConnection,
+        names: &[DistinguishedName],
+        condition: &str,
+        attributes: &[&str],
+    ) -> Result<Self, LdapRequestError> {
+        let mut entries = BTreeMap::new();
+        if names.len() > 1 {
+            let filter = filter::objects_by_name(connection.schema(), names, condition);
+            let found = match connection
+                .search(connection.domain(), Scope::Subtree, &filter, attributes, MAX_PAGE_SIZE)
+                .await
+            {
+                Err(LdapRequestError::Refused(_)) => Vec::new(),
+                found => found?,
+            };
+            for entry in found {
+                entries.extend(DistinguishedName::parse(entry.dn()).ok().map(|dn| (dn.normalized(), entry)));
+            }
         }
-        let object = read_object(connection, container, filter::ANY_OBJECT, &["objectGUID"]).await?;
-        let canonical = object.map(|object| DistinguishedName::parse(object.dn()));
-        Ok::<_, LdapRequestError>(
-            canonical.map(|canonical| canonical.is_ok_and(|canonical| user.dn.is_within(&canonical))),
-        )
-    });
-    let (memberships, containment) =
-        join(dialect.read_memberships(connection, user.user.guid, groups), try_join_all(containment)).await;
-    let mut memberships = memberships?;
-    for (container, is_inside) in containers.iter().zip(containment?) {
-        memberships.add(container, is_inside);
+        let others: Vec<_> = names.iter().filter(|name| !entries.contains_key(&name.normalized())).collect();
+        let found =
+            try_join_all(others.iter().map(|name| read_object(connection, name, condition, attributes)))
+                .await?;
+        entries
+            .extend(others.iter().zip(found).filter_map(|(name, entry)| Some((name.normalized(), entry?))));
+        Ok(Self(entries))
     }
-    Ok(memberships)
+
+    pub(crate) fn get(&self, name: &DistinguishedName) -> Option<&LdapEntry> {
+        self.0.get(&name.normalized())
+    }
+
+    /// Adds the result for a name, with the id of its object.
+    pub(crate) fn record(
+        &self,
+        memberships: &mut ScopeMemberships,
+        name: &DistinguishedName,
+        is_member: Option<bool>,
+    ) {
+        memberships.add(name, is_member);
+        memberships.ids.extend(self.get(name).and_then(LdapEntry::guid).map(|id| (name.clone(), id)));
+    }
+
+    pub(crate) fn record_containers(
+        &self,
+        memberships: &mut ScopeMemberships,
+        user: &UserRecord,
+        containers: &[DistinguishedName],
+    ) {
+        let holds_user =
+            |entry: &LdapEntry| DistinguishedName::parse(entry.dn()).is_ok_and(|dn| user.dn.is_within(&dn));
+        for container in containers {
+            let is_inside =
+                user.dn.is_within(container).then_some(true).or_else(|| self.get(container).map(holds_user));
+            self.record(memberships, container, is_inside);
+        }
+    }
 }
 
 /// The names without an object. A dynamic group counts as missing, since its members are unknown.

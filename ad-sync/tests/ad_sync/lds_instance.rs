@@ -253,7 +253,12 @@ impl LdsInstance {
         };
         let entry = |object: &Object| {
             let attributes = parts(request[7].1).into_iter().filter_map(|(_, name)| {
-                let values = self.values(object, &lower(name)).filter(|values| !values.is_empty())?;
+                // No list is longer than its first range (MS-ADTS 3.1.1.3.1.3.3).
+                let requested = lower(name);
+                let ranged = requested.split_once(";range=0-").map(|(attribute, _)| attribute);
+                let values =
+                    self.values(object, ranged.unwrap_or(&requested)).filter(|values| !values.is_empty())?;
+                let name = ranged.map_or(name.to_vec(), |attribute| format!("{attribute};range=0-*").into());
                 Some(element(0x30, &[text(name), element(0x31, &Vec::from_iter(values.iter().map(text)))]))
             });
             element(0x64, &[text(&object.dn), element(0x30, &Vec::from_iter(attributes))])

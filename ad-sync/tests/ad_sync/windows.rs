@@ -160,29 +160,36 @@ async fn a_direct_member_is_recognised_although_member_of_is_not_readable() {
 }
 
 #[tokio::test]
-async fn groups_and_protection_need_one_request() {
+async fn many_groups_and_the_protection_need_three_requests() {
     const BACKUP_OPERATORS: &[u8] = &[1, 2, 0, 0, 0, 0, 0, 5, 32, 0, 0, 0, 0x27, 2, 0, 0];
-    const STAFF: &str = "CN=Staff,DC=corp,DC=example,DC=test";
     const SALES: &str = "OU=Sales,DC=corp,DC=example,DC=test";
-    let pending = Mutex::new(Vec::new());
+    let names = || (0..20).map(|number| format!("CN=Group {number},{DOMAIN}"));
+    let requests = Arc::new(AtomicUsize::new(0));
+    let count = Arc::clone(&requests);
     let controller = FakeController::start(Vec::new(), move |request| {
-        let response = match request.base.as_str() {
-            STAFF => answer(request, STAFF, &[("objectSid", &[5; 28]), ("groupType", b"-2147483646")]),
-            SALES => answer(request, SALES, &[("objectGUID", &[6; 16])]),
-            _ if request.has(b"tokenGroups") => answer(request, PERSON, &[("tokenGroups", BACKUP_OPERATORS)]),
-            _ if request.has(b"member") => vec![Act::Send(result(request.id, 0x65, 0, None))],
-            _ => return vec![Act::Send(honest(request))],
-        };
-        // No request is answered before all four have arrived, and none after them.
-        let mut pending = pending.lock().unwrap();
-        pending.extend(response);
-        if pending.len() == 4 { pending.clone() } else { Vec::new() }
+        count.fetch_add(1, Ordering::SeqCst);
+        if request.has(b"tokenGroups") {
+            answer(request, PERSON, &[("tokenGroups", BACKUP_OPERATORS)])
+        } else if request.has(b"groupType") {
+            let group = |name: String| {
+                entry(request.id, &name, &[("objectSid", &[5; 28]), ("groupType", b"-2147483646")])
+            };
+            let groups = names().map(group).map(Act::Send);
+            groups.chain(answer(request, SALES, &[("objectGUID", &[6; 16])])).collect()
+        } else if request.has(b"member") {
+            vec![Act::Send(result(request.id, 0x65, 0, None))]
+        } else {
+            vec![Act::Send(honest(request))]
+        }
     });
     let controller = controller.await;
     let directory = directory(&[&controller]);
     let alice = one(directory.as_ref(), "alice").await;
-    let belonging = directory.read_memberships(&alice, &[dn(STAFF)], &[dn(SALES)]).await.unwrap();
-    assert_eq!(belonging, ScopeMemberships { is_protected: true, ..ScopeMemberships::default() });
+    let groups: Vec<_> = names().map(|name| dn(&name)).collect();
+    let before = requests.load(Ordering::SeqCst);
+    let belonging = directory.read_memberships(&alice, &groups, &[dn(SALES)]).await.unwrap();
+    assert!(belonging.is_protected && belonging.member_of.is_empty() && belonging.not_found.is_empty());
+    assert_eq!(requests.load(Ordering::SeqCst) - before, 3);
 }
 
 /// A server with only old cipher suites answers with an alert. Windows closes the connection instead.

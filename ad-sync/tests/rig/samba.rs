@@ -226,7 +226,7 @@ async fn a_password_expires_by_the_domains_rules_or_the_pso(
         let mut ends = Vec::new();
         for name in ["grace", "erin"] {
             let base = Some(one(directory, name).await.dn);
-            let filter = UserFilter { base, with_expiry: true, ..UserFilter::default() };
+            let filter = UserFilter { base, with_details: true, ..UserFilter::default() };
             let page = directory.list_users(&filter).await.unwrap().next_page().await.unwrap().unwrap();
             assert!(page[0].created.is_some());
             ends.push(page[0].password_expires);

@@ -242,7 +242,7 @@ async fn an_expired_password_can_be_changed(server: &LdapServer, directory: &dyn
     let set = directory.read_user(&dave).await.unwrap().password_set.unwrap();
     let expires = directory.password_expiry(&dave).await.unwrap().unwrap();
     assert_eq!(expires.since(set).0 / Span::hours(24).0, 90);
-    let filter = UserFilter { base: Some(dn(&person("dave"))), with_expiry: true, ..UserFilter::default() };
+    let filter = UserFilter { base: Some(dn(&person("dave"))), with_details: true, ..UserFilter::default() };
     let listed = directory.list_users(&filter).await.unwrap().next_page().await.unwrap().unwrap();
     assert_eq!((listed[0].password_set, listed[0].password_expires), (Some(set), Some(expires)));
 
@@ -404,7 +404,7 @@ async fn groups_and_lists_are_complete(server: &LdapServer) {
     let before = accounts(directory, &UserFilter::default()).await.len();
     server.modify(&(0..1010).map(user).collect::<String>()).await;
     let mut pages =
-        directory.list_users(&UserFilter { with_expiry: true, ..UserFilter::default() }).await.unwrap();
+        directory.list_users(&UserFilter { with_details: true, ..UserFilter::default() }).await.unwrap();
     let mut listed = 0;
     while let Some(page) = pages.next_page().await.unwrap() {
         listed += page.len();

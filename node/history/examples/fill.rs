@@ -104,8 +104,7 @@ async fn make(store: &dyn HistoryStore, kind: ReportKind, days: u16, rows: RowRa
         history: &Reader(store),
         sign_in_keys: &|_| Vec::new(),
         state: &RealmState::default(),
-        users_with_questions: None,
-        can_reset_outside: None,
+        listed: None,
         role_holders: Vec::new(),
     };
     Ok(passquorum_reports::build_report(sources, &config, &query, rows).await?)

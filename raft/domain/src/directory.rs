@@ -33,7 +33,6 @@ pub use server::{
 use crate::types::ids::ConnectionId;
 use crate::types::time::Timestamp;
 use serde::{Deserialize, Serialize};
-use std::collections::BTreeMap;
 use std::fmt;
 
 /// `objectGUID`: what a profile, a counter and a ticket are bound to, never a name or DN (MS-ADTS 3.1.1.1.4).
@@ -96,7 +95,7 @@ impl DistinguishedName {
     /// Whether this DN is `ancestor` or below it. The parts are compared as [`Self::is_same`] does.
     #[must_use]
     pub fn is_within(&self, ancestor: &Self) -> bool {
-        normalize_dn(&self.0).ends_with(&normalize_dn(&ancestor.0))
+        self.normalized().is_within(&ancestor.normalized())
     }
 
     /// The value of its first part, unescaped and in lower case.
@@ -153,8 +152,15 @@ impl DistinguishedName {
 }
 
 /// A distinguished name as the key of a set.
-#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct NormalizedDn(Vec<Vec<(String, String)>>);
+
+impl NormalizedDn {
+    #[must_use]
+    pub fn is_within(&self, ancestor: &Self) -> bool {
+        self.0.ends_with(&ancestor.0)
+    }
+}
 
 fn domain_label(part: &str) -> Option<&str> {
     let (kind, label) = part.trim().split_once('=')?;
@@ -280,42 +286,6 @@ pub struct UserRef {
     pub guid: ObjectGuid,
     /// The domain controller that answered, so that later steps stay on it when they can.
     pub dc: String,
-}
-
-/// A user in a list.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct ListedUser {
-    /// Its identity and where it was read.
-    pub user: UserRef,
-    /// Its DN at the time; it may move.
-    pub dn: DistinguishedName,
-    /// sAMAccountName.
-    pub account: String,
-    /// When the account was created, if the directory says so.
-    pub created: Option<Timestamp>,
-    /// When the password expires by the rules of the domain or a PSO, if that was requested and it ever does. A disabled account has no such date.
-    pub password_expires: Option<Timestamp>,
-    /// When the password was set, if that was requested and the domain can demand a change of it.
-    pub password_set: Option<Timestamp>,
-    /// Its stored flags and dates, if they were requested. What the controller would have to compute, such as a lock, is left out.
-    pub status: AccountStatus,
-    /// The values in which operators search, by attribute, if they were requested.
-    pub search_values: BTreeMap<&'static str, String>,
-}
-
-impl From<UserRecord> for ListedUser {
-    fn from(UserRecord { user, dn, account, .. }: UserRecord) -> Self {
-        Self {
-            user,
-            dn,
-            account,
-            created: None,
-            password_expires: None,
-            password_set: None,
-            status: AccountStatus::default(),
-            search_values: BTreeMap::new(),
-        }
-    }
 }
 
 /// What is known of a user's account when it was read.

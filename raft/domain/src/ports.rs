@@ -27,6 +27,7 @@ mod role_change;
 mod selftest;
 mod services;
 mod upgrades;
+mod user_list;
 mod vault;
 
 pub use backup::{BackupError, BackupFile, BackupService};
@@ -37,8 +38,8 @@ pub use bundles::{
 pub use consensus_error::{ProposeError, ReadError};
 pub use container::{ChangeMarker, ContainerContent, ContainerError, Fence, StorageContainer};
 pub use directory::{
-    BarredReason, CheckOutcome, ControllerCheck, Directory, PasswordCheck, PasswordOwner, ProfileFilter,
-    PushReport, ResetOptions, UserCandidate, UserFilter, UserLookup, UserPages,
+    BarredReason, CheckOutcome, ControllerCheck, Directory, PasswordCheck, PasswordOwner, PushReport,
+    ResetOptions, UserCandidate, UserLookup,
 };
 pub use directory_error::{DirectoryError, DirectoryErrorKind, PasswordRuleError, RetrySafety};
 pub use directory_provider::DirectoryProvider;
@@ -57,6 +58,7 @@ pub use services::{
     DatagramSocket, ExternalServices, HttpRequest, HttpResponse, ServiceCheckFailure, ServiceError,
 };
 pub use upgrades::{LevelSupport, NodeSupport, UpgradeAdmin, UpgradeStatus};
+pub use user_list::{ListedUser, ProfileFilter, UserFilter, UserPages};
 pub use vault::{Vault, VaultError};
 
 use crate::state::RealmState;

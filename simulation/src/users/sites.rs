@@ -145,6 +145,7 @@ impl SimulatedSites {
             vault = Arc::new(BuggyVault(vault, plant));
         }
         let sites = Ports {
+            listings: Default::default(),
             consensus,
             upgrades: Arc::clone(&ports.cluster) as _,
             directories: Arc::new(self.controller.seen_by(ports.node, CONNECTION_ID)),

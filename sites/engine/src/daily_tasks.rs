@@ -27,7 +27,9 @@ use crate::error::AppError;
 use crate::offline::management;
 use crate::ports::Ports;
 use crate::profiles::bulk_task;
-use crate::users::identity::owners;
+use crate::users::id_owners;
+use crate::users::identity::needs_owner_records;
+use crate::users::listing::Job;
 use futures::future::{join_all, join5};
 use futures::{StreamExt as _, stream};
 use passquorum_domain::ports::{LeaderRead, LeaderReads, Leadership};
@@ -143,10 +145,10 @@ impl DailyTasks {
 
     /// Records which directory owns each id, if that is due. Returns false if it fails.
     pub async fn record_id_owners(&self) -> bool {
-        if !self.is_leader() || !owners::needs_recording(&self.ports.consensus.local_state()) {
+        if !self.is_leader() || !needs_owner_records(&self.ports.consensus.local_state()) {
             return true;
         }
-        let Err(error) = owners::record_owners(&self.ports).await else { return true };
+        let Err(error) = id_owners::record_owners(&self.ports).await else { return true };
         tracing::warn!(failure = %error, cause = error.cause.as_deref(), "cannot record which directory owns each id; trying again");
         false
     }
@@ -168,7 +170,7 @@ impl DailyTasks {
         }
         let Ok(read) = self.reads.read_as_leader().await else { return };
         let due = read.state.due_tasks(self.ports.now()).into_iter().filter(filter);
-        join_all(due.map(|task| self.advance_task(task, &read))).await;
+        Job::start().run(join_all(due.map(|task| self.advance_task(task, &read)))).await;
     }
 
     async fn advance_task(&self, task: DailyTask, read: &LeaderRead) {

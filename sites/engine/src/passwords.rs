@@ -62,8 +62,8 @@ async fn read_memberships(
     if groups.is_empty() && ous.is_empty() {
         return Ok(ScopeMemberships::default());
     }
-    let known = ports.consensus.local_state().known_objects(connection);
-    let membership = users::objects::read_memberships(&known, directory, record, &groups, &ous).await?;
+    let state = ports.consensus.local_state();
+    let membership = users::objects::read_memberships(&state, directory, record, &groups, &ous).await?;
     for name in &membership.not_found {
         tracing::warn!(%name, "a password policy names a group or OU that does not exist; correct its scope");
     }

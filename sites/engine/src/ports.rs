@@ -1,5 +1,6 @@
 //! The ports to everything outside, the node's settings for its sites, and the few calls that every page makes.
 
+pub mod listings;
 pub(crate) mod request_state;
 
 use crate::error::AppError;
@@ -37,6 +38,8 @@ pub struct Ports {
     pub consensus: Arc<dyn Consensus>,
     /// The users' domains.
     pub directories: Arc<dyn DirectoryProvider>,
+    /// What they have listed for this node.
+    pub listings: listings::Listings,
     /// Encryption and hashing with the realm key.
     pub vault: Arc<dyn Vault>,
     pub clock: Arc<dyn Clock>,

@@ -2,25 +2,26 @@
 
 pub mod filters;
 pub(crate) mod name_holders;
-mod outside_resets;
 mod role_holders;
 
 use crate::error::AppError;
 use crate::ports::Ports;
+use crate::profiles::survey::{SurveyedUser, UserSurvey};
 use crate::staff::sign_in;
-use crate::users;
-use outside_resets::OutsideResets;
+use crate::users::listing::{self, Freshness};
 use passquorum_domain::config::{RealmConfig, ReportKind};
-use passquorum_domain::policy::profile::RequirementsDigest;
-use passquorum_domain::ports::{ProfileFilter, UserFilter};
+use passquorum_domain::policy::safeguards::Location;
 use passquorum_domain::state::audit::{Actor, AuditEvent};
+use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::KeyedHash;
-use passquorum_reports::{OutsideResetCheck, ReportData, ReportQuery, ReportSources, RowRange};
+use passquorum_reports::{ListedMethods, ReportData, ReportQuery, ReportSources, RowRange};
 use serde::Deserialize;
-use std::collections::{BTreeSet, HashSet};
+use std::collections::HashMap;
 use std::time::Duration;
+use tokio::time::timeout;
 
-/// How long a report waits for the directory's list of users with security questions.
+const FRESHNESS: Freshness = Freshness::FreshWithin(Duration::from_secs(20));
+/// How long a report waits for a first listing.
 const LIST_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// Makes some rows of a report. The caller records who gets them.
@@ -30,31 +31,30 @@ pub async fn build_report(
     query: &ReportQuery,
     rows: RowRange,
 ) -> Result<ReportData, AppError> {
-    let users_with_questions = match query.kind {
-        ReportKind::UserMethods => {
-            tokio::time::timeout(LIST_TIMEOUT, list_users_with_questions(ports, config))
-                .await
-                .ok()
-                .and_then(Result::ok)
+    let mut listed = None;
+    let mut role_holders = Vec::new();
+    let reading = async {
+        match query.kind {
+            ReportKind::UserMethods => listed = list_methods(ports, config).await.ok(),
+            ReportKind::Staff => role_holders = role_holders::list(ports, config, FRESHNESS).await?,
+            _ => {}
         }
-        _ => None,
+        Ok::<_, AppError>(())
     };
-    let role_holders =
-        if query.kind == ReportKind::Staff { role_holders::list(ports, config).await? } else { Vec::new() };
+    match timeout(LIST_TIMEOUT, Box::pin(reading)).await {
+        Err(_) if query.kind == ReportKind::Staff => {
+            return Err(AppError::new(ErrorCode::Busy)
+                .with_message("The directory is being read. Try again in a minute."));
+        }
+        result => result.unwrap_or(Ok(()))?,
+    }
     let state = ports.consensus.local_state();
     let keys = |user| sign_in::counter_keys(ports, user);
-    let outside = OutsideResets::new(config);
-    let check: OutsideResetCheck<'_> =
-        &|policy, subject, has_answers| outside.allows(&state, policy, subject, has_answers);
-    let sources = ReportSources {
-        history: &*ports.history,
-        sign_in_keys: &keys,
-        state: &state,
-        users_with_questions,
-        can_reset_outside: outside.is_limited().then_some(check),
-        role_holders,
-    };
-    Ok(passquorum_reports::build_report(sources, config, query, rows).await?)
+    let sources =
+        ReportSources { history: &*ports.history, sign_in_keys: &keys, state: &state, listed, role_holders };
+    let mut report = passquorum_reports::build_report(sources, config, query, rows).await?;
+    report.age_warning = listing::describe_age(ports);
+    Ok(report)
 }
 
 /// Records in the audit that a report was read. `detail` is its form and its reader, such as `as csv, by NAME`.
@@ -79,24 +79,28 @@ pub fn too_many_rows_message() -> String {
     )
 }
 
-async fn list_users_with_questions(
+async fn list_methods(
     ports: &Ports,
     config: &RealmConfig,
-) -> Result<HashSet<KeyedHash>, AppError> {
-    let scopes = config.policies.iter().flat_map(|policy| &policy.scope);
-    let mut subjects = HashSet::new();
-    for connection in scopes.map(|scope| scope.connection).collect::<BTreeSet<_>>() {
-        // A profile with only a private address has no requirements.
-        let profile = ProfileFilter::DigestOtherThan(RequirementsDigest::NONE);
-        let filter = UserFilter { profile, ..UserFilter::default() };
-        let mut pages = ports.directories.open(connection).await?.list_users(&filter).await?;
-        while let Some(page) = pages.next_page().await? {
-            for entry in page {
-                subjects.insert(users::subject(ports, &entry.user)?);
-            }
-        }
-    }
-    Ok(subjects)
+) -> Result<HashMap<KeyedHash, ListedMethods>, AppError> {
+    let mut listed = HashMap::new();
+    let on_user = |user: SurveyedUser<'_>| {
+        let [inside, outside] = [Location::Inside, Location::Outside].map(|location| {
+            user.reset.as_ref().is_some_and(|reset| {
+                reset.ability.obstacle.is_none() && reset.rules.access(location, &reset.facts).is_ready()
+            })
+        });
+        listed.insert(
+            user.subject,
+            ListedMethods { has_answers: user.account.answers.is_some(), inside, outside },
+        );
+    };
+    UserSurvey::read(ports, config, |_| true, FRESHNESS)
+        .await
+        .require_all()?
+        .for_each(ports, on_user)
+        .await?;
+    Ok(listed)
 }
 
 #[derive(Clone, Copy, Deserialize)]

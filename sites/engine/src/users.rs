@@ -6,7 +6,9 @@ pub mod contact;
 pub mod decoy;
 mod decoy_user;
 pub mod domain_lockouts;
+pub(crate) mod id_owners;
 pub mod identity;
+pub mod listing;
 pub(crate) mod missing_groups;
 mod namesakes;
 pub mod objects;
@@ -45,6 +47,11 @@ use tokio::time::timeout;
 
 /// How long a lookup waits for a domain that it can do without.
 const OPTIONAL_DOMAIN_TIMEOUT: Duration = Duration::from_secs(3);
+
+/// Does the work of one request, whose parts share what they read of the directories.
+pub fn share_reads<F: Future>(work: F) -> impl Future<Output = F::Output> {
+    listing::Job::start().run(objects::share_memberships(work))
+}
 
 /// The result of a lookup over all connections.
 pub enum UserMatch {

@@ -722,6 +722,7 @@ verdict-missing = { $verdict }. عدد الطرق الناقصة: { $count }، �
 verdict-missing-outside = { $verdict }. ومن خارجها يلزم { $count } أخرى مما يلي: { $methods }
 verdict-combined-outside = { $verdict }. من الخارج تحتاج كل من هذه إلى طريقة أخرى أيضًا: { $methods }
 verdict-too-few = لا يمكنه إعادة التعيين: الطرق المسجّلة لا تكفي لهذا النهج
+verdict-work-mailbox = لا يمكن إعادة التعيين إلا برمز يُرسل إلى بريد العمل، وقد يتعذر فتحه من دون كلمة المرور
 passcode-fits = باستخدام رمز الوصول المؤقت يمكن للمستخدم تسجيل طرق التحقق وتعيين كلمة مرور جديدة دون معرفة كلمة المرور القديمة.
 fact-password-set = آخر تعيين لكلمة المرور
 fact-password-expired = انتهت صلاحية كلمة المرور

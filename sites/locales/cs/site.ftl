@@ -650,6 +650,7 @@ verdict-missing = { $verdict }. Chybí ještě { $count } z těchto: { $methods 
 verdict-missing-outside = { $verdict }. Mimo ni je potřeba ještě { $count } z těchto: { $methods }
 verdict-combined-outside = { $verdict }. Mimo síť vyžaduje každá z nich ještě další metodu: { $methods }
 verdict-too-few = Nemůže resetovat: zaregistrované metody pro tuto zásadu nestačí
+verdict-work-mailbox = Heslo lze resetovat jen kódem zaslaným do pracovní schránky, která může být bez hesla nedostupná
 passcode-fits = S dočasným přístupovým kódem může uživatel zaregistrovat metody a nastavit si nové heslo, aniž by znal to staré.
 fact-password-set = Poslední nastavení hesla
 fact-password-expired = Platnost hesla vypršela

@@ -571,6 +571,7 @@ verdict-missing = { $verdict }. Der mangler { $count } af disse: { $methods }
 verdict-missing-outside = { $verdict }. Udefra kræves { $count } mere af disse: { $methods }
 verdict-combined-outside = { $verdict }. Udefra kræver hver af disse også en anden metode: { $methods }
 verdict-too-few = Kan ikke nulstille: De registrerede metoder er ikke nok til denne politik
+verdict-work-mailbox = Kan kun nulstille med en kode til arbejdspostkassen, som kan være utilgængelig uden adgangskoden
 passcode-fits = Med en supportkode kan brugeren registrere metoder og angive en ny adgangskode uden at kende den gamle.
 fact-password-set = Adgangskode senest angivet
 fact-password-expired = Adgangskode udløb

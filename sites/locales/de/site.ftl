@@ -628,6 +628,7 @@ verdict-missing = { $verdict }. Sie verlangt noch { $count } von diesen: { $meth
 verdict-missing-outside = { $verdict }. Von außerhalb braucht es noch { $count } davon: { $methods }
 verdict-combined-outside = { $verdict }. Außerhalb ist dazu jeweils eine weitere Methode nötig: { $methods }
 verdict-too-few = Kann nicht zurücksetzen: Die registrierten Methoden reichen für diese Richtlinie nicht aus
+verdict-work-mailbox = Zurücksetzen nur mit einem Code an das Arbeitspostfach möglich, das ohne Kennwort gesperrt sein kann
 passcode-fits = Mit einem Zugriffscode kann der Benutzer Methoden registrieren und ein neues Kennwort festlegen, ohne das alte zu kennen.
 fact-password-set = Kennwort zuletzt festgelegt
 fact-password-expired = Kennwort abgelaufen

@@ -608,6 +608,7 @@ verdict-missing = { $verdict }. The user needs { $count } more of these: { $meth
 verdict-missing-outside = { $verdict }. Outside the company network the user needs { $count } more of these: { $methods }
 verdict-combined-outside = { $verdict }. Outside the company network, these work only in combination: { $methods }
 verdict-too-few = Cannot reset: the registered methods are not enough for this policy
+verdict-work-mailbox = Can reset only with a code to the work mailbox, which may be closed without the password
 passcode-fits = With a temporary access code, the user can register methods and set a new password without knowing the old one.
 fact-password-set = Password last set
 fact-password-expired = Password expired

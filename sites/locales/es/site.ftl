@@ -610,6 +610,7 @@ verdict-missing = { $verdict }. Necesita { $count } más de estos: { $methods }
 verdict-missing-outside = { $verdict }. Desde fuera necesita { $count } más de estos: { $methods }
 verdict-combined-outside = { $verdict }. Desde fuera, cada uno de estos necesita además otro método: { $methods }
 verdict-too-few = El usuario no puede restablecer: los métodos registrados no bastan para esta directiva
+verdict-work-mailbox = Solo puede restablecer con un código enviado al buzón del trabajo, que puede ser inaccesible sin la contraseña
 passcode-fits = Con un código de acceso temporal, el usuario puede registrar métodos y establecer una contraseña nueva sin conocer la anterior.
 fact-password-set = Último cambio de contraseña
 fact-password-expired = La contraseña expiró

@@ -612,6 +612,7 @@ verdict-missing = { $verdict }. Il en faut encore { $count } parmi celles-ci : 
 verdict-missing-outside = { $verdict }. Depuis l’extérieur, il en faut encore { $count } parmi : { $methods }
 verdict-combined-outside = { $verdict }. De l’extérieur, chacune exige aussi une autre méthode : { $methods }
 verdict-too-few = Ne peut pas réinitialiser : les méthodes enregistrées ne suffisent pas pour cette stratégie
+verdict-work-mailbox = Réinitialisation possible uniquement avec un code envoyé à la messagerie professionnelle, qui peut être inaccessible sans le mot de passe
 passcode-fits = Avec un code d’accès temporaire, l’utilisateur peut enregistrer des méthodes et définir un nouveau mot de passe sans connaître l’ancien.
 fact-password-set = Dernière définition du mot de passe
 fact-password-expired = Mot de passe expiré

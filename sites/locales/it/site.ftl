@@ -613,6 +613,7 @@ verdict-missing = { $verdict }. Il criterio ne richiede ancora { $count } tra qu
 verdict-missing-outside = { $verdict }. Dall’esterno ne richiede ancora { $count } tra questi: { $methods }
 verdict-combined-outside = { $verdict }. Dall’esterno ognuno di questi richiede anche un altro metodo: { $methods }
 verdict-too-few = L’utente non può reimpostare: i metodi registrati non bastano per questo criterio
+verdict-work-mailbox = Reimpostazione possibile solo con un codice inviato alla casella di lavoro, che senza la password potrebbe essere inaccessibile
 passcode-fits = Con un codice di accesso temporaneo l’utente può registrare metodi e impostare una nuova password senza conoscere quella precedente.
 fact-password-set = Ultima impostazione della password
 fact-password-expired = Password scaduta

@@ -529,6 +529,7 @@ verdict-missing = { $verdict }。次のうち、あと { $count } 種類が必�
 verdict-missing-outside = { $verdict }。外部からは次のうちあと { $count } 個が必要です: { $methods }
 verdict-combined-outside = { $verdict }。外部では、次の各方法に加えて別の方法も必要です: { $methods }
 verdict-too-few = リセット不可: 登録済みの認証方法では、このポリシーの要件に足りません
+verdict-work-mailbox = 職場のメールボックスに届くコードでのみリセットできますが、パスワードがないとメールボックスを開けない場合があります
 passcode-fits = 一時アクセスコードがあれば、ユーザーは以前のパスワードを知らなくても、認証方法を登録して新しいパスワードを設定できます。
 fact-password-set = パスワードの最終設定日時
 fact-password-expired = パスワードの失効日時

@@ -535,6 +535,7 @@ verdict-missing = { $verdict }. 다음 중 { $count }개가 더 필요함: { $me
 verdict-missing-outside = { $verdict }. 외부에서는 다음 중 { $count }개가 더 필요합니다: { $methods }
 verdict-combined-outside = { $verdict }. 외부에서는 다음 각 방법에 다른 방법도 필요합니다: { $methods }
 verdict-too-few = 재설정 불가: 등록된 인증 방법이 이 정책에 충분하지 않음
+verdict-work-mailbox = 회사 사서함으로 보낸 코드로만 재설정할 수 있으며, 암호가 없으면 사서함을 열지 못할 수 있습니다
 passcode-fits = 임시 액세스 코드가 있으면 사용자가 이전 암호를 몰라도 인증 방법을 등록하고 새 암호를 설정할 수 있습니다.
 fact-password-set = 마지막 암호 설정
 fact-password-expired = 암호 만료됨

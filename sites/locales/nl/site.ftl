@@ -618,6 +618,7 @@ verdict-missing = { $verdict }. Het vereist nog { $count } van deze: { $methods 
 verdict-missing-outside = { $verdict }. Van buitenaf nog { $count } van deze nodig: { $methods }
 verdict-combined-outside = { $verdict }. Van buiten is bij elk hiervan nog een methode nodig: { $methods }
 verdict-too-few = Kan niet opnieuw instellen: de geregistreerde methoden zijn niet voldoende voor dit beleid
+verdict-work-mailbox = Opnieuw instellen kan alleen met een code naar het werkpostvak, dat zonder wachtwoord ontoegankelijk kan zijn
 passcode-fits = Met een toegangscode kan de gebruiker methoden registreren en een nieuw wachtwoord instellen zonder het oude te kennen.
 fact-password-set = Wachtwoord laatst ingesteld
 fact-password-expired = Wachtwoord verlopen

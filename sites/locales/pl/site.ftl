@@ -648,6 +648,7 @@ verdict-missing = { $verdict }. Brakuje jeszcze { $count } z następujących: { 
 verdict-missing-outside = { $verdict }. Spoza niej potrzeba jeszcze { $count } z tych: { $methods }
 verdict-combined-outside = { $verdict }. Spoza sieci każda z nich wymaga jeszcze innej metody: { $methods }
 verdict-too-few = Nie może zresetować: zarejestrowane metody nie wystarczają dla tych zasad
+verdict-work-mailbox = Reset jest możliwy tylko kodem wysłanym na skrzynkę służbową, która bez hasła może być niedostępna
 passcode-fits = Dzięki tymczasowemu kodowi dostępu użytkownik może zarejestrować metody i ustawić nowe hasło, nie znając starego.
 fact-password-set = Ostatnie ustawienie hasła
 fact-password-expired = Hasło wygasło

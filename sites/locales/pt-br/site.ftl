@@ -611,6 +611,7 @@ verdict-missing = { $verdict }. Ela exige mais { $count } destes: { $methods }
 verdict-missing-outside = { $verdict }. Fora dela, precisa de mais { $count } destes: { $methods }
 verdict-combined-outside = { $verdict }. De fora, cada um destes também exige outro método: { $methods }
 verdict-too-few = Não pode redefinir: os métodos cadastrados não são suficientes para esta política
+verdict-work-mailbox = Só pode redefinir com um código enviado à caixa de correio do trabalho, que pode estar inacessível sem a senha
 passcode-fits = Com um código de acesso temporário, o usuário pode cadastrar métodos e definir uma nova senha sem saber a antiga.
 fact-password-set = Última definição da senha
 fact-password-expired = Senha expirada

@@ -612,6 +612,7 @@ verdict-missing = { $verdict }. A política exige mais { $count } destes: { $met
 verdict-missing-outside = { $verdict }. Fora dela, precisa de mais { $count } destes: { $methods }
 verdict-combined-outside = { $verdict }. No exterior, cada um destes exige também outro método: { $methods }
 verdict-too-few = O utilizador não pode repor: os métodos registados não são suficientes para esta política
+verdict-work-mailbox = Só pode repor com um código enviado para a caixa de correio do trabalho, que pode estar inacessível sem a palavra-passe
 passcode-fits = Com um código de acesso temporário, o utilizador pode registar métodos e definir uma nova palavra-passe sem saber a antiga.
 fact-password-set = Última definição da palavra-passe
 fact-password-expired = A palavra-passe expirou

@@ -569,6 +569,7 @@ verdict-missing = { $verdict }. Det krävs ytterligare { $count } av dessa: { $m
 verdict-missing-outside = { $verdict }. Utifrån krävs { $count } till av dessa: { $methods }
 verdict-combined-outside = { $verdict }. Utifrån kräver var och en av dessa en metod till: { $methods }
 verdict-too-few = Kan inte återställa: de registrerade metoderna räcker inte för den här principen
+verdict-work-mailbox = Kan bara återställa med en kod till jobbets inkorg, som kan vara oåtkomlig utan lösenordet
 passcode-fits = Med en supportkod kan användaren registrera metoder och ange ett nytt lösenord utan att känna till det gamla.
 fact-password-set = Lösenordet angavs senast
 fact-password-expired = Lösenordet gick ut

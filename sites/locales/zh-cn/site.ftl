@@ -529,6 +529,7 @@ verdict-missing = { $verdict }。还需要以下验证方式中的 { $count } �
 verdict-missing-outside = { $verdict }。在外部还需要以下各项中的 { $count } 项：{ $methods }
 verdict-combined-outside = { $verdict }。在外部，以下每种方法还需搭配另一种方法：{ $methods }
 verdict-too-few = 无法重置：已注册的验证方式不足以满足此策略
+verdict-work-mailbox = 只能使用发送到工作邮箱的验证码重置，而没有密码可能无法打开该邮箱
 passcode-fits = 用户可以使用临时访问码注册验证方式并设置新密码，无需知道旧密码。
 fact-password-set = 上次设置密码
 fact-password-expired = 密码已过期

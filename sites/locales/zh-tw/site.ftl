@@ -529,6 +529,7 @@ verdict-missing = { $verdict }。還需要下列驗證方法中的 { $count } �
 verdict-missing-outside = { $verdict }。在外部還需要下列項目中的 { $count } 項：{ $methods }
 verdict-combined-outside = { $verdict }。在外部，下列每種方法還需搭配另一種方法：{ $methods }
 verdict-too-few = 無法重設：已註冊的驗證方法不足以符合此原則
+verdict-work-mailbox = 只能使用寄到公司信箱的驗證碼重設，但沒有密碼可能無法開啟該信箱
 passcode-fits = 使用者可以用臨時存取碼註冊驗證方法並設定新密碼，不需要知道舊密碼。
 fact-password-set = 上次設定密碼
 fact-password-expired = 密碼已到期

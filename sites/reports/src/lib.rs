@@ -26,20 +26,18 @@ pub use query::ReportQuery;
 pub use staff::RoleHolder;
 pub use table::{ReportCell, ReportData, RowRange};
 pub use user_list::entry_text;
+pub use users::ListedMethods;
 pub use xlsx::XlsxError;
 
 use passquorum_domain::config::{PeriodDirection, RealmConfig, ReportKind};
 use passquorum_domain::ports::history::{History, HistoryError};
 use passquorum_domain::state::RealmState;
-use passquorum_domain::types::ids::{KeyedHash, PolicyId};
-use std::collections::HashSet;
+use passquorum_domain::types::ids::KeyedHash;
+use std::collections::HashMap;
 use user_list::UserList;
 
 /// Returns the keys under which the sign-ins of a user at the staff's sites are counted.
 pub type SignInKeys<'a> = &'a (dyn Fn(KeyedHash) -> Vec<KeyedHash> + Sync);
-
-/// Whether a user, with or without security questions, can reset from outside under this policy.
-pub type OutsideResetCheck<'a> = &'a (dyn Fn(PolicyId, KeyedHash, bool) -> bool + Sync);
 
 /// What reports are made from.
 pub struct ReportSources<'a> {
@@ -47,10 +45,8 @@ pub struct ReportSources<'a> {
     pub sign_in_keys: SignInKeys<'a>,
     /// It has the users' credentials.
     pub state: &'a RealmState,
-    /// The users who have security questions, if that is known. Only [`ReportKind::UserMethods`] needs them.
-    pub users_with_questions: Option<HashSet<KeyedHash>>,
-    /// None if no policy limits resets from outside.
-    pub can_reset_outside: Option<OutsideResetCheck<'a>>,
+    /// None if the directory could not be listed. Only [`ReportKind::UserMethods`] needs it.
+    pub listed: Option<HashMap<KeyedHash, ListedMethods>>,
     /// Only [`ReportKind::Staff`] needs them.
     pub role_holders: Vec<RoleHolder>,
 }
@@ -62,8 +58,7 @@ pub async fn build_report(
     query: &ReportQuery,
     rows: RowRange,
 ) -> Result<ReportData, HistoryError> {
-    let ReportSources { history, sign_in_keys, state, users_with_questions, can_reset_outside, role_holders } =
-        sources;
+    let ReportSources { history, sign_in_keys, state, listed, role_holders } = sources;
     let user_list = UserList::new(config, query, history.users().await?, sign_in_keys);
     let mut table =
         ReportData::new(query.kind, rows, Calendar::from_config(config), user_list.census_times());
@@ -74,13 +69,7 @@ pub async fn build_report(
         ReportKind::Staff => staff::list_staff(&user_list, role_holders, &mut table),
         ReportKind::MustRegister => users::list_must_register(&user_list, state, &mut table),
         ReportKind::ExpiringPasswords => users::list_expiring_passwords(&user_list, &mut table),
-        ReportKind::UserMethods => users::list_methods(
-            &user_list,
-            state,
-            users_with_questions.as_ref(),
-            can_reset_outside,
-            &mut table,
-        ),
+        ReportKind::UserMethods => users::list_methods(&user_list, state, listed.as_ref(), &mut table),
         ReportKind::Resets => {
             actions::list_resets(history, &user_list, &mut table).await?;
             if rows.skip == 0 && rows != RowRange::FILE {

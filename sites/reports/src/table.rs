@@ -49,6 +49,8 @@ pub struct ReportData {
     pub census_times: Vec<(String, Timestamp)>,
     /// The domains of which the latest census has no user.
     pub(crate) missed_domains: Vec<String>,
+    /// Says how old the listing is, if it is not fresh.
+    pub age_warning: Option<String>,
     /// The rows that are still to be skipped, and the most that are kept.
     range: RowRange,
 }
@@ -70,6 +72,7 @@ impl ReportData {
             calendar,
             census_times,
             missed_domains: Vec::new(),
+            age_warning: None,
             range,
         }
     }
@@ -108,7 +111,10 @@ impl ReportData {
     /// A sentence for the reader if users may be missing.
     #[must_use]
     pub fn warning(&self) -> Option<String> {
-        let domains = Some(self.missed_domains.join(", ")).filter(|domains| !domains.is_empty())?;
+        if self.missed_domains.is_empty() {
+            return self.age_warning.clone();
+        }
+        let domains = self.missed_domains.join(", ");
         Some(format!(
             "The last directory scan found no users in {domains}. Users there may be missing or outdated."
         ))

@@ -1,17 +1,17 @@
 //! Reports about the present, from the census and what users have registered.
 
-use crate::OutsideResetCheck;
 use crate::table::{ReportCell, ReportData};
 use crate::user_list::UserList;
 use passquorum_domain::authentication::credential::CredentialKind;
 use passquorum_domain::policy::ManagementPolicy;
+use passquorum_domain::policy::safeguards::Location;
 use passquorum_domain::policy::workflow::WorkflowKind;
 use passquorum_domain::ports::history::{CensusRegistration, CensusUser};
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::invitation::Invitation;
 use passquorum_domain::types::ids::KeyedHash;
 use passquorum_domain::types::ids::PolicyId;
-use std::collections::{BTreeMap, HashSet};
+use std::collections::{BTreeMap, HashMap};
 
 const USER_COLUMNS: [&str; 4] = ["User", "Policy", "Registration", "OU"];
 
@@ -25,6 +25,10 @@ fn user_row(user_list: &UserList<'_>, user: &CensusUser) -> Vec<ReportCell> {
         (_, CensusRegistration::InsideOnly) => "Must add a method to reset from outside",
         (_, CensusRegistration::SmartCard) => "Cannot reset: needs a smart card",
         (_, CensusRegistration::NoNotification) => "Cannot reset: the required email cannot be sent",
+        (_, CensusRegistration::WorkMailbox) => "Can reset only while able to read the work mailbox",
+        (_, CensusRegistration::NoSuitableMethod) => {
+            "Cannot reset: needs a method that users cannot register"
+        }
     };
     vec![
         user_list.name_cell(user.subject),
@@ -97,11 +101,19 @@ pub(crate) fn list_expiring_passwords(user_list: &UserList<'_>, table: &mut Repo
     });
 }
 
+/// What a listing of the directory shows of one user.
+#[derive(Clone, Copy)]
+pub struct ListedMethods {
+    pub has_answers: bool,
+    /// This and the next: whether the user can reset there.
+    pub inside: bool,
+    pub outside: bool,
+}
+
 pub(crate) fn list_methods(
     user_list: &UserList<'_>,
     state: &RealmState,
-    users_with_questions: Option<&HashSet<KeyedHash>>,
-    can_reset_outside: Option<OutsideResetCheck<'_>>,
+    listed: Option<&HashMap<KeyedHash, ListedMethods>>,
     table: &mut ReportData,
 ) {
     table.add_columns(&[
@@ -115,7 +127,12 @@ pub(crate) fn list_methods(
     ]);
     table.add_time_column("Last used");
     table.add_columns(&["OU"]);
-    if can_reset_outside.is_some() {
+    let limits_outside = user_list.config.policies.iter().any(|policy| {
+        policy.workflow(WorkflowKind::ForgotPassword).is_some_and(|reset| {
+            !policy.is_open(reset, Location::Outside) || policy.requires_more(Location::Outside)
+        })
+    });
+    if limits_outside {
         table.add_columns(&["Enough methods for an ordinary user"]);
     }
     table.extend_rows(user_list.current_users(), |user| {
@@ -123,8 +140,8 @@ pub(crate) fn list_methods(
         let count = |kind| {
             ReportCell::Number(credentials().filter(|credential| credential.kind == kind).count() as u64)
         };
-        let has_questions = users_with_questions.map(|users| users.contains(&user.subject));
-        let questions = has_questions.map_or("Unknown", |has| if has { "Yes" } else { "No" });
+        let listed = listed.and_then(|listed| listed.get(&user.subject)).copied();
+        let questions = listed.map_or("Unknown", |listed| if listed.has_answers { "Yes" } else { "No" });
         let mut row = vec![
             user_list.name_cell(user.subject),
             user_list.policy_cell(user.subject),
@@ -139,7 +156,7 @@ pub(crate) fn list_methods(
                 .map_or_else(|| ReportCell::text(""), ReportCell::Time),
             user_list.ou_cell(user.subject),
         ];
-        row.extend(can_reset_outside.map(|check| reset_location_cell(user_list, user, has_questions, check)));
+        row.extend(limits_outside.then(|| reset_location_cell(user_list, user, listed)));
         row
     });
 }
@@ -147,30 +164,16 @@ pub(crate) fn list_methods(
 fn reset_location_cell(
     user_list: &UserList<'_>,
     user: &CensusUser,
-    has_questions: Option<bool>,
-    can_reset_outside: OutsideResetCheck<'_>,
+    listed: Option<ListedMethods>,
 ) -> ReportCell {
-    let policy = user
-        .policy
-        .and_then(|id| user_list.config.policy(id))
-        .filter(|policy| policy.workflow(WorkflowKind::ForgotPassword).is_some());
-    if user.registration == CensusRegistration::Missing {
-        // A census ignores questions that have a last day, although they may still work.
-        let has_last_day = policy.and_then(|policy| policy.methods.as_ref()?.questions_until).is_some();
-        return ReportCell::text(if has_last_day && has_questions != Some(false) { "Unknown" } else { "No" });
-    }
-    ReportCell::text(match (policy, has_questions) {
-        (None, _) => "No",
-        _ if matches!(
-            user.registration,
-            CensusRegistration::SmartCard | CensusRegistration::NoNotification
-        ) =>
-        {
-            "No"
-        }
-        _ if user.registration == CensusRegistration::InsideOnly => "Only inside",
-        (_, None) => "Unknown",
-        (Some(policy), Some(has)) if can_reset_outside(policy.id, user.subject, has) => "Anywhere",
-        _ => "Only inside",
+    let list = user.policy.and_then(|id| user_list.config.policy(id)?.methods.as_ref());
+    // Questions that have a last day do not count, although they may still work.
+    let has_last_day = list.is_some_and(|list| list.questions_until.is_some());
+    ReportCell::text(match listed {
+        None => "Unknown",
+        Some(ListedMethods { inside: true, outside: true, .. }) => "Anywhere",
+        Some(ListedMethods { inside: true, .. }) => "Only inside",
+        Some(ListedMethods { has_answers: true, .. }) if has_last_day => "Unknown",
+        Some(_) => "No",
     })
 }

@@ -189,8 +189,6 @@ pub(super) async fn count_users(
     let permit = limits.sources.reserve_user_count()?;
     Ok(stream_ndjson(|sender| async move {
         let _permit = permit;
-        let list_mode =
-            if names { user_count::UserListMode::Pending } else { user_count::UserListMode::None };
-        user_count::count_users(&ports, &config, None, list_mode, &sender).await
+        user_count::count_users(&ports, &config, names, &sender).await
     }))
 }

@@ -189,6 +189,7 @@ impl World {
 
     pub(crate) fn ports(&self) -> Ports {
         Ports {
+            listings: Default::default(),
             consensus: self.consensus.clone(),
             directories: Arc::new(OneDomain(self.directory.clone(), self.second.clone())),
             vault: self.vault.clone(),

@@ -35,6 +35,7 @@ mod identifiers;
 mod identity;
 mod languages;
 mod legacy;
+mod listing;
 mod lockout;
 mod logon;
 mod looks;

@@ -4,6 +4,7 @@
 
 mod ability;
 mod alerts;
+mod drawn_users;
 pub(crate) mod first_password;
 mod guesses;
 mod guidance;

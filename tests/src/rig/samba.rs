@@ -226,6 +226,22 @@ impl Samba {
         script.run(&count.to_string()).await
     }
 
+    /// The processor time that its processes have taken so far.
+    #[must_use]
+    pub fn processor_time(&self) -> std::time::Duration {
+        let dir = self.dir().display().to_string();
+        let ticks = |process: PathBuf| {
+            std::fs::read_to_string(process.join("maps")).ok().filter(|maps| maps.contains(&dir))?;
+            let stat = std::fs::read_to_string(process.join("stat")).ok()?;
+            let times = stat.rsplit_once(") ")?.1.split(' ').skip(11).take(2);
+            times.map(|ticks| ticks.parse::<u64>().ok()).sum::<Option<u64>>()
+        };
+        let processes = std::fs::read_dir("/proc").into_iter().flatten().flatten();
+        std::time::Duration::from_millis(
+            10 * processes.filter_map(|process| ticks(process.path())).sum::<u64>(),
+        )
+    }
+
     /// The names of the users below `base` that match a filter.
     ///
     /// # Errors

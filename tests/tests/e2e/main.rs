@@ -34,6 +34,7 @@ mod impostor;
 mod journey;
 mod keys;
 mod languages;
+mod large_domain;
 mod leaving;
 mod legacy_client;
 mod logon_screen;

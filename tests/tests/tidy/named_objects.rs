@@ -21,7 +21,7 @@ const REVIEWED: &[(&str, &str)] = &[
     ("policy/safeguards.rs", "protected_groups"),
     (
         "policy/scope.rs",
-        "allowed_groups allowed_ous denied_groups denied_ous member_of not_found unproven former_member_of in_namesake_of lost group",
+        "allowed_groups allowed_ous denied_groups denied_ous member_of not_found unproven former_member_of in_namesake_of lost ids group",
     ),
     ("policy/workflow/factor.rs", "groups"),
 ];

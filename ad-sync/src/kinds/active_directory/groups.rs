@@ -3,11 +3,12 @@
 use super::security::Sid;
 use crate::connection::{LdapConnection, LdapEntry, MAX_PAGE_SIZE, filter, guid_dn};
 use crate::error::LdapRequestError;
+use crate::users::dialect::DirectMembers;
 use crate::users::identity;
-use crate::users::scope::read_object;
-use futures::future::{join, join_all};
+use crate::users::scope::{NamedEntries, read_object};
+use futures::future::join;
 use ldap3::Scope;
-use passquorum_domain::directory::{DistinguishedName, ObjectGuid};
+use passquorum_domain::directory::{DistinguishedName, ObjectGuid, UserRecord};
 use passquorum_domain::policy::scope::ScopeMemberships;
 use passquorum_domain::ports::DirectoryErrorKind;
 use std::collections::BTreeSet;
@@ -17,6 +18,8 @@ const TOKEN_GROUPS: &str = "tokenGroups";
 /// The bit of `groupType` that a distribution group lacks.
 const SECURITY_ENABLED: i64 = 0x8000_0000;
 const MAX_FILTER_TERMS: usize = 50;
+const MEMBERS_PER_RANGE: usize = 50_000;
+const MAX_MEMBERS: usize = 5_000_000;
 /// Administrator, krbtgt, Domain Admins, Domain Controllers, Schema Admins, Enterprise Admins, Read-only Domain Controllers, Key Admins
 /// and Enterprise Key Admins.
 pub(super) const PROTECTED_DOMAIN_RIDS: &[u32] = &[500, 502, 512, 516, 518, 519, 521, 526, 527];
@@ -39,28 +42,84 @@ pub(crate) async fn members_filter(
     Ok(filter::any_of(std::iter::once(chain).chain(primary)))
 }
 
-/// Takes one round trip, unless `tokenGroups` is hidden or the user is not found in a distribution group.
+/// What a group's own entry says of its members. They are read in ranges, since one answer may not hold them all.
+pub(crate) async fn read_members(
+    connection: &LdapConnection,
+    group: &DistinguishedName,
+) -> Result<Option<DirectMembers>, LdapRequestError> {
+    let mut members = DirectMembers::default();
+    while members.names.len() < MAX_MEMBERS {
+        let first = members.names.len();
+        let range = format!("member;range={first}-{}", first + MEMBERS_PER_RANGE - 1);
+        let Some(entry) = read_object(connection, group, filter::ANY_OBJECT, &["objectSid", &range]).await?
+        else {
+            return Ok(None);
+        };
+        let (names, has_more) = entry.ranged_texts("member");
+        members.names.extend_from_slice(names);
+        members.number = entry.values("objectSid").pop().and_then(relative_id).map(i64::from);
+        if !has_more {
+            return Ok(Some(members));
+        }
+    }
+    Err(LdapRequestError::Reason(DirectoryErrorKind::SizeLimit))
+}
+
+/// Takes three requests, however many groups there are. Distribution groups and a hidden `tokenGroups` cost one more for each level.
 pub(crate) async fn read_memberships(
     connection: &LdapConnection,
-    guid: ObjectGuid,
+    record: &UserRecord,
     groups: &[DistinguishedName],
+    containers: &[DistinguishedName],
 ) -> Result<ScopeMemberships, LdapRequestError> {
-    let reads = join_all(groups.iter().map(|group| read_group(connection, guid, group)));
-    let (user, found) = join(read_user(connection, guid), reads).await;
-    let user = user?;
-    let found = found.into_iter().collect::<Result<Vec<_>, LdapRequestError>>()?;
+    let guid = record.user.guid;
+    let names = [groups, containers].concat();
+    let attributes = ["objectGUID", "objectSid", "groupType"];
+    let (user, found) = join(
+        read_user(connection, guid),
+        NamedEntries::read(connection, &names, filter::ANY_OBJECT, &attributes),
+    )
+    .await;
+    let (user, found) = (user?, found?);
+    let is_distribution =
+        |group: &LdapEntry| group.number("groupType").is_none_or(|bits| bits & SECURITY_ENABLED == 0);
     let mut sids = token_sids(&user);
-    let token_suffices = found.iter().flatten().all(|group| group.is_security || group.is_in_chain);
-    if !token_suffices || user.values(TOKEN_GROUPS).is_empty() {
+    if user.values(TOKEN_GROUPS).is_empty()
+        || groups.iter().filter_map(|name| found.get(name)).any(is_distribution)
+    {
         sids.extend(search_groups(connection, &user).await?);
     }
-    let is_marked = user.number("adminCount").is_some_and(|count| count != 0);
-    let is_protected = is_marked || sids.iter().any(|sid| is_protected_sid(sid));
+    let is_in_token = |name| found.get(name).map(|group| sids.contains(&group.values("objectSid").concat()));
+    let others: Vec<_> = groups.iter().filter(|name| is_in_token(name) == Some(false)).collect();
+    let chained = find_chained(connection, guid, &others).await?;
+    let is_protected = is_protected(&user) || sids.iter().any(|sid| is_protected_sid(sid));
     let mut memberships = ScopeMemberships { is_protected, ..ScopeMemberships::default() };
-    for (name, group) in groups.iter().zip(found) {
-        memberships.add(name, group.map(|group| group.is_in_chain || sids.contains(&group.sid)));
+    for name in groups {
+        found.record(&mut memberships, name, is_in_token(name).map(|is_in| is_in || chained.contains(&name)));
     }
+    found.record_containers(&mut memberships, record, containers);
     Ok(memberships)
+}
+
+/// The groups to which the user's `memberOf` leads. Unlike the token, it follows a distribution group into a security group. That is
+/// rare, so one request asks for all, and only a match is narrowed down.
+async fn find_chained<'g>(
+    connection: &LdapConnection,
+    user: ObjectGuid,
+    groups: &[&'g DistinguishedName],
+) -> Result<Vec<&'g DistinguishedName>, LdapRequestError> {
+    let mut chained = Vec::new();
+    let mut pending = Vec::from_iter((!groups.is_empty()).then_some(groups));
+    while let Some(groups) = pending.pop() {
+        let filter = filter::any_of(groups.iter().copied().map(filter::member_in_chain));
+        if connection.read(&guid_dn(user), &filter, &["objectGUID"]).await?.is_some() {
+            match groups {
+                [group] => chained.push(*group),
+                _ => pending.extend(groups.chunks(groups.len().div_ceil(2))),
+            }
+        }
+    }
+    Ok(chained)
 }
 
 /// The security identifiers of the user and of their groups.
@@ -74,31 +133,6 @@ pub(super) async fn read_token(
         sids.extend(search_groups(connection, &user).await?);
     }
     Ok(sids)
-}
-
-struct QueriedGroup {
-    sid: Sid,
-    is_security: bool,
-    /// Whether the user's `memberOf` leads to it. Unlike the token, that follows distribution groups.
-    is_in_chain: bool,
-}
-
-async fn read_group(
-    connection: &LdapConnection,
-    user: ObjectGuid,
-    group: &DistinguishedName,
-) -> Result<Option<QueriedGroup>, LdapRequestError> {
-    let user = guid_dn(user);
-    let chain = filter::member_in_chain(group);
-    let entry = read_object(connection, group, filter::ANY_OBJECT, &["objectSid", "groupType"]);
-    let (entry, member) = join(entry, connection.read(&user, &chain, &["objectGUID"])).await;
-    // A controller may refuse a filter that names no object.
-    let Some(entry) = entry? else { return Ok(None) };
-    Ok(Some(QueriedGroup {
-        sid: entry.values("objectSid").concat(),
-        is_security: entry.number("groupType").is_some_and(|bits| bits & SECURITY_ENABLED != 0),
-        is_in_chain: member?.is_some(),
-    }))
 }
 
 async fn read_user(connection: &LdapConnection, guid: ObjectGuid) -> Result<LdapEntry, LdapRequestError> {
@@ -146,6 +180,12 @@ async fn search_groups(
         }
     }
     Ok(sids)
+}
+
+/// By the entry alone, without the groups that hold it.
+pub(crate) fn is_protected(entry: &LdapEntry) -> bool {
+    entry.number("adminCount").is_some_and(|count| count != 0)
+        || entry.values("objectSid").into_iter().any(is_protected_sid)
 }
 
 /// Whether AdminSDHolder protects this account or group, in any domain of the forest.

@@ -4,15 +4,13 @@
 use super::server::GROUP_SCHEMA;
 use crate::connection::{LdapConnection, LdapEntry, filter};
 use crate::error::LdapRequestError;
-use crate::users::dialect::KnownMembers;
+use crate::users::dialect::DirectMembers;
 use crate::users::identity;
-use crate::users::scope::{self, MEMBER_URL_ATTR};
-use futures::future::try_join_all;
+use crate::users::scope::{self, MEMBER_URL_ATTR, NamedEntries};
 use ldap3::Scope;
-use passquorum_domain::directory::{DistinguishedName, NormalizedDn, ObjectGuid};
+use passquorum_domain::directory::{DistinguishedName, NormalizedDn, UserRecord};
 use passquorum_domain::policy::scope::ScopeMemberships;
-use passquorum_domain::ports::DirectoryErrorKind;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 const MEMBER_DN_ATTRS: [&str; 2] = ["member", "uniqueMember"];
 const MEMBER_UID_ATTR: &str = "memberUid";
@@ -24,12 +22,8 @@ fn normalize_dn(dn: &str) -> Option<NormalizedDn> {
     DistinguishedName::parse(dn).ok().map(|dn| dn.normalized())
 }
 
-/// A group whose members the access account can find. Any other counts as missing, so that a denial by it admits nobody.
-async fn read_searchable_group(
-    connection: &LdapConnection,
-    group: &DistinguishedName,
-    attributes: &[&str],
-) -> Result<Option<LdapEntry>, LdapRequestError> {
+/// The groups whose members the access account can find. Any other counts as missing, so that a denial by it admits nobody.
+fn searchable_groups() -> String {
     let classes = [
         ("groupOfNames", "member"),
         ("groupOfMembers", "member"),
@@ -38,14 +32,11 @@ async fn read_searchable_group(
     ];
     let visible = classes
         .map(|(class, attribute)| format!("(&(objectClass={class}){})", filter::visibility_probe(attribute)));
-    let found = scope::read_object(
-        connection,
-        group,
-        &filter::any_of(visible.into_iter()),
-        &[attributes, &[MEMBER_URL_ATTR]].concat(),
-    )
-    .await?;
-    Ok(found.filter(|group| group.text(MEMBER_URL_ATTR).is_none()))
+    filter::any_of(visible.into_iter())
+}
+
+fn is_static(group: &LdapEntry) -> bool {
+    group.text(MEMBER_URL_ATTR).is_none()
 }
 
 fn member_terms(dn: &str) -> String {
@@ -54,14 +45,17 @@ fn member_terms(dn: &str) -> String {
 
 pub(super) async fn read_memberships(
     connection: &LdapConnection,
-    guid: ObjectGuid,
+    record: &UserRecord,
     groups: &[DistinguishedName],
+    containers: &[DistinguishedName],
 ) -> Result<ScopeMemberships, LdapRequestError> {
     let mut memberships = ScopeMemberships::default();
+    let found = NamedEntries::read(connection, containers, filter::ANY_OBJECT, &["objectGUID"]).await?;
+    found.record_containers(&mut memberships, record, containers);
     if groups.is_empty() {
         return Ok(memberships);
     }
-    let user = identity::read_entry(connection, guid, &["uid", GID_NUMBER_ATTR]).await?;
+    let user = identity::read_entry(connection, record.user.guid, &["uid", GID_NUMBER_ATTR]).await?;
     let mut proven_terms = vec![member_terms(user.dn())];
     let mut unproven_terms: Vec<_> =
         user.texts(GID_NUMBER_ATTR).iter().map(|number| filter::equal(GID_NUMBER_ATTR, number)).collect();
@@ -72,11 +66,13 @@ pub(super) async fn read_memberships(
     }
     let proven = search_groups(connection, proven_terms, BTreeSet::new()).await?;
     let all = search_groups(connection, unproven_terms, proven.clone()).await?;
-    let entries =
-        try_join_all(groups.iter().map(|group| read_searchable_group(connection, group, &[]))).await?;
-    for (group, entry) in groups.iter().zip(entries) {
-        let name = entry.and_then(|entry| normalize_dn(entry.dn()));
-        memberships.add(group, name.as_ref().map(|name| all.contains(name)));
+    let found =
+        NamedEntries::read(connection, groups, &searchable_groups(), &["objectGUID", MEMBER_URL_ATTR])
+            .await?;
+    for group in groups {
+        let name =
+            found.get(group).filter(|entry| is_static(entry)).and_then(|entry| normalize_dn(entry.dn()));
+        found.record(&mut memberships, group, name.as_ref().map(|name| all.contains(name)));
         if name.is_some_and(|name| all.contains(&name) && !proven.contains(&name)) {
             memberships.unproven.push(group.clone());
         }
@@ -119,30 +115,13 @@ async fn search_groups(
 pub(super) async fn read_members(
     connection: &LdapConnection,
     group: &DistinguishedName,
-) -> Result<KnownMembers, LdapRequestError> {
-    let all = connection.search_all(connection.domain(), GROUP_SCHEMA.0, &["1.1"]).await?;
-    let all = all.iter().filter_map(|entry| DistinguishedName::parse(entry.dn()).ok());
-    let mut unvisited: BTreeMap<_, _> = all.map(|dn| (dn.normalized(), dn)).collect();
-    let mut members = KnownMembers::default();
-    let mut pending = vec![group.clone()];
-    while let Some(next) = pending.pop() {
-        let found = read_searchable_group(
-            connection,
-            &next,
-            &[MEMBER_DN_ATTRS.as_slice(), &[MEMBER_UID_ATTR, GID_NUMBER_ATTR]].concat(),
-        )
-        .await?;
-        let found = found.ok_or(LdapRequestError::Reason(DirectoryErrorKind::NotFound))?;
-        for name in MEMBER_DN_ATTRS
-            .iter()
-            .flat_map(|attribute| found.texts(attribute))
-            .filter_map(|dn| normalize_dn(dn))
-        {
-            pending.extend(unvisited.remove(&name));
-            members.names.insert(name);
-        }
-        members.accounts.extend(found.texts(MEMBER_UID_ATTR).iter().cloned());
-        members.gid_numbers.extend(found.number(GID_NUMBER_ATTR));
-    }
-    Ok(members)
+) -> Result<Option<DirectMembers>, LdapRequestError> {
+    let attributes =
+        [MEMBER_DN_ATTRS.as_slice(), &[MEMBER_UID_ATTR, GID_NUMBER_ATTR, MEMBER_URL_ATTR]].concat();
+    let found = scope::read_object(connection, group, &searchable_groups(), &attributes).await?;
+    Ok(found.filter(is_static).map(|group| DirectMembers {
+        names: MEMBER_DN_ATTRS.iter().flat_map(|attribute| group.texts(attribute)).cloned().collect(),
+        accounts: group.texts(MEMBER_UID_ATTR).to_vec(),
+        number: group.number(GID_NUMBER_ATTR),
+    }))
 }

@@ -11,7 +11,7 @@ use passquorum_domain::types::time::Timestamp;
 use std::time::SystemTime;
 use tokio_postgres::Client;
 
-const REGISTRATION_STATES: [CensusRegistration; 7] = [
+const REGISTRATION_STATES: [CensusRegistration; 9] = [
     CensusRegistration::Missing,
     CensusRegistration::Outdated,
     CensusRegistration::Current,
@@ -19,6 +19,8 @@ const REGISTRATION_STATES: [CensusRegistration; 7] = [
     CensusRegistration::InsideOnly,
     CensusRegistration::SmartCard,
     CensusRegistration::NoNotification,
+    CensusRegistration::WorkMailbox,
+    CensusRegistration::NoSuitableMethod,
 ];
 
 fn registration_name(registration: CensusRegistration) -> &'static str {
@@ -30,6 +32,8 @@ fn registration_name(registration: CensusRegistration) -> &'static str {
         CensusRegistration::InsideOnly => "inside-only",
         CensusRegistration::SmartCard => "smart-card",
         CensusRegistration::NoNotification => "no-notification",
+        CensusRegistration::WorkMailbox => "work-mailbox",
+        CensusRegistration::NoSuitableMethod => "no-suitable-method",
     }
 }
 

@@ -85,6 +85,7 @@ impl NodeComponents<'_> {
         let directories: Arc<dyn DirectoryProvider> =
             if is_test_copy { Arc::new(ReadOnlyDirectories::new(directories)) } else { directories };
         let ports = Ports {
+            listings: Default::default(),
             consensus: Arc::clone(self.consensus),
             directories: Arc::new(InstrumentedDirectories {
                 inner: directories,

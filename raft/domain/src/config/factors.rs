@@ -16,7 +16,7 @@ pub use staff::*;
 
 use crate::config::RealmConfig;
 use crate::policy::ManagementPolicy;
-use crate::policy::workflow::{Factor, Identifier};
+use crate::policy::workflow::{Factor, Identifier, UserAttribute};
 use crate::types::address::SiteUrl;
 use crate::types::feature_level::FeatureLevel;
 use crate::types::sealed::Sealed;
@@ -64,6 +64,23 @@ pub struct ServiceSecret<'a> {
 }
 
 impl FactorSettings {
+    /// The attributes by which an outside factor finds a user.
+    #[must_use]
+    pub fn user_attributes(&self, factor: &Factor) -> Vec<UserAttribute> {
+        match factor {
+            Factor::App | Factor::Passkey | Factor::RecoveryCode => Vec::new(),
+            Factor::Radius => self.radius.iter().map(|radius| radius.user_attribute).collect(),
+            Factor::Identity(name) => {
+                Vec::from_iter(self.issuer(name).and_then(|issuer| issuer.attribute.parse().ok()))
+            }
+            Factor::Provider(name) => self
+                .provider(name)
+                .into_iter()
+                .flat_map(|config| config.phone_attributes.iter().copied().chain([config.user_attribute]))
+                .collect(),
+        }
+    }
+
     /// The most sites, RADIUS servers, providers and issuers each.
     pub const MAX_ENTRIES: usize = 8;
 

@@ -1,8 +1,9 @@
 //! Which users a management policy serves, and which groups may administer it or help its users.
 
-use crate::directory::DistinguishedName;
+use crate::directory::{DistinguishedName, ObjectGuid};
 use crate::types::ids::ConnectionId;
 use serde::{Deserialize, Serialize};
+use std::collections::BTreeMap;
 use std::fmt;
 
 /// The users of one domain connection that a policy serves. Denial wins over allowance; groups count nested members.
@@ -43,6 +44,8 @@ pub struct ScopeMemberships {
     pub lost: Vec<DistinguishedName>,
     /// Whether Active Directory protects the account.
     pub is_protected: bool,
+    /// The ids of the objects that have the queried names, as far as the directory has read them.
+    pub ids: BTreeMap<DistinguishedName, ObjectGuid>,
 }
 
 impl ScopeMemberships {

@@ -4,13 +4,14 @@ use super::directory_error::DirectoryError;
 use super::directory_probe::DirectoryProbe;
 use super::epoch_marks::EpochMarkStore;
 use super::logon_state::{AccountObstacles, ExpectedState, LogonState};
+use super::user_list::{UserFilter, UserPages};
 use crate::authentication::secret::Password;
 use crate::directory::{AccountUse, ForeignMembers, LockoutPolicy, SecurityId};
 use crate::directory::{
     ClientController, ComputerAccount, ComputerName, DistinguishedName, DomainPasswordAges,
-    DomainPasswordRules, ListedUser, LoginName, ObjectGuid, PersonQuery, UserRecord, UserRef,
+    DomainPasswordRules, LoginName, ObjectGuid, PersonQuery, UserRecord, UserRef,
 };
-use crate::policy::profile::{DirectoryProfile, ProfileValue, RequirementsDigest};
+use crate::policy::profile::{DirectoryProfile, ProfileValue};
 use crate::policy::scope::ScopeMemberships;
 use crate::policy::workflow::UserAttribute;
 use crate::ports::ObjectQuery;
@@ -73,74 +74,6 @@ pub struct ResetOptions {
     pub unlock: bool,
     /// Also set `pwdLastSet` to 0.
     pub must_change: bool,
-}
-
-/// Which users are listed: those who meet all of these conditions.
-#[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub struct UserFilter {
-    /// Below this object; without it, below the connection's search base.
-    pub base: Option<DistinguishedName>,
-    /// Members of this group: directly, through nested groups, or because it is the primary group.
-    pub member_of: Option<DistinguishedName>,
-    /// Whether they have a profile.
-    pub profile: ProfileFilter,
-    /// Users who have a foreign value in this attribute, which prevents a profile there.
-    pub foreign_value_in: Option<String>,
-    /// Whether to find out when their passwords were set and expire, which costs the controller work for each user.
-    pub with_expiry: bool,
-    /// Whether to read [`ListedUser::status`].
-    pub with_disabled_flag: bool,
-    /// Whether to read the values in which operators search.
-    pub with_search_values: bool,
-    /// Whether the first page is enough. The list then needs no connection of its own.
-    pub is_sample: bool,
-    /// Further attributes for [`ListedUser::search_values`].
-    pub attributes: BTreeSet<&'static str>,
-}
-
-impl UserFilter {
-    /// The attributes for [`ListedUser::search_values`].
-    #[must_use]
-    pub fn search_attributes(&self) -> Vec<&'static str> {
-        PersonQuery::SCANNED_ATTRIBUTES
-            .into_iter()
-            .chain(PersonQuery::PHONE_ATTRIBUTES)
-            .chain([PersonQuery::ALIAS_ATTRIBUTE])
-            .filter(|_| self.with_search_values)
-            .chain(self.attributes.iter().copied())
-            .collect()
-    }
-}
-
-/// Whether a listed user has a profile.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
-pub enum ProfileFilter {
-    /// Does not matter.
-    #[default]
-    Any,
-    /// In the present attribute or the former one.
-    InEitherAttribute,
-    /// In the present attribute.
-    InCurrentAttribute,
-    /// In the former attribute, if the connection names one.
-    InFormerAttribute,
-    /// A profile that was made under other requirements than these.
-    DigestOtherThan(RequirementsDigest),
-}
-
-/// A list of users that is read page by page. After a failure it has to be started again.
-#[async_methods]
-pub trait UserPages: Send {
-    /// The next users; `None` after the last.
-    async fn next_page(&mut self) -> Result<Option<Vec<ListedUser>>, DirectoryError>;
-}
-
-/// Pages that are already in memory.
-#[async_methods]
-impl UserPages for std::vec::IntoIter<Vec<ListedUser>> {
-    async fn next_page(&mut self) -> Result<Option<Vec<ListedUser>>, DirectoryError> {
-        Ok(Iterator::next(self))
-    }
 }
 
 /// A user who is about to choose a password.

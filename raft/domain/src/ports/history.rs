@@ -96,10 +96,14 @@ pub enum CensusRegistration {
     Disabled,
     /// The user needs another method for a reset from outside. Stored only from feature level 10.
     InsideOnly,
-    /// The account needs a smart card, so it gets no password. This and the next are stored only from feature level 11.
+    /// The account needs a smart card, so it gets no password. This and the following are stored only from feature level 11.
     SmartCard,
     /// The policy requires an email about a reset, and none can be sent.
     NoNotification,
+    /// Only a code to the work mailbox completes the user's methods.
+    WorkMailbox,
+    /// The user lacks a method that they cannot register.
+    NoSuitableMethod,
 }
 
 /// Why the history cannot be used now. The text is for administrators and names no secret.

@@ -178,6 +178,9 @@ pub struct TaskRun {
     /// The start of the first run that recorded invitations. Runs below feature level 10 compute them from dates.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub records_since: Option<Timestamp>,
+    /// The start of the first run at feature level 11. Older programs count a code to the work mailbox as a registration.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub mailbox_ignored_since: Option<Timestamp>,
 }
 
 impl TaskRun {
@@ -193,6 +196,7 @@ impl TaskRun {
             selection: None,
             too_new: None,
             records_since: None,
+            mailbox_ignored_since: None,
         }
     }
 }

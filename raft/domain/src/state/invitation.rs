@@ -23,7 +23,7 @@ pub struct Invitation {
 pub enum InvitationStatus {
     /// Invitations are off, exclude the user, or lack a mail server.
     NotInvited,
-    /// It was due before invitations were recorded, so the user may have been missed.
+    /// An upgrade has made it due, and an administrator decides when it is sent.
     Held,
     Sent,
     /// The user has no address, has turned reminders off, or has no way to register; or no server took the invitation.
@@ -35,6 +35,16 @@ pub enum InvitationStatus {
 }
 
 impl Invitation {
+    /// The start of a period that waits for the first invitation. Older programs read it as a day in the year 9000.
+    const NOT_STARTED: Timestamp = Timestamp(221_845_392_000_000);
+
+    /// The record of a user whose period starts only when they are invited, unless they were invited before.
+    #[must_use]
+    pub fn without_period(stored: Option<Self>, status: InvitationStatus) -> Self {
+        let next = Self::next(stored, status, Self::NOT_STARTED);
+        if next.was_due { next } else { Self { period_start: Self::NOT_STARTED, ..next } }
+    }
+
     /// The record after a change of status. The period starts with the record, and again when a first invitation is due.
     #[must_use]
     pub fn next(stored: Option<Self>, status: InvitationStatus, now: Timestamp) -> Self {
@@ -71,6 +81,7 @@ impl Invitation {
     #[must_use]
     pub fn deadline(stored: Option<Self>, safeguards: &Safeguards) -> Option<Date> {
         let period_end = stored
+            .filter(|stored| stored.period_start != Self::NOT_STARTED)
             .zip(safeguards.registration_days)
             .map(|(stored, days)| Date::from_timestamp(stored.period_start.plus(Span::days(days.into()))));
         period_end.into_iter().chain(safeguards.registration_until).min_by_key(|day| day.start())

@@ -212,7 +212,10 @@ async fn too_few_error(context: &RunContext<'_>) -> Result<AppError, AppError> {
     } else if is_lost {
         MessageKey("confirm-no-way")
     } else if context.progress.has_outside_rules
-        && context.reset_ability().await.is_none_or(|ability| ability.inside.missing().is_none())
+        && context
+            .reset_ability()
+            .await
+            .is_none_or(|ability| ability.inside.missing().is_none() || ability.needs_work_mailbox)
     {
         MessageKey("methods-too-few-outside")
     } else {

@@ -2,28 +2,25 @@
 //! Active Directory has one only for its beginning. In other domains it adds the names that differ in accents or apostrophes.
 //!
 //! Invariant: a book only proposes users. Whoever shows one of them reads the user and their policy from the directory again.
-//!
-//! The copy is never saved, to keep personal data off the disk.
 
 use crate::ports::Ports;
-use passquorum_domain::directory::{ListedUser, ObjectGuid, PersonQuery, UserRef, extract_digits};
-use passquorum_domain::ports::{DirectoryError, UserFilter};
+use crate::ports::listings::{ListedAccount, Listing, ListingContent};
+use crate::users::listing::{self, Freshness};
+use passquorum_domain::config::DomainConnection;
+use passquorum_domain::directory::{ObjectGuid, PersonQuery, UserRef, extract_digits};
 use passquorum_domain::types::ids::ConnectionId;
-use passquorum_domain::types::time::{Span, Timestamp};
+use passquorum_domain::types::time::Span;
 use passquorum_text::fold_accents;
 use std::collections::BTreeMap;
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError, Weak};
 use std::time::Duration;
-use tokio::task::JoinHandle;
 use tokio::time::timeout;
 
 /// A book replaces the searches of a domain when one of them takes this long.
 pub const SLOW_SEARCH_THRESHOLD: Span = Span(1000);
-/// The age at which a search has its book read again.
-const REFRESH_INTERVAL: Span = Span::hours(1);
+const FRESHNESS: Freshness = Freshness::YoungerThan(Span::hours(1));
 /// The age at which a book no longer serves meanwhile. It outlasts a long weekend.
 const MAX_INDEX_AGE: Span = Span::days(5);
-const RETRY_DELAY: Span = Span::minutes(5);
 /// How long a search waits for a book.
 const BUILD_TIMEOUT: Duration = Duration::from_secs(2);
 /// A larger domain gets no book. This many users take about 120 MB.
@@ -49,14 +46,13 @@ struct SearchIndexEntry {
 }
 
 impl SearchIndexEntry {
-    fn from_user(listed: &ListedUser) -> Self {
-        let value = |attribute: &str| listed.search_values.get(attribute).map(String::as_str);
+    fn from_user(listed: &ListedAccount) -> Self {
+        let value = |attribute: &str| listed.values.get(attribute);
         let mut words = String::new();
         let values = PersonQuery::INDEXED_ATTRIBUTES
             .into_iter()
             .chain(["employeeID", PersonQuery::ALIAS_ATTRIBUTE])
-            .filter_map(value)
-            .chain([listed.account.as_str()]);
+            .filter_map(value);
         for (index, text) in values.map(fold_accents).enumerate() {
             // First and last name usually stand in the display name already.
             if index == 0 || !has_word_prefix(&words, &text) {
@@ -68,7 +64,7 @@ impl SearchIndexEntry {
         let numbers: Vec<_> =
             PersonQuery::PHONE_ATTRIBUTES.into_iter().filter_map(value).map(extract_digits).collect();
         Self {
-            guid: listed.user.guid,
+            guid: listed.guid,
             words: words.into(),
             numbers: numbers.join(" ").into(),
             department: department.into(),
@@ -84,26 +80,17 @@ fn has_word_prefix(words: &str, prefix: &str) -> bool {
 
 pub struct SearchIndex {
     connection: ConnectionId,
-    built_at: Timestamp,
+    source: Weak<Listing>,
     /// Ordered by display name.
     entries: Vec<SearchIndexEntry>,
 }
 
 impl SearchIndex {
-    async fn build(ports: &Ports, connection: ConnectionId) -> Result<Option<Self>, DirectoryError> {
-        let directory = ports.directories.open(connection).await?;
-        let mut pages =
-            directory.list_users(&UserFilter { with_search_values: true, ..UserFilter::default() }).await?;
-        let mut entries = Vec::new();
-        while let Some(page) = pages.next_page().await? {
-            entries.extend(page.iter().map(SearchIndexEntry::from_user));
-            if entries.len() > MAX_USERS {
-                return Ok(None);
-            }
-        }
+    fn build(listing: &Arc<Listing>) -> Self {
+        let mut entries: Vec<_> =
+            listing.accounts.iter().map(|account| SearchIndexEntry::from_user(account)).collect();
         entries.sort_unstable_by(|left, right| left.words.cmp(&right.words));
-        entries.shrink_to_fit();
-        Ok(Some(Self { connection, built_at: ports.now(), entries }))
+        Self { connection: listing.connection.id, source: Arc::downgrade(listing), entries }
     }
 
     /// The first `limit` users who have each word in a searched value, or the digits in a telephone number.
@@ -142,8 +129,6 @@ impl SearchIndex {
 struct SearchIndexSlot {
     is_slow: bool,
     index: Option<Arc<SearchIndex>>,
-    /// When the domain may be read again. None while it is being read.
-    next_refresh_at: Option<Timestamp>,
 }
 
 /// The books of one node.
@@ -156,48 +141,40 @@ impl SearchIndexCache {
     }
 
     /// The book of a slow domain, if it has one. An old book serves until its successor is ready.
-    pub fn get(&self, ports: &Ports, connection: ConnectionId) -> Option<Arc<SearchIndex>> {
-        let index = self.lock_slots().get(&connection).filter(|slot| slot.is_slow)?.index.clone()?;
-        self.start_refresh(ports, connection);
-        (ports.now().since(index.built_at) < MAX_INDEX_AGE).then_some(index)
+    pub fn get(&self, ports: &Ports, connection: &DomainConnection) -> Option<Arc<SearchIndex>> {
+        self.lock_slots().get(&connection.id).filter(|slot| slot.is_slow)?;
+        self.mark_slow(ports, connection);
+        self.index_of_last_listing(ports, connection)
     }
 
     /// The book of any domain. It waits a short time for one that has to be read.
-    pub async fn load(&self, ports: &Ports, connection: ConnectionId) -> Option<Arc<SearchIndex>> {
-        if let Some(refresh) = self.start_refresh(ports, connection) {
-            drop(timeout(BUILD_TIMEOUT, refresh).await);
-        }
-        let index = self.lock_slots().get(&connection)?.index.clone()?;
-        (ports.now().since(index.built_at) < MAX_INDEX_AGE).then_some(index)
+    pub async fn load(&self, ports: &Ports, connection: &DomainConnection) -> Option<Arc<SearchIndex>> {
+        drop(
+            timeout(BUILD_TIMEOUT, listing::get(ports, connection, ListingContent::default(), FRESHNESS))
+                .await,
+        );
+        self.index_of_last_listing(ports, connection)
     }
 
-    pub fn mark_slow(&self, ports: &Ports, connection: ConnectionId) {
-        self.start_refresh(ports, connection);
-        self.lock_slots().entry(connection).and_modify(|slot| slot.is_slow = true);
+    /// Also starts a listing, unless there is a recent one.
+    pub fn mark_slow(&self, ports: &Ports, connection: &DomainConnection) {
+        drop(listing::get(ports, connection, ListingContent::default(), FRESHNESS));
+        self.lock_slots().entry(connection.id).or_default().is_slow = true;
     }
 
-    /// Reads a domain in the background, unless that was done a short time ago or is under way.
-    fn start_refresh(&self, ports: &Ports, connection: ConnectionId) -> Option<JoinHandle<()>> {
+    fn index_of_last_listing(
+        &self,
+        ports: &Ports,
+        connection: &DomainConnection,
+    ) -> Option<Arc<SearchIndex>> {
+        let listing = listing::last(ports, connection).filter(|listing| {
+            ports.now().since(listing.listed_at) < MAX_INDEX_AGE && listing.accounts.len() <= MAX_USERS
+        })?;
+        let config = ports.local_config()?;
         let mut slots = self.lock_slots();
-        if slots.get(&connection).is_some_and(|slot| slot.next_refresh_at.is_none_or(|end| ports.now() < end))
-        {
-            return None;
-        }
-        let config = ports.local_config();
-        slots.retain(|id, _| config.as_ref().is_some_and(|config| config.connection(*id).is_some()));
-        slots.entry(connection).or_default().next_refresh_at = None;
-        let cache = self.clone();
-        let ports = ports.clone();
-        Some(tokio::spawn(async move {
-            let result = SearchIndex::build(&ports, connection).await;
-            let mut slots = cache.lock_slots();
-            let slot = slots.entry(connection).or_default();
-            slot.next_refresh_at =
-                Some(ports.now().plus(if result.is_ok() { REFRESH_INTERVAL } else { RETRY_DELAY }));
-            match result {
-                Ok(index) => slot.index = index.map(Arc::new),
-                Err(error) => tracing::warn!(%error, "cannot read the users for the helpdesk's search"),
-            }
-        }))
+        slots.retain(|id, _| config.connection(*id).is_some());
+        let index = &mut slots.entry(connection.id).or_default().index;
+        index.take_if(|index| !index.source.ptr_eq(&Arc::downgrade(&listing)));
+        Some(Arc::clone(index.get_or_insert_with(|| Arc::new(SearchIndex::build(&listing)))))
     }
 }

@@ -9,10 +9,7 @@ use passquorum_domain::config::RealmConfig;
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::password_rules::PasswordRule;
 use serde_json::{Map, Value};
-use std::time::Duration;
 
-/// How long a review waits for the directory to list the users.
-const COUNT_TIMEOUT: Duration = Duration::from_secs(5);
 const UNCOUNTED_WARNING: &str = "It is unknown how many users could no longer reset, because this change also edits a domain connection. To find out, save the connection first.";
 /// The fields that users read. Their translations are in the field with the plural name.
 const TRANSLATED_FIELDS: [&str; 5] = ["name", "description", "text", "label", "instruction"];
@@ -21,7 +18,7 @@ const TRANSLATED_FIELDS: [&str; 5] = ["name", "description", "text", "label", "i
 pub async fn describe(ports: &Ports, current: &RealmConfig, next: &RealmConfig) -> Vec<String> {
     // The directory of a changed connection cannot be opened before the change is saved.
     let mut warnings = if current.connections == next.connections {
-        LostResets::find_within(COUNT_TIMEOUT, ports, current, next).await.summarize(next)
+        LostResets::find(ports, current, next).await.summarize(next)
     } else {
         Vec::from_iter(may_lose_resets(ports, current, next).then(|| UNCOUNTED_WARNING.to_owned()))
     };

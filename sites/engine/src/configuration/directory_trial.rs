@@ -1,15 +1,16 @@
 //! Tries changed filters, groups and OUs in the directory, to see whether they leave any user and any administrator.
 
 use super::directory_names::served_ous;
+use super::safeguards::lost_resets::PLAN_FRESHNESS;
 use crate::ports::Ports;
+use crate::ports::listings::{ListedAccount, Listing};
+use crate::users::listing;
+use crate::users::objects::ListedMemberships;
 use crate::users::roles::is_claimable;
-use crate::users::unique_names;
 use passquorum_domain::config::{DomainConnection, RealmConfig};
 use passquorum_domain::directory::DistinguishedName;
-use passquorum_domain::policy::scope::{ScopeDecision, UserScope};
-use passquorum_domain::ports::{
-    Directory, DirectoryError, DirectoryErrorKind, RightStatus, RightsQuery, UserFilter,
-};
+use passquorum_domain::policy::scope::UserScope;
+use passquorum_domain::ports::{Directory, DirectoryError, RightStatus, RightsQuery, UserFilter};
 use passquorum_domain::types::ids::ConnectionId;
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -17,6 +18,7 @@ use std::time::Duration;
 use tokio::time::timeout;
 
 const TRIAL_TIMEOUT: Duration = Duration::from_secs(5);
+const DRAFT_TIMEOUT: Duration = Duration::from_secs(20);
 pub(super) const FILTER_REMEDY: &str = "Correct the user filter or the filter for disabled accounts, and let the service account read the attributes that they name.";
 const NO_ADMINISTRATOR_WARNING: &str = "No administrator with the full role could sign in: the directory shows no enabled member of their groups.";
 
@@ -24,24 +26,21 @@ const NO_ADMINISTRATOR_WARNING: &str = "No administrator with the full role coul
 pub(super) async fn warnings(ports: &Ports, current: &RealmConfig, next: &RealmConfig) -> Vec<String> {
     let state = ports.consensus.local_state();
     let configured = next;
-    let current = &state.with_present_names(current);
+    let renamed = &state.with_present_names(current);
     let next = &state.with_present_names(next);
-    let mut trial = DirectoryTrial { ports, current, next, opened: BTreeMap::new() };
+    let (opened, listings) = Default::default();
+    let mut trial = DirectoryTrial { ports, current: renamed, next, configured, opened, listings };
     let mut warnings = Vec::new();
-    let result = timeout(TRIAL_TIMEOUT, trial.run(&mut warnings)).await;
-    let cause = match result {
-        Ok(Ok(())) => {
+    match trial.run(current, &mut warnings).await {
+        Ok(()) => {
             // The tests of servers report one that fails.
-            timeout(TRIAL_TIMEOUT, trial.check_ids(configured, &mut warnings)).await.ok();
+            timeout(TRIAL_TIMEOUT, trial.check_ids(&mut warnings)).await.ok();
             timeout(TRIAL_TIMEOUT, trial.check_rights(&mut warnings)).await.ok();
-            return warnings;
         }
-        Ok(Err(error)) => error.to_string(),
-        Err(_) => "the directory showed none in time".to_owned(),
-    };
-    warnings.push(format!(
-        "The realm could not check whether the filters, groups and OUs leave any user: {cause}."
-    ));
+        Err(cause) => warnings.push(format!(
+            "The realm could not check whether the filters, groups and OUs leave any user: {cause}."
+        )),
+    }
     warnings
 }
 
@@ -53,55 +52,21 @@ pub(super) async fn has_enabled_user(
     directory: &dyn Directory,
     connection: &DomainConnection,
 ) -> Result<bool, DirectoryError> {
-    finds_user(directory, connection, UserFilter::default(), None).await
-}
-
-/// Whether a list has an enabled user whom the scope does not deny.
-async fn finds_user(
-    directory: &dyn Directory,
-    connection: &DomainConnection,
-    filter: UserFilter,
-    scope: Option<&UserScope>,
-) -> Result<bool, DirectoryError> {
-    let scope = scope.filter(|scope| !scope.denied_groups.is_empty() || !scope.denied_ous.is_empty());
     // It may read all of its own entry, and so pass a filter that hides everybody else.
     let access_account = connection.ldaps().and_then(|ldaps| DistinguishedName::parse(&ldaps.bind_name).ok());
-    let mut pages = directory.list_users(&UserFilter { with_disabled_flag: true, ..filter }).await?;
-    while let Some(mut users) = pages.next_page().await? {
-        users.retain(|user| {
+    let mut pages = directory.list_users(&UserFilter { with_details: true, ..UserFilter::default() }).await?;
+    while let Some(users) = pages.next_page().await? {
+        if users.iter().any(|user| {
             !user.status.is_closed() && access_account.as_ref().is_none_or(|dn| !dn.is_same(&user.dn))
-        });
-        for user in users {
-            let Some(scope) = scope else { return Ok(true) };
-            if scope.denied_ous.iter().any(|ou| user.dn.is_within(ou)) {
-                continue;
-            }
-            let groups = unique_names(scope.groups());
-            let ous = unique_names(scope.ous());
-            let record = directory.read_user(&user.user).await?;
-            let memberships = directory.read_memberships(&record, &groups, &ous).await?;
-            match scope.decide(&memberships) {
-                ScopeDecision::Allowed(_) => return Ok(true),
-                // A denied group or OU is missing, which keeps everybody out.
-                ScopeDecision::Undecided(_) => return Ok(false),
-                _ => {}
-            }
+        }) {
+            return Ok(true);
         }
     }
     Ok(false)
 }
 
-/// One list for each allowed OU and group.
-pub(crate) fn allowed_lists(connection: &DomainConnection, scope: &UserScope) -> Vec<UserFilter> {
-    let ous = scope.allowed_ous.iter().map(|ou| {
-        let holds_base = connection.ldaps().is_some_and(|ldaps| ldaps.base.is_within(ou));
-        UserFilter { base: (!holds_base).then(|| ou.clone()), ..UserFilter::default() }
-    });
-    let groups = scope
-        .allowed_groups
-        .iter()
-        .map(|group| UserFilter { member_of: Some(group.clone()), ..UserFilter::default() });
-    ous.chain(groups).collect()
+fn is_usable(account: &ListedAccount) -> bool {
+    !account.status.is_closed() && !account.is_access_account
 }
 
 /// Empty if an identity provider can give the full role, since the directory does not know to whom.
@@ -122,16 +87,19 @@ struct DirectoryTrial<'a> {
     ports: &'a Ports,
     current: &'a RealmConfig,
     next: &'a RealmConfig,
+    /// The next version with the names as they are written.
+    configured: &'a RealmConfig,
     opened: BTreeMap<ConnectionId, Arc<dyn Directory>>,
+    listings: BTreeMap<ConnectionId, Arc<Listing>>,
 }
 
 impl DirectoryTrial<'_> {
-    async fn run(&mut self, warnings: &mut Vec<String>) -> Result<(), DirectoryError> {
-        let (current, next) = (self.current, self.next);
+    async fn run(&mut self, current: &RealmConfig, warnings: &mut Vec<String>) -> Result<(), String> {
+        let next = self.configured;
         for connection in &next.connections {
             if has_filter(connection) && self.changes_users(connection.id) {
-                let directory = self.open(connection).await?;
-                if !has_enabled_user(&*directory, connection).await? {
+                let listing = self.list(current, connection).await?;
+                if !listing.accounts.iter().any(|account| is_usable(account)) {
                     warnings.push(format!(
                         "The filters of {} leave no enabled user. {FILTER_REMEDY}",
                         connection.alias
@@ -139,12 +107,12 @@ impl DirectoryTrial<'_> {
                 }
             }
         }
-        if self.leaves_nobody(&administrator_scopes(current), &administrator_scopes(next)).await? {
+        if self.leaves_nobody(current, &administrator_scopes(current), &administrator_scopes(next)).await? {
             warnings.push(NO_ADMINISTRATOR_WARNING.to_owned());
         }
         for policy in &next.policies {
             let before = current.policy(policy.id).map(|before| before.scope.as_slice()).unwrap_or_default();
-            if self.leaves_nobody(before, &policy.scope).await? {
+            if self.leaves_nobody(current, before, &policy.scope).await? {
                 warnings.push(format!(
                     "The policy {} would serve nobody: its groups and OUs admit no enabled user.",
                     policy.name
@@ -155,7 +123,7 @@ impl DirectoryTrial<'_> {
     }
 
     /// Warns if a connection gets servers that lack the recorded groups and OUs.
-    async fn check_ids(&mut self, configured: &RealmConfig, warnings: &mut Vec<String>) {
+    async fn check_ids(&mut self, warnings: &mut Vec<String>) {
         let next = self.next;
         for connection in &next.connections {
             let before = self.current.connection(connection.id).and_then(DomainConnection::ldaps);
@@ -164,7 +132,7 @@ impl DirectoryTrial<'_> {
             }
             let known = self.ports.consensus.local_state().known_objects(connection.id);
             let mut ids = Vec::new();
-            for named in configured.named_objects() {
+            for named in self.configured.named_objects() {
                 if let Some(object) = known.get(named.name)
                     && named.connection == connection.id
                     && !object.is_deleted
@@ -235,26 +203,54 @@ impl DirectoryTrial<'_> {
         Ok(directory)
     }
 
+    /// A changed connection gets a listing of its own.
+    async fn list(
+        &mut self,
+        current: &RealmConfig,
+        connection: &DomainConnection,
+    ) -> Result<Arc<Listing>, String> {
+        if let Some(listing) = self.listings.get(&connection.id) {
+            return Ok(Arc::clone(listing));
+        }
+        let content = listing::configured_content(self.configured, connection.id);
+        let result = if current.connection(connection.id) == Some(connection) {
+            listing::get(self.ports, connection, content, PLAN_FRESHNESS).await
+        } else {
+            let reading = async {
+                let directory = self.open(self.next.connection(connection.id).unwrap_or(connection)).await?;
+                listing::read_listing(self.ports, connection, &*directory, content, None).await.map(Arc::new)
+            };
+            timeout(DRAFT_TIMEOUT, Box::pin(reading))
+                .await
+                .map_err(|_| "the directory showed none in time")?
+        };
+        let listing = result.map_err(|error| error.to_string())?;
+        self.listings.insert(connection.id, Arc::clone(&listing));
+        Ok(listing)
+    }
+
     /// Scopes that the change does not touch are not tried.
     async fn leaves_nobody(
         &mut self,
+        current: &RealmConfig,
         before: &[UserScope],
         after: &[UserScope],
-    ) -> Result<bool, DirectoryError> {
+    ) -> Result<bool, String> {
         let is_changed = before != after || after.iter().any(|scope| self.changes_users(scope.connection));
         if !is_changed || !after.iter().any(UserScope::allows_any) {
             return Ok(false);
         }
-        let next = self.next;
-        for scope in after {
+        let next = self.configured;
+        for scope in after.iter().filter(|scope| scope.allows_any()) {
             let Some(connection) = next.connection(scope.connection) else { continue };
-            let directory = self.open(connection).await?;
-            for filter in allowed_lists(connection, scope) {
-                match finds_user(&*directory, connection, filter, Some(scope)).await {
-                    Ok(true) => return Ok(false),
-                    Err(error) if error.reason != DirectoryErrorKind::NotFound => return Err(error),
-                    _ => {}
-                }
+            let listing = self.list(current, connection).await?;
+            let memberships = ListedMemberships::new(&listing, next);
+            if listing
+                .accounts
+                .iter()
+                .any(|account| is_usable(account) && scope.includes(&memberships.of(account)))
+            {
+                return Ok(false);
             }
         }
         Ok(true)

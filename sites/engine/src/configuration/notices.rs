@@ -306,7 +306,7 @@ fn may_leave_staff_unserved(config: &RealmConfig, policy: &ManagementPolicy) -> 
         connections.is_some_and(|(scope_connection, other)| {
             scope_connection.id == other.id || scope_connection.may_share_users(other)
         }) && !scope.denied_groups.contains(&role.group)
-            && standing::find_policy_index(config, true, admits).is_none()
+            && !standing::serves_staff(config, admits)
     };
     config.is_delegated(policy.id)
         && standing::staff_groups(config)

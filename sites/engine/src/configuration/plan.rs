@@ -4,6 +4,7 @@ use super::{consequences, directory_trial, save_warnings, scripts, service_check
 use crate::locale::email::regional_warnings;
 use crate::ports::Ports;
 use crate::profiles::former_profiles;
+use crate::users::listing;
 use futures::FutureExt as _;
 use passquorum_domain::config::{
     ConfigProblem, DomainConnection, ObjectDifference, RealmConfig, diff_configs,
@@ -74,7 +75,8 @@ impl ChangePlan {
         warnings.extend(super::registration_notices::period_warnings(current, next));
         warnings.extend(regional_warnings(current, next));
         warnings.extend(super::exchange_online::warnings(current, next));
-        let notes = unlikely_values::network_ranges(current, next);
+        let mut notes = unlikely_values::network_ranges(current, next);
+        notes.extend(listing::describe_age(ports));
         Self { differences, warnings, notes, failed_tests: Vec::new() }
     }
 

@@ -2,11 +2,12 @@
 
 use crate::error::AppError;
 use crate::ports::Ports;
+use crate::ports::listings::ListingContent;
+use crate::users::listing::{self, Freshness, Job};
 use crate::users::{objects, other_domains};
 use futures::future::{join, join_all};
 use passquorum_domain::config::{DomainConnection, NamedObject, ObjectPurpose, RealmConfig};
-use passquorum_domain::directory::{DistinguishedName, ObjectGuid};
-use passquorum_domain::ports::{Directory, DirectoryError, UserFilter};
+use passquorum_domain::directory::DistinguishedName;
 use passquorum_domain::projections::findings::FindingCode;
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::Actor;
@@ -19,11 +20,14 @@ use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::ConnectionId;
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
+use tokio::task::JoinHandle;
 use tokio::time::{sleep, timeout};
 
 const NAME_INTERVAL: Duration = Duration::from_secs(10);
 const MEMBER_INTERVAL: Duration = Duration::from_secs(600);
-/// How long an administrator waits for the record. The leader does the rest.
+/// The timer rests this many times as long as a listing took.
+const REST_FACTOR: u32 = 40;
+/// How long an administrator waits for the record.
 const SAVE_TIMEOUT: Duration = Duration::from_secs(3);
 
 /// Of several uses of one name, the greatest counts.
@@ -42,6 +46,8 @@ type TrackedNames = BTreeMap<DistinguishedName, TrackedKind>;
 enum MemberRefresh {
     NewGroups,
     AllGroups,
+    /// All, but a costly listing is not repeated soon.
+    Timer,
 }
 
 /// Runs until it is dropped, and works while this node leads.
@@ -55,7 +61,7 @@ pub async fn keep_updated(ports: Ports) {
     let members = async {
         loop {
             wait_for_turn(&ports).await;
-            refresh(&ports).await;
+            refresh_with(&ports, MemberRefresh::Timer).await;
             sleep(MEMBER_INTERVAL).await;
         }
     };
@@ -79,7 +85,11 @@ async fn wait_for_turn(ports: &Ports) {
 
 /// Brings the whole record up to date. A directory that fails keeps its part.
 pub async fn refresh(ports: &Ports) {
-    track_all(ports, MemberRefresh::AllGroups).await;
+    refresh_with(ports, MemberRefresh::AllGroups).await;
+}
+
+async fn refresh_with(ports: &Ports, members: MemberRefresh) {
+    track_all(ports, members).await;
     let unused = unused_records(&ports.consensus.local_state());
     for (connection, name) in unused {
         if let Err(error) =
@@ -100,7 +110,7 @@ pub(super) async fn learn_added(ports: &Ports, before: &RealmConfig, after: &Rea
         added.retain(|name, kind| *kind == TrackedKind::SearchBase || old.get(name).copied() != Some(*kind));
         // A search base alone is not worth a bind with an untried password.
         if added.values().any(|kind| *kind != TrackedKind::SearchBase) {
-            rounds.push(track(ports, connection, added, MemberRefresh::AllGroups));
+            rounds.push(track_in_background(ports, connection, added));
         }
     }
     timeout(SAVE_TIMEOUT, join_all(rounds)).await.ok();
@@ -174,7 +184,7 @@ pub async fn adopt(
         return Err(AppError::new(ErrorCode::NotFound).with_message(message));
     }
     tracked.retain(|name, _| adopted.iter().any(|adoption| adoption.name == *name));
-    timeout(SAVE_TIMEOUT, track(ports, domain, tracked, MemberRefresh::AllGroups)).await.ok();
+    timeout(SAVE_TIMEOUT, track_in_background(ports, domain, tracked)).await.ok();
     Ok(adopted)
 }
 
@@ -253,22 +263,31 @@ async fn track_all(ports: &Ports, members: MemberRefresh) {
     join_all(rounds).await;
 }
 
+/// Goes on when the administrator stops waiting, since the members may take a long listing.
+fn track_in_background(ports: &Ports, connection: &DomainConnection, names: TrackedNames) -> JoinHandle<()> {
+    let (ports, connection) = (ports.clone(), connection.clone());
+    tokio::spawn(
+        Job::current().run(async move { track(&ports, &connection, names, MemberRefresh::AllGroups).await }),
+    )
+}
+
 /// Failures are only logged: the probes report a directory that is down.
 async fn track(ports: &Ports, connection: &DomainConnection, names: TrackedNames, members: MemberRefresh) {
     if names.is_empty() || !ports.has_level(FeatureLevel::TENTH) || is_bind_refused(ports, connection) {
         return;
     }
-    if let Err(error) = Box::pin(try_track(ports, connection.id, &names, members)).await {
+    if let Err(error) = Box::pin(try_track(ports, connection, &names, members)).await {
         tracing::debug!(%error, domain = connection.alias, "cannot look up the groups and OUs now");
     }
 }
 
 async fn try_track(
     ports: &Ports,
-    connection: ConnectionId,
+    domain: &DomainConnection,
     names: &TrackedNames,
     members: MemberRefresh,
 ) -> Result<(), AppError> {
+    let connection = domain.id;
     let state = ports.current_state().await?;
     let known = state.known_objects(connection);
     let directory = ports.directories.open(connection).await?;
@@ -278,7 +297,7 @@ async fn try_track(
     let mut ids: Vec<_> = new_ids.values().copied().collect();
     ids.extend(names.keys().filter_map(|name| known.get(name)).map(|object| object.id));
     let found = directory.locate_objects(&ids, None).await?;
-    let mut groups = Vec::new();
+    let mut groups = BTreeSet::new();
     for (name, kind) in names {
         let stored = state.object_record(connection, name);
         let mut object = match (stored.or(known.get(name)), new_ids.get(name)) {
@@ -303,17 +322,17 @@ async fn try_track(
                 .commit(Actor::Realm, action(connection, name, TrackingChange::Observe(object.clone())))
                 .await?;
         }
-        let is_due = stored.is_none() || members == MemberRefresh::AllGroups;
+        let is_due = stored.is_none() || members != MemberRefresh::NewGroups;
         if *kind == TrackedKind::GroupWithMembers && is_due && !object.is_deleted {
-            groups.push((name, object));
+            groups.insert(name.clone());
         }
     }
-    // The search base may have just got a new name.
-    let directory = ports.directories.open(connection).await?;
-    for (name, object) in groups {
-        if let Err(error) = record_members(ports, &*directory, connection, name, object).await {
-            tracing::warn!(%error, group = %name, "cannot record the members of a group");
-        }
+    let freshness =
+        if members == MemberRefresh::Timer { Freshness::Resting(REST_FACTOR) } else { Freshness::Fresh };
+    if !groups.is_empty()
+        && let Err(error) = record_members(ports, domain, groups, freshness).await
+    {
+        tracing::warn!(%error, domain = domain.alias, "cannot record the members of groups");
     }
     record_foreign_members(ports, connection).await
 }
@@ -338,41 +357,31 @@ async fn record_foreign_members(ports: &Ports, connection: ConnectionId) -> Resu
     Ok(())
 }
 
+/// A group that the listing lacks keeps its last known members.
 async fn record_members(
     ports: &Ports,
-    directory: &dyn Directory,
-    connection: ConnectionId,
-    name: &DistinguishedName,
-    object: KnownObject,
+    connection: &DomainConnection,
+    groups: BTreeSet<DistinguishedName>,
+    freshness: Freshness,
 ) -> Result<(), AppError> {
-    let members = list_members(directory, &object.name).await?;
-    if members == object.members {
-        return Ok(());
-    }
-    // The list went by name, so it counts only if the group still has that name.
-    let found = directory.locate_objects(&[object.id], None).await?;
-    if found.get(&object.id).is_some_and(|present| present.is_same(&object.name)) {
-        let change = TrackingChange::Observe(KnownObject { members, ..object });
-        ports.commit(Actor::Realm, action(connection, name, change)).await?;
-    }
-    Ok(())
-}
-
-/// `None` if they are too many.
-async fn list_members(
-    directory: &dyn Directory,
-    group: &DistinguishedName,
-) -> Result<Option<BTreeSet<ObjectGuid>>, DirectoryError> {
-    let filter = UserFilter { member_of: Some(group.clone()), ..UserFilter::default() };
-    let mut pages = directory.list_users(&filter).await?;
-    let mut members = BTreeSet::new();
-    while let Some(page) = pages.next_page().await? {
-        members.extend(page.iter().map(|listed| listed.user.guid));
-        if members.len() > KnownObject::MAX_MEMBERS {
-            return Ok(None);
+    let content = ListingContent { groups: groups.clone(), ..ListingContent::default() };
+    let listing = listing::get(ports, connection, content, freshness).await?;
+    let state = ports.current_state().await?;
+    for name in &groups {
+        let Some((object, listed)) = state.object_record(connection.id, name).zip(listing.members(name))
+        else {
+            continue;
+        };
+        let listed: BTreeSet<_> =
+            listed.map(|account| account.guid).take(KnownObject::MAX_MEMBERS + 1).collect();
+        let members = Some(listed).filter(|members| members.len() <= KnownObject::MAX_MEMBERS);
+        let is_same_group = listing.known.get(name).is_none_or(|earlier| earlier.id == object.id);
+        if is_same_group && members != object.members {
+            let change = TrackingChange::Observe(KnownObject { members, ..object.clone() });
+            ports.commit(Actor::Realm, action(connection.id, name, change)).await?;
         }
     }
-    Ok(Some(members))
+    Ok(())
 }
 
 fn action(connection: ConnectionId, name: &DistinguishedName, change: TrackingChange) -> Action {

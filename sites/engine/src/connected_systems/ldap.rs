@@ -52,11 +52,11 @@ pub(super) async fn find_account(
         UserLookup::NotFound => return Err(SystemError::no_account(name, value)),
         UserLookup::Ambiguous => return Err(SystemError::ambiguous(name, value)),
     };
-    let known = ports.consensus.local_state().known_objects(target.connection);
+    let state = ports.consensus.local_state();
     let (stored, owner, membership, AccountViews { standings, served_as }) = tokio::try_join!(
         read_values(&*directory, &record.user, attribute),
         directory.password_owner(&record.user),
-        objects::read_memberships(&known, &*directory, &record, &target.excluded_groups, &[]),
+        objects::read_memberships(&state, &*directory, &record, &target.excluded_groups, &[]),
         read_views(ports, config, &record, &directory),
     )?;
     if !stored.iter().any(|stored| eq_ignore_case(stored, value)) {

@@ -9,9 +9,10 @@ use crate::methods::guard::ChangePermit;
 use crate::ports::Ports;
 use crate::profiles::profile_tasks::is_exempt;
 use crate::profiles::removal;
+use crate::users::listing::Job;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::directory::UserRef;
-use passquorum_domain::ports::{DirectoryError, ProfileFilter};
+use passquorum_domain::ports::DirectoryError;
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::absence::{Absence, AbsenceChange, AbsenceKind, AbsenceStage};
 use passquorum_domain::state::audit::{Actor, AuditEvent, ProfileTask};
@@ -41,10 +42,9 @@ pub(super) async fn clear_due_accounts(
     let Some(config) = state.config() else { return Ok(counts) };
     let Some(days) = config.general.leaver_days else { return Ok(counts) };
     let period = Span::days(days.into());
-    let accounts = AccountListing::read(ports, config, ProfileFilter::Any).await?;
-    let with_profile = AccountListing::read(ports, config, ProfileFilter::InEitherAttribute).await?;
+    let accounts = Job::start().run(AccountListing::read(ports, config)).await?;
     let now = ports.now();
-    let mut absences = find_absences(&state, &accounts, &with_profile, period, now);
+    let mut absences = find_absences(&state, &accounts, period, now);
 
     let mut due = Vec::new();
     for (subject, absence) in absences.clone() {
@@ -83,19 +83,13 @@ fn record_failure(counts: &mut TaskCount, subject: KeyedHash, error: &AppError) 
 }
 
 /// Only accounts that have something to lose get a record.
-fn find_absences(
-    state: &RealmState,
-    accounts: &AccountListing,
-    with_profile: &AccountListing,
-    period: Span,
-    now: Timestamp,
-) -> AbsenceMap {
+fn find_absences(state: &RealmState, accounts: &AccountListing, period: Span, now: Timestamp) -> AbsenceMap {
     let disabled = accounts
         .disabled
         .keys()
         .copied()
         .filter(|subject| {
-            with_profile.contains(*subject) || state.has_personal_data(*subject, Removal::Leaver)
+            accounts.with_profile.contains(subject) || state.has_personal_data(*subject, Removal::Leaver)
         })
         .map(|subject| (subject, AbsenceKind::Disabled));
     let missing = state

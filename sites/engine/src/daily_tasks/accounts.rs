@@ -1,11 +1,10 @@
-//! Lists the accounts of all directories. A list is complete or fails, so an outage makes nobody look missing.
+//! The accounts of all directories. A listing is complete or fails, so an outage makes nobody look missing.
 
 use crate::error::AppError;
 use crate::ports::Ports;
 use crate::users;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::directory::UserRef;
-use passquorum_domain::ports::{ProfileFilter, UserFilter};
 use passquorum_domain::types::ids::KeyedHash;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -15,32 +14,22 @@ pub(super) struct AccountListing {
     pub(super) enabled: BTreeSet<KeyedHash>,
     /// The others, with each connection that shows them.
     pub(super) disabled: BTreeMap<KeyedHash, Vec<UserRef>>,
+    /// Those of the disabled who have a profile.
+    pub(super) with_profile: BTreeSet<KeyedHash>,
 }
 
 impl AccountListing {
-    pub(super) async fn read(
-        ports: &Ports,
-        config: &RealmConfig,
-        profile: ProfileFilter,
-    ) -> Result<Self, AppError> {
-        let connections: Vec<_> = config.user_connections().map(|connection| connection.id).collect();
-        // While one directory is down, the others are not listed again and again.
-        for connection in &connections {
-            ports.directories.open(*connection).await?.check_connection().await?;
-        }
-        let filter = UserFilter { profile, with_disabled_flag: true, ..UserFilter::default() };
+    pub(super) async fn read(ports: &Ports, config: &RealmConfig) -> Result<Self, AppError> {
         let mut listing = Self::default();
-        for connection in connections {
-            let directory = ports.directories.open(connection).await?;
-            let mut pages = directory.list_users(&filter).await?;
-            while let Some(page) = pages.next_page().await? {
-                for listed in page {
-                    let subject = users::subject(ports, &listed.user)?;
-                    if listed.status.disabled {
-                        listing.disabled.entry(subject).or_default().push(listed.user);
-                    } else {
-                        listing.enabled.insert(subject);
-                    }
+        for source in users::listing::get_all(ports, config).await? {
+            for account in &source.accounts {
+                let user = source.user(account);
+                let subject = users::subject(ports, &user)?;
+                if account.status.disabled {
+                    listing.disabled.entry(subject).or_default().push(user);
+                    listing.with_profile.extend(account.has_profile.then_some(subject));
+                } else {
+                    listing.enabled.insert(subject);
                 }
             }
         }

@@ -5,9 +5,9 @@ use crate::methods::FactorOwner;
 use crate::methods::factor_status::FactorStatus;
 use crate::notify::ReminderText;
 use crate::ports::Ports;
-use crate::profiles::profile_store::{RegisteredProfile, StoredProfile};
+use crate::profiles::profile_store::StoredProfile;
 use crate::profiles::reset_ability::ResetAbility;
-use crate::profiles::user_methods;
+use crate::profiles::reset_obstacle::ResetObstacle;
 use crate::users::DirectoryMatch;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::email::{EmailParameter, EmailTemplate};
@@ -25,12 +25,11 @@ pub(super) struct RegistrationNeed {
     factors: FactorStatus,
     /// Whether the user is staff whose first factor takes an administrator's passcode.
     needs_staff_passcode: bool,
-    /// False if no further method would let the user reset.
-    can_be_met: bool,
+    pub(super) needs_work_mailbox: bool,
 }
 
 impl RegistrationNeed {
-    /// None if the user has nothing to do.
+    /// None if the user has nothing to do, or if registering would not help them.
     pub(super) async fn read(
         ports: &Ports,
         config: &RealmConfig,
@@ -42,22 +41,11 @@ impl RegistrationNeed {
     ) -> Result<Option<Self>, AppError> {
         let state = ports.consensus.local_state();
         let ability = ResetAbility::of_user(ports, &state, policy, matched, stored).await?;
-        let has_enough =
-            user_methods::has_enough_methods(policy, &state, subject, stored.has_private_address());
-        let has_answers = matches!(stored, StoredProfile::Profile(registered) if registered.has_questions());
-        let gap = match stored {
-            _ if ability.missing().is_some() => ProfileGap::Missing,
-            _ if has_enough => return Ok(None),
-            StoredProfile::Profile(RegisteredProfile { profile, requirements })
-                if has_answers && user_methods::are_answers_sufficient(policy, &state, subject) =>
-            {
-                if policy.qa.is_satisfied_by(profile, *requirements) {
-                    return Ok(None);
-                }
-                ProfileGap::Outdated
-            }
-            _ => ProfileGap::Missing,
-        };
+        // Staff need a factor to sign in, also if the service cannot reset their password.
+        let is_useless = ability
+            .lasting_obstacle()
+            .is_some_and(|obstacle| obstacle != ResetObstacle::NotDelegated || staff_factors.is_empty());
+        let Some(gap) = ability.gap().filter(|_| !is_useless) else { return Ok(None) };
         let settings = &config.general.factors;
         let owner = FactorOwner { ports, user: Some(&matched.record.user), subject };
         let factors = FactorStatus::read(owner, &state, settings, policy, staff_factors).await?;
@@ -65,8 +53,7 @@ impl RegistrationNeed {
             gap,
             factors,
             needs_staff_passcode: settings.staff.first_factor_needs_passcode && !staff_factors.is_empty(),
-            can_be_met: ability.obstacle.is_none()
-                && (!has_enough || ability.missing().is_none_or(|missing| !missing.suitable.is_empty())),
+            needs_work_mailbox: ability.needs_work_mailbox,
         }))
     }
 
@@ -88,7 +75,6 @@ impl RegistrationNeed {
             || deadline.is_some_and(|last| last.is_past(now))
             || (policy.workflow(WorkflowKind::Register).is_none() && policy.accepts_passcodes());
         let (variant, expires) = match self.factors {
-            _ if !self.can_be_met => return None,
             _ if self.gap == ProfileGap::Outdated => (None, None),
             FactorStatus::Available(_) => (Some(EmailParameter::HasMethod), None),
             FactorStatus::NeverHad if !needs_passcode => (

@@ -6,7 +6,6 @@ use crate::ports::Ports;
 use crate::profiles::profile_tasks::{
     self, ProfileTaskError, ProgressListener, RemovalSelection, TaskContext, TaskProgress,
 };
-use crate::users::objects;
 use futures::future::join;
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::daily_task::TaskCount;
@@ -27,15 +26,7 @@ pub(super) async fn unregister(
         return Ok(TaskCount::default());
     };
     let context = TaskContext { ports: Arc::new(ports.clone()), actor: Actor::Realm, dry_run: false };
-    let known = ports.consensus.local_state().known_objects(connection.id);
-    let directory = ports.directories.open(connection.id).await?;
-    let mut scope = scope.clone();
-    let mut deleted = 0;
-    for names in [&mut scope.allowed_groups, &mut scope.allowed_ous] {
-        let present = objects::present_names(&known, &*directory, names).await?;
-        deleted += (names.len() - present.len()) as u64;
-        *names = present;
-    }
+    let scope = scope.clone();
     let selection = RemovalSelection::Leavers { scope, config: Arc::clone(&config) };
     let (sender, mut receiver) = mpsc::channel::<TaskProgress>(1);
     let work =
@@ -55,7 +46,7 @@ pub(super) async fn unregister(
     match result {
         Ok(()) => {
             let TaskProgress { changed, failed, .. } = progress;
-            Ok(TaskCount { people: changed, failed: failed + deleted, ..TaskCount::default() })
+            Ok(TaskCount { people: changed, failed, ..TaskCount::default() })
         }
         Err(ProfileTaskError::Disconnected) => Err(AppError::new(ErrorCode::ConditionFailed)),
         Err(ProfileTaskError::Failed(error)) => Err(error),

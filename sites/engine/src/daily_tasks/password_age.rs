@@ -7,9 +7,10 @@ use crate::passwords::age;
 use crate::ports::Ports;
 use crate::run::{TicketedChange, execute_with_ticket};
 use crate::users;
+use crate::users::listing::{self, Freshness};
 use passquorum_domain::config::RealmConfig;
-use passquorum_domain::directory::{ListedUser, UserRef};
-use passquorum_domain::ports::{UserFilter, random_uuid};
+use passquorum_domain::directory::UserRef;
+use passquorum_domain::ports::random_uuid;
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::daily_task::TaskCount;
 use passquorum_domain::state::ticket::TicketKind;
@@ -24,20 +25,10 @@ pub(super) async fn expire_passwords(
     is_leader: impl Fn() -> bool,
 ) -> Result<TaskCount, AppError> {
     let config = ports.current_config().await?;
-    let may_be_old = |user: &ListedUser| {
-        user.password_set
-            .is_some_and(|set_at| age::possible_expiries(&config, set_at).any(|end| end <= ports.now()))
-    };
-    let mut pages = ports
-        .directories
-        .open(connection)
-        .await?
-        .list_users(&UserFilter { with_expiry: true, ..UserFilter::default() })
-        .await?;
-    let mut candidates = Vec::new();
-    while let Some(page) = pages.next_page().await? {
-        candidates.extend(page.into_iter().filter(may_be_old).map(|listed| listed.user));
-    }
+    let may_be_old = |set_at| age::possible_expiries(&config, set_at).any(|end| end <= ports.now());
+    let listing = listing::get_configured(ports, &config, connection, Freshness::Fresh).await?;
+    let old = listing.accounts.iter().filter(|account| account.password_set.is_some_and(may_be_old));
+    let candidates: Vec<_> = old.map(|account| listing.user(account)).collect();
     let mut counts = TaskCount::default();
     let mut shadow_count = 0_u64;
     let mut skipped = 0_u64;

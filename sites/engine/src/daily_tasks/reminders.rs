@@ -10,14 +10,15 @@ use crate::passwords::age;
 use crate::ports::Ports;
 use crate::profiles::profile_store;
 use crate::users::DirectoryMatch;
+use crate::users::listing::{self, Freshness};
 use crate::users::standing::{self, ServingPolicy};
 use crate::{notify, users};
 use passquorum_domain::config::RealmConfig;
-use passquorum_domain::directory::{DistinguishedName, ListedUser, ObjectGuid, UserRef};
+use passquorum_domain::directory::{DistinguishedName, ObjectGuid, UserRef};
 use passquorum_domain::email::{EmailTemplate, QueuedEmail};
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::enforcement::ReminderRule;
-use passquorum_domain::ports::{DirectoryError, DirectoryErrorKind, UserFilter};
+use passquorum_domain::ports::{DirectoryError, DirectoryErrorKind};
 use passquorum_domain::state::daily_task::{
     DailyTask, Invitee, ProfileGap, ProfileNoticeKind, TaskEmail, TaskRun,
 };
@@ -65,8 +66,6 @@ pub(super) struct CandidateList {
 impl CandidateList {
     pub(super) fn new(mut candidates: Vec<UserWork>, too_new: u64) -> Self {
         candidates.sort_unstable_by_key(UserWork::subject);
-        // A user who is moved while the list is read may be in it twice.
-        candidates.dedup_by_key(|work| work.subject());
         Self { candidates, too_new }
     }
 }
@@ -104,32 +103,30 @@ pub(super) async fn list_candidates(
     run: &TaskRun,
 ) -> Result<CandidateList, AppError> {
     let config = ports.current_config().await?;
-    let directory = ports.directories.open(connection).await?;
-    let with_expiry = matches!(task, DailyTask::PasswordExpiry(_));
-    let mut pages = directory.list_users(&UserFilter { with_expiry, ..UserFilter::default() }).await?;
+    let listing = listing::get_configured(ports, &config, connection, Freshness::Fresh).await?;
+    let is_expiry = matches!(task, DailyTask::PasswordExpiry(_));
     let mut candidates = Vec::new();
     let mut too_new = 0;
-    while let Some(page) = pages.next_page().await? {
-        for ListedUser { user, dn, created, password_expires, password_set, .. } in page {
-            // An account without a creation date counts as old.
-            let at = if with_expiry { password_expires } else { Some(created.unwrap_or_default()) };
-            let policy_expiries =
-                password_set.into_iter().flat_map(|set_at| age::possible_expiries(&config, set_at));
-            if !at.into_iter().chain(policy_expiries).any(|at| may_be_due(&config, task, run, at)) {
-                too_new += u64::from(!with_expiry && created > Some(run.plan.until));
-                continue;
-            }
-            let subject = users::subject(ports, &user)?;
-            let is_selected =
-                run.selection.as_ref().is_none_or(|selection| selection.may_include(subject, &dn));
-            if is_selected && Some(subject) > run.cursor {
-                candidates.push(UserWork::Check(ReminderCandidate {
-                    subject,
-                    guid: user.guid,
-                    at: at.unwrap_or(NEVER),
-                    can_age: password_set.is_some(),
-                }));
-            }
+    for account in &listing.accounts {
+        // An account without a creation date counts as old.
+        let at = if is_expiry { account.password_expires } else { Some(account.created.unwrap_or_default()) };
+        let password_set = account.password_set.filter(|_| is_expiry);
+        let policy_expiries =
+            password_set.into_iter().flat_map(|set_at| age::possible_expiries(&config, set_at));
+        if !at.into_iter().chain(policy_expiries).any(|at| may_be_due(&config, task, run, at)) {
+            too_new += u64::from(!is_expiry && account.created > Some(run.plan.until));
+            continue;
+        }
+        let subject = users::subject(ports, &listing.user(account))?;
+        let is_selected =
+            run.selection.as_ref().is_none_or(|selection| selection.may_include(subject, &account.dn));
+        if is_selected && Some(subject) > run.cursor {
+            candidates.push(UserWork::Check(ReminderCandidate {
+                subject,
+                guid: account.guid,
+                at: at.unwrap_or(NEVER),
+                can_age: password_set.is_some(),
+            }));
         }
     }
     Ok(CandidateList::new(candidates, too_new))
@@ -165,7 +162,7 @@ pub(super) async fn check_user(
         UserWork::Check(candidate) => candidate,
         UserWork::Record(_, invitation) => return Ok(ReminderOutcome::Skipped(Some(invitation))),
     };
-    match prepare_reminder(ports, task, connection, run, &candidate).await {
+    match users::share_reads(prepare_reminder(ports, task, connection, run, &candidate)).await {
         // Without a record, every run would look the user up again.
         Ok(ReminderOutcome::NotDue) if run.records_invitations() => {
             let stored = ports.consensus.local_state().invitation(candidate.subject);
@@ -264,7 +261,14 @@ async fn prepare_reminder(
             .map_err(ReminderError::User)?;
         let Some(need) = need else { return Ok(ReminderOutcome::NotDue) };
         let stored = ports.consensus.local_state().invitation(subject);
-        let invitee = Invitee { subject, policy, gap: need.gap, created: candidate.at, stored };
+        let invitee = Invitee {
+            subject,
+            policy,
+            gap: need.gap,
+            created: candidate.at,
+            stored,
+            needs_work_mailbox: need.needs_work_mailbox,
+        };
         let Some(kind) = run.registration_notice(invitee) else { return Ok(ReminderOutcome::Skipped(None)) };
         let [if_sent, if_unreachable] = [true, false].map(|is_sent| {
             run.records_invitations().then(|| next_invitation(run, stored, kind, is_sent, now))
@@ -319,9 +323,9 @@ async fn is_excluded(
     if groups.is_empty() {
         return Ok(false);
     }
-    let known = ports.consensus.local_state().known_objects(matched.record.user.connection);
+    let state = ports.consensus.local_state();
     let membership =
-        users::objects::read_memberships(&known, &*matched.directory, &matched.record, &groups, &[]).await?;
+        users::objects::read_memberships(&state, &*matched.directory, &matched.record, &groups, &[]).await?;
     for group in &membership.not_found {
         tracing::warn!(%group, "a group that is excluded from reminders does not exist");
     }

@@ -34,7 +34,7 @@ pub(super) async fn count_users(ports: &Ports) -> Result<UserStatistics, AppErro
     if let Err(error) = crate::profiles::census::store(ports, census).await {
         tracing::warn!(%error, "the history did not take the census; the next report takes another one");
     }
-    let with_questions = policies.iter().map(|policy| policy.with_profile).sum();
+    let with_questions = policies.iter().map(|policy| policy.with_questions).sum();
     let to_statistics =
         |PolicyCount { id, users, registered, can_reset, inside_only, must_update, locked, .. }| {
             PolicyStatistics {

@@ -3,7 +3,6 @@
 use super::accounts::AccountListing;
 use crate::error::AppError;
 use crate::ports::Ports;
-use passquorum_domain::ports::ProfileFilter;
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::Action;
@@ -19,7 +18,7 @@ pub(super) async fn mark_tokens(ports: &Ports) -> Result<(), AppError> {
     if creators.is_empty() || state.level() < FeatureLevel::TENTH {
         return Ok(());
     }
-    let accounts = AccountListing::read(ports, config, ProfileFilter::Any).await?;
+    let accounts = AccountListing::read(ports, config).await?;
     for (id, creator) in creators {
         let creator_left = !accounts.enabled.contains(&creator);
         if creator_left != state.has_creator_left(id) {

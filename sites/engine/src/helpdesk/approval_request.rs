@@ -3,7 +3,7 @@
 use super::operator::OperatorContext;
 use super::outcome::{HelpdeskOutcome, TaskReport};
 use super::person_status::PersonStatus;
-use super::staff_approvers::{self, StaffApprover};
+use super::staff_approvers::{ApproverSearch, StaffApprover};
 use crate::approvals::{self, ApprovalDetails, MANAGER_PATH};
 use crate::error::AppError;
 use crate::error::field_errors::FieldErrors;
@@ -82,7 +82,8 @@ pub(super) async fn request(
         Some(manager) => compose_email(ports, &user, manager).await?,
         None => None,
     };
-    let staff = staff_approvers::find(context, &user).await;
+    let search = ApproverSearch::new(context, &user);
+    let staff = search.find_in_time().await;
     let task_names: Vec<_> = tasks.iter().map(ToString::to_string).collect();
     let note = format!("{}: {}; {reason}", context.audit_note(&user), task_names.join(", "));
     let details = ApprovalDetails {
@@ -92,7 +93,7 @@ pub(super) async fn request(
         operator: format!("{} ({})", context.staff.display_name, user.operator),
         manager: manager.map(|manager| manager.record.display_name),
         reason,
-        staff: staff.iter().map(StaffApprover::name).collect(),
+        staff: staff.iter().flatten().map(StaffApprover::name).collect(),
     };
     let id = ApprovalId(random_uuid(&*ports.entropy));
     let request = ApprovalRequest {
@@ -106,12 +107,7 @@ pub(super) async fn request(
     };
     let step = GrantStep::Approval(ApprovalChange::Request(Box::new(request), email));
     approvals::commit(ports, context.staff.actor(), context.grant_action(&user, step), &note).await?;
-    for approver in staff {
-        if let Err(error) = approver.notify(context, &user).await {
-            tracing::warn!(failure = %error, "cannot queue the emails to approvers");
-            break;
-        }
-    }
+    search.notify(staff).await;
     Ok((context.refresh_user(form, user).await, TaskReport::default()))
 }
 

@@ -17,10 +17,10 @@ use crate::methods::{calls, credentials, passcodes};
 use crate::notify;
 use crate::passwords::UserRules;
 use crate::passwords::age::PasswordDates;
+use crate::profiles::profile_store;
 use crate::profiles::profile_store::StoredProfile;
-use crate::profiles::reset_ability::ResetRules;
+use crate::profiles::reset_ability::ResetAbility;
 use crate::profiles::reset_verdict::ResetVerdict;
-use crate::profiles::{profile_store, user_methods};
 use crate::staff::sign_in;
 use crate::users;
 use crate::users::roles::may_help;
@@ -131,8 +131,7 @@ async fn load_status(
             (record.at, audit_text::describe_actor(&record.actor), audit_text::describe_event(&record.event))
         })
         .collect();
-    let has_other_methods =
-        user_methods::has_enough_methods(policy, state, subject, stored.has_private_address());
+    let ability = ResetAbility::of_user(ports, state, policy, matched, &stored).await?;
     let to_caller_profile =
         |stored: StoredProfile| stored.into_profile().map(|profile| CallerProfile { subject, guid, profile });
     let mut passcode = passcodes::find_valid(state, subject, PasswordDate { set: record.password_set }, now);
@@ -142,15 +141,15 @@ async fn load_status(
     {
         passcode = None;
     }
-    let registration = match (user_methods::are_answers_sufficient(policy, state, subject), has_other_methods)
-    {
-        (true, _) => PersonRegistration::from_profile(policy, &stored, has_other_methods),
+    let answers_count = policy
+        .methods
+        .as_ref()
+        .is_none_or(|list| list.offers_questions() && (ability.is_registered || !stored.has_answers()));
+    let registration = match (answers_count, ability.has_other_methods) {
+        (true, has_other_methods) => PersonRegistration::from_profile(policy, &stored, has_other_methods),
         (false, true) => PersonRegistration::OtherMethods,
         (false, false) => PersonRegistration::NotRegistered,
     };
-    let reset_rules = ResetRules::new(config, policy);
-    let proofs = reset_rules.read_proofs(ports, state, record, &stored).await?;
-    let can_reset = reset_rules.counts_as_registered(&proofs, stored.has_answers() || has_other_methods);
     let objection = ObjectionStatus::read(state, subject, &stored, passcode.is_some(), now);
     let logon = directory.logon_state(&record.user, ExpectedState::default()).await?;
     let may_enforce_change = logon.enforces_change != Some(false);
@@ -168,7 +167,7 @@ async fn load_status(
         name: logon_name(config, record),
         guid: record.user.guid.to_string(),
         registration,
-        can_reset,
+        ability,
         can_enforce_update: policy.registers_questions()
             && matches!(
                 &stored,

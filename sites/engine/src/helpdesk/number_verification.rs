@@ -26,7 +26,7 @@ impl PersonStatus {
             CallStatus::Available | CallStatus::Waiting { .. } => !self.caller.allows_tasks(),
             CallStatus::Confirmed { .. } => true,
         };
-        let may_have_method = self.can_reset
+        let may_have_method = self.ability.is_registered
             || !self.credentials.is_empty()
             || self.registration != PersonRegistration::NotRegistered;
         is_needed

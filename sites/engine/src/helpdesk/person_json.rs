@@ -17,6 +17,7 @@ use crate::self_service::step_json::StepJson;
 use passquorum_domain::authentication::method_attempt::GuessableMethod;
 use passquorum_domain::directory::AccountStatus;
 use passquorum_domain::policy::helpdesk::{HelpdeskTask, HelpdeskWorkflow, MustChangeMode};
+use passquorum_domain::policy::safeguards::Location;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::{PolicyId, WorkflowId};
 use passquorum_domain::types::time::Timestamp;
@@ -246,7 +247,7 @@ impl PersonJson {
             dn: user.record.dn.to_string(),
             policy: PolicyJson { id: user.policy.id, name: user.policy.name.clone() },
             registration: user.registration,
-            can_reset: user.can_reset,
+            can_reset: user.ability.can_reset(Location::Inside),
             credentials: user.credentials.iter().map(CredentialJson::from).collect(),
             first_password_link_until: user.link_validity.map(|(_, until)| until),
             methods_off: user.methods_off.clone(),

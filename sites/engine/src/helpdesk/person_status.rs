@@ -11,6 +11,7 @@ use crate::connected_systems::SystemAccount;
 use crate::notify;
 use crate::passwords::age::PasswordDates;
 use crate::profiles::disputed_profile::DisputedProfile;
+use crate::profiles::reset_ability::ResetAbility;
 use crate::profiles::reset_verdict::ResetVerdict;
 use passquorum_domain::authentication::credential::CredentialKind;
 use passquorum_domain::authentication::grant::Basis;
@@ -56,8 +57,7 @@ pub struct PersonStatus {
     pub(super) may_enforce_change: bool,
     pub(super) obstacles: AccountObstacles,
     pub registration: PersonRegistration,
-    /// Whether they can pass the policy's reset.
-    pub can_reset: bool,
+    pub(super) ability: ResetAbility,
     /// Whether the operator can still demand new security questions.
     pub can_enforce_update: bool,
     /// How long the lock after wrong answers lasts, in words, and when it ends.
@@ -221,14 +221,18 @@ impl PersonStatus {
     pub fn registration_row(&self) -> (MessageKey, MessageKey) {
         use PersonRegistration::{NotRegistered, OtherMethods, Outdated, Registered};
         match (self.policy.registers_questions(), self.registration) {
-            (_, Registered | Outdated | OtherMethods) if !self.can_reset => {
+            (_, Registered | Outdated | OtherMethods) if !self.ability.is_registered => {
                 (MessageKey("user-methods"), MessageKey("registered-too-few"))
             }
             // A code by email needs no registration.
-            (_, NotRegistered | OtherMethods) if self.can_reset && self.credentials.is_empty() => {
+            (_, NotRegistered | OtherMethods)
+                if self.ability.is_registered && self.credentials.is_empty() =>
+            {
                 (MessageKey("user-methods"), MessageKey("not-registered"))
             }
-            (_, NotRegistered) if self.can_reset => (MessageKey("user-methods"), MessageKey("registered")),
+            (_, NotRegistered) if self.ability.is_registered => {
+                (MessageKey("user-methods"), MessageKey("registered"))
+            }
             (true, registration) => (MessageKey("fact-questions"), registration.message_key()),
             (false, OtherMethods) => (MessageKey("user-methods"), MessageKey("registered")),
             (false, registration) => (MessageKey("user-methods"), registration.message_key()),

@@ -175,7 +175,7 @@ impl<'s> SearchContext<'s> {
         let mut index_hits = Vec::new();
         let mut unindexed = Vec::new();
         for connection in connections {
-            match (indexes.get(ports, connection.id), &slow, depth) {
+            match (indexes.get(ports, connection), &slow, depth) {
                 (Some(index), PersonQuery::Substrings { words, digits }, SearchDepth::QuickFirst) => {
                     index_hits.push(index.search(words, digits.as_deref(), MAX_CANDIDATES as usize));
                 }
@@ -197,8 +197,7 @@ impl<'s> SearchContext<'s> {
         let is_timed_out = ports.now().since(started_at) >= PersonQuery::SCAN_TIMEOUT;
         if let PersonQuery::Substrings { words, digits } = &slow {
             // A directory may tell Lefevre from Lefèvre, and one apostrophe from another.
-            let loads: Vec<_> =
-                unindexed.iter().map(|connection| indexes.load(ports, connection.id)).collect();
+            let loads: Vec<_> = unindexed.iter().map(|connection| indexes.load(ports, connection)).collect();
             for index in join_all(loads).await.into_iter().flatten() {
                 all_hits.push(index.search(words, digits.as_deref(), MAX_CANDIDATES as usize));
             }
@@ -234,7 +233,7 @@ impl<'s> SearchContext<'s> {
                 let started_at = self.ports.now();
                 let found = directory.search_users(query, &["department"], MAX_CANDIDATES).await;
                 if self.ports.now().since(started_at) >= search_index::SLOW_SEARCH_THRESHOLD {
-                    self.indexes.mark_slow(self.ports, connection.id);
+                    self.indexes.mark_slow(self.ports, connection);
                 }
                 Ok(found?.into_iter().map(hit).collect())
             });

@@ -6,17 +6,21 @@ use crate::error::AppError;
 use crate::notify::{self, EmailDraft};
 use crate::ports::Ports;
 use crate::users;
+use crate::users::listing::{self, Freshness, Job};
 use crate::users::roles::{GroupMember, may_help};
+use passquorum_domain::config::RealmConfig;
 use passquorum_domain::directory::{UserRecord, UserRef};
 use passquorum_domain::email::{EmailParameter, EmailTemplate};
+use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::safeguards::ApproverKind;
 use passquorum_domain::policy::scope::RoleScope;
-use passquorum_domain::ports::{UserFilter, random_uuid};
+use passquorum_domain::ports::random_uuid;
 use passquorum_domain::state::approval::Approval;
 use passquorum_domain::state::audit::Site;
 use passquorum_domain::state::command::Action;
 use passquorum_domain::types::ids::{EmailId, KeyedHash};
 use passquorum_domain::types::language::Language;
+use std::sync::Arc;
 use std::time::Duration;
 use tokio::time::timeout;
 
@@ -24,6 +28,7 @@ use tokio::time::timeout;
 const MAX_APPROVERS: usize = 10;
 /// How long the operator waits for the directory.
 const SEARCH_TIMEOUT: Duration = Duration::from_secs(3);
+const FRESHNESS: Freshness = Freshness::FreshWithin(Duration::from_secs(2));
 /// All names must fit into the request's details.
 const MAX_NAME_CHARS: usize = 64;
 
@@ -40,16 +45,13 @@ impl StaffApprover {
     }
 
     /// The email has nothing that the operator typed.
-    pub(super) async fn notify(
-        &self,
-        context: &OperatorContext,
-        user: &PersonStatus,
-    ) -> Result<(), AppError> {
+    async fn notify(&self, search: &ApproverSearch) -> Result<(), AppError> {
+        let ApproverSearch { context, config, user, .. } = search;
         let ports = &context.app.ports;
-        let Some(settings) = &user.config.general.email else { return Ok(()) };
+        let Some(settings) = &config.general.email else { return Ok(()) };
         let Some(to) = notify::email_address(&self.record) else { return Ok(()) };
         let not_after = ports.now().plus(Approval::PENDING_LIFETIME);
-        let values = notify::user_parameters(ports, &user.record, "")
+        let values = notify::user_parameters(ports, user, "")
             .with(EmailParameter::Link, &self.page_url(ports))
             .with_time(EmailParameter::Expires, not_after);
         let draft = EmailDraft {
@@ -73,64 +75,88 @@ impl StaffApprover {
     }
 }
 
-/// Operators come before administrators. A failing directory shortens the list, and never stops the request.
-pub(super) async fn find(context: &OperatorContext, user: &PersonStatus) -> Vec<StaffApprover> {
-    if !user.policy.safeguards.approvers.contains(&ApproverKind::Staff) {
-        return Vec::new();
+/// What a search needs of the request. It may outlast that.
+#[derive(Clone)]
+pub(super) struct ApproverSearch {
+    context: OperatorContext,
+    config: Arc<RealmConfig>,
+    policy: ManagementPolicy,
+    user: UserRecord,
+    subject: KeyedHash,
+}
+
+impl ApproverSearch {
+    pub(super) fn new(context: &OperatorContext, user: &PersonStatus) -> Self {
+        let (config, policy) = (Arc::clone(&user.config), user.policy.clone());
+        Self { context: context.clone(), config, policy, user: user.record.clone(), subject: user.subject }
     }
-    let mut search = ApproverSearch { context, user, found: Vec::new() };
-    if timeout(SEARCH_TIMEOUT, Box::pin(search.add_all())).await.is_err() {
-        tracing::warn!("some approvers get no email: the directory did not list them in time");
+
+    /// None if the operator would have to wait for a first listing.
+    pub(super) async fn find_in_time(&self) -> Option<Vec<StaffApprover>> {
+        timeout(SEARCH_TIMEOUT, Box::pin(self.find())).await.ok()
     }
-    search.found
-}
 
-fn approver_groups(user: &PersonStatus) -> Vec<(RoleScope, Site)> {
-    let operators = user.policy.helpdesk.groups.iter().chain(&user.config.helpdesk);
-    let administrators = user.config.administrators.iter().filter(|group| group.role.is_full());
-    operators
-        .map(|group| (group.clone(), Site::Helpdesk))
-        .chain(administrators.map(|group| (group.members(), Site::Admin)))
-        .collect()
-}
+    /// Emails the approvers. If they are not known yet, that follows in the background.
+    pub(super) async fn notify(self, found: Option<Vec<StaffApprover>>) {
+        match found {
+            Some(approvers) => self.notify_all(approvers).await,
+            None => drop(tokio::spawn(
+                Job::current().run(async move { self.notify_all(self.find().await).await }),
+            )),
+        }
+    }
 
-struct ApproverSearch<'a> {
-    context: &'a OperatorContext,
-    user: &'a PersonStatus,
-    found: Vec<StaffApprover>,
-}
-
-impl ApproverSearch<'_> {
-    async fn add_all(&mut self) {
-        for (scope, site) in approver_groups(self.user) {
-            if self.found.len() < MAX_APPROVERS
-                && let Err(error) = self.add_group(&scope, site).await
-            {
-                tracing::warn!(group = %scope.group, failure = %error, "cannot list the approvers of a group");
+    async fn notify_all(&self, approvers: Vec<StaffApprover>) {
+        for approver in approvers {
+            if let Err(error) = approver.notify(self).await {
+                return tracing::warn!(failure = %error, "cannot queue the emails to approvers");
             }
         }
     }
 
-    async fn add_group(&mut self, scope: &RoleScope, site: Site) -> Result<(), AppError> {
-        let ports = &self.context.app.ports;
-        let directory = ports.directories.open(scope.connection).await?;
-        let known = ports.consensus.local_state().known_objects(scope.connection);
-        let mut names =
-            users::objects::present_names(&known, &*directory, std::slice::from_ref(&scope.group)).await?;
-        let Some(group) = names.pop() else { return Ok(()) };
-        let filter = UserFilter { member_of: Some(group), ..UserFilter::default() };
-        let mut pages = directory.list_users(&filter).await?;
-        while let Some(mut members) = pages.next_page().await? {
-            // Otherwise the same few members of a large group would get every request.
-            if members.len() > MAX_APPROVERS {
-                members.sort_by_cached_key(|_| random_uuid(&*ports.entropy));
+    /// Operators come before administrators. A failing directory shortens the list, and never stops the request.
+    async fn find(&self) -> Vec<StaffApprover> {
+        let mut found = Vec::new();
+        if !self.policy.safeguards.approvers.contains(&ApproverKind::Staff) {
+            return found;
+        }
+        let operators = self.policy.helpdesk.groups.iter().chain(&self.config.helpdesk);
+        let administrators = self.config.administrators.iter().filter(|group| group.role.is_full());
+        let groups: Vec<_> = operators
+            .map(|group| (group.clone(), Site::Helpdesk))
+            .chain(administrators.map(|group| (group.members(), Site::Admin)))
+            .collect();
+        for (scope, site) in groups {
+            if found.len() < MAX_APPROVERS
+                && let Err(error) = self.add_group(&mut found, &scope, site).await
+            {
+                tracing::warn!(group = %scope.group, failure = %error, "cannot list the approvers of a group");
             }
-            for member in members {
-                let approver = self.read_approver(&member.user, scope, site).await?;
-                self.found.extend(approver);
-                if self.found.len() == MAX_APPROVERS {
-                    return Ok(());
-                }
+        }
+        found
+    }
+
+    async fn add_group(
+        &self,
+        found: &mut Vec<StaffApprover>,
+        scope: &RoleScope,
+        site: Site,
+    ) -> Result<(), AppError> {
+        let ports = &self.context.app.ports;
+        let listing = listing::get_configured(ports, &self.config, scope.connection, FRESHNESS).await?;
+        let mut members: Vec<_> = listing.members(&scope.group).into_iter().flatten().collect();
+        members.sort_by_key(|account| account.name());
+        // Otherwise the same few members of a large group would get every request.
+        if members.len() > MAX_APPROVERS {
+            members.sort_by_cached_key(|_| random_uuid(&*ports.entropy));
+        }
+        for member in members {
+            let approver = self.read_approver(&listing.user(member), scope, site).await?;
+            let is_new =
+                |approver: &StaffApprover| found.iter().all(|other| other.subject != approver.subject);
+            found.extend(approver.filter(is_new));
+            if found.len() == MAX_APPROVERS {
+                break;
             }
         }
         Ok(())
@@ -144,13 +170,12 @@ impl ApproverSearch<'_> {
     ) -> Result<Option<StaffApprover>, AppError> {
         let ports = &self.context.app.ports;
         let subject = users::subject(ports, account)?;
-        if [self.user.subject, self.context.staff.subject].contains(&subject)
-            || self.found.iter().any(|approver| approver.subject == subject)
+        if [self.subject, self.context.staff.subject].contains(&subject)
             || ports.consensus.local_state().is_barred_from_approving(subject, ports.now())
         {
             return Ok(None);
         }
-        let Some(matches) = users::find_by_ref(ports, &self.user.config, account).await? else {
+        let Some(matches) = users::find_by_ref(ports, &self.config, account).await? else {
             return Ok(None);
         };
         let record = UserRecord::clone(&matches.first.record);
@@ -158,7 +183,7 @@ impl ApproverSearch<'_> {
         let can_approve = !record.status.disabled
             && !record.status.expired
             && member.is_in(std::slice::from_ref(scope)).await?
-            && (site == Site::Admin || may_help(&member, true, &self.user.policy).await?);
+            && (site == Site::Admin || may_help(&member, true, &self.policy).await?);
         if !can_approve {
             return Ok(None);
         }

@@ -2,11 +2,11 @@
 
 use super::{FactorOwner, credential_kind, credentials, method_for, provider};
 use crate::error::AppError;
+use crate::ports::listings::ListedAccount;
 use passquorum_domain::config::factors::FactorSettings;
-use passquorum_domain::directory::ListedUser;
 use passquorum_domain::planted::{self, PlantedBug};
 use passquorum_domain::policy::ManagementPolicy;
-use passquorum_domain::policy::workflow::{Factor, UserAttribute};
+use passquorum_domain::policy::workflow::Factor;
 use passquorum_domain::state::RealmState;
 use passquorum_domain::types::ids::KeyedHash;
 
@@ -96,38 +96,16 @@ impl FactorStatus {
     }
 }
 
-/// Whether the user has nothing left to register for this factor.
-pub(crate) fn is_presumed_available(
-    state: &RealmState,
-    settings: &FactorSettings,
-    subject: KeyedHash,
+/// Whether an outside factor can prove a user who was listed with its attributes.
+pub(crate) fn reaches_listed_user(
     factor: &Factor,
+    settings: &FactorSettings,
+    listed: &ListedAccount,
 ) -> bool {
-    credential_kind(factor, settings).is_none_or(|kind| credentials::has_usable(state, subject, kind))
-        && !super::is_suspended(state, subject, factor, settings)
-}
-
-/// The attributes by which an outside factor finds a user.
-pub(crate) fn attributes(factor: &Factor, settings: &FactorSettings) -> Vec<UserAttribute> {
-    match factor {
-        Factor::App | Factor::Passkey | Factor::RecoveryCode => Vec::new(),
-        Factor::Radius => settings.radius.iter().map(|radius| radius.user_attribute).collect(),
-        Factor::Identity(name) => Vec::from_iter(
-            settings.issuer(name).and_then(|issuer| issuer.attribute.parse::<UserAttribute>().ok()),
-        ),
-        Factor::Provider(name) => settings
-            .provider(name)
-            .into_iter()
-            .flat_map(|config| config.phone_attributes.iter().copied().chain([config.user_attribute]))
-            .collect(),
-    }
-}
-
-/// Whether an outside factor can prove a user who was listed with its [`attributes`].
-pub(crate) fn reaches_listed_user(factor: &Factor, settings: &FactorSettings, listed: &ListedUser) -> bool {
-    let mut values = attributes(factor, settings)
+    let mut values = settings
+        .user_attributes(factor)
         .into_iter()
-        .map(|attribute| Some((attribute, vec![listed.search_values.get(attribute.name())?.clone()])));
+        .map(|attribute| Some((attribute, vec![listed.values.get(attribute.name())?.to_owned()])));
     match factor {
         Factor::App | Factor::Passkey | Factor::RecoveryCode => false,
         Factor::Radius | Factor::Identity(_) => values.all(|value| value.is_some()),

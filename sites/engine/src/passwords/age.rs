@@ -3,11 +3,13 @@
 use crate::error::AppError;
 use crate::locale::{Message, MessageKey};
 use crate::ports::Ports;
+use crate::ports::listings::{ListedAccount, Listing};
 use crate::users;
 use crate::users::DirectoryMatch;
 use passquorum_domain::config::RealmConfig;
-use passquorum_domain::directory::{DistinguishedName, ListedUser, UserRecord};
+use passquorum_domain::directory::UserRecord;
 use passquorum_domain::policy::password_policy::PasswordPolicy;
+use passquorum_domain::policy::scope::ScopeMemberships;
 use passquorum_domain::ports::Directory;
 use passquorum_domain::types::ids::KeyedHash;
 use passquorum_domain::types::time::{Span, Timestamp};
@@ -38,14 +40,15 @@ pub async fn policy_expiries(
 }
 
 /// When a password ends for a user who is in these groups and OUs, by the domain or by a policy, whichever is earlier.
-pub fn listed_user_expiry(
+pub(crate) fn listed_user_expiry(
     ports: &Ports,
     config: &RealmConfig,
-    listed: &ListedUser,
+    listing: &Listing,
+    listed: &ListedAccount,
     subject: KeyedHash,
-    belongs_to: &[DistinguishedName],
+    memberships: &ScopeMemberships,
 ) -> Option<Timestamp> {
-    let selected = config.password_policies_of(listed.user.connection, belongs_to);
+    let selected = config.password_policies_of(listing.connection.id, &memberships.restricting());
     let by_policy =
         listed.password_set.and_then(|set_at| expiries_under(ports, selected, subject, set_at).enforced);
     listed.password_expires.into_iter().chain(by_policy).min()

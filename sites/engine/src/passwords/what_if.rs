@@ -1,16 +1,15 @@
 //! What a change of the configuration would mean for the next password of a group's members. Nothing is changed.
-//!
-//! Each group that a scope names is listed once, so the cost grows with the groups' sizes and not with their product.
 
 use super::rule_texts;
 use crate::app::App;
 use crate::error::AppError;
+use crate::users::listing::{self, Freshness};
+use crate::users::objects::ListedMemberships;
 use passquorum_domain::config::RealmConfig;
-use passquorum_domain::directory::{DistinguishedName, ListedUser, ObjectGuid};
+use passquorum_domain::directory::DistinguishedName;
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::password_policy::PasswordPolicy;
 use passquorum_domain::policy::scope::{ScopeMemberships, UserScope};
-use passquorum_domain::ports::{Directory, DirectoryError, DirectoryErrorKind, UserFilter};
 use passquorum_domain::types::ids::{ConnectionId, PolicyId};
 use passquorum_rules::rule::Rule;
 use serde::{Deserialize, Serialize};
@@ -78,38 +77,27 @@ pub async fn preview_change(
     group: &DistinguishedName,
 ) -> Result<Option<Vec<PolicyChangeEffect>>, AppError> {
     let _permit = app.sources.reserve_user_count()?;
-    let state = app.ports.consensus.local_state();
-    let current = &state.with_present_names(current);
-    let next = &state.with_present_names(next);
     let mut counts = BTreeMap::<_, u64>::new();
     let mut seen = BTreeSet::new();
     let mut is_found = false;
-    for connection in current.user_connections().map(|connection| connection.id) {
-        let directory = app.ports.directories.open(connection).await?;
+    for connection in current.user_connections() {
+        let directory = app.ports.directories.open(connection.id).await?;
         if !directory.find_missing(std::slice::from_ref(group)).await?.is_empty() {
             continue;
         }
         is_found = true;
-        let (groups, ous) = referenced_scopes([current, next], connection);
-        let mut memberships = Vec::new();
-        for name in groups {
-            let members = list_members(&*directory, name).await?;
-            memberships
-                .push((name, members.iter().map(|user| user.user.guid).collect::<BTreeSet<ObjectGuid>>()));
-        }
-        for user in list_members(&*directory, group)
-            .await?
-            .into_iter()
-            .filter(|user| seen.insert(current.user_id(&user.user)))
-        {
-            let user_groups = memberships.iter().filter(|(_, members)| members.contains(&user.user.guid));
-            let user_ous = ous.iter().filter(|ou| user.dn.is_within(ou));
-            let member_of =
-                user_groups.map(|(name, _)| name).chain(user_ous).map(|name| (*name).clone()).collect();
-            let membership = ScopeMemberships { member_of, ..ScopeMemberships::default() };
-            *counts
-                .entry([current, next].map(|config| effective_policy(config, connection, &membership)))
-                .or_default() += 1;
+        let mut content = listing::configured_content(next, connection.id);
+        content.add(listing::configured_content(current, connection.id));
+        content.groups.insert(group.clone());
+        let listing = listing::get(&app.ports, connection, content, Freshness::Fresh).await?;
+        let versions = [current, next].map(|config| (config, ListedMemberships::new(&listing, config)));
+        for account in listing.members(group).into_iter().flatten() {
+            if seen.insert(current.user_id(&listing.user(account))) {
+                let policies = versions
+                    .each_ref()
+                    .map(|(config, view)| effective_policy(config, connection.id, &view.of(account)));
+                *counts.entry(policies).or_default() += 1;
+            }
         }
     }
     let mut effects: Vec<_> = counts
@@ -128,45 +116,6 @@ fn scopes_in<'p>(
     policy.scope.iter().filter(move |scope| config.is_same_domain(scope.connection, connection))
 }
 
-/// The groups and the OUs on which it depends which policy a user of this domain gets.
-fn referenced_scopes(
-    configs: [&RealmConfig; 2],
-    connection: ConnectionId,
-) -> (BTreeSet<&DistinguishedName>, BTreeSet<&DistinguishedName>) {
-    let mut groups = BTreeSet::new();
-    let mut ous = BTreeSet::new();
-    for config in configs {
-        for (_, scope) in config.password_scopes(connection) {
-            groups.extend(&scope.groups);
-            ous.extend(&scope.ous);
-        }
-        for scope in config.policies.iter().flat_map(|policy| scopes_in(config, policy, connection)) {
-            groups.extend(scope.groups());
-            ous.extend(scope.ous());
-        }
-    }
-    (groups, ous)
-}
-
-/// A group that does not exist has no members.
-async fn list_members(
-    directory: &dyn Directory,
-    group: &DistinguishedName,
-) -> Result<Vec<ListedUser>, DirectoryError> {
-    let mut pages = match directory
-        .list_users(&UserFilter { member_of: Some(group.clone()), ..UserFilter::default() })
-        .await
-    {
-        Err(error) if error.reason == DirectoryErrorKind::NotFound => return Ok(Vec::new()),
-        pages => pages?,
-    };
-    let mut members = Vec::new();
-    while let Some(page) = pages.next_page().await? {
-        members.extend(page);
-    }
-    Ok(members)
-}
-
 fn effective_policy(
     config: &RealmConfig,
     connection: ConnectionId,
@@ -175,7 +124,7 @@ fn effective_policy(
     let serves =
         |policy: &&ManagementPolicy| scopes_in(config, policy, connection).any(|scope| scope.includes(user));
     let password_policy =
-        config.password_policies_of(connection, &user.member_of).enforced.map(|policy| policy.id);
+        config.password_policies_of(connection, &user.restricting()).enforced.map(|policy| policy.id);
     password_policy.or_else(|| config.policies.iter().find(serves).map(|policy| policy.id))
 }
 

@@ -5,6 +5,7 @@ use crate::app::App;
 use crate::error::AppError;
 use crate::ports::Ports;
 use crate::profiles::user_count;
+use crate::users::listing::Job;
 use passquorum_domain::ports::history::CensusUser;
 use passquorum_domain::state::audit::{Actor, AuditEvent};
 use passquorum_domain::state::daily_task::UserStatistics;
@@ -106,10 +107,10 @@ pub async fn refresh_with_timeout(app: &App, max_age: Span) -> CensusStatus {
             return is_fresh.then_some(()).ok_or_else(|| AppError::new(ErrorCode::DirectoryUnreachable));
         };
         let ports = app.ports.clone();
-        let task = tokio::spawn(async move {
+        let task = tokio::spawn(Job::current().run(async move {
             let _guard = guard;
             refresh(&ports, max_age).await
-        });
+        }));
         task.await.map_err(AppError::internal)?
     };
     match tokio::time::timeout(CENSUS_TIMEOUT, work).await {

@@ -191,13 +191,12 @@ pub async fn explain(ports: &Ports, name: &LoginName) -> Result<PolicyExplanatio
         let connection = config.connection(matched.record.user.connection).ok_or(Rejection::NotFound)?;
         missing.extend(missing_groups::find(ports, config, connection).await?);
         if assessment.standing.is_staff() {
-            let known = state.known_objects(connection.id);
             let roles = standing::staff_groups(config);
             let groups = users::unique_names(
                 roles.iter().filter(|role| role.connection == connection.id).map(|role| &role.group),
             );
             let memberships =
-                users::objects::read_memberships(&known, &*matched.directory, &matched.record, &groups, &[])
+                users::objects::read_memberships(&state, &*matched.directory, &matched.record, &groups, &[])
                     .await?;
             namesakes.extend(memberships.in_namesake_of);
         }

@@ -22,8 +22,9 @@ use crate::profiles::profile_store;
 use crate::users;
 use futures::{StreamExt as _, stream};
 use passquorum_domain::config::DomainConnection;
-use passquorum_domain::directory::{ListedUser, UserRef};
+use passquorum_domain::directory::UserRef;
 use passquorum_domain::policy::profile::{DirectoryProfile, ProfileValue};
+use passquorum_domain::ports::ListedUser;
 use passquorum_domain::ports::{Directory, DirectoryError, DirectoryErrorKind, UserFilter};
 use passquorum_domain::state::audit::{Actor, AuditEvent, ProfileTask};
 use passquorum_domain::state::command::Action;
@@ -44,6 +45,8 @@ const BATCH_SIZE: usize = 64;
 
 /// A listener that reads no progress for this time counts as gone.
 const LISTENER_TIMEOUT: Duration = Duration::from_secs(60);
+/// How often a task that waits for a listing reports, so that no client or proxy gives up.
+pub(super) const REPORT_INTERVAL: Duration = Duration::from_secs(5);
 
 /// What a task needs: the ports, and the administrator who runs it.
 pub struct TaskContext {

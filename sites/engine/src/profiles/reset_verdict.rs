@@ -2,8 +2,10 @@
 
 use super::blocked_methods::BlockedMethods;
 use super::profile_store::StoredProfile;
-use super::reset_ability::{MissingMethods, ResetAccess, ResetRules, UserProofs, has_outside_visitors};
+use super::reset_ability::{MissingMethods, ResetAccess};
+use super::reset_facts::ResetFacts;
 use super::reset_obstacle::ResetObstacle;
+use super::reset_rules::{ResetRules, has_outside_visitors};
 use super::user_methods;
 use crate::error::AppError;
 use crate::locale::{Message, MessageKey};
@@ -81,8 +83,12 @@ impl ResetVerdict {
             return Ok(ResetObstacle::NotOffered.into());
         }
         let rules = ResetRules::at_time(config, policy, now);
-        let mut proofs = rules.read_proofs(ports, state, record, stored).await?;
-        if let Some(obstacle) = rules.read_obstacle(state, matched, &proofs).await? {
+        let mut facts = ResetFacts::read(ports, state, &rules, matched, stored).await?;
+        let ability = rules.judge(state, &facts);
+        // Protected staff still need the way to their first method, to sign in.
+        let is_last =
+            |obstacle: &ResetObstacle| *obstacle == ResetObstacle::NotDelegated && !ability.inside.is_ready();
+        if let Some(obstacle) = ability.obstacle.filter(|obstacle| !is_last(obstacle)) {
             return Ok(obstacle.into());
         }
         if state.locked_until(AttemptTarget::User(subject), now).is_some()
@@ -94,7 +100,7 @@ impl ResetVerdict {
         let suspended = state.suspended_methods(subject);
         let has_answers = stored.has_answers() && !suspended.contains(&MethodId::Answers);
         let is_registered = has_answers || user_methods::has_usable_credential(state, subject);
-        let factors = proofs.factors.clone();
+        let factors = facts.factors.clone();
         let needs_passcode = factors == FactorStatus::Lost;
         let obstacle =
             if is_registered { ResetObstacle::TooFewMethods } else { ResetObstacle::NotRegistered };
@@ -103,19 +109,15 @@ impl ResetVerdict {
         let deadline = state
             .registration_deadline(&policy.safeguards, subject)
             .filter(|_| factors == FactorStatus::NeverHad);
-        let lacks_method = rules.ability(state, &proofs).missing().is_some();
+        let lacks_method = ability.missing().is_some();
         let invitation = state
             .invitation(subject)
             .filter(|_| lacks_method)
             .map(|invitation| describe_invitation(invitation, deadline));
-        let verdict = match rules.access(Location::Inside, &proofs) {
+        let verdict = match ability.inside {
             ResetAccess::Ready(registered) => {
-                // Not earlier: protected staff still need the way to their first method, to sign in.
-                if !matched.directory.may_reset_password(&record.user).await? {
-                    return Ok(ResetObstacle::NotDelegated.into());
-                }
-                proofs.blocked.extend(registered.iter().filter(|method| blocked.contains(method)).cloned());
-                let ability = rules.ability(state, &proofs);
+                facts.blocked.extend(registered.iter().filter(|method| blocked.contains(method)).cloned());
+                let ability = rules.judge(state, &facts);
                 let ResetAccess::Ready(methods) = ability.inside else {
                     let text = blocked.append_end(MessageKey("verdict-methods-blocked").into());
                     return Ok(Self { text, ..Self::from(ResetObstacle::Locked) });
@@ -132,11 +134,14 @@ impl ResetVerdict {
                 } else if can_reset_outside
                     && has_outside_visitors(state, config)
                     && let Some(list) =
-                        list_titles(config, &find_enough_only_inside(&rules, &mut proofs, &methods))
+                        list_titles(config, &find_enough_only_inside(&rules, &mut facts, &methods))
                 {
                     text = MessageKey("verdict-combined-outside").with("verdict", text).with("methods", list);
                 }
                 Self { can_reset: true, can_reset_outside, obstacle: None, text, invitation: None }
+            }
+            _ if ability.needs_work_mailbox => {
+                Self { text: MessageKey("verdict-work-mailbox").into(), ..Self::from(obstacle) }
             }
             _ if !suspended.is_empty() => {
                 Self { text: MessageKey("verdict-suspended").into(), ..Self::from(obstacle) }
@@ -173,13 +178,10 @@ pub(super) async fn may_reset_without_credentials(
 ) -> Result<bool, AppError> {
     let config = state.config().ok_or(Rejection::NoRealm)?;
     let rules = ResetRules::at_time(config, policy, ports.now());
-    let mut proofs = rules.read_proofs(ports, state, &matched.record, stored).await?;
-    if rules.read_obstacle(state, matched, &proofs).await?.is_some() {
-        return Ok(false);
-    }
-    proofs.factors = proofs.factors.without_credentials(&config.general.factors);
-    proofs.suspended.clear();
-    Ok(rules.access(Location::Inside, &proofs).is_ready())
+    let mut facts = ResetFacts::read(ports, state, &rules, matched, stored).await?.with_work_mailbox();
+    facts.factors = facts.factors.without_credentials(&config.general.factors);
+    facts.suspended.clear();
+    Ok(rules.judge(state, &facts).can_reset(Location::Inside))
 }
 
 fn describe_invitation(invitation: Invitation, deadline: Option<Date>) -> Message {
@@ -212,19 +214,19 @@ fn append_missing(
 /// The methods that are enough alone inside, but not outside.
 fn find_enough_only_inside(
     rules: &ResetRules<'_>,
-    proofs: &mut UserProofs<'_>,
+    facts: &mut ResetFacts<'_>,
     methods: &[ListedMethod],
 ) -> Vec<ListedMethod> {
-    let blocked_count = proofs.blocked.len();
+    let blocked_count = facts.blocked.len();
     let mut found = Vec::new();
     for method in methods {
-        proofs.blocked.extend(methods.iter().filter(|other| *other != method).cloned());
-        if rules.access(Location::Inside, proofs).is_ready()
-            && !rules.access(Location::Outside, proofs).is_ready()
+        facts.blocked.extend(methods.iter().filter(|other| *other != method).cloned());
+        if rules.access(Location::Inside, facts).is_ready()
+            && !rules.access(Location::Outside, facts).is_ready()
         {
             found.push(method.clone());
         }
-        proofs.blocked.truncate(blocked_count);
+        facts.blocked.truncate(blocked_count);
     }
     found
 }

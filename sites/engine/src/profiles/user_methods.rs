@@ -1,5 +1,4 @@
-//! A user's credentials beside their profile: whether they make the user registered, and how administrators list and remove them, or
-//! assign a passcode.
+//! A user's credentials beside their profile: how administrators list and remove them, or assign a passcode.
 //!
 //! Administrators reach every user of a connection here, also staff, for whom the helpdesk does nothing.
 
@@ -10,7 +9,7 @@ use crate::methods::credentials::CredentialSummary;
 use crate::methods::grants;
 use crate::methods::guard::ChangePermit;
 use crate::methods::passcodes::{NewPasscode, PasscodeSource};
-use crate::methods::{credential_changes, credentials, factor_status, passcodes, suspension};
+use crate::methods::{credential_changes, credentials, passcodes, suspension};
 use crate::ports::Ports;
 use crate::profiles::disputed_profile::DisputedProfile;
 use crate::profiles::removal;
@@ -24,10 +23,7 @@ use passquorum_domain::authentication::revocation::PasswordDate;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::config::factors::StaffSignIn;
 use passquorum_domain::directory::LoginName;
-use passquorum_domain::policy::ManagementPolicy;
-use passquorum_domain::policy::methods::{ListedMethod, MethodList};
 use passquorum_domain::policy::scope::ScopeDecision;
-use passquorum_domain::policy::workflow::{Activity, RegistrableMethod, WorkflowKind};
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::{Actor, AuditEvent, ProfileTask};
 use passquorum_domain::state::command::GrantStep;
@@ -41,63 +37,6 @@ use serde::{Deserialize, Serialize};
 /// Whether a user has a credential that can still prove who they are.
 pub fn has_usable_credential(state: &RealmState, subject: KeyedHash) -> bool {
     state.usable_credentials(subject).next().is_some()
-}
-
-/// Whether a user who is not privileged could pass a list. The realm cannot know who holds a token, a number in the directory or a
-/// mailbox, so these count for everybody.
-fn can_pass_list(list: &MethodList, state: &RealmState, subject: KeyedHash, has_answers: bool) -> bool {
-    let Some(config) = state.config() else { return false };
-    let is_available = |method: &&ListedMethod| match method {
-        ListedMethod::Questions => has_answers,
-        ListedMethod::EmailCode => true,
-        ListedMethod::Factor(factor) => {
-            factor_status::is_presumed_available(state, &config.general.factors, subject, factor)
-        }
-    };
-    let strengths =
-        list.offered.iter().filter(is_available).map(|method| method.to_authentication_method().strength());
-    list.needs.missing_count(&strengths.collect::<Vec<_>>()) == 0
-}
-
-/// Whether answers to security questions make a user registered, with whatever else they have.
-pub fn are_answers_sufficient(policy: &ManagementPolicy, state: &RealmState, subject: KeyedHash) -> bool {
-    policy
-        .methods
-        .as_ref()
-        .is_none_or(|list| list.offers_questions() && can_pass_list(list, state, subject, true))
-}
-
-/// Whether a user counts as registered without security questions: they can pass the policy's list of methods. Without a list they
-/// have a credential, and the policy's *Register* would let them finish with what they have.
-pub fn has_enough_methods(
-    policy: &ManagementPolicy,
-    state: &RealmState,
-    subject: KeyedHash,
-    has_private_address: bool,
-) -> bool {
-    if let Some(list) = &policy.methods {
-        return can_pass_list(list, state, subject, false);
-    }
-    let activities =
-        policy.workflow(WorkflowKind::Register).into_iter().flat_map(|workflow| &workflow.activities);
-    let mut is_enough = false;
-    for activity in activities {
-        match activity {
-            Activity::EditProfile(_) => return false,
-            Activity::RegisterMethods(settings) => {
-                let kinds = settings.offered.iter().filter_map(|method| method.credential_kind());
-                let kinds = kinds.filter(|kind| credentials::has_usable(state, subject, *kind)).count();
-                let address =
-                    has_private_address && settings.offered.contains(&RegistrableMethod::PrivateAddress);
-                if kinds + usize::from(address) < settings.min_count.into() {
-                    return false;
-                }
-                is_enough |= kinds > 0;
-            }
-            _ => {}
-        }
-    }
-    is_enough
 }
 
 /// A credential as programs see it, without its secret.

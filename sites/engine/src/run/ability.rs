@@ -26,6 +26,10 @@ pub(crate) fn describe_ability(ability: &ResetAbility) -> Option<MessageKey> {
         Some(ResetObstacle::SmartCard) => return Some(MessageKey("smart-card-only")),
         Some(ResetObstacle::PasswordManaged) => return Some(MessageKey("password-is-managed")),
         Some(ResetObstacle::NoNotification) => return Some(MessageKey("reset-needs-notification")),
+        Some(ResetObstacle::NotDelegated) => return Some(MessageKey("verdict-not-delegated")),
+        _ if ability.needs_work_mailbox && ability.gap().is_none() => {
+            return Some(MessageKey("verdict-work-mailbox"));
+        }
         _ => {}
     }
     Some(match (&ability.inside, &ability.outside) {

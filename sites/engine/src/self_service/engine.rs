@@ -76,7 +76,7 @@ impl SelfService for Engine {
             let (progress, deadline) = self.open_run(visitor, &run).await?;
             self.build_step(visitor, &progress, deadline, Some(language), None).await
         });
-        let work = Box::pin(request_state::scope(work));
+        let work = Box::pin(request_state::scope(crate::users::share_reads(work)));
         request_log::step(visitor.request_id(), "show", work).await.map_err(|error| error.localize(&texts))
     }
 
@@ -89,7 +89,7 @@ impl SelfService for Engine {
     ) -> Result<SubmitResponse, AppError> {
         let texts = self.page_texts(&form);
         let work = Box::pin(self.process_step(visitor, only_task, &run, &form));
-        let work = Box::pin(request_state::scope(work));
+        let work = Box::pin(request_state::scope(crate::users::share_reads(work)));
         let response = request_log::step(visitor.request_id(), "submit", work).await;
         Ok(match response.map_err(|error| error.localize(&texts))? {
             SubmitResponse::Retry { run, problems, step } => SubmitResponse::Retry {

@@ -1,14 +1,16 @@
 //! Lists the people in a group that gives a role.
 
-use crate::error::AppError;
 use crate::ports::Ports;
-use crate::users::objects::present_names;
+use crate::ports::listings::Listing;
+use crate::users::listing::{self, Freshness};
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::policy::scope::RoleScope;
-use passquorum_domain::ports::UserFilter;
+use std::time::Duration;
 use tokio::time::{Instant, timeout_at};
 
 const MAX_MEMBERS: usize = 200;
+/// After this the last listing is used.
+const FRESH_TIMEOUT: Duration = Duration::from_secs(7);
 
 pub struct RoleMembers {
     /// Logon names, masked as in reports, with a remark for a disabled account.
@@ -22,46 +24,41 @@ pub struct RoleMembers {
 impl RoleMembers {
     pub async fn read(ports: &Ports, config: &RealmConfig, scope: &RoleScope, deadline: Instant) -> Self {
         let claimed_count = ports.consensus.local_state().claimed_members(scope, ports.now()).len();
-        let mut members = Self { names: Vec::new(), problem: None, claimed_count };
-        let result = timeout_at(deadline, Box::pin(members.add_names(ports, config, scope))).await;
-        match result {
-            Ok(Ok(())) => {}
-            Ok(Err(error)) => {
-                members.problem = Some(format!("The group cannot be read. {}", error.user_message()))
+        let reading =
+            listing::get_configured(ports, config, scope.connection, Freshness::FreshWithin(FRESH_TIMEOUT));
+        let mut names = Vec::new();
+        let problem = match timeout_at(deadline, reading).await {
+            Ok(Ok(listing)) => {
+                add_names(&mut names, config, &listing, scope).or_else(|| listing::describe_age(ports))
             }
-            Err(_) => members.problem = Some("The directory did not answer in time. Try again.".to_owned()),
-        }
-        members.names.sort();
-        members
+            Ok(Err(error)) => Some(format!("The group cannot be read. {}", error.user_message())),
+            Err(_) => Some("The directory is still being read. Reload this page in a minute.".to_owned()),
+        };
+        Self { names, problem, claimed_count }
     }
+}
 
-    async fn add_names(
-        &mut self,
-        ports: &Ports,
-        config: &RealmConfig,
-        scope: &RoleScope,
-    ) -> Result<(), AppError> {
-        let directory = ports.directories.open(scope.connection).await?;
-        let known = ports.consensus.local_state().known_objects(scope.connection);
-        let member_of = present_names(&known, &*directory, std::slice::from_ref(&scope.group)).await?.pop();
-        if member_of.is_none() {
-            self.problem = Some("The directory no longer has this group.".to_owned());
-            return Ok(());
-        }
-        let filter = UserFilter { member_of, with_disabled_flag: true, ..UserFilter::default() };
-        let mut pages = directory.list_users(&filter).await?;
-        while let Some(users) = pages.next_page().await? {
-            for user in users {
-                if self.names.len() == MAX_MEMBERS {
-                    self.problem =
-                        Some(format!("Only {MAX_MEMBERS} members are listed. The group has more."));
-                    return Ok(());
-                }
-                let remark = if user.status.disabled { " (disabled)" } else { "" };
-                let name = config.logon_name(scope.connection, &user.account);
-                self.names.push(config.general.personal_data.account_name(&name).into_owned() + remark);
-            }
-        }
-        Ok(())
+/// Returns why names are missing.
+fn add_names(
+    names: &mut Vec<String>,
+    config: &RealmConfig,
+    listing: &Listing,
+    scope: &RoleScope,
+) -> Option<String> {
+    let Some(mut members) = listing.members(&scope.group) else {
+        return Some("The directory no longer has this group.".to_owned());
+    };
+    for account in members.by_ref().take(MAX_MEMBERS) {
+        let remark = if account.status.disabled {
+            " (disabled)"
+        } else if account.status.has_ended() {
+            " (expired)"
+        } else {
+            ""
+        };
+        let name = config.logon_name(scope.connection, account.name());
+        names.push(config.general.personal_data.account_name(&name).into_owned() + remark);
     }
+    names.sort();
+    members.next().map(|_| format!("Only {MAX_MEMBERS} members are listed. The group has more."))
 }

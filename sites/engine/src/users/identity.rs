@@ -1,8 +1,6 @@
 //! A user's key, which keeps equal ids in two directories apart. Until the state says which directory owns an id, the other directories
 //! are searched for a *twin*: another account with that id. [`owners`] records the owners.
 
-pub mod owners;
-
 use super::{is_in_search_base, staff_connections};
 use crate::error::AppError;
 use crate::ports::Ports;
@@ -50,11 +48,11 @@ pub fn owns_id(ports: &Ports, user: &UserRef) -> Result<bool, VaultError> {
     Ok(subject(ports, user)? == bare_key(ports, user.guid)?)
 }
 
-fn bare_key(ports: &Ports, guid: ObjectGuid) -> Result<KeyedHash, VaultError> {
+pub(super) fn bare_key(ports: &Ports, guid: ObjectGuid) -> Result<KeyedHash, VaultError> {
     ports.vault.keyed_hash(KeyPurpose::Subject, &guid.0)
 }
 
-fn qualified_key(ports: &Ports, id: UserId) -> Result<KeyedHash, VaultError> {
+pub(super) fn qualified_key(ports: &Ports, id: UserId) -> Result<KeyedHash, VaultError> {
     ports.vault.keyed_hash(KeyPurpose::Subject, &id.to_bytes())
 }
 
@@ -73,7 +71,7 @@ fn config_for_user<'s>(state: &'s RealmState, user: &UserRef) -> Option<&'s Real
 }
 
 /// Whether an account that this connection shows can register or sign in.
-fn is_in_use(config: &RealmConfig, connection: &DomainConnection) -> bool {
+pub(super) fn is_in_use(config: &RealmConfig, connection: &DomainConnection) -> bool {
     config.may_serve_users_of(connection) || staff_connections(config).any(|id| id == connection.id)
 }
 
@@ -199,7 +197,7 @@ pub(crate) async fn reserve_key(
     if duplicates.iter().any(Option::is_some) {
         return Err(AppError::new(ErrorCode::SessionExpired));
     }
-    if owners::needs_recording(&ports.consensus.local_state()) {
+    if needs_owner_records(&ports.consensus.local_state()) {
         // The leader may have listed this directory before the account existed.
         let directory = user_id(&ports.consensus.local_state(), user).directory;
         let record = OwnerRecord::Owned { directory, keys: vec![bare_key(ports, user.guid)?] };
@@ -246,4 +244,8 @@ async fn shared_ids_notice(ports: &Ports, state: &RealmState) -> Option<Finding>
         );
         Finding::new(FindingCode::SharedId, message, remedy).about("accounts")
     })
+}
+
+pub(crate) fn needs_owner_records(state: &RealmState) -> bool {
+    state.level() >= FeatureLevel::NINTH && state.lacks_id_owners()
 }

@@ -1,11 +1,16 @@
 //! Asks a directory about configured groups and OUs by their ids. A name without a recorded id means whatever has that name.
 
-use futures::future::join;
-use passquorum_domain::directory::{DistinguishedName, ObjectGuid, UserRecord};
+use crate::ports::listings::{ListedAccount, Listing};
+use passquorum_domain::config::RealmConfig;
+use passquorum_domain::directory::{DistinguishedName, ObjectGuid, UserRecord, UserRef};
 use passquorum_domain::policy::scope::ScopeMemberships;
 use passquorum_domain::ports::{Directory, DirectoryError};
+use passquorum_domain::state::RealmState;
 use passquorum_domain::state::known_objects::{KnownObject, KnownObjects};
+use passquorum_domain::types::ids::ConnectionId;
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::{Arc, Mutex, PoisonError};
+use tokio::sync::OnceCell;
 
 /// How often one request follows a rename.
 const MAX_RENAMES: usize = 2;
@@ -76,37 +81,97 @@ pub(crate) async fn find_namesake(
     Ok(names.into_iter().find_map(|name| ids.get(&name).copied().map(|id| KnownObject::new(id, name))))
 }
 
-/// Like [`Directory::read_memberships`], for configured names. It checks the ids side by side with the memberships, and asks again only
-/// after a rename that is not recorded yet.
-pub async fn read_memberships(
+/// The groups and the OUs that a configuration names in the domain of this connection.
+pub(crate) fn configured_names(
+    config: &RealmConfig,
+    connection: ConnectionId,
+) -> (BTreeSet<DistinguishedName>, BTreeSet<DistinguishedName>) {
+    let (mut groups, mut ous) = (BTreeSet::new(), BTreeSet::new());
+    for object in config.named_objects() {
+        if object.connection == connection || config.is_same_domain(object.connection, connection) {
+            if object.is_group { &mut groups } else { &mut ous }.insert(object.name.clone());
+        }
+    }
+    (groups, ous)
+}
+
+/// What the directory has said about one user and some configured names.
+struct MembershipAnswer {
+    names: Vec<DistinguishedName>,
+    present: PresentNames,
+    memberships: ScopeMemberships,
+}
+
+type AnswersByUser = BTreeMap<(ConnectionId, ObjectGuid), Arc<OnceCell<Arc<MembershipAnswer>>>>;
+
+tokio::task_local! {
+    static REQUEST_ANSWERS: Arc<Mutex<AnswersByUser>>;
+}
+
+/// Does the work of one request, which reads each user's memberships once.
+pub(super) fn share_memberships<F: Future>(work: F) -> impl Future<Output = F::Output> {
+    REQUEST_ANSWERS.scope(REQUEST_ANSWERS.try_with(Arc::clone).unwrap_or_default(), work)
+}
+
+/// Looks for the ids only if a name does not lead to its recorded object, and asks again only after a rename that is not recorded yet.
+async fn ask_directory(
     known: &KnownObjects,
     directory: &dyn Directory,
     user: &UserRecord,
     groups: &[DistinguishedName],
     ous: &[DistinguishedName],
-) -> Result<ScopeMemberships, DirectoryError> {
+) -> Result<Arc<MembershipAnswer>, DirectoryError> {
     let names = [groups, ous].concat();
-    let recorded = MembershipQuery::new(known, &PresentNames::new(), groups, ous);
-    let (present, answer) = join(
-        locate_at(known, directory, &names, Some(user.user.dc.as_str())),
-        directory.read_memberships(user, &recorded.groups, &recorded.ous),
-    )
-    .await;
-    let mut answer = answer?;
-    let mut present = present?;
-    let mut query = recorded;
+    let mut present: PresentNames =
+        names.iter().map(|name| (name.clone(), known.present_name(name).clone())).collect();
+    let mut query = MembershipQuery::new(known, &present, groups, ous);
+    let mut memberships = directory.read_memberships(user, &query.groups, &query.ous).await?;
     for _ in 0..MAX_RENAMES {
-        // An object that has an id and is not found by its name may have been renamed between the two lookups.
-        if present.iter().any(|(name, now)| known.get(name).is_some() && answer.not_found.contains(now)) {
-            present = locate_at(known, directory, &names, Some(user.user.dc.as_str())).await?;
+        let has_id =
+            |(name, now)| known.get(name).is_none_or(|object| memberships.ids.get(now) == Some(&object.id));
+        if present.iter().all(has_id) {
+            break;
         }
+        present = locate_at(known, directory, &names, Some(user.user.dc.as_str())).await?;
         let asked = std::mem::replace(&mut query, MembershipQuery::new(known, &present, groups, ous));
         if query.groups == asked.groups && query.ous == asked.ous {
             break;
         }
-        answer = directory.read_memberships(user, &query.groups, &query.ous).await?;
+        memberships = directory.read_memberships(user, &query.groups, &query.ous).await?;
     }
-    let mut memberships = query.interpret(user.user.guid, &answer);
+    Ok(Arc::new(MembershipAnswer { names, present, memberships }))
+}
+
+/// Like [`Directory::read_memberships`], for configured names.
+pub async fn read_memberships(
+    state: &RealmState,
+    directory: &dyn Directory,
+    user: &UserRecord,
+    groups: &[DistinguishedName],
+    ous: &[DistinguishedName],
+) -> Result<ScopeMemberships, DirectoryError> {
+    let UserRef { connection, guid, .. } = user.user;
+    let known = &state.known_objects(connection);
+    let shared = REQUEST_ANSWERS.try_with(|answers| {
+        Arc::clone(
+            answers.lock().unwrap_or_else(PoisonError::into_inner).entry((connection, guid)).or_default(),
+        )
+    });
+    let mut answer = None;
+    if let Some((shared, config)) = shared.ok().zip(state.config()) {
+        let (all_groups, all_ous) = configured_names(config, connection);
+        let [all_groups, all_ous] = [all_groups, all_ous].map(Vec::from_iter);
+        let read = shared
+            .get_or_try_init(|| Box::pin(ask_directory(known, directory, user, &all_groups, &all_ous)))
+            .await?;
+        answer = groups.iter().chain(ous).all(|name| read.names.contains(name)).then(|| Arc::clone(read));
+    }
+    let answer = match answer {
+        Some(answer) => answer,
+        None => Box::pin(ask_directory(known, directory, user, groups, ous)).await?,
+    };
+    let mut memberships =
+        MembershipQuery::new(known, &answer.present, groups, ous).interpret(guid, &answer.memberships);
     for ou in ous {
         // The user's DN shows an OU that is hidden, or was renamed a moment ago. It may be the configured one.
         if let Some(record) = known.get(ou)
@@ -157,7 +222,7 @@ impl<'k> MembershipQuery<'k> {
         Self { groups, ous, objects }
     }
 
-    pub(crate) fn interpret(&self, user: ObjectGuid, answer: &ScopeMemberships) -> ScopeMemberships {
+    fn interpret(&self, user: ObjectGuid, answer: &ScopeMemberships) -> ScopeMemberships {
         let mut result =
             ScopeMemberships { is_protected: answer.is_protected, ..ScopeMemberships::default() };
         for QueriedObject { configured, present, record } in &self.objects {
@@ -187,5 +252,43 @@ impl<'k> MembershipQuery<'k> {
             }
         }
         result
+    }
+}
+
+/// Answers from a listing what [`read_memberships`] asks the directory.
+pub(crate) struct ListedMemberships<'l> {
+    listing: &'l Listing,
+    query: MembershipQuery<'l>,
+    unknown: Vec<DistinguishedName>,
+}
+
+impl<'l> ListedMemberships<'l> {
+    pub(crate) fn new(listing: &'l Listing, config: &RealmConfig) -> Self {
+        let (groups, ous) = configured_names(config, listing.connection.id);
+        let [groups, ous] = [groups, ous].map(Vec::from_iter);
+        let query = MembershipQuery::new(&listing.known, &listing.present, &groups, &ous);
+        let unknown = query
+            .groups
+            .iter()
+            .chain(&query.ous)
+            .filter(|name| !listing.objects.contains(name))
+            .cloned()
+            .collect();
+        Self { listing, query, unknown }
+    }
+
+    pub(crate) fn of(&self, account: &ListedAccount) -> ScopeMemberships {
+        let answer = ScopeMemberships {
+            member_of: account
+                .member_of
+                .iter()
+                .filter_map(|index| self.listing.objects.get(*index))
+                .cloned()
+                .collect(),
+            not_found: self.unknown.clone(),
+            is_protected: account.is_protected,
+            ..ScopeMemberships::default()
+        };
+        self.query.interpret(account.guid, &answer)
     }
 }

@@ -149,9 +149,8 @@ async fn read_memberships(
     if groups.is_empty() {
         return Ok(ScopeMemberships::default());
     }
-    let known = matches.state.known_objects(matched.record.user.connection);
     let memberships =
-        objects::read_memberships(&known, &*matched.directory, &matched.record, &groups, &[]).await?;
+        objects::read_memberships(&matches.state, &*matched.directory, &matched.record, &groups, &[]).await?;
     for group in &memberships.not_found {
         tracing::warn!(%group, "a group that a role names does not exist");
     }

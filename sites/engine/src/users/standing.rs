@@ -1,13 +1,13 @@
 //! The one decision about a user's standing (ordinary, staff, protected or an access account) and about the policy that serves them.
 //!
-//! Invariants: only [`assess`] creates a [`UserStanding`]; no ticket opens and no run changes a method without one; it is never stored, so
+//! Invariants: only [`StandingFacts`] creates a [`UserStanding`]; no ticket opens and no run changes a method without one; it is never stored, so
 //! each request that changes something asks again.
 
 pub mod claims;
 
 use super::other_domains::ForeignStanding;
 use super::roles::{is_claimable, operators_need_factor, roles_need_factor, site_groups};
-use super::{DirectoryMatch, DirectoryMatches, find_by_ref, objects, unique_names};
+use super::{DirectoryMatch, DirectoryMatches, find_by_ref, objects};
 use crate::ports::Ports;
 use passquorum_domain::config::{DomainConnection, RealmConfig};
 use passquorum_domain::directory::UserRef;
@@ -17,6 +17,7 @@ use passquorum_domain::policy::scope::{RoleScope, ScopeDecision, ScopeMembership
 use passquorum_domain::policy::workflow::{AuthenticationMethods, Factor, ProofRequirement};
 use passquorum_domain::ports::{DirectoryError, DirectoryErrorKind, RetrySafety};
 use passquorum_domain::state::audit::Site;
+use passquorum_domain::types::ids::ConnectionId;
 
 /// What sets a user apart from ordinary users. Several of these may hold.
 #[derive(Debug, Clone, Copy)]
@@ -75,12 +76,20 @@ impl UserStanding {
 }
 
 /// What one policy decides about a user, and through which connection.
-pub struct PolicyDecision<'c, 'm> {
+pub struct PolicyDecision<'c, 'm, M = DirectoryMatch> {
     pub policy: &'c ManagementPolicy,
-    pub matched: &'m DirectoryMatch,
+    pub matched: &'m M,
     pub scope: ScopeDecision,
     /// Why the policy is passed over, although its scope may admit the user.
     pub skip_reason: Option<SkipReason>,
+}
+
+impl<M> PolicyDecision<'_, '_, M> {
+    /// Whether no later policy may serve the user.
+    pub(crate) fn is_final(&self) -> bool {
+        self.skip_reason.is_none()
+            && !matches!(self.scope, ScopeDecision::Denied(_) | ScopeDecision::NotNamed)
+    }
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -108,7 +117,7 @@ pub struct UserAssessment<'c, 'm> {
 
 impl<'c, 'm> UserAssessment<'c, 'm> {
     pub fn serving_policy(&self) -> Result<Option<ServingPolicy<'c, 'm>>, DirectoryError> {
-        first_allowing_policy(self.decisions.iter().filter(|decision| decision.skip_reason.is_none()))
+        first_allowing_policy(self.decisions.iter().filter(|decision| decision.is_final()))
     }
 
     /// The serving policy, or else one that only the user's standing rules out. It may warn the user, and changes nothing for them.
@@ -158,12 +167,12 @@ pub async fn assess<'c, 'm>(
     config: &'c RealmConfig,
     matches: &'m DirectoryMatches,
 ) -> Result<UserAssessment<'c, 'm>, DirectoryError> {
-    let memberships = MembershipsByConnection::read(config, matches, &[]).await?;
-    let standing = memberships.standing(config);
-    Ok(UserAssessment { standing, decisions: memberships.decide_policies(config, standing) })
+    let facts = read_facts(config, matches).await?;
+    let standing = facts.standing(config);
+    Ok(UserAssessment { standing, decisions: facts.decide_policies(config, standing) })
 }
 
-/// The stricter requirement of these methods. It applies unless the directory shows that the user is not privileged.
+/// The stricter requirement of these methods, if it applies.
 pub async fn privileged_requirement(
     ports: &Ports,
     config: &RealmConfig,
@@ -173,13 +182,8 @@ pub async fn privileged_requirement(
     let Some(privileged) = &methods.privileged else { return Ok(None) };
     let requirement = methods.needs.combine(privileged.needs);
     let Some(matches) = find_by_ref(ports, config, user).await? else { return Ok(Some(requirement)) };
-    let memberships = MembershipsByConnection::read(config, &matches, &privileged.groups).await?;
-    let standing = memberships.standing(config);
-    // A later policy may have been chosen only because this requirement demands a factor.
-    let applies = standing.is_privileged()
-        || (standing.is_unknown() && memberships.skips_first_policy(config, standing))
-        || privileged.groups.iter().any(|group| memberships.contains(group) || memberships.is_missing(group));
-    Ok(applies.then_some(requirement))
+    let facts = read_facts(config, &matches).await?;
+    Ok(facts.needs_more(config, facts.standing(config), methods).then_some(requirement))
 }
 
 /// The groups with a role on either site.
@@ -187,24 +191,10 @@ pub(crate) fn staff_groups(config: &RealmConfig) -> Vec<RoleScope> {
     [site_groups(config, Site::Admin), site_groups(config, Site::Helpdesk)].concat()
 }
 
-pub(crate) fn is_among(group: &RoleScope, groups: &[RoleScope]) -> bool {
-    groups.iter().any(|other| other.connection == group.connection && other.group.is_same(&group.group))
-}
-
-/// The index of the serving policy, for counts and notices, which cannot ask the directory about each user.
-pub(crate) fn find_policy_index(
-    config: &RealmConfig,
-    is_staff: bool,
-    admits: impl Fn(&ManagementPolicy) -> bool,
-) -> Option<usize> {
-    let mut follows_delegated = false;
-    for (index, policy) in config.policies.iter().enumerate().filter(|(_, policy)| admits(policy)) {
-        if !is_staff || skip_for_privileged(config, policy, follows_delegated).is_none() {
-            return Some(index);
-        }
-        follows_delegated = true;
-    }
-    None
+/// Whether a policy serves staff whom `admits` places in its scope. For notices, which cannot ask the directory.
+pub(crate) fn serves_staff(config: &RealmConfig, admits: impl Fn(&ManagementPolicy) -> bool) -> bool {
+    let mut admitting = config.policies.iter().filter(|policy| admits(policy)).enumerate();
+    admitting.any(|(skipped, policy)| skip_for_privileged(config, policy, skipped > 0).is_none())
 }
 
 fn skip_for_privileged(
@@ -218,86 +208,109 @@ fn skip_for_privileged(
     (follows_delegated && !policy.requires_factor_of_staff()).then_some(SkipReason::RequiresNoFactor)
 }
 
-/// A user's groups and OUs among those that the configuration names.
-struct MembershipsByConnection<'m> {
-    matches: &'m DirectoryMatches,
-    by_connection: Vec<(&'m DirectoryMatch, ScopeMemberships)>,
+/// The facts on which a user's standing and policy rest, from a lookup or from a listing. `M` is the user as one connection shows them.
+pub(crate) struct StandingFacts<'m, M> {
+    first: &'m M,
+    by_connection: Vec<(ConnectionId, &'m M, ScopeMemberships)>,
+    claimed_groups: &'m [RoleScope],
+    is_access_account: bool,
     foreign: ForeignStanding,
 }
 
-impl<'m> MembershipsByConnection<'m> {
-    async fn read(
-        config: &RealmConfig,
-        matches: &'m DirectoryMatches,
-        extra_groups: &[RoleScope],
-    ) -> Result<Self, DirectoryError> {
-        let mut role_groups = staff_groups(config);
-        role_groups.extend_from_slice(extra_groups);
-        role_groups
-            .extend(config.policies.iter().flat_map(|policy| policy.safeguards.protected_groups.clone()));
-        let mut by_connection = Vec::new();
-        for matched in matches.iter() {
-            let connection = matched.record.user.connection;
-            let scopes = config.policies.iter().flat_map(|policy| &policy.scope);
-            let scopes: Vec<_> = scopes.filter(|scope| scope.connection == connection).collect();
-            let connection_groups =
-                role_groups.iter().filter(|scope| scope.connection == connection).map(|scope| &scope.group);
-            let ldaps = config.connection(connection).and_then(DomainConnection::ldaps);
-            let protected = ldaps.map(|ldaps| ldaps.protected_groups.as_slice()).unwrap_or_default();
-            let groups = unique_names(
-                scopes.iter().flat_map(|scope| scope.groups()).chain(connection_groups).chain(protected),
-            );
-            let ous = unique_names(scopes.iter().flat_map(|scope| scope.ous()));
-            let known = matches.state.known_objects(connection);
-            let mut memberships =
-                objects::read_memberships(&known, &*matched.directory, &matched.record, &groups, &ous)
-                    .await?;
-            let restricting = memberships.restricting();
-            memberships.is_protected |= protected
-                .iter()
-                .any(|group| restricting.contains(group) || memberships.not_found.contains(group));
-            by_connection.push((matched, memberships));
+async fn read_facts<'m>(
+    config: &RealmConfig,
+    matches: &'m DirectoryMatches,
+) -> Result<StandingFacts<'m, DirectoryMatch>, DirectoryError> {
+    let mut facts =
+        StandingFacts::new(&matches.first, &matches.claimed_groups, matches.is_access_account(config));
+    for matched in matches.iter() {
+        let connection = matched.record.user.connection;
+        let (groups, ous) = objects::configured_names(config, connection);
+        let [groups, ous] = [groups, ous].map(Vec::from_iter);
+        let memberships =
+            objects::read_memberships(&matches.state, &*matched.directory, &matched.record, &groups, &ous)
+                .await?;
+        facts.add(config, connection, matched, memberships);
+    }
+    facts.foreign = matches.other_domains.standing(config, &matches.first).await?;
+    Ok(facts)
+}
+
+impl<'m, M> StandingFacts<'m, M> {
+    pub(crate) fn new(first: &'m M, claimed_groups: &'m [RoleScope], is_access_account: bool) -> Self {
+        Self {
+            first,
+            by_connection: Vec::new(),
+            claimed_groups,
+            is_access_account,
+            foreign: ForeignStanding::default(),
         }
-        let foreign = matches.other_domains.standing(config, &matches.first).await?;
-        Ok(Self { matches, by_connection, foreign })
     }
 
-    fn memberships_for(&self, group: &RoleScope) -> Option<&ScopeMemberships> {
-        let found =
-            self.by_connection.iter().find(|(matched, _)| matched.record.user.connection == group.connection);
-        found.map(|(_, memberships)| memberships)
+    pub(crate) fn add(
+        &mut self,
+        config: &RealmConfig,
+        connection: ConnectionId,
+        matched: &'m M,
+        mut memberships: ScopeMemberships,
+    ) {
+        let ldaps = config.connection(connection).and_then(DomainConnection::ldaps);
+        memberships.is_protected |= ldaps
+            .into_iter()
+            .flat_map(|ldaps| &ldaps.protected_groups)
+            .any(|group| memberships.restricting().contains(group) || memberships.not_found.contains(group));
+        self.by_connection.push((connection, matched, memberships));
+    }
+
+    /// Whether the stricter requirement of these methods applies. It does unless the directory shows that the user is not privileged.
+    pub(crate) fn needs_more(
+        &self,
+        config: &RealmConfig,
+        standing: UserStanding,
+        methods: &AuthenticationMethods,
+    ) -> bool {
+        methods.privileged.as_ref().is_some_and(|privileged| {
+            // A later policy may have been chosen only because this requirement demands a factor.
+            standing.is_privileged()
+                || (standing.is_unknown() && self.skips_first_policy(config, standing))
+                || privileged.groups.iter().any(|group| self.contains(group) || self.is_missing(group))
+        })
+    }
+
+    pub(crate) fn memberships_in(&self, connection: ConnectionId) -> Option<&ScopeMemberships> {
+        self.by_connection.iter().find(|(id, ..)| *id == connection).map(|(.., memberships)| memberships)
     }
 
     /// A membership that is too weak to give a role still protects.
     fn contains(&self, group: &RoleScope) -> bool {
         // By name alone, so that a claim outlives a connection that is created again.
-        let is_claimed =
-            self.matches.claimed_groups.iter().any(|claimed| claimed.group.is_same(&group.group));
-        self.memberships_for(group)
+        let is_claimed = self.claimed_groups.iter().any(|claimed| claimed.group.is_same(&group.group));
+        self.memberships_in(group.connection)
             .is_some_and(|memberships| memberships.restricting().contains(&group.group))
             || (is_claimed && !planted::is_active(PlantedBug::IgnoreClaimedRoles))
     }
 
     /// Only such a membership lifts a protection.
     fn is_proven_member(&self, group: &RoleScope) -> bool {
-        self.memberships_for(group).is_some_and(|memberships| {
+        self.memberships_in(group.connection).is_some_and(|memberships| {
             memberships.member_of.contains(&group.group) && !memberships.unproven.contains(&group.group)
         })
     }
 
     fn is_missing(&self, group: &RoleScope) -> bool {
-        self.memberships_for(group).is_some_and(|memberships| memberships.not_found.contains(&group.group))
+        self.memberships_in(group.connection)
+            .is_some_and(|memberships| memberships.not_found.contains(&group.group))
     }
 
-    fn standing(&self, config: &RealmConfig) -> UserStanding {
+    pub(crate) fn standing(&self, config: &RealmConfig) -> UserStanding {
         let admin_groups: Vec<_> =
             config.administrators.iter().filter(|group| self.contains(&group.members())).collect();
         let is_operator = site_groups(config, Site::Helpdesk).iter().any(|group| self.contains(group));
         UserStanding {
             is_staff: is_operator || !admin_groups.is_empty() || self.foreign.is_staff,
             is_protected: self.foreign.is_protected
-                || self.by_connection.iter().any(|(_, memberships)| memberships.is_protected),
-            is_access_account: self.matches.is_access_account(config),
+                || self.by_connection.iter().any(|(.., memberships)| memberships.is_protected),
+            is_access_account: self.is_access_account,
             is_admin_group_missing: site_groups(config, Site::Admin)
                 .iter()
                 .any(|group| self.is_missing(group) && !is_claimable(config, group)),
@@ -306,11 +319,11 @@ impl<'m> MembershipsByConnection<'m> {
         }
     }
 
-    fn decide_policies<'c>(
+    pub(crate) fn decide_policies<'c>(
         &self,
         config: &'c RealmConfig,
         standing: UserStanding,
-    ) -> Vec<PolicyDecision<'c, 'm>> {
+    ) -> Vec<PolicyDecision<'c, 'm, M>> {
         let mut decisions = Vec::new();
         let mut follows_delegated = false;
         for policy in &config.policies {
@@ -349,17 +362,11 @@ impl<'m> MembershipsByConnection<'m> {
     }
 
     /// One scope that allows is enough. Otherwise the strongest decision counts.
-    fn decide_scope<'c>(&self, policy: &'c ManagementPolicy) -> PolicyDecision<'c, 'm> {
-        let mut best = PolicyDecision {
-            policy,
-            matched: &self.matches.first,
-            scope: ScopeDecision::NotNamed,
-            skip_reason: None,
-        };
-        for (matched, memberships) in &self.by_connection {
-            for scope in
-                policy.scope.iter().filter(|scope| scope.connection == matched.record.user.connection)
-            {
+    fn decide_scope<'c>(&self, policy: &'c ManagementPolicy) -> PolicyDecision<'c, 'm, M> {
+        let mut best =
+            PolicyDecision { policy, matched: self.first, scope: ScopeDecision::NotNamed, skip_reason: None };
+        for (connection, matched, memberships) in &self.by_connection {
+            for scope in policy.scope.iter().filter(|scope| scope.connection == *connection) {
                 let decision = scope.decide(memberships);
                 if precedence(&decision) > precedence(&best.scope) {
                     best.matched = matched;

@@ -183,6 +183,12 @@ pub fn open(ports: &Ports, user: &UserRef, current: &DirectoryProfile) -> Stored
     stored
 }
 
+/// Opens a value from a list, which does not show whether an earlier value was written back.
+pub(super) fn open_listed(ports: &Ports, user: &UserRef, value: &ProfileValue) -> Option<RegisteredProfile> {
+    let open = |id: &[u8]| open_payload(&*ports.vault, id, value).map(|(registered, _)| registered);
+    open(&user.guid.0).or_else(|| open(&identity::user_id(&ports.consensus.local_state(), user).to_bytes()))
+}
+
 fn open_payload(
     vault: &dyn Vault,
     id: &[u8],

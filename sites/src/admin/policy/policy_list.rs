@@ -20,6 +20,7 @@ use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::{PolicyId, Revision, WorkflowId};
 use passquorum_sites_engine::error::AppError;
 use passquorum_sites_engine::profiles::user_count::{self, UserCount};
+use passquorum_sites_engine::users::listing;
 use passquorum_sites_engine::visitor::FormData;
 use std::time::Duration;
 
@@ -108,7 +109,7 @@ pub(crate) async fn list_policies(context: AdminContext) -> Result<Response, Pag
     render_page(&context, &config, StatusCode::OK, PageNotice::after_save(context.saved_revision), None)
 }
 
-/// Counts the users of one policy, as far as it gets within [`COUNT_TIMEOUT`].
+/// Counts the users of one policy, within [`COUNT_TIMEOUT`].
 pub(crate) async fn count_users(
     context: AdminContext,
     Path(id): Path<String>,
@@ -119,7 +120,7 @@ pub(crate) async fn count_users(
     let _permit = context.app.sources.reserve_user_count()?;
     let ports = &context.app.ports;
     let started_at = ports.now();
-    let count = match user_count::count_with_timeout(COUNT_TIMEOUT, ports, &config, policy.id).await {
+    let count = match user_count::count_with_timeout(COUNT_TIMEOUT, ports, &config, policy).await {
         Ok(count) => count,
         Err(error) => {
             let notice = PageNotice::Error(format!(
@@ -132,7 +133,7 @@ pub(crate) async fn count_users(
     };
     let Some(count) = count else {
         let notice = PageNotice::Error(format!(
-            "The users could not be counted within {} seconds.",
+            "The users could not be counted within {} seconds. The directory is still being read: try again in a minute.",
             COUNT_TIMEOUT.as_secs()
         ));
         return render_page(&context, &config, StatusCode::SERVICE_UNAVAILABLE, notice, None);
@@ -146,9 +147,10 @@ pub(crate) async fn count_users(
     let name = policy.name.clone();
     let at = context.app.ports.zone().format(finished_at);
     let elapsed_secs = format!("{elapsed_secs:.1}");
+    let notice = listing::describe_age(ports).map_or(PageNotice::None, PageNotice::Success);
     let user_count =
         UserCountView { name, at, elapsed_secs, count, users, registered, profile_only, missing };
-    render_page(&context, &config, StatusCode::OK, PageNotice::None, Some(user_count))
+    render_page(&context, &config, StatusCode::OK, notice, Some(user_count))
 }
 
 /// Puts a policy one place earlier.

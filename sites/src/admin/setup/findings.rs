@@ -81,14 +81,11 @@ async fn check_users_and_rights(
 ) -> Result<Vec<SetupFinding>, AppError> {
     let mut findings = Vec::new();
     if let Some(policy) = config.policies.first()
-        && let Some(count) = user_count::count_with_timeout(COUNT_TIMEOUT, ports, config, policy.id).await?
+        && let Some(count) = user_count::count_with_timeout(COUNT_TIMEOUT, ports, config, policy).await?
     {
-        findings.push(match (count.policies.first().map_or(0, |policy| policy.users), count.done) {
-            (0, true) => SetupFinding::failed("No users were found. Go back and check the OUs and groups."),
-            (users, true) => SetupFinding::passed(format!("Users who can use self-service: {users}.")),
-            (users, false) => {
-                SetupFinding::passed(format!("Users who can use self-service: at least {users}."))
-            }
+        findings.push(match count.policies.first().map_or(0, |policy| policy.users) {
+            0 => SetupFinding::failed("No users were found. Go back and check the OUs and groups."),
+            users => SetupFinding::passed(format!("Users who can use self-service: {users}.")),
         });
     }
     let query = RightsQuery {

@@ -96,12 +96,10 @@ async fn check_user(ports: &Ports, config: &RealmConfig, input: &str) -> Result<
         let mut records = state.audit_of(subject).map(|record| state.flatten_record(record));
         records.any(|flat| flat.event == event && flat.outcome == EventOutcome::Success)
     };
-    findings.push(
-        match has_event("profile.write") || user_methods::has_enough_methods(policy, &state, subject, false) {
-            true => SetupFinding::passed("The user has registered."),
-            false => SetupFinding::failed("The user has not registered yet."),
-        },
-    );
+    findings.push(match has_event("profile.write") || user_methods::has_usable_credential(&state, subject) {
+        true => SetupFinding::passed("The user has registered."),
+        false => SetupFinding::failed("The user has not registered yet."),
+    });
     findings.push(match has_event("password.reset") {
         true => SetupFinding::passed("The user has reset their password: self-service works."),
         false => SetupFinding::failed("The user has not reset their password yet."),

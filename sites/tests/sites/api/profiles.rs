@@ -391,9 +391,10 @@ async fn users_are_counted_for_the_policy_that_serves_them() {
 async fn count_lists_unregistered_and_outdated_users_on_request() {
     let api = Api::new();
     api.bring(&[person("alice", "Waltz"), person("bob", "Waltz")], json!({})).await;
-    api.world.directory.edit("bob", |user| {
-        user.profile.as_mut().unwrap().digest = Some(RequirementsDigest::OUTDATED);
-    });
+    let mut policy = api.world.consensus.state().config().unwrap().policies[0].clone();
+    policy.qa.min_question_length += 1;
+    api.world.consensus.configure(ConfigChange::PutPolicy(Box::new(policy)));
+    api.bring(&[person("alice", "Waltz")], json!({ "replace": true })).await;
     let named = async |query: &str| {
         let answer = api.call("GET", &format!("/api/v1/users/count{query}"), &[], "").await;
         let text = String::from_utf8(answer.body).unwrap();

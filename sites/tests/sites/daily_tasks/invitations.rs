@@ -9,6 +9,7 @@ use crate::notify::{configure_email, letters};
 use crate::staff::administrator;
 use passquorum_domain::email::{EmailResult, NoticeRecipients};
 use passquorum_domain::policy::enforcement::EnforcementRules;
+use passquorum_domain::policy::methods::{ListedMethod, MethodList};
 use passquorum_domain::policy::workflow::Workflow;
 use passquorum_domain::ports::Clock as _;
 use passquorum_domain::projections::findings::FindingCode;
@@ -112,6 +113,35 @@ async fn an_upgrade_holds_earlier_invitations_until_an_administrator_releases_th
     assert_eq!(invite_with(&world, "only_held").await.len(), 1);
     assert_eq!(status(&world, "alice"), InvitationStatus::Sent);
     assert!(!has_notice(&world, FindingCode::InvitationsHeld).await);
+}
+
+#[tokio::test]
+async fn users_who_had_only_the_work_mailbox_are_held_without_a_deadline() {
+    let world = World::new();
+    raise_to(&world, 10);
+    configure_email(&world, NoticeRecipients::default());
+    enforce(&world, inviting(&[2]));
+    set_period(&world, 2);
+    edit_policy(&world, |policy| {
+        let offered = vec![ListedMethod::Questions, ListedMethod::EmailCode];
+        policy.set_methods(MethodList { offered, ..MethodList::default() });
+    });
+    // An older program has found nobody to invite.
+    world.directory.edit("alice", |user| user.record.status.disabled = true);
+    pass_days(&world, 1).await;
+    world.directory.edit("alice", |user| user.record.status.disabled = false);
+    assert_eq!(pass_days(&world, 2).await, [0; 2]);
+    raise_to(&world, 11);
+    assert_eq!(pass_days(&world, 4).await, [0; 4]);
+    assert_eq!(status(&world, "alice"), InvitationStatus::Held);
+    assert!(has_notice(&world, FindingCode::InvitationsHeld).await);
+    assert!(!is_too_late(&world).await);
+
+    hire(&world, ["new".to_owned()]);
+    assert_eq!(pass_days(&world, 1).await, [1]);
+    assert_eq!(invite_with(&world, "only_held").await.len(), 1);
+    pass_days(&world, 4).await;
+    assert!(is_too_late(&world).await);
 }
 
 #[tokio::test]

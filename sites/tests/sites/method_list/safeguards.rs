@@ -132,7 +132,7 @@ async fn the_review_names_users_who_lose_their_reset() {
     let world = world(PolicyPreset::Standard);
     enable_email(&world, NoticeRecipients::default());
     edit_policy(&world, |policy| policy.safeguards.exclude_protected = false);
-    add_app(&world, &mut alice(&world).await, 0).await;
+    add_passkey(&mut alice(&world).await, 1).await;
     add_app(&world, &mut overview(&world, "bob", "Bob-0ld-Secret").await.0, 0).await;
     world.directory.edit("alice", |user| user.is_protected = true);
     let lost = LostResets::find(&world.ports(), &config(&world), &plan(&world).next).await;

@@ -38,10 +38,19 @@ impl RealmState {
     /// The run that would follow the task's last one.
     #[must_use]
     pub fn new_run(&self, task: DailyTask, plan: TaskPlan, at: Timestamp) -> TaskRun {
-        let has_records = matches!(task, DailyTask::Registration(_)) && self.level >= FeatureLevel::TENTH;
-        let earlier = self.task(task).and_then(|record| record.run.as_ref()?.records_since);
-        let records_since = earlier.or(has_records.then_some(plan.after));
-        TaskRun { records_since, ..TaskRun::new(plan, at) }
+        let last = self.task(task).and_then(|record| record.run.as_ref());
+        let since = |earlier: Option<Timestamp>, level| {
+            earlier
+                .or((matches!(task, DailyTask::Registration(_)) && self.level >= level).then_some(plan.after))
+        };
+        TaskRun {
+            records_since: since(last.and_then(|run| run.records_since), FeatureLevel::TENTH),
+            mailbox_ignored_since: since(
+                last.and_then(|run| run.mailbox_ignored_since),
+                FeatureLevel::ELEVENTH,
+            ),
+            ..TaskRun::new(plan, at)
+        }
     }
 
     /// The tasks that need work now. Without a mail server no emails are written, and what becomes due in the

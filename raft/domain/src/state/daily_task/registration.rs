@@ -19,6 +19,8 @@ pub struct Invitee<'a> {
     /// When the account was created.
     pub created: Timestamp,
     pub stored: Option<Invitation>,
+    /// Whether a code to the work mailbox is all that they lack.
+    pub needs_work_mailbox: bool,
 }
 
 impl TaskRun {
@@ -39,10 +41,22 @@ impl TaskRun {
         self.plan.rounds.get(&user.policy.id).map(|round| round.invites_at(gap, user.created))
     }
 
+    /// Whether an older program has counted the user as registered. That is asked until the first run after the upgrade has ended.
+    #[must_use]
+    pub fn is_newly_unregistered(&self, user: Invitee<'_>) -> bool {
+        use InvitationStatus::{Held, Sent, Unreachable};
+        user.needs_work_mailbox
+            && self.mailbox_ignored_since.is_none_or(|since| since == self.plan.after)
+            && self.plan.after > Timestamp(0)
+            && self.computed_time(user).unwrap_or(user.created) <= self.plan.after
+            && user.stored.is_none_or(|stored| !matches!(stored.status, Held | Sent | Unreachable))
+    }
+
     /// The first run that keeps records holds the invitations that were due earlier, so that an upgrade sends no flood.
     #[must_use]
     pub fn is_held(&self, user: Invitee<'_>) -> bool {
         match user.stored {
+            _ if self.is_newly_unregistered(user) => true,
             Some(stored) => stored.status == InvitationStatus::Held,
             None => {
                 self.records_since == Some(self.plan.after)
@@ -66,8 +80,15 @@ impl TaskRun {
             return (!selection.only_held || self.is_held(user)).then_some(kind);
         }
         let rule = user.policy.enforcement.registration.as_ref()?;
+        if self.is_newly_unregistered(user) {
+            return None;
+        }
         if !self.records_invitations() || self.is_held(user) {
-            return plan.due_notice(rule, computed?);
+            // No reminder may come before the invitation.
+            let is_waiting = user.needs_work_mailbox && self.is_held(user);
+            return plan
+                .due_notice(rule, computed?)
+                .filter(|kind| !is_waiting || *kind == ProfileNoticeKind::Invitation);
         }
         let has_new_requirements = plan.rounds.get(&user.policy.id).is_some_and(|round| {
             round.changed > round.since && computed == Some(round.changed) && plan.covers(round.changed)

@@ -2,21 +2,21 @@
 
 use crate::error::AppError;
 use crate::ports::Ports;
-use crate::profiles::reset_ability::{ResetRules, has_outside_visitors};
-use crate::profiles::user_count;
-use crate::users::{self, standing};
-use futures::future::join;
+use crate::profiles::reset_rules::{ResetRules, has_outside_visitors};
+use crate::profiles::survey::{SurveyedReset, SurveyedUser, UserSurvey};
+use crate::users::listing::Freshness;
 use passquorum_domain::config::RealmConfig;
-use passquorum_domain::directory::UserRef;
+use passquorum_domain::policy::safeguards::Location;
 use serde::{Deserialize, Serialize};
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
-use tokio::time::{Instant, timeout_at};
 
-const DIRECTORY_TIMEOUT: Duration = Duration::from_secs(20);
+/// After this a plan uses the last listing.
+pub(crate) const PLAN_FRESHNESS: Freshness = Freshness::FreshWithin(Duration::from_secs(20));
 const MAX_SHOWN_NAMES: usize = 50;
 const MAX_EXAMPLES: usize = 3;
-const INCOMPLETE_WARNING: &str = "A directory did not list all its users in time, so more users may be unable to reset than are named here.";
+const INCOMPLETE_WARNING: &str =
+    "A directory could not list its users, so more users may be unable to reset than are named here.";
 
 /// Logon names by reason.
 #[derive(Debug, Default, Serialize, Deserialize)]
@@ -25,66 +25,69 @@ pub struct LostResets {
     pub inside_only: BTreeSet<String>,
     pub no_address: BTreeSet<String>,
     pub protected: BTreeSet<String>,
-    /// Whether a directory failed or was too slow.
+    /// Whether a directory failed.
     pub incomplete: bool,
 }
 
+/// Where a user may reset, by the rules for outside even if nobody is outside yet. A reset by the work mailbox can be lost too.
+fn find_access(user: &SurveyedUser<'_>) -> [bool; 2] {
+    [Location::Inside, Location::Outside].map(|location| {
+        user.reset
+            .as_ref()
+            .is_some_and(|reset| reset.rules.access(location, &reset.facts.with_work_mailbox()).is_ready())
+    })
+}
+
 impl LostResets {
+    /// Compares user by user, so that those who gain a reset hide none who lose it.
     pub async fn find(ports: &Ports, current: &RealmConfig, next: &RealmConfig) -> Self {
-        Self::find_within(DIRECTORY_TIMEOUT, ports, current, next).await
+        let mut lost = Self::default();
+        if may_lose_resets(ports, current, next) {
+            lost.incomplete = !Box::pin(lost.compare(ports, current, next)).await.unwrap_or(false);
+        }
+        lost
     }
 
-    /// Compares user by user, so that those who gain a reset hide none who lose it.
-    pub(crate) async fn find_within(
-        limit: Duration,
+    /// Returns whether all users were listed.
+    async fn compare(
+        &mut self,
         ports: &Ports,
         current: &RealmConfig,
         next: &RealmConfig,
-    ) -> Self {
-        if !may_lose_resets(ports, current, next) {
-            return Self::default();
-        }
+    ) -> Result<bool, AppError> {
+        // The listings for the next version have what the present one needs, too.
+        let after = UserSurvey::read(ports, next, |_| true, PLAN_FRESHNESS).await;
+        let before = UserSurvey::read(ports, current, |_| true, PLAN_FRESHNESS).await;
+        let mut resetting = BTreeMap::new();
+        let record = |user: SurveyedUser<'_>| {
+            let has_obstacle = user.reset.as_ref().is_none_or(|reset| reset.ability.obstacle.is_some());
+            if let [true, outside] = find_access(&user)
+                && !has_obstacle
+                && !user.account.status.is_closed()
+            {
+                resetting.insert(user.subject, (user.logon_name(), outside));
+            }
+        };
+        before.for_each(ports, record).await?;
         let starts_outside_rules = starts_outside_rules(ports, current, next);
-        let deadline = Instant::now() + limit;
-        let (before, after) = join(
-            user_count::list_abilities(limit, ports, current),
-            user_count::list_abilities(limit, ports, next),
-        )
-        .await;
-        let mut lost = Self { incomplete: !(before.is_complete && after.is_complete), ..Self::default() };
-        let mut maybe_protected = Vec::new();
-        for (subject, old) in before.users {
-            if !old.inside || old.lacks_notice {
-                continue;
-            }
-            let Some(new) = after.users.get(&subject) else {
-                // A complete list omits the domains that no policy serves.
-                lost.too_few_methods.extend(after.is_complete.then_some(old.name));
-                continue;
+        let compare = |user: SurveyedUser<'_>| {
+            let Some((name, had_outside)) = resetting.remove(&user.subject) else { return };
+            let lacks_notice = |SurveyedReset { rules, facts, .. }: &SurveyedReset<'_>| {
+                rules.lacks_notice(facts.has_address())
             };
-            if !new.inside {
-                lost.too_few_methods.insert(old.name.clone());
-            } else if !new.outside && (old.outside || starts_outside_rules) {
-                lost.inside_only.insert(old.name.clone());
-            }
-            if new.lacks_notice {
-                lost.no_address.insert(old.name.clone());
-            }
-            if new.excludes_protected && !old.excludes_protected {
-                maybe_protected.push(old);
-            }
-        }
-        // Last, because it takes requests for each user and so may not finish.
-        for listed in maybe_protected {
-            let Ok(Ok(excluded)) =
-                timeout_at(deadline, Box::pin(is_excluded(ports, next, &listed.user))).await
-            else {
-                lost.incomplete = true;
-                break;
+            self.no_address.extend(user.reset.as_ref().is_some_and(lacks_notice).then(|| name.clone()));
+            match find_access(&user) {
+                _ if user.is_excluded => self.protected.insert(name),
+                [false, _] => self.too_few_methods.insert(name),
+                [true, false] if had_outside || starts_outside_rules => self.inside_only.insert(name),
+                _ => false,
             };
-            lost.protected.extend(excluded.then_some(listed.name));
-        }
-        lost
+        };
+        after.for_each(ports, compare).await?;
+        // No policy serves the domain of the others any more.
+        self.too_few_methods
+            .extend(resetting.into_values().filter(|_| after.left_out.is_empty()).map(|(name, _)| name));
+        Ok(before.left_out.is_empty() && after.left_out.is_empty())
     }
 
     /// The numbers with a few examples, in whole sentences.
@@ -154,10 +157,4 @@ fn keeps_resets(current: &RealmConfig, next: &RealmConfig) -> bool {
                 && current.is_delegated(before.id) == next.is_delegated(after.id)
                 && ResetRules::new(current, before).is_equivalent(&ResetRules::new(next, after))
         })
-}
-
-async fn is_excluded(ports: &Ports, config: &RealmConfig, user: &UserRef) -> Result<bool, AppError> {
-    let Some(matches) = users::find_by_ref(ports, config, user).await? else { return Ok(false) };
-    let assessment = standing::assess(config, &matches).await?;
-    Ok(assessment.standing.is_protected() && assessment.serving_policy()?.is_none())
 }

@@ -1,24 +1,21 @@
-//! The reports of users who lack a method. Each lists the users once, and changes nothing.
+//! The reports of users who lack a method. They change nothing.
 
-use super::{
-    CONCURRENT_USERS, LISTENER_TIMEOUT, ProfileOutcome, ProfileTaskError, UserProblem, batches, logon_name,
-    to_user_failure,
-};
+use super::{BATCH_SIZE, LISTENER_TIMEOUT, ProfileTaskError, REPORT_INTERVAL, UserProblem, logon_name};
 use crate::error::AppError;
 use crate::methods::FactorOwner;
 use crate::methods::factor_status::FactorStatus;
 use crate::ports::Ports;
-use crate::profiles::{profile_store, user_methods};
+use crate::profiles::user_methods;
 use crate::users;
-use futures::{StreamExt as _, stream};
+use crate::users::listing::{self, Freshness};
 use passquorum_domain::authentication::credential::Credential;
 use passquorum_domain::config::{DomainConnection, RealmConfig};
-use passquorum_domain::directory::{ListedUser, UserId, UserRef};
+use passquorum_domain::directory::{UserId, UserRef};
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::workflow::Factor;
-use passquorum_domain::ports::{ProfileFilter, UserFilter};
 use serde::{Deserialize, Serialize};
 use std::collections::HashSet;
+use std::pin::pin;
 use tokio::sync::mpsc;
 use tokio::time::timeout;
 
@@ -75,6 +72,59 @@ impl MethodsReport<'_> {
         self.progress.problems.push(problem);
     }
 
+    async fn add_connection(
+        &mut self,
+        ports: &Ports,
+        config: &RealmConfig,
+        connection: &DomainConnection,
+        kind: MethodsReportKind,
+    ) -> Result<(), ProfileTaskError> {
+        let mut reading = pin!(listing::get_configured(ports, config, connection.id, Freshness::Fresh));
+        let listing = loop {
+            match timeout(REPORT_INTERVAL, &mut reading).await {
+                Ok(listing) => break listing?,
+                Err(_) => self.send().await?,
+            }
+        };
+        let state = ports.current_state().await?;
+        let is_about_codes = matches!(kind, MethodsReportKind::NoRecoveryCodes);
+        for batch in listing.accounts.chunks(BATCH_SIZE) {
+            for account in batch {
+                let user = listing.user(account);
+                if !(is_about_codes || account.has_profile) || !self.seen_users.insert(config.user_id(&user))
+                {
+                    continue;
+                }
+                self.progress.seen += 1;
+                let (subject, name) = (users::subject(ports, &user)?, logon_name(connection, account.name()));
+                let has_credential = user_methods::has_usable_credential(&state, subject);
+                let is_reported = if is_about_codes {
+                    // Only an empty set of recovery codes is unusable.
+                    Ok(!state.credentials(subject).all(Credential::is_usable))
+                } else if account.answers.is_some() && !account.has_private_address && !has_credential {
+                    has_external_factor(ports, config, &user).await.map(|has_factor| !has_factor)
+                } else {
+                    Ok(false)
+                };
+                match is_reported {
+                    Ok(false) => {}
+                    Ok(true) => {
+                        self.progress.found += 1;
+                        self.progress.users.push(ReportedUser {
+                            user: name,
+                            dn: account.dn.to_string(),
+                            email: account.values.get("mail").filter(|_| is_about_codes).map(str::to_owned),
+                            other_methods: is_about_codes.then_some(has_credential),
+                        });
+                    }
+                    Err(error) => self.add_problem(to_problem(&name, &error)),
+                }
+            }
+            self.send().await?;
+        }
+        Ok(())
+    }
+
     async fn send(&mut self) -> Result<(), ProfileTaskError> {
         let MethodsReportProgress { seen, found, failed, .. } = self.progress;
         let progress = std::mem::replace(
@@ -98,132 +148,13 @@ pub async fn report_methods(
     let mut report =
         MethodsReport { progress: MethodsReportProgress::default(), sender, seen_users: HashSet::new() };
     for connection in config.user_connections() {
-        let result = match kind {
-            MethodsReportKind::QuestionsOnly => {
-                find_questions_only(ports, config, connection, &mut report).await
-            }
-            MethodsReportKind::NoRecoveryCodes => {
-                find_without_codes(ports, config, connection, &mut report).await
-            }
-        };
-        match result {
+        match report.add_connection(ports, config, connection, kind).await {
             Err(ProfileTaskError::Failed(error)) => report.add_problem(to_problem(&connection.alias, &error)),
             other => other?,
         }
     }
     report.progress.done = true;
     report.send().await
-}
-
-async fn find_without_codes(
-    ports: &Ports,
-    config: &RealmConfig,
-    connection: &DomainConnection,
-    report: &mut MethodsReport<'_>,
-) -> Result<(), ProfileTaskError> {
-    let state = ports.current_state().await?;
-    let directory = ports.directories.open(connection.id).await?;
-    let directory = &*directory;
-    let mut pages = directory.list_users(&UserFilter::default()).await?;
-    while let Some(page) = pages.next_page().await? {
-        for batch in batches(page) {
-            let mut candidates = Vec::new();
-            for listed in batch {
-                if report.seen_users.insert(config.user_id(&listed.user)) {
-                    report.progress.seen += 1;
-                    // Only an empty set of recovery codes is unusable.
-                    if !state.credentials(users::subject(ports, &listed.user)?).all(Credential::is_usable) {
-                        candidates.push(listed);
-                    }
-                }
-            }
-            let read = |listed: ListedUser| async move { (directory.read_user(&listed.user).await, listed) };
-            let mut records = stream::iter(candidates).map(read).buffered(CONCURRENT_USERS);
-            while let Some((record, listed)) = records.next().await {
-                let user = logon_name(connection, &listed.account);
-                let email = match record {
-                    Ok(record) => record.email,
-                    Err(error) => {
-                        if let ProfileOutcome::Failed(problem) = to_user_failure(&user, error)? {
-                            report.add_problem(problem);
-                        }
-                        None
-                    }
-                };
-                let subject = users::subject(ports, &listed.user)?;
-                let other_methods = Some(user_methods::has_usable_credential(&state, subject));
-                report.progress.found += 1;
-                report.progress.users.push(ReportedUser {
-                    user,
-                    dn: listed.dn.to_string(),
-                    email,
-                    other_methods,
-                });
-            }
-            report.send().await?;
-        }
-    }
-    Ok(())
-}
-
-async fn find_questions_only(
-    ports: &Ports,
-    config: &RealmConfig,
-    connection: &DomainConnection,
-    report: &mut MethodsReport<'_>,
-) -> Result<(), ProfileTaskError> {
-    let state = ports.current_state().await?;
-    let directory = ports.directories.open(connection.id).await?;
-    let directory = &*directory;
-    let mut pages = directory
-        .list_users(&UserFilter { profile: ProfileFilter::InEitherAttribute, ..UserFilter::default() })
-        .await?;
-    while let Some(page) = pages.next_page().await? {
-        for batch in batches(page) {
-            let mut candidates = Vec::new();
-            for listed in batch {
-                if report.seen_users.insert(config.user_id(&listed.user)) {
-                    report.progress.seen += 1;
-                    if !user_methods::has_usable_credential(&state, users::subject(ports, &listed.user)?) {
-                        candidates.push(listed);
-                    }
-                }
-            }
-            let read = |listed: ListedUser| async move {
-                let has_factor = has_external_factor(ports, config, &listed.user).await;
-                (directory.read_profile(&listed.user).await, has_factor, listed)
-            };
-            let mut profiles = stream::iter(candidates).map(read).buffered(CONCURRENT_USERS);
-            while let Some((stored, has_factor, listed)) = profiles.next().await {
-                let user = logon_name(connection, &listed.account);
-                match stored.map(|stored| profile_store::open(ports, &listed.user, &stored).into_profile()) {
-                    Ok(Some(profile)) if !profile.entries.is_empty() && profile.private_address.is_none() => {
-                        match has_factor {
-                            Ok(true) => {}
-                            Ok(false) => {
-                                report.progress.found += 1;
-                                report.progress.users.push(ReportedUser {
-                                    user,
-                                    dn: listed.dn.to_string(),
-                                    email: None,
-                                    other_methods: None,
-                                });
-                            }
-                            Err(error) => report.add_problem(to_problem(&user, &error)),
-                        }
-                    }
-                    Ok(_) => {}
-                    Err(error) => {
-                        if let ProfileOutcome::Failed(problem) = to_user_failure(&user, error)? {
-                            report.add_problem(problem);
-                        }
-                    }
-                }
-            }
-            report.send().await?;
-        }
-    }
-    Ok(())
 }
 
 /// Unlike a count, the report presumes nothing: that would hide the users without a number, whom it is meant to find.

@@ -9,7 +9,7 @@ use crate::error::AppError;
 use crate::profiles::profile_store::{self, RegisteredProfile, StoredProfile};
 use crate::profiles::stored_answers;
 use passquorum_domain::config::DomainConnection;
-use passquorum_domain::directory::ListedUser;
+use passquorum_domain::ports::ListedUser;
 use passquorum_domain::ports::{Directory, DirectoryErrorKind, ProfileFilter, UserFilter};
 use passquorum_domain::state::audit::ProfileTask;
 use passquorum_domain::types::error_code::ErrorCode;

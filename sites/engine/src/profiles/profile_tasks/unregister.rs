@@ -3,7 +3,7 @@
 
 use super::{
     ProfileAction, ProfileOutcome, ProfileTaskError, ProfileWrite, ProgressListener, TaskContext,
-    UserProblem, batches, count_users, logon_name, to_user_failure,
+    UserProblem, batches, logon_name, to_user_failure,
 };
 use crate::error::AppError;
 use crate::methods::credential_emails;
@@ -12,17 +12,17 @@ use crate::profiles::bulk_task;
 use crate::profiles::profile_store::{self, StoredProfile};
 use crate::profiles::removal::remove_stored;
 use crate::users;
+use crate::users::listing::{self, Freshness};
 use futures::future::try_join_all;
 use passquorum_domain::config::{DomainConnection, RealmConfig};
-use passquorum_domain::directory::{DistinguishedName, ListedUser, LoginName, ObjectGuid, UserRecord};
+use passquorum_domain::directory::{DistinguishedName, LoginName, ObjectGuid, UserRecord, UserRef};
 use passquorum_domain::policy::scope::UserScope;
 use passquorum_domain::ports::{
-    Directory, DirectoryError, DirectoryErrorKind, ProfileFilter, RetrySafety, UserFilter,
+    Directory, DirectoryError, DirectoryErrorKind, ListedUser, RetrySafety, UserFilter,
 };
 use passquorum_domain::state::audit::ProfileTask;
 use passquorum_domain::state::personal_data::{PersonRemoval, Removal};
 use passquorum_domain::types::error_code::ErrorCode;
-use passquorum_domain::types::ids::KeyedHash;
 use serde::Deserialize;
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -64,23 +64,11 @@ impl RemovalSelection {
             Self::Leavers { .. } => "people who have left".to_owned(),
         }
     }
+}
 
-    /// The directory lists that together contain the users. A user may be in several.
-    fn filters(&self) -> Vec<UserFilter> {
-        let with_profile =
-            || UserFilter { profile: ProfileFilter::InEitherAttribute, ..UserFilter::default() };
-        let members =
-            |group: &DistinguishedName| UserFilter { member_of: Some(group.clone()), ..with_profile() };
-        let below = |ou: &DistinguishedName| UserFilter { base: Some(ou.clone()), ..with_profile() };
-        match self {
-            Self::Users(_) => Vec::new(),
-            Self::Group(group) => vec![members(group)],
-            Self::Below(ou) => vec![below(ou)],
-            Self::Leavers { scope, .. } => {
-                scope.allowed_groups.iter().map(members).chain(scope.allowed_ous.iter().map(below)).collect()
-            }
-        }
-    }
+struct SelectedUser {
+    user: UserRef,
+    account: String,
 }
 
 struct UnregisterRun<'a> {
@@ -106,35 +94,25 @@ pub async fn unregister(
     let directory = context.ports.directories.open(connection.id).await?;
     // After this read, the node's own state has every credential and passcode from before the task.
     let config = context.ports.current_config().await?;
-    let mut filters = Vec::new();
-    let mut without_profile = Vec::new();
-    let mut unregistered = Vec::new();
     let is_daily = matches!(selection, RemovalSelection::Leavers { .. });
-    let mut total = 0;
-    for filter in selection.filters() {
-        if !filter_target_exists(&*directory, &filter).await? {
-            let name = filter.member_of.or(filter.base).map(|name| name.to_string()).unwrap_or_default();
-            let domain = &connection.alias;
-            if !is_daily {
-                let message = format!("{name} does not exist in {domain}.");
-                return Err(AppError::new(ErrorCode::NotFound).with_message(message).into());
-            }
-            // Continue with the groups and OUs that exist: their users have left in any case.
-            tracing::warn!(domain, name, "a group or OU that marks users who have left does not exist");
-            listener.progress.failed += 1;
-            continue;
-        }
-        total += count_users(&*directory, &filter, &mut listener).await?;
-        let (with_methods, others) =
-            list_without_profile(context, &*directory, &filter, &mut listener).await?;
-        without_profile.extend(with_methods);
+    let mut registered = Vec::new();
+    let mut unregistered = Vec::new();
+    let selected = list_selected(&context.ports, connection, &*directory, selection, &mut listener).await?;
+    let state = context.ports.consensus.local_state();
+    for (user, has_profile) in selected {
+        let subject = users::subject(&context.ports, &user.user)?;
+        if has_profile
+            || state.credentials(subject).next().is_some()
+            || state.passcode(subject, context.ports.now()).is_some()
+        {
+            registered.push(user);
         // The daily task would revoke the same users every day.
-        if !is_daily && !context.dry_run {
-            unregistered.extend(others);
+        } else if !is_daily && !context.dry_run {
+            unregistered.push(subject);
         }
-        filters.push(filter);
     }
-    total += without_profile.len() as u64;
+    drop(state);
+    let mut total = registered.len() as u64;
     if let RemovalSelection::Users(users) = selection {
         total = users.len() as u64;
     }
@@ -152,16 +130,7 @@ pub async fn unregister(
                 context.run_batch(ProfileTask::Unregister, users, &mut listener, plan).await?;
             }
         }
-        for filter in &filters {
-            let mut pages = directory.list_users(filter).await?;
-            while let Some(page) = pages.next_page().await? {
-                for batch in batches(page) {
-                    let plan = |user| plan_for_listed(context, connection, &directory, user, &removal);
-                    context.run_batch(ProfileTask::Unregister, batch, &mut listener, plan).await?;
-                }
-            }
-        }
-        for batch in batches(without_profile) {
+        for batch in batches(registered) {
             let plan = |user| plan_for_listed(context, connection, &directory, user, &removal);
             context.run_batch(ProfileTask::Unregister, batch, &mut listener, plan).await?;
         }
@@ -193,47 +162,63 @@ pub async fn unregister(
     context.finish(ProfileTask::Unregister, listener).await
 }
 
-/// The users whom the list would show if they had a profile: those with credentials, a passcode or a link, and the others.
-async fn list_without_profile(
-    context: &TaskContext,
+/// The users in the selected groups and OUs, each with whether they have a profile.
+async fn list_selected(
+    ports: &Ports,
+    connection: &DomainConnection,
     directory: &dyn Directory,
-    filter: &UserFilter,
+    selection: &RemovalSelection,
     listener: &mut ProgressListener,
-) -> Result<(Vec<ListedUser>, Vec<KeyedHash>), ProfileTaskError> {
-    let state = context.ports.consensus.local_state();
-    let mut found = BTreeMap::new();
-    let mut others = BTreeMap::new();
-    let mut pages =
-        directory.list_users(&UserFilter { profile: ProfileFilter::Any, ..filter.clone() }).await?;
-    while let Some(page) = pages.next_page().await? {
-        for listed in page {
-            let subject = users::subject(&context.ports, &listed.user)?;
-            if state.credentials(subject).next().is_some()
-                || state.passcode(subject, context.ports.now()).is_some()
-            {
-                found.insert(listed.user.guid, listed);
-            } else {
-                others.insert(listed.user.guid, subject);
+) -> Result<Vec<(SelectedUser, bool)>, ProfileTaskError> {
+    let details = UserFilter { with_details: true, ..UserFilter::default() };
+    let (name, filter) = match selection {
+        RemovalSelection::Users(_) => return Ok(Vec::new()),
+        RemovalSelection::Group(group) => (group, UserFilter { member_of: Some(group.clone()), ..details }),
+        RemovalSelection::Below(ou) => (ou, UserFilter { base: Some(ou.clone()), ..details }),
+        RemovalSelection::Leavers { scope, config } => {
+            let listing = listing::get_configured(ports, config, connection.id, Freshness::Fresh).await?;
+            let mut found = BTreeMap::new();
+            for name in scope.allowed_groups.iter().chain(&scope.allowed_ous) {
+                // Continue with the groups and OUs that exist: their users have left in any case.
+                let Some(members) = listing.members(name) else {
+                    tracing::warn!(domain = connection.alias, %name, "a group or OU that marks users who have left does not exist");
+                    listener.progress.failed += 1;
+                    continue;
+                };
+                for account in members {
+                    let user =
+                        SelectedUser { user: listing.user(account), account: account.name().to_owned() };
+                    found.insert(account.guid, (user, account.has_profile));
+                }
             }
+            return Ok(found.into_values().collect());
         }
-        listener.report().await?;
+    };
+    let missing = || {
+        AppError::new(ErrorCode::NotFound)
+            .with_message(format!("{name} does not exist in {}.", connection.alias))
+    };
+    if !directory.find_missing(std::slice::from_ref(name)).await?.is_empty() {
+        return Err(missing().into());
     }
-    drop(pages);
-    let mut pages = directory.list_users(filter).await?;
+    let mut pages = match directory.list_users(&filter).await {
+        Err(error) if error.reason == DirectoryErrorKind::NotFound => return Err(missing().into()),
+        pages => pages?,
+    };
+    let mut found = Vec::new();
     while let Some(page) = pages.next_page().await? {
-        for listed in page {
-            found.remove(&listed.user.guid);
-            others.remove(&listed.user.guid);
-        }
+        found.extend(page.into_iter().map(|ListedUser { user, account, profile, .. }| {
+            (SelectedUser { user, account }, profile.is_some())
+        }));
         listener.report().await?;
     }
-    Ok((found.into_values().collect(), others.into_values().collect()))
+    Ok(found)
 }
 
 /// Removes a user's credentials and their passcode or link, each with its own audit record. Returns whether they had any.
 async fn remove_credentials(
     context: &TaskContext,
-    listed: &ListedUser,
+    listed: &SelectedUser,
     name: &str,
     removal: &UnregisterRun<'_>,
 ) -> Result<bool, ProfileTaskError> {
@@ -262,34 +247,21 @@ async fn remove_credentials(
     Ok(has_any)
 }
 
-/// Whether the group or OU of a list exists, and the connection can list it.
-async fn filter_target_exists(
-    directory: &dyn Directory,
-    filter: &UserFilter,
-) -> Result<bool, DirectoryError> {
-    let names: Vec<_> = filter.member_of.iter().chain(&filter.base).cloned().collect();
-    if !directory.find_missing(&names).await?.is_empty() {
-        return Ok(false);
-    }
-    let first = async { directory.list_users(filter).await?.next_page().await };
-    match first.await {
-        Err(error) if error.reason == DirectoryErrorKind::NotFound => Ok(false),
-        page => page.map(|_| true),
-    }
-}
-
 async fn plan_for_listed(
     context: &TaskContext,
     connection: &DomainConnection,
     directory: &Arc<dyn Directory>,
-    listed: ListedUser,
+    listed: SelectedUser,
     removal: &UnregisterRun<'_>,
 ) -> Result<ProfileAction, ProfileTaskError> {
     if let RemovalSelection::Leavers { scope, config } = removal.selection {
         let name = logon_name(connection, &listed.account);
         let check_leaver = async {
             let record = directory.read_user(&listed.user).await?;
-            if is_exempt(&context.ports, &**directory, &record, scope).await? {
+            let state = context.ports.consensus.local_state();
+            let (groups, ous) = (&scope.allowed_groups, &scope.allowed_ous);
+            let marks = users::objects::read_memberships(&state, &**directory, &record, groups, ous).await?;
+            if marks.member_of.is_empty() || is_exempt(&context.ports, &**directory, &record, scope).await? {
                 return Ok(Some(ProfileOutcome::Unchanged));
             }
             let is_served = is_served(&context.ports, config, &record).await?;
@@ -297,7 +269,7 @@ async fn plan_for_listed(
             Ok(is_served
                 .then(|| ProfileOutcome::Failed(UserProblem::new(&name, ErrorCode::ConditionFailed, reason))))
         };
-        match check_leaver.await {
+        match users::share_reads(check_leaver).await {
             Ok(None) => {}
             Ok(Some(outcome)) => return Ok(ProfileAction::Done(outcome)),
             Err(error) => return to_user_failure(&name, error).map(ProfileAction::Done),
@@ -328,9 +300,9 @@ pub(crate) async fn is_exempt(
     if scope.denied_groups.is_empty() && scope.denied_ous.is_empty() {
         return Ok(false);
     }
-    let known = ports.consensus.local_state().known_objects(scope.connection);
+    let state = ports.consensus.local_state();
     let membership =
-        users::objects::read_memberships(&known, directory, record, &scope.denied_groups, &scope.denied_ous)
+        users::objects::read_memberships(&state, directory, record, &scope.denied_groups, &scope.denied_ous)
             .await?;
     match membership.not_found.first().filter(|_| membership.restricting().is_empty()) {
         Some(missing) => {
@@ -357,7 +329,9 @@ async fn plan_for_name(
     removal: &UnregisterRun<'_>,
 ) -> Result<ProfileAction, ProfileTaskError> {
     match bulk_task::find_by_name(&context.ports, &**directory, &removal.config, connection, &login).await? {
-        Ok(listed) => plan_removal(context, connection, directory, listed, removal).await,
+        Ok(ListedUser { user, account, .. }) => {
+            plan_removal(context, connection, directory, SelectedUser { user, account }, removal).await
+        }
         Err(reason) => {
             let code =
                 if LoginName::parse(&login).is_ok() { ErrorCode::NotFound } else { ErrorCode::BadInput };
@@ -370,7 +344,7 @@ async fn plan_removal(
     context: &TaskContext,
     connection: &DomainConnection,
     directory: &Arc<dyn Directory>,
-    listed: ListedUser,
+    listed: SelectedUser,
     removal: &UnregisterRun<'_>,
 ) -> Result<ProfileAction, ProfileTaskError> {
     let user = &listed.user;

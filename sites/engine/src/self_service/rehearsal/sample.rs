@@ -1,24 +1,29 @@
 //! The users of one policy with whom a node rehearses.
 
-use crate::configuration::directory_trial::allowed_lists;
 use crate::error::AppError;
 use crate::ports::Ports;
+use crate::ports::listings::ListedAccount;
 use crate::users;
-use passquorum_domain::config::DomainConnection;
+use crate::users::listing::{self, Freshness};
+use crate::users::objects::ListedMemberships;
+use passquorum_domain::config::{DomainConnection, RealmConfig};
 use passquorum_domain::directory::UserRef;
 use passquorum_domain::policy::ManagementPolicy;
-use passquorum_domain::policy::scope::UserScope;
-use passquorum_domain::ports::{DirectoryErrorKind, UserFilter};
+use passquorum_domain::policy::scope::{ScopeDecision, UserScope};
 use passquorum_domain::state::RealmState;
+use passquorum_domain::state::outcome::Rejection;
 use passquorum_domain::types::ids::KeyedHash;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use std::sync::Arc;
 use std::time::Duration;
 use tokio::time::Instant;
 
 const SAMPLE_LIFE: Duration = Duration::from_secs(3600);
 const EMPTY_SAMPLE_LIFE: Duration = Duration::from_secs(300);
-/// With this many users of a directory, its further groups and OUs are not listed.
-const ENOUGH_USERS: usize = 20;
+/// Of each directory.
+const MAX_USERS: usize = 1000;
+/// Every node takes samples, and any listing will do for them.
+const FRESHNESS: Freshness = Freshness::Resting(2000);
 
 #[derive(Clone)]
 pub(super) struct SampledUser {
@@ -43,7 +48,8 @@ impl UserSample {
         state: &RealmState,
         policy: &ManagementPolicy,
     ) -> Result<(), AppError> {
-        let sources = present_sources(state, policy).unwrap_or_default();
+        let config = state.config().ok_or(Rejection::NoRealm)?;
+        let sources = sources(config, policy).unwrap_or_default();
         if sources == self.sources && self.expires_at > Some(Instant::now()) {
             return Ok(());
         }
@@ -52,7 +58,19 @@ impl UserSample {
         // The order of the hashes mixes accounts that the directory lists together, such as those of services.
         let mut found = BTreeMap::new();
         for (connection, scope) in &self.sources {
-            for user in list_users(ports, connection, scope).await? {
+            let listing = listing::get_configured(ports, config, connection.id, FRESHNESS).await?;
+            let memberships = ListedMemberships::new(&listing, config);
+            // A group that denies everybody, or a scope that cannot be decided, must show as a failure.
+            let scope = UserScope { denied_groups: Vec::new(), ..scope.clone() };
+            let may_be_served = |account: &&Arc<ListedAccount>| {
+                !account.status.is_closed()
+                    && !matches!(
+                        scope.decide(&memberships.of(account)),
+                        ScopeDecision::Denied(_) | ScopeDecision::NotNamed
+                    )
+            };
+            for account in listing.accounts.iter().filter(may_be_served).take(MAX_USERS) {
+                let user = listing.user(account);
                 let subject = users::subject(ports, &user)?;
                 found.insert(subject, SampledUser { user, subject });
             }
@@ -86,37 +104,7 @@ impl UserSample {
     }
 }
 
-fn present_sources(
-    state: &RealmState,
-    policy: &ManagementPolicy,
-) -> Option<Vec<(DomainConnection, UserScope)>> {
-    let config = state.with_present_names(state.config()?);
-    let scopes = config.policy(policy.id)?.scope.iter().filter(|scope| scope.allows_any());
+fn sources(config: &RealmConfig, policy: &ManagementPolicy) -> Option<Vec<(DomainConnection, UserScope)>> {
+    let scopes = policy.scope.iter().filter(|scope| scope.allows_any());
     scopes.map(|scope| Some((config.connection(scope.connection)?.clone(), scope.clone()))).collect()
-}
-
-async fn list_users(
-    ports: &Ports,
-    connection: &DomainConnection,
-    scope: &UserScope,
-) -> Result<Vec<UserRef>, AppError> {
-    let directory = ports.directories.open(connection.id).await?;
-    let mut found = Vec::new();
-    for filter in allowed_lists(connection, scope) {
-        let filter = UserFilter { with_disabled_flag: true, is_sample: true, ..filter };
-        let mut pages = match directory.list_users(&filter).await {
-            // A missing group or OU has its own finding.
-            Err(error) if error.reason == DirectoryErrorKind::NotFound => continue,
-            pages => pages?,
-        };
-        for listed in pages.next_page().await?.unwrap_or_default() {
-            if !listed.status.is_closed() && !scope.denied_ous.iter().any(|ou| listed.dn.is_within(ou)) {
-                found.push(listed.user);
-            }
-        }
-        if found.len() >= ENOUGH_USERS {
-            break;
-        }
-    }
-    Ok(found)
 }

@@ -42,7 +42,7 @@ pub(super) enum TrialOutcome {
 
 pub(super) fn run<'a>(app: &'a App, user: &'a UserRef) -> BoxFuture<'a, TrialOutcome> {
     Box::pin(async move {
-        match request_state::scope(Box::pin(try_reset(app, user))).await {
+        match request_state::scope(crate::users::share_reads(Box::pin(try_reset(app, user)))).await {
             Ok(outcome) => outcome,
             Err(error) if error.code == ErrorCode::Busy => TrialOutcome::Postponed,
             Err(error) => TrialOutcome::Failed(Box::new(error)),

@@ -1,6 +1,6 @@
 //! Remembers who is staff by an issuer's claim, which the directory does not show. The memory protects a user, and gives no role.
 
-use super::{is_among, staff_groups};
+use super::staff_groups;
 use crate::error::AppError;
 use crate::ports::Ports;
 use crate::users::{self, DirectoryMatches, UserMatch};
@@ -50,4 +50,8 @@ pub async fn forget(ports: &Ports, actor: Actor, name: &LoginName) -> Result<(),
     let action = Action::ForgetClaimedStaff(users::subject(ports, matches.user())?);
     let detail = ports.seal_detail(&name.to_string())?;
     ports.commit_with_detail(actor, action, Some(detail)).await.map(drop)
+}
+
+fn is_among(group: &RoleScope, groups: &[RoleScope]) -> bool {
+    groups.iter().any(|other| other.connection == group.connection && other.group.is_same(&group.group))
 }

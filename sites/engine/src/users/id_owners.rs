@@ -1,17 +1,16 @@
 //! The leader's one-time duty in a realm that reaches feature level 9 with several directories: to record which one owns each id.
 
-use super::{bare_key, is_in_use, qualified_key};
+use super::identity::{bare_key, is_in_use, qualified_key};
+use super::listing;
 use crate::error::AppError;
 use crate::ports::Ports;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::directory::{DirectoryId, ObjectGuid, UserId};
-use passquorum_domain::ports::UserFilter;
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::Action;
 use passquorum_domain::state::id_owner::{IdOwner, OwnerRecord, SharedId};
 use passquorum_domain::state::outcome::Rejection;
-use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::KeyedHash;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -22,10 +21,6 @@ struct DirectoryListing {
 }
 
 type DirectoryListings = BTreeMap<DirectoryId, DirectoryListing>;
-
-pub(crate) fn needs_recording(state: &RealmState) -> bool {
-    state.level() >= FeatureLevel::NINTH && state.lacks_id_owners()
-}
 
 /// Lists all directories and records the owners. The largest becomes the default owner, whose ids need no records.
 pub(crate) async fn record_owners(ports: &Ports) -> Result<(), AppError> {
@@ -48,20 +43,11 @@ async fn list_directories(
     state: &RealmState,
     config: &RealmConfig,
 ) -> Result<DirectoryListings, AppError> {
-    let connections: Vec<_> = config.user_connections().collect();
-    // While one directory is down, the others are not listed again and again.
-    for connection in &connections {
-        ports.directories.open(connection.id).await?.check_connection().await?;
-    }
     let mut listings = DirectoryListings::new();
-    for connection in connections {
-        let listing = listings.entry(state.directory_of(config, connection)).or_default();
-        listing.is_in_use |= is_in_use(config, connection);
-        let directory = ports.directories.open(connection.id).await?;
-        let mut pages = directory.list_users(&UserFilter::default()).await?;
-        while let Some(page) = pages.next_page().await? {
-            listing.ids.extend(page.iter().map(|entry| entry.user.guid));
-        }
+    for source in listing::get_all(ports, config).await? {
+        let listing = listings.entry(state.directory_of(config, &source.connection)).or_default();
+        listing.is_in_use |= is_in_use(config, &source.connection);
+        listing.ids.extend(source.accounts.iter().map(|account| account.guid));
     }
     Ok(listings)
 }

@@ -1,0 +1,154 @@
+//! The last listing of each domain connection: facts about its users, and no conclusions.
+//!
+//! Invariants: a listing is whole, or there is none; it is never saved, to keep personal data off the disk; it only proposes users,
+//! so whoever gives access, changes an account or removes data reads that account again.
+
+use passquorum_domain::config::DomainConnection;
+use passquorum_domain::directory::{AccountStatus, DistinguishedName, ObjectGuid, PersonQuery, UserRef};
+use passquorum_domain::policy::profile::RequirementsDigest;
+use passquorum_domain::policy::workflow::UserAttribute;
+use passquorum_domain::ports::DirectoryError;
+use passquorum_domain::state::known_objects::KnownObjects;
+use passquorum_domain::types::ids::ConnectionId;
+use passquorum_domain::types::time::Timestamp;
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::{Arc, Mutex, PoisonError};
+use std::time::Duration;
+use tokio::time::Instant;
+
+/// What a listing has about each user, besides the fixed facts.
+#[derive(Clone, Default)]
+pub(crate) struct ListingContent {
+    pub(crate) groups: BTreeSet<DistinguishedName>,
+    pub(crate) ous: BTreeSet<DistinguishedName>,
+    pub(crate) attributes: BTreeSet<&'static str>,
+}
+
+impl ListingContent {
+    pub(crate) fn covers(&self, other: &Self) -> bool {
+        self.groups.is_superset(&other.groups)
+            && self.ous.is_superset(&other.ous)
+            && self.attributes.is_superset(&other.attributes)
+    }
+
+    pub(crate) fn add(&mut self, other: Self) {
+        self.groups.extend(other.groups);
+        self.ous.extend(other.ous);
+        self.attributes.extend(other.attributes);
+    }
+}
+
+pub(crate) struct Listing {
+    pub(crate) connection: DomainConnection,
+    pub(crate) content: ListingContent,
+    pub(crate) listed_at: Timestamp,
+    pub(crate) ended_at: Instant,
+    pub(crate) duration: Duration,
+    /// The recorded ids at that time.
+    pub(crate) known: KnownObjects,
+    /// The name that each configured group and OU had. Deleted ones are left out.
+    pub(crate) present: BTreeMap<DistinguishedName, DistinguishedName>,
+    /// The groups and OUs whose members are known.
+    pub(crate) objects: Vec<DistinguishedName>,
+    /// In the order of their ids. Those who have not changed are shared with the listing before.
+    pub(crate) accounts: Vec<Arc<ListedAccount>>,
+}
+
+impl Listing {
+    pub(crate) fn find(&self, guid: ObjectGuid) -> Option<&Arc<ListedAccount>> {
+        self.accounts.get(self.accounts.binary_search_by_key(&guid, |account| account.guid).ok()?)
+    }
+
+    pub(crate) fn user(&self, account: &ListedAccount) -> UserRef {
+        UserRef { connection: self.connection.id, guid: account.guid, dc: String::new() }
+    }
+
+    /// The users in a configured group or OU, whatever its name is now. `None` if they are unknown.
+    pub(crate) fn members(
+        &self,
+        name: &DistinguishedName,
+    ) -> Option<impl Iterator<Item = &ListedAccount> + use<'_>> {
+        let present = self.present.get(name)?;
+        let index = self.objects.iter().position(|object| object == present)?;
+        Some(self.accounts.iter().map(Arc::as_ref).filter(move |account| account.member_of.contains(&index)))
+    }
+}
+
+#[derive(PartialEq, Eq)]
+pub(crate) struct ListedAccount {
+    pub(crate) guid: ObjectGuid,
+    pub(crate) dn: DistinguishedName,
+    pub(crate) created: Option<Timestamp>,
+    pub(crate) password_expires: Option<Timestamp>,
+    pub(crate) password_set: Option<Timestamp>,
+    pub(crate) status: AccountStatus,
+    pub(crate) is_protected: bool,
+    pub(crate) is_access_account: bool,
+    /// Also one that this realm cannot open.
+    pub(crate) has_profile: bool,
+    /// The requirements under which the user has answered questions.
+    pub(crate) answers: Option<RequirementsDigest>,
+    pub(crate) has_private_address: bool,
+    /// Places in [`Listing::objects`].
+    pub(crate) member_of: Box<[usize]>,
+    pub(crate) values: PackedValues,
+}
+
+impl ListedAccount {
+    pub(crate) fn name(&self) -> &str {
+        self.values.get("sAMAccountName").unwrap_or_default()
+    }
+}
+
+/// A user's attributes in one allocation. Each has a character for its name, and a NUL after its value.
+#[derive(PartialEq, Eq)]
+pub(crate) struct PackedValues(Box<str>);
+
+impl PackedValues {
+    fn tag(name: &str) -> Option<char> {
+        let mut names =
+            UserAttribute::LDAP_NAMES.into_iter().chain([PersonQuery::ALIAS_ATTRIBUTE]).zip('A'..);
+        names.find(|(known, _)| *known == name).map(|(_, tag)| tag)
+    }
+
+    pub(crate) fn new(values: &BTreeMap<&'static str, String>) -> Self {
+        let pack = |(name, value): (&&str, &String)| {
+            Some(format!("{}{}\0", Self::tag(name)?, value.replace('\0', "")))
+        };
+        Self(values.iter().filter_map(pack).collect::<String>().into())
+    }
+
+    pub(crate) fn get(&self, name: &str) -> Option<&str> {
+        let tag = Self::tag(name)?;
+        self.0.split('\0').find_map(|value| value.strip_prefix(tag))
+    }
+}
+
+#[derive(Default)]
+pub(crate) struct ListingSlot {
+    /// Held while the directory is listed.
+    pub(crate) turn: Arc<tokio::sync::Mutex<()>>,
+    /// What the waiting callers need in the next listing.
+    pub(crate) wanted: ListingContent,
+    /// This and the next with the sequence number of their start.
+    pub(crate) last: Option<(u64, Arc<Listing>)>,
+    pub(crate) failure: Option<(u64, DirectoryError)>,
+}
+
+/// The listings of one node.
+#[derive(Clone, Default)]
+pub struct Listings(Arc<Mutex<BTreeMap<ConnectionId, ListingSlot>>>);
+
+impl Listings {
+    pub(crate) fn with_slot<T>(
+        &self,
+        connection: ConnectionId,
+        access: impl FnOnce(&mut ListingSlot) -> T,
+    ) -> T {
+        access(self.0.lock().unwrap_or_else(PoisonError::into_inner).entry(connection).or_default())
+    }
+
+    pub(crate) fn retain(&self, keep: impl Fn(ConnectionId) -> bool) {
+        self.0.lock().unwrap_or_else(PoisonError::into_inner).retain(|id, _| keep(*id));
+    }
+}

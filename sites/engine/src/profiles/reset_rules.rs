@@ -1,0 +1,113 @@
+//! What a policy's *Forgot my password* asks for, inside and outside.
+
+use crate::notify;
+use crate::users::standing;
+use passquorum_domain::config::RealmConfig;
+use passquorum_domain::policy::ManagementPolicy;
+use passquorum_domain::policy::safeguards::Location;
+use passquorum_domain::policy::scope::RoleScope;
+use passquorum_domain::policy::workflow::{
+    Activity, AuthenticationMethod, AuthenticationMethods, CodeAddress, Factor, UserAttribute, WorkflowKind,
+};
+use passquorum_domain::state::RealmState;
+use passquorum_domain::types::time::Timestamp;
+
+/// The proofs that a policy's reset asks for. A location has none if the reset is closed there.
+pub(crate) struct ResetRules<'c> {
+    pub(super) config: &'c RealmConfig,
+    pub(crate) policy: &'c ManagementPolicy,
+    pub(super) inside: Option<Vec<AuthenticationMethods>>,
+    pub(super) outside: Option<Vec<AuthenticationMethods>>,
+}
+
+impl<'c> ResetRules<'c> {
+    /// Without the questions that users are moving away from.
+    pub(crate) fn new(config: &'c RealmConfig, policy: &'c ManagementPolicy) -> Self {
+        Self::at_time(config, policy, Timestamp(u64::MAX))
+    }
+
+    pub(super) fn at_time(config: &'c RealmConfig, policy: &'c ManagementPolicy, now: Timestamp) -> Self {
+        let [inside, outside] = [Location::Inside, Location::Outside].map(|location| {
+            let workflow = policy
+                .workflow(WorkflowKind::ForgotPassword)
+                .filter(|workflow| policy.is_open(workflow, location))?;
+            let activities = config.expand_activities(&policy.at_location(location), workflow, now);
+            Some(activities.into_iter().filter_map(to_choice).collect::<Vec<_>>())
+        });
+        Self { config, policy, inside, outside }
+    }
+
+    /// Whether every user gets the same answer from both.
+    pub(crate) fn is_equivalent(&self, other: &ResetRules<'_>) -> bool {
+        let has_same_providers = self.policy.factors().all(|factor| match factor {
+            Factor::Provider(name) => {
+                self.config.general.factors.provider(name) == other.config.general.factors.provider(name)
+            }
+            _ => true,
+        });
+        has_same_providers
+            && self.inside == other.inside
+            && self.outside == other.outside
+            && self.attributes() == other.attributes()
+            && self.privileged_groups() == other.privileged_groups()
+            && [true, false]
+                .into_iter()
+                .all(|has_address| self.lacks_notice(has_address) == other.lacks_notice(has_address))
+    }
+
+    pub(super) fn steps(&self) -> &[AuthenticationMethods] {
+        self.inside.as_deref().unwrap_or_default()
+    }
+
+    pub(crate) fn code_addresses(&self) -> Vec<CodeAddress> {
+        let offered = self.steps().iter().flat_map(|step| &step.offered);
+        offered
+            .filter_map(
+                |method| if let AuthenticationMethod::MailCode(code) = method { Some(code.to) } else { None },
+            )
+            .collect()
+    }
+
+    /// The groups whose members need more than others, those of staff included.
+    fn privileged_groups(&self) -> Vec<RoleScope> {
+        let requirements = self.steps().iter().filter_map(|step| step.privileged.as_ref());
+        requirements
+            .flat_map(|privileged| [standing::staff_groups(self.config), privileged.groups.clone()].concat())
+            .collect()
+    }
+
+    fn attributes(&self) -> Vec<UserAttribute> {
+        self.policy.factors().flat_map(|factor| self.config.general.factors.user_attributes(factor)).collect()
+    }
+
+    /// Whether the policy requires an email about a reset, and none can be sent.
+    pub(crate) fn lacks_notice(&self, has_address: bool) -> bool {
+        let notices =
+            self.policy.workflow(WorkflowKind::ForgotPassword).and_then(|workflow| workflow.notices);
+        notify::ensure_notifiable(
+            self.config,
+            self.policy,
+            notices.unwrap_or(self.policy.notices),
+            has_address,
+        )
+        .is_err()
+    }
+}
+
+/// Without inside networks, only the visitors of a DMZ node are outside.
+pub(crate) fn has_outside_visitors(state: &RealmState, config: &RealmConfig) -> bool {
+    !config.general.inside_networks.is_empty()
+        || state.instances().any(|node| node.is_active() && !node.role.holds_keys())
+}
+
+/// A step with one method is a choice of one.
+fn to_choice(activity: Activity) -> Option<AuthenticationMethods> {
+    let method = match activity {
+        Activity::AuthenticationMethods(choice) => return Some(choice),
+        Activity::AuthenticateWithQuestions(settings) => AuthenticationMethod::Questions(settings),
+        Activity::AuthenticateWithMailCode(settings) => AuthenticationMethod::MailCode(settings),
+        Activity::AuthenticateWithFactor(settings) => AuthenticationMethod::Factor(settings.factor),
+        _ => return None,
+    };
+    Some(AuthenticationMethods::any_of(vec![method]))
+}

@@ -1,0 +1,169 @@
+//! Judges each user of the listings under one configuration, by the same functions as a lookup of one user.
+
+use super::reset_ability::ResetAbility;
+use super::reset_facts::ResetFacts;
+use super::reset_rules::ResetRules;
+use crate::error::AppError;
+use crate::ports::Ports;
+use crate::ports::listings::{ListedAccount, Listing};
+use crate::users;
+use crate::users::listing::{self, Freshness};
+use crate::users::objects::ListedMemberships;
+use crate::users::standing::{PolicyDecision, StandingFacts};
+use futures::future::join_all;
+use passquorum_domain::config::{DomainConnection, RealmConfig};
+use passquorum_domain::policy::ManagementPolicy;
+use passquorum_domain::policy::scope::{ScopeDecision, ScopeMemberships};
+use passquorum_domain::ports::DirectoryError;
+use passquorum_domain::types::ids::{ConnectionId, KeyedHash};
+use std::sync::Arc;
+
+/// Other work gets its turn after this many users.
+const USERS_PER_TURN: usize = 500;
+
+pub(crate) struct UserSurvey<'c> {
+    config: &'c RealmConfig,
+    pub(crate) listings: Vec<Arc<Listing>>,
+    /// The connections that could not be listed.
+    pub(crate) left_out: Vec<(&'c DomainConnection, DirectoryError)>,
+}
+
+/// A user as the connection of their policy shows them, or else the first.
+pub(crate) struct SurveyedUser<'s> {
+    pub(crate) listing: &'s Listing,
+    pub(crate) account: &'s ListedAccount,
+    pub(crate) subject: KeyedHash,
+    pub(crate) memberships: &'s ScopeMemberships,
+    /// None if no policy serves the user.
+    pub(crate) reset: Option<SurveyedReset<'s>>,
+    /// Whether that is because the policy excludes protected accounts.
+    pub(crate) is_excluded: bool,
+}
+
+pub(crate) struct SurveyedReset<'s> {
+    pub(crate) rules: &'s ResetRules<'s>,
+    pub(crate) facts: ResetFacts<'s>,
+    pub(crate) ability: ResetAbility,
+}
+
+impl<'s> SurveyedUser<'s> {
+    pub(crate) fn logon_name(&self) -> String {
+        format!("{}\\{}", self.listing.connection.alias, self.account.name())
+    }
+
+    pub(crate) fn policy(&self) -> Option<&'s ManagementPolicy> {
+        self.reset.as_ref().map(|reset| reset.rules.policy)
+    }
+}
+
+impl<'c> UserSurvey<'c> {
+    /// Lists the selected connections of the policies, and those through which an earlier policy may serve the same users.
+    pub(crate) async fn read(
+        ports: &Ports,
+        config: &'c RealmConfig,
+        is_selected: impl Fn(ConnectionId) -> bool,
+        freshness: Freshness,
+    ) -> Self {
+        let scopes = || config.policies.iter().flat_map(|policy| &policy.scope);
+        let mut connections: Vec<_> = config.connections.iter().collect();
+        connections.retain(|connection| scopes().any(|scope| scope.connection == connection.id));
+        let selected: Vec<_> =
+            connections.iter().copied().filter(|connection| is_selected(connection.id)).collect();
+        connections.retain(|connection| {
+            selected.iter().any(|one| one.id == connection.id || one.may_share_users(connection))
+        });
+        let mut requests = Vec::new();
+        for connection in &connections {
+            requests.push(listing::get(
+                ports,
+                connection,
+                listing::configured_content(config, connection.id),
+                freshness,
+            ));
+        }
+        let mut survey = Self { config, listings: Vec::new(), left_out: Vec::new() };
+        for (connection, result) in connections.into_iter().zip(join_all(requests).await) {
+            match result {
+                Ok(listing) => survey.listings.push(listing),
+                Err(error) => survey.left_out.push((connection, error)),
+            }
+        }
+        survey
+    }
+
+    /// Fails unless every connection was listed.
+    pub(crate) fn require_all(mut self) -> Result<Self, DirectoryError> {
+        self.left_out.pop().map_or(Ok(self), |(_, error)| Err(error))
+    }
+
+    /// Passes each user once, also if several connections show them, and also closed accounts.
+    pub(crate) async fn for_each(
+        &self,
+        ports: &Ports,
+        mut on_user: impl FnMut(SurveyedUser<'_>),
+    ) -> Result<(), AppError> {
+        let config = self.config;
+        let (state, now) = (ports.consensus.local_state(), ports.now());
+        let all_rules: Vec<_> =
+            config.policies.iter().map(|policy| ResetRules::new(config, policy)).collect();
+        let views: Vec<_> = self
+            .listings
+            .iter()
+            .map(|listing| (&**listing, ListedMemberships::new(listing, config)))
+            .collect();
+        for listing in &self.listings {
+            let own = &listing.connection;
+            let mut same_directory: Vec<_> = views.iter().collect();
+            same_directory.retain(|(other, _)| {
+                let other = &other.connection;
+                other.id == own.id
+                    || (own.may_share_users(other) && config.directory_of(own) == config.directory_of(other))
+            });
+            for accounts in listing.accounts.chunks(USERS_PER_TURN) {
+                for account in accounts {
+                    let found = same_directory
+                        .iter()
+                        .filter_map(|(other, view)| Some((*other, &**other.find(account.guid)?, view)));
+                    let found: Vec<_> = found.collect();
+                    let Some(first) = found.first().filter(|(first, ..)| first.connection.id == own.id)
+                    else {
+                        continue;
+                    };
+                    let subject = users::subject(ports, &listing.user(account))?;
+                    let mut facts = StandingFacts::new(
+                        first,
+                        state.claimed_groups(subject, now),
+                        account.is_access_account,
+                    );
+                    for matched @ (listing, account, view) in &found {
+                        facts.add(config, listing.connection.id, matched, view.of(account));
+                    }
+                    let standing = facts.standing(config);
+                    let decision = facts
+                        .decide_policies(config, standing)
+                        .into_iter()
+                        .zip(&all_rules)
+                        .find(|(decision, _)| decision.is_final());
+                    let is_excluded = matches!(
+                        decision,
+                        Some((PolicyDecision { scope: ScopeDecision::Protected(_), .. }, _))
+                    );
+                    let serving =
+                        decision.filter(|(decision, _)| matches!(decision.scope, ScopeDecision::Allowed(_)));
+                    let &(listing, account, _) =
+                        serving.as_ref().map_or(first, |(decision, _)| decision.matched);
+                    let reset = serving.map(|(_, rules)| {
+                        let needs_more = |step: &_| facts.needs_more(config, standing, step);
+                        let facts = ResetFacts::from_listing(&state, rules, account, subject, needs_more);
+                        SurveyedReset { rules, ability: rules.judge(&state, &facts), facts }
+                    });
+                    if let Some(memberships) = facts.memberships_in(listing.connection.id) {
+                        on_user(SurveyedUser { listing, account, subject, memberships, reset, is_excluded });
+                    }
+                }
+                tokio::task::yield_now().await;
+            }
+        }
+        Ok(())
+    }
+}

@@ -1,0 +1,150 @@
+//! Reads a listing: one pass over a directory's groups, and one over its users.
+
+use crate::ports::Ports;
+use crate::ports::listings::{ListedAccount, Listing, ListingContent, PackedValues};
+use crate::users::objects::{self, MembershipQuery};
+use crate::users::stored_profile;
+use passquorum_domain::config::{DomainConnection, RealmConfig};
+use passquorum_domain::directory::{DistinguishedName, NormalizedDn, PersonQuery, UserRecord};
+use passquorum_domain::policy::ManagementPolicy;
+use passquorum_domain::policy::workflow::UserAttribute;
+use passquorum_domain::ports::{
+    Directory, DirectoryError, DirectoryErrorKind, ListedUser, RetrySafety, UserFilter,
+};
+use passquorum_domain::types::ids::ConnectionId;
+use std::sync::Arc;
+use tokio::time::Instant;
+
+/// The groups, OUs and attributes on which a configuration depends in the domain of this connection.
+pub(crate) fn configured_content(config: &RealmConfig, connection: ConnectionId) -> ListingContent {
+    let (groups, ous) = objects::configured_names(config, connection);
+    let factors = config.policies.iter().flat_map(ManagementPolicy::factors);
+    let attributes = factors
+        .flat_map(|factor| config.general.factors.user_attributes(factor))
+        .map(UserAttribute::name)
+        .chain(PersonQuery::SCANNED_ATTRIBUTES)
+        .chain(PersonQuery::PHONE_ATTRIBUTES)
+        .chain([PersonQuery::ALIAS_ATTRIBUTE]);
+    ListingContent { groups, ous, attributes: attributes.collect() }
+}
+
+pub(crate) async fn read_listing(
+    ports: &Ports,
+    connection: &DomainConnection,
+    directory: &dyn Directory,
+    content: ListingContent,
+    previous: Option<&Listing>,
+) -> Result<Listing, DirectoryError> {
+    let (started_at, listed_at) = (Instant::now(), ports.now());
+    let state = ports.consensus.local_state();
+    let known = state.known_objects(connection.id);
+    let mut connections = state.config().map(|config| config.connections.clone()).unwrap_or_default();
+    connections.retain(|other| other.id != connection.id);
+    connections.push(connection.clone());
+    drop(state);
+    let [groups, ous] = [&content.groups, &content.ous].map(|names| Vec::from_iter(names.iter().cloned()));
+    let names = [groups.as_slice(), &ous].concat();
+    let present = objects::locate(&known, directory, &names).await?;
+    let MembershipQuery { mut groups, mut ous, .. } = MembershipQuery::new(&known, &present, &groups, &ous);
+    let missing = directory.find_missing(&ous).await?;
+    ous.retain(|ou| !missing.contains(ou));
+    let attributes = content.attributes.clone();
+    let filter =
+        UserFilter { with_details: true, attributes, groups: groups.clone(), ..UserFilter::default() };
+    let mut pages = directory.list_users(&filter).await?;
+    groups.retain(|group| !pages.unknown_groups().contains(group));
+    let reader = AccountReader {
+        ports,
+        connections: &connections,
+        groups: &groups,
+        ous: ous.iter().map(DistinguishedName::normalized).collect(),
+    };
+    let mut accounts = Vec::new();
+    while let Some(page) = pages.next_page().await? {
+        for account in page.into_iter().map(|listed| reader.read(listed)) {
+            let unchanged =
+                previous.and_then(|previous| previous.find(account.guid)).filter(|old| ***old == account);
+            accounts.push(unchanged.map_or_else(|| Arc::new(account), Arc::clone));
+        }
+    }
+    drop(pages);
+    // A group or OU that was renamed meanwhile would seem to have lost members.
+    if objects::locate(&known, directory, &names).await? != present {
+        let (reason, retry) = (DirectoryErrorKind::Changed, RetrySafety::Safe);
+        return Err(DirectoryError {
+            dc: String::new(),
+            operation: "list users",
+            reason,
+            ad_code: None,
+            retry,
+        });
+    }
+    accounts.sort_unstable_by_key(|account| account.guid);
+    // A user who is moved while the list is read may be in it twice.
+    accounts.dedup_by_key(|account| account.guid);
+    accounts.shrink_to_fit();
+    Ok(Listing {
+        connection: connection.clone(),
+        content,
+        listed_at,
+        ended_at: Instant::now(),
+        duration: started_at.elapsed(),
+        known,
+        present,
+        objects: [groups, ous].concat(),
+        accounts,
+    })
+}
+
+struct AccountReader<'a> {
+    ports: &'a Ports,
+    connections: &'a [DomainConnection],
+    groups: &'a [DistinguishedName],
+    ous: Vec<NormalizedDn>,
+}
+
+impl AccountReader<'_> {
+    fn read(&self, mut listed: ListedUser) -> ListedAccount {
+        let dn = listed.dn.normalized();
+        let groups = self.groups.iter().map(|group| listed.groups.contains(group));
+        let memberships = groups.chain(self.ous.iter().map(|ou| dn.is_within(ou))).enumerate();
+        let member_of = memberships.filter(|(_, is_member)| *is_member).map(|(index, _)| index).collect();
+        let profile = listed
+            .profile
+            .as_ref()
+            .and_then(|value| stored_profile::open_listed(self.ports, &listed.user, value));
+        listed.values.insert("sAMAccountName", listed.account.clone());
+        let record = UserRecord {
+            user: listed.user,
+            dn: listed.dn,
+            account: listed.account,
+            upn: listed.values.get("userPrincipalName").cloned(),
+            display_name: String::new(),
+            email: None,
+            status: listed.status,
+            password_set: listed.password_set,
+        };
+        ListedAccount {
+            is_access_account: self
+                .connections
+                .iter()
+                .any(|connection| connection.is_access_account(&record)),
+            guid: record.user.guid,
+            dn: record.dn,
+            created: listed.created,
+            password_expires: listed.password_expires,
+            password_set: listed.password_set,
+            status: listed.status,
+            is_protected: listed.is_protected,
+            has_profile: listed.profile.is_some(),
+            answers: profile
+                .as_ref()
+                .filter(|profile| profile.has_questions())
+                .map(|profile| profile.requirements),
+            has_private_address: profile
+                .is_some_and(|registered| registered.profile.private_address.is_some()),
+            member_of,
+            values: PackedValues::new(&listed.values),
+        }
+    }
+}
