@@ -954,6 +954,7 @@ methods-about-private-address = Kód dostanete do schránky, kterou otevřete be
 methods-about-questions = Zadáte odpovědi, které znáte jen vy.
 ability-ready = Máte dost metod k resetování hesla.
 ability-none = Heslo zatím nemůžete resetovat. Nejprve zaregistrujte další metody.
+ability-needs-address = Heslo zatím nemůžete resetovat. Nejprve přidejte soukromou e‑mailovou adresu.
 ability-missing-outside = Vaše metody stačí jen v síti vaší organizace. Chcete-li heslo resetovat z domova, zaregistrujte další.
 ability-closed-outside = Heslo můžete resetovat jen v síti vaší organizace.
 methods-remove-ask = Odebrat tuto metodu? Okamžitě přestane fungovat. Bez ní možná nebudete moci resetovat heslo, zejména z domova.

@@ -853,6 +853,7 @@ methods-about-private-address = Du får en kode i en postkasse, som du kan åbne
 methods-about-questions = Du giver svar, som kun du kender.
 ability-ready = Du har nok metoder til at nulstille din adgangskode.
 ability-none = Du kan ikke nulstille din adgangskode endnu. Registrer først flere metoder.
+ability-needs-address = Du kan ikke nulstille din adgangskode endnu. Tilføj først en privat mailadresse.
 ability-missing-outside = Dine metoder er kun nok på din organisations netværk. Registrer flere for at kunne nulstille din adgangskode hjemmefra.
 ability-closed-outside = Du kan kun nulstille din adgangskode på din organisations netværk.
 methods-remove-ask = Vil du fjerne denne metode? Den holder straks op med at virke. Uden den kan du måske ikke nulstille din adgangskode, især hjemmefra.

@@ -914,6 +914,7 @@ methods-about-private-address = Sie erhalten einen Code in einem Postfach, das S
 methods-about-questions = Sie geben Antworten, die nur Sie kennen.
 ability-ready = Sie haben genug Methoden, um Ihr Kennwort zurückzusetzen.
 ability-none = Sie können Ihr Kennwort noch nicht zurücksetzen. Registrieren Sie zuerst weitere Methoden.
+ability-needs-address = Sie können Ihr Kennwort noch nicht zurücksetzen. Fügen Sie zuerst eine private E‑Mail-Adresse hinzu.
 ability-missing-outside = Ihre Methoden genügen nur im Netzwerk Ihrer Organisation. Registrieren Sie weitere, um Ihr Kennwort von zu Hause aus zurückzusetzen.
 ability-closed-outside = Sie können Ihr Kennwort nur im Netzwerk Ihrer Organisation zurücksetzen.
 methods-remove-ask = Diese Methode entfernen? Sie wird sofort ungültig. Ohne sie können Sie Ihr Kennwort möglicherweise nicht zurücksetzen, vor allem von zu Hause.

@@ -896,6 +896,7 @@ methods-about-private-address = You get a code in a mailbox that you can open wi
 methods-about-questions = You give answers that only you know.
 ability-ready = You have enough methods to reset your password.
 ability-none = You cannot reset your password yet. Register more methods first.
+ability-needs-address = You cannot reset your password yet. Add a private email address first.
 ability-missing-outside = Your methods are enough only on the company network. To reset your password from home, register more.
 ability-closed-outside = You can reset your password only on the company network.
 methods-remove-ask = Remove this method? It stops working immediately. Without it you may be unable to reset your password, especially from home.

@@ -904,6 +904,7 @@ methods-about-private-address = Recibe un código en un buzón que puede abrir s
 methods-about-questions = Da respuestas que solo usted conoce.
 ability-ready = Tiene suficientes métodos para restablecer su contraseña.
 ability-none = Aún no puede restablecer su contraseña. Registre primero más métodos.
+ability-needs-address = Aún no puede restablecer su contraseña. Agregue primero una dirección de correo personal.
 ability-missing-outside = Sus métodos solo bastan en la red de su organización. Para restablecer su contraseña desde casa, registre más.
 ability-closed-outside = Solo puede restablecer su contraseña en la red de su organización.
 methods-remove-ask = ¿Quitar este método? Dejará de funcionar de inmediato. Sin él quizá no pueda restablecer su contraseña, sobre todo desde casa.

@@ -906,6 +906,7 @@ methods-about-private-address = Vous recevez un code dans une messagerie accessi
 methods-about-questions = Vous donnez des réponses que personne d’autre ne connaît.
 ability-ready = Vous avez assez de méthodes pour réinitialiser votre mot de passe.
 ability-none = Vous ne pouvez pas encore réinitialiser votre mot de passe. Enregistrez d’abord d’autres méthodes.
+ability-needs-address = Vous ne pouvez pas encore réinitialiser votre mot de passe. Ajoutez d’abord une adresse e‑mail personnelle.
 ability-missing-outside = Vos méthodes ne suffisent que sur le réseau de votre organisation. Pour réinitialiser votre mot de passe de chez vous, enregistrez-en d’autres.
 ability-closed-outside = Vous ne pouvez réinitialiser votre mot de passe que sur le réseau de votre organisation.
 methods-remove-ask = Supprimer cette méthode ? Elle cessera aussitôt de fonctionner. Sans elle, vous risquez de ne plus pouvoir réinitialiser votre mot de passe, surtout de chez vous.

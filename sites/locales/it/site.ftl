@@ -909,6 +909,7 @@ methods-about-private-address = Riceve un codice in una casella che può aprire 
 methods-about-questions = Fornisce risposte che nessun altro conosce.
 ability-ready = Ha abbastanza metodi per reimpostare la password.
 ability-none = Non può ancora reimpostare la password. Registri prima altri metodi.
+ability-needs-address = Non può ancora reimpostare la password. Aggiunga prima un indirizzo e‑mail personale.
 ability-missing-outside = I suoi metodi bastano solo nella rete della sua organizzazione. Per reimpostare la password da casa, ne registri altri.
 ability-closed-outside = Può reimpostare la password solo nella rete della sua organizzazione.
 methods-remove-ask = Rimuovere questo metodo? Smetterà subito di funzionare. Senza, potrebbe non riuscire a reimpostare la password, soprattutto da casa.

@@ -805,6 +805,7 @@ methods-about-private-address = 職場のパスワードなしで開けるメー
 methods-about-questions = 自分だけが知っている答えを入力します。
 ability-ready = パスワードのリセットに必要な認証方法がそろっています。
 ability-none = まだパスワードをリセットできません。先に認証方法を追加で登録してください。
+ability-needs-address = まだパスワードをリセットできません。先に個人用メールアドレスを追加してください。
 ability-missing-outside = 現在の認証方法で足りるのは組織のネットワーク内だけです。自宅からパスワードをリセットするには、追加で登録してください。
 ability-closed-outside = パスワードは組織のネットワーク内でのみリセットできます。
 methods-remove-ask = この認証方法を削除しますか？すぐに使用できなくなります。削除すると、特に自宅からパスワードをリセットできなくなる場合があります。

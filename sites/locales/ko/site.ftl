@@ -811,6 +811,7 @@ methods-about-private-address = 회사 암호 없이 열 수 있는 메일함으
 methods-about-questions = 본인만 아는 답변을 입력합니다.
 ability-ready = 암호 재설정에 필요한 인증 방법이 충분합니다.
 ability-none = 아직 암호를 재설정할 수 없습니다. 먼저 인증 방법을 더 등록하세요.
+ability-needs-address = 아직 암호를 재설정할 수 없습니다. 먼저 개인 이메일 주소를 추가하세요.
 ability-missing-outside = 현재 인증 방법은 조직 네트워크에서만 충분합니다. 집에서 암호를 재설정하려면 더 등록하세요.
 ability-closed-outside = 암호는 조직 네트워크에서만 재설정할 수 있습니다.
 methods-remove-ask = 이 인증 방법을 제거할까요? 즉시 사용할 수 없게 됩니다. 이 방법이 없으면 특히 집에서 암호를 재설정하지 못할 수 있습니다.

@@ -907,6 +907,7 @@ methods-about-private-address = U ontvangt een code in een postvak dat u zonder 
 methods-about-questions = U geeft antwoorden die alleen u kent.
 ability-ready = U hebt genoeg methoden om uw wachtwoord opnieuw in te stellen.
 ability-none = U kunt uw wachtwoord nog niet opnieuw instellen. Registreer eerst meer methoden.
+ability-needs-address = U kunt uw wachtwoord nog niet opnieuw instellen. Voeg eerst een persoonlijk e‑mailadres toe.
 ability-missing-outside = Uw methoden volstaan alleen in het netwerk van uw organisatie. Registreer er meer om uw wachtwoord thuis opnieuw in te stellen.
 ability-closed-outside = U kunt uw wachtwoord alleen in het netwerk van uw organisatie opnieuw instellen.
 methods-remove-ask = Deze methode verwijderen? Deze werkt dan direct niet meer. Zonder deze methode kunt u uw wachtwoord mogelijk niet opnieuw instellen, vooral thuis.

@@ -952,6 +952,7 @@ methods-about-private-address = Otrzymasz kod na skrzynkę, którą otworzysz be
 methods-about-questions = Podajesz odpowiedzi, których nie zna nikt inny.
 ability-ready = Masz wystarczająco dużo metod, aby zresetować hasło.
 ability-none = Nie możesz jeszcze zresetować hasła. Najpierw zarejestruj więcej metod.
+ability-needs-address = Nie możesz jeszcze zresetować hasła. Najpierw dodaj prywatny adres e‑mail.
 ability-missing-outside = Twoje metody wystarczają tylko w sieci Twojej organizacji. Aby zresetować hasło z domu, zarejestruj kolejne.
 ability-closed-outside = Hasło możesz zresetować tylko w sieci swojej organizacji.
 methods-remove-ask = Usunąć tę metodę? Natychmiast przestanie działać. Bez niej zresetowanie hasła może być niemożliwe, zwłaszcza z domu.

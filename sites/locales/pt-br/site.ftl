@@ -899,6 +899,7 @@ methods-about-private-address = Você recebe um código em uma caixa de entrada 
 methods-about-questions = Você dá respostas que só você sabe.
 ability-ready = Você tem métodos suficientes para redefinir sua senha.
 ability-none = Você ainda não pode redefinir sua senha. Cadastre mais métodos primeiro.
+ability-needs-address = Você ainda não pode redefinir sua senha. Adicione primeiro um endereço de e‑mail pessoal.
 ability-missing-outside = Seus métodos só bastam na rede da sua organização. Para redefinir sua senha de casa, cadastre outros.
 ability-closed-outside = Você só pode redefinir sua senha na rede da sua organização.
 methods-remove-ask = Remover este método? Ele deixará de funcionar imediatamente. Sem ele, talvez você não consiga redefinir sua senha, principalmente de casa.

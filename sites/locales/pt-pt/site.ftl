@@ -900,6 +900,7 @@ methods-about-private-address = Recebe um código numa caixa de correio que pode
 methods-about-questions = Dá respostas que mais ninguém conhece.
 ability-ready = Tem métodos suficientes para repor a sua palavra-passe.
 ability-none = Ainda não pode repor a sua palavra-passe. Registe primeiro mais métodos.
+ability-needs-address = Ainda não pode repor a sua palavra-passe. Adicione primeiro um endereço de e‑mail pessoal.
 ability-missing-outside = Os seus métodos só bastam na rede da sua organização. Para repor a palavra-passe a partir de casa, registe outros.
 ability-closed-outside = Só pode repor a sua palavra-passe na rede da sua organização.
 methods-remove-ask = Remover este método? Deixará de funcionar de imediato. Sem ele, poderá não conseguir repor a palavra-passe, sobretudo a partir de casa.

@@ -851,6 +851,7 @@ methods-about-private-address = Du får en kod till en inkorg som du kan öppna 
 methods-about-questions = Du ger svar som bara du känner till.
 ability-ready = Du har tillräckligt många metoder för att återställa ditt lösenord.
 ability-none = Du kan inte återställa ditt lösenord ännu. Registrera fler metoder först.
+ability-needs-address = Du kan inte återställa ditt lösenord ännu. Lägg till en privat e‑postadress först.
 ability-missing-outside = Dina metoder räcker bara i din organisations nätverk. Registrera fler för att kunna återställa ditt lösenord hemifrån.
 ability-closed-outside = Du kan bara återställa ditt lösenord i din organisations nätverk.
 methods-remove-ask = Vill du ta bort den här metoden? Den slutar fungera direkt. Utan den kanske du inte kan återställa lösenordet, särskilt hemifrån.

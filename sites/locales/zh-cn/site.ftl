@@ -805,6 +805,7 @@ methods-about-private-address = 通过无需工作密码即可打开的邮箱接
 methods-about-questions = 提供只有本人知道的答案。
 ability-ready = 您的验证方式已足够重置密码。
 ability-none = 您还不能重置密码。请先注册更多验证方式。
+ability-needs-address = 您还不能重置密码。请先添加个人电子邮件地址。
 ability-missing-outside = 您的验证方式仅在组织的网络内够用。要在家中重置密码，请注册更多验证方式。
 ability-closed-outside = 您只能在组织的网络内重置密码。
 methods-remove-ask = 要删除此验证方式吗？它将立即失效。没有它，您可能无法重置密码，尤其是在家中。

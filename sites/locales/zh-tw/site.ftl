@@ -805,6 +805,7 @@ methods-about-private-address = 透過不需公司密碼即可開啟的信箱接
 methods-about-questions = 提供只有本人知道的答案。
 ability-ready = 您的驗證方法已足夠重設密碼。
 ability-none = 您還不能重設密碼。請先註冊更多驗證方法。
+ability-needs-address = 您還不能重設密碼。請先新增私人電子郵件地址。
 ability-missing-outside = 您的驗證方法僅在組織的網路內夠用。若要在家中重設密碼，請註冊更多驗證方法。
 ability-closed-outside = 您只能在組織的網路內重設密碼。
 methods-remove-ask = 要移除此驗證方法嗎？它將立即失效。沒有它，您可能無法重設密碼，尤其是在家中。

@@ -133,9 +133,7 @@ pub(super) async fn show_report(
     };
     let notice = match census::refresh_with_timeout(&context.app, max_age).await {
         CensusStatus::Fresh => PageNotice::None,
-        CensusStatus::InProgress => PageNotice::Success(
-            "The directory is being read, so users may be missing. Reload this page in a minute.".to_owned(),
-        ),
+        CensusStatus::InProgress => PageNotice::Success(census::describe_age(&context.app.ports).await?),
         CensusStatus::Failed(reason) => PageNotice::Error(format!(
             "The directory could not be read, so users may be missing or outdated. {reason}"
         )),

@@ -109,7 +109,7 @@ pub(super) async fn run_report(
     };
     let census_warning = match census::refresh_with_timeout(&app, max_age).await {
         CensusStatus::InProgress if census::is_newer_than(ports, census::MAX_CENSUS_AGE).await? => {
-            Some("The directory is being read, so changes of the last hour may be missing.".to_owned())
+            Some(census::describe_age(ports).await?)
         }
         CensusStatus::Fresh => None,
         CensusStatus::InProgress => {

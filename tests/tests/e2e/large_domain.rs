@@ -76,6 +76,17 @@ impl Company {
         self.world.realm.passquorum_within(LIMIT, node, arguments).await.unwrap()
     }
 
+    /// A report that waits for the first census asks its caller to try again.
+    async fn report(&self, node: u64, name: &str) -> String {
+        let show = || async {
+            match self.world.realm.passquorum_within(LIMIT, node, &["reports", "show", name]).await {
+                Err(error) if error.to_string().contains("PQ-BUSY") => None,
+                shown => Some(shown.unwrap()),
+            }
+        };
+        wait::until("the report is ready", LIMIT, show).await.unwrap()
+    }
+
     /// Returns the LDAP requests during each step of the reset.
     async fn reset(&self, name: &str) -> Vec<usize> {
         let (base, mut visitor) = (self.world.base(1), Visitor::new());
@@ -179,6 +190,8 @@ async fn set_up() -> Company {
     ];
     world.realm.passquorum_with_input(1, &connection, SERVICE_PASSWORD).await.unwrap();
     let company = Company { world, meter };
+    // A plan waits for the first listing, and `reconfigure` has a deadline for small domains.
+    company.run(1, &["policy", "users"]).await;
     company.world.reconfigure(1, |config| set_policies(config, 1)).await;
     company
 }
@@ -230,7 +243,7 @@ async fn no_job_costs_more_than_two_listings() {
         plan.contains("1 fewer user can reset") && plan.contains("alice") && !plan.contains("could not"),
         "{plan}"
     );
-    let staff = company.measure("the staff report", 2, company.run(2, &["reports", "show", "staff"])).await;
+    let staff = company.measure("the staff report", 2, company.report(2, "staff")).await;
     assert!(staff.contains("hugo"), "{staff}");
     let leader = company.world.leader(1).await;
     company.measure("statistics", 2, company.run_tasks(leader, &["statistics"])).await;
@@ -241,7 +254,7 @@ async fn no_job_costs_more_than_two_listings() {
                 company.reset("bob").await;
             }
         };
-        let report = company.run(leader, &["reports", "show", "user-methods"]);
+        let report = company.report(leader, "user-methods");
         tokio::join!(
             resets,
             report,

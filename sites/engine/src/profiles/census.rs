@@ -98,6 +98,14 @@ pub enum CensusStatus {
     Failed(AppError),
 }
 
+/// For a report that does not wait for the census in progress.
+pub async fn describe_age(ports: &Ports) -> Result<String, AppError> {
+    let effect = ports.history.last_census_at().await?.map_or("users are missing".to_owned(), |counted_at| {
+        format!("users and their policies are those of {}", ports.zone().format(counted_at))
+    });
+    Ok(format!("The directory is being read, so {effect}. Try again in a minute."))
+}
+
 /// Refreshes the census for a page. It goes on after the page is sent. A page that finds one under way waits for that one.
 pub async fn refresh_with_timeout(app: &App, max_age: Span) -> CensusStatus {
     let work = async {

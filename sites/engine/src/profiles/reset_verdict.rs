@@ -89,7 +89,11 @@ impl ResetVerdict {
         let is_last =
             |obstacle: &ResetObstacle| *obstacle == ResetObstacle::NotDelegated && !ability.inside.is_ready();
         if let Some(obstacle) = ability.obstacle.filter(|obstacle| !is_last(obstacle)) {
-            return Ok(obstacle.into());
+            let verdict = Self::from(obstacle);
+            let suitable = Vec::from_iter(ability.needs_private_address.then_some(ListedMethod::EmailCode));
+            let missing = MissingMethods { count: 1, suitable };
+            let text = append_missing(config, MessageKey("verdict-missing"), verdict.text, &missing);
+            return Ok(Self { text, ..verdict });
         }
         if state.locked_until(AttemptTarget::User(subject), now).is_some()
             || state.objection_lock_end(subject, now).is_some()
@@ -236,7 +240,7 @@ fn list_titles(config: &RealmConfig, methods: &[ListedMethod]) -> Option<Message
     let title = |method: &ListedMethod| -> Message {
         match method {
             ListedMethod::Questions => MessageKey("fact-questions").into(),
-            ListedMethod::EmailCode => MessageKey("off-email-code").into(),
+            ListedMethod::EmailCode => MessageKey("private-address").into(),
             ListedMethod::Factor(Factor::App) => credentials::title(CredentialKind::App).into(),
             ListedMethod::Factor(Factor::Passkey) => credentials::title(CredentialKind::Passkey).into(),
             ListedMethod::Factor(Factor::RecoveryCode) => {

@@ -21,10 +21,11 @@ impl RunContext<'_> {
 /// None if the policy has no reset.
 pub(crate) fn describe_ability(ability: &ResetAbility) -> Option<MessageKey> {
     match ability.obstacle {
+        _ if ability.needs_private_address => return Some(MessageKey("ability-needs-address")),
         Some(ResetObstacle::Disabled) => return Some(MessageKey("done-still-disabled")),
         Some(ResetObstacle::Expired) => return Some(MessageKey("done-still-expired")),
         Some(ResetObstacle::SmartCard) => return Some(MessageKey("smart-card-only")),
-        Some(ResetObstacle::PasswordManaged) => return Some(MessageKey("password-is-managed")),
+        Some(ResetObstacle::PasswordManaged) => return Some(MessageKey("verdict-password-managed")),
         Some(ResetObstacle::NoNotification) => return Some(MessageKey("reset-needs-notification")),
         Some(ResetObstacle::NotDelegated) => return Some(MessageKey("verdict-not-delegated")),
         _ if ability.needs_work_mailbox && ability.gap().is_none() => {

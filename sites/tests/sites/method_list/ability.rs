@@ -153,6 +153,23 @@ async fn plan_helpdesk_and_report_name_a_user_who_cannot_reset_from_home() {
 }
 
 #[tokio::test]
+async fn the_work_mailbox_hides_no_lost_method_from_a_plan() {
+    let world = world(PolicyPreset::Standard);
+    add_app(&world, &mut alice(&world).await, 0).await;
+    let [before, after] = ["app", "passkey"].map(|method| {
+        let mut config = config(&world);
+        config.policies[0].methods.as_mut().unwrap().offered =
+            [method, "email-code"].map(|name| name.parse().unwrap()).into();
+        config
+    });
+    let warnings = consequences::describe(&world.ports(), &before, &after).await;
+    assert_eq!(
+        warnings,
+        ["1 fewer user can reset their password with what they have registered: EXAMPLE\\alice."]
+    );
+}
+
+#[tokio::test]
 async fn a_user_who_gains_a_reset_hides_none_who_loses_it() {
     let world = world(PolicyPreset::Standard);
     add_app(&world, &mut alice(&world).await, 0).await;

@@ -29,12 +29,12 @@ pub struct LostResets {
     pub incomplete: bool,
 }
 
-/// Where a user may reset, by the rules for outside even if nobody is outside yet. A reset by the work mailbox can be lost too.
-fn find_access(user: &SurveyedUser<'_>) -> [bool; 2] {
-    [Location::Inside, Location::Outside].map(|location| {
-        user.reset
-            .as_ref()
-            .is_some_and(|reset| reset.rules.access(location, &reset.facts.with_work_mailbox()).is_ready())
+/// Where a user may reset, by the rules for outside even if nobody is outside yet: with their own methods, and with the work
+/// mailbox too. Either can be lost.
+fn find_access(user: &SurveyedUser<'_>) -> [[bool; 2]; 2] {
+    let Some(SurveyedReset { rules, facts, .. }) = &user.reset else { return Default::default() };
+    [facts, &facts.with_work_mailbox()].map(|facts| {
+        [Location::Inside, Location::Outside].map(|location| rules.access(location, facts).is_ready())
     })
 }
 
@@ -61,27 +61,29 @@ impl LostResets {
         let mut resetting = BTreeMap::new();
         let record = |user: SurveyedUser<'_>| {
             let has_obstacle = user.reset.as_ref().is_none_or(|reset| reset.ability.obstacle.is_some());
-            if let [true, outside] = find_access(&user)
+            if let access @ [_, [true, _]] = find_access(&user)
                 && !has_obstacle
                 && !user.account.status.is_closed()
             {
-                resetting.insert(user.subject, (user.logon_name(), outside));
+                resetting.insert(user.subject, (user.logon_name(), access));
             }
         };
         before.for_each(ports, record).await?;
         let starts_outside_rules = starts_outside_rules(ports, current, next);
         let compare = |user: SurveyedUser<'_>| {
-            let Some((name, had_outside)) = resetting.remove(&user.subject) else { return };
+            let Some((name, had)) = resetting.remove(&user.subject) else { return };
             let lacks_notice = |SurveyedReset { rules, facts, .. }: &SurveyedReset<'_>| {
                 rules.lacks_notice(facts.has_address())
             };
             self.no_address.extend(user.reset.as_ref().is_some_and(lacks_notice).then(|| name.clone()));
-            match find_access(&user) {
-                _ if user.is_excluded => self.protected.insert(name),
-                [false, _] => self.too_few_methods.insert(name),
-                [true, false] if had_outside || starts_outside_rules => self.inside_only.insert(name),
-                _ => false,
-            };
+            let mut changes = had.into_iter().zip(find_access(&user)).filter(|([inside, _], _)| *inside);
+            if user.is_excluded {
+                self.protected.insert(name);
+            } else if changes.clone().any(|(_, [inside, _])| !inside) {
+                self.too_few_methods.insert(name);
+            } else if changes.any(|([_, had], [_, has])| !has && (had || starts_outside_rules)) {
+                self.inside_only.insert(name);
+            }
         };
         after.for_each(ports, compare).await?;
         // No policy serves the domain of the others any more.
