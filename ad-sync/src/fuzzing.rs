@@ -187,7 +187,7 @@ mod tests {
         ];
         [
             ("find", found(&[user, clock])),
-            ("belonging", found(&[user, clock, member, member, member, member])),
+            ("belonging", found(&[user, clock, member, member, member, member, member])),
             ("rules", found(&[with_pso, pso])),
             ("ages", found(&[with_pso, min_age, max_age])),
             ("profile", found(&profile)),
