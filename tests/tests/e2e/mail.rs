@@ -276,16 +276,17 @@ async fn emails_survive_failures_with_a_stable_message_id() {
     assert_eq!(world.came(), expected);
     world.cluster.restart(leader).await.unwrap();
 
-    // Each unregistered user is invited once, even though the leader that runs the task dies.
+    // Each unregistered user is invited once, even though the leader that runs the task dies. Registering would not help ada,
+    // whose account is protected.
     let leader = world.leader(other).await;
     let witness = (1..=3).find(|id| *id != leader).unwrap();
     world.invite(witness).await;
     world.cluster.kill9(leader).await.unwrap();
-    let invited = || async { Some(world.invited()).filter(|invited| invited.len() == 4) };
-    let invited = wait::until("all four are invited", LATE, invited).await.unwrap();
+    let invited = || async { Some(world.invited()).filter(|invited| invited.len() == 3) };
+    let invited = wait::until("all three are invited", LATE, invited).await.unwrap();
     assert!(invited.values().all(|mails| mails.len() == 1), "{invited:?}");
     let run = world.get(witness, "/tasks").await.unwrap()["tasks"][0]["run"].clone();
-    assert_eq!((&run["people"], &run["number"]), (&json!(4), &json!(1)), "{run}");
+    assert_eq!((&run["people"], &run["number"]), (&json!(3), &json!(1)), "{run}");
     world.cluster.restart(leader).await.unwrap();
     world.cluster.stop().await.unwrap();
 }
