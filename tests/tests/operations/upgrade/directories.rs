@@ -139,7 +139,11 @@ async fn a_realm_is_upgraded_with_two_directories_and_keeps_all_methods() {
     }
 
     // The seeded accounts are as old as the cached domain, and the invitations must skip a new one.
-    domain.crowd(1).await.unwrap();
+    let newcomer = format!(
+        "dn: CN=newcomer,OU=People,{}\nchangetype: add\nobjectClass: user\nsAMAccountName: newcomer\nuserAccountControl: 544\n",
+        samba::BASE
+    );
+    domain.modify(&newcomer).await.unwrap();
     let mail = reminders::enable_invitations(&site).await;
     reminders::check_run_in_mixed_realm(&site, 2, 1).await;
 
