@@ -155,6 +155,8 @@ async fn plan_helpdesk_and_report_name_a_user_who_cannot_reset_from_home() {
 #[tokio::test]
 async fn the_work_mailbox_hides_no_lost_method_from_a_plan() {
     let world = world(PolicyPreset::Standard);
+    enable_email(&world, NoticeRecipients::default());
+    world.directory.edit("alice", |user| user.record.email = Some("alice@corp.example".into()));
     add_app(&world, &mut alice(&world).await, 0).await;
     let [before, after] = ["app", "passkey"].map(|method| {
         let mut config = config(&world);
