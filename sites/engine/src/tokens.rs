@@ -3,6 +3,7 @@
 pub mod list;
 pub mod revocation;
 
+use crate::configuration::alerts;
 use crate::ports::Ports;
 use passquorum_domain::config::factors::StaffSignIn;
 use passquorum_domain::ports::AdmissionError;
@@ -17,6 +18,8 @@ pub const SECS_PER_DAY: u64 = 24 * 60 * 60;
 pub const MAX_TTL_DAYS: u64 = 3650;
 /// In seconds.
 pub const API_TOKEN_TTL_RANGE: RangeInclusive<u64> = 60..=MAX_TTL_DAYS * SECS_PER_DAY;
+/// A token with any other scope can change something.
+const READING_SCOPES: [ApiScope; 2] = [ApiScope::Read, ApiScope::Reports];
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -79,6 +82,13 @@ impl NewApiToken {
 impl ValidatedToken {
     /// Returns the token's text, which cannot be read again.
     pub async fn create(self, ports: &Ports, actor: Actor) -> Result<String, AdmissionError> {
-        ports.admission.create_api_token(actor, &self.name, self.scopes, self.lifetime).await
+        let Self { name, scopes, lifetime } = self;
+        let token = ports.admission.create_api_token(actor.clone(), &name, scopes.clone(), lifetime).await?;
+        if !scopes.is_subset(&READING_SCOPES.into()) {
+            let scopes: Vec<_> = scopes.iter().map(|scope| scope.name()).collect();
+            let text = format!("There is a new API token {name}, with these scopes: {}.", scopes.join(", "));
+            alerts::report(ports, &actor, &text).await;
+        }
+        Ok(token)
     }
 }

@@ -64,7 +64,10 @@ async fn replace_schedule(
         commit_with_detail(ports, caller.actor.clone(), action, detail).await?;
     }
     if let Some(recipient) = new_recipient {
-        alerts::report_backup_recipient(ports, &caller.actor, &recipient).await;
+        let text = format!(
+            "Scheduled backups have a new recipient: {recipient}. Whoever has its key can read them, including the realm's keys."
+        );
+        alerts::report(ports, &caller.actor, &text).await;
     }
     Ok(Json(ScheduleChangeResponse { changed: is_changed, warnings }))
 }

@@ -186,7 +186,7 @@ async fn a_new_policy_behind_one_for_everybody_says_so_and_can_go_first() {
     let mut fields = fields_of(&page);
     set(&mut fields, "name", "Desk");
     set(&mut fields, &format!("scope.{CONNECTION}.allowed_groups"), "PQ Helpdesk");
-    let warning = "The policy Desk would serve no user, because the earlier policy Everyone";
+    let warning = "The policy Desk would serve nobody, because the policy Everyone";
     assert!(!submit_fields(&mut browser, &path, &fields).await.html.contains(warning));
     let last = fields.iter().filter(|(name, _)| name != "first").cloned().collect();
     assert!(submit_fields(&mut browser, &path, &last).await.html.contains(warning));

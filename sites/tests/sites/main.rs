@@ -55,6 +55,7 @@ mod password_rules;
 mod perimeter;
 mod person_search;
 mod personal_data;
+mod plans;
 mod policies;
 mod private_address;
 mod proxies;

@@ -3,11 +3,11 @@
 #![expect(clippy::unwrap_used, reason = "what a test reads must be there")]
 
 mod ability;
-mod alerts;
 mod drawn_users;
 pub(crate) mod first_password;
 mod guesses;
 mod guidance;
+mod harmful_changes;
 mod locations;
 mod lost_factors;
 mod migration;

@@ -8,6 +8,7 @@ mod staff;
 use crate::browser::{Browser, Page, STEP, start};
 use crate::fakes::World;
 use crate::perimeter::Wire;
+use crate::plans;
 use axum::body::Body;
 use http::StatusCode;
 use issuer::{Played, SITE, query};
@@ -16,7 +17,6 @@ use passquorum_domain::ports::Vault as _;
 use passquorum_domain::types::sealed::KeyPurpose;
 use passquorum_domain::types::time::Span;
 use passquorum_sites_engine::audit::note::split_detail;
-use passquorum_sites_engine::configuration::save_warnings;
 use serde_json::{Value, json};
 use std::sync::Arc;
 
@@ -194,7 +194,7 @@ async fn a_password_alone_passes_only_at_an_independent_issuer() {
             factors.issuers[0].independent = independent;
         });
         let after = world.consensus.state().config().unwrap().clone();
-        let warnings = save_warnings::warnings(&world.ports(), &before, &after).await;
+        let warnings = plans::warnings(&world.ports(), &before, &after).await;
         assert!(warnings.concat().contains("Conditional Access"), "{warnings:?}");
         let (mut browser, link) = begin(&world, "alice").await;
         let claims = json!({ "acrs": ["c1"], "amr": amr });

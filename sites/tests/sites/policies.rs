@@ -2,12 +2,12 @@
 
 use crate::browser::{Browser, start};
 use crate::fakes::{CONNECTION, POLICY, World};
+use crate::plans::warnings;
 use crate::staff::{administrator, fields_of, save, send, set};
 use http::StatusCode;
 use passquorum_domain::config::ConfigChange;
 use passquorum_domain::directory::DistinguishedName;
 use passquorum_domain::types::ids::PolicyId;
-use passquorum_sites_engine::configuration::save_warnings::warnings;
 use uuid::Uuid;
 
 #[tokio::test]
@@ -31,16 +31,13 @@ async fn a_copy_keeps_denials_and_the_review_names_limits_that_do_not_hold() {
     next.policies[1].scope = original.scope;
     let review = warnings(&ports, &current, &next).await.concat();
     assert!(
-        review.contains("because the earlier policy") && !review.contains("deny them in both"),
+        review.contains("because the policy Everyone serves its users")
+            && !review.contains("deny them in each"),
         "{review}"
     );
     next.policies[1].scope[0].denied_groups.clear();
     next.policies[1].helpdesk.groups.clone_from(&current.helpdesk);
-    for text in [
-        "Copy of Everyone may serve users of CN=Contractors",
-        "also help users of other policies",
-        "Everyone still applies to the users of",
-    ] {
+    for text in ["deny them in each: CN=Contractors", "also help users of other policies"] {
         assert!(warnings(&ports, &current, &next).await.concat().contains(text), "{text}");
         assert!(!warnings(&ports, &next, &next).await.concat().contains(text), "{text}");
     }

@@ -155,15 +155,16 @@ impl Company {
         wait::until("the tasks end", LIMIT, are_done).await.unwrap();
     }
 
-    async fn plan(&self, denied: &str) -> String {
+    /// Fails with the plan if it has a warning.
+    async fn plan(&self, edit: impl FnOnce(&mut Value)) -> Result<String, String> {
         let file = self.world.dir.path().join("plan.json");
         let path = file.display().to_string();
         self.run(2, &["config", "export", &path]).await;
         let mut config: Value = serde_json::from_slice(&std::fs::read(&file).unwrap()).unwrap();
-        config["policies"][9]["scope"][0]["denied_groups"].as_array_mut().unwrap().push(json!(group(denied)));
+        edit(&mut config);
         std::fs::write(&file, config.to_string()).unwrap();
         let arguments = ["config", "import", &path, "--dry-run", "--fail-on-warning"];
-        self.world.realm.passquorum_within(LIMIT, 2, &arguments).await.unwrap_err().to_string()
+        self.world.realm.passquorum_within(LIMIT, 2, &arguments).await.map_err(|error| error.to_string())
     }
 }
 
@@ -238,11 +239,29 @@ async fn no_job_costs_more_than_two_listings() {
     let count = company.measure("policy users", 2, company.run(2, &["policy", "users", "--json"])).await;
     let count: Value = serde_json::from_str(&count).unwrap();
     assert_eq!([&count["policies"][9]["users"], &count["policies"][9]["can_reset"]], [6_002, 2], "{count}");
-    let plan = company.measure("a plan", 2, company.plan("Alices")).await;
-    assert!(
-        plan.contains("1 fewer user can reset") && plan.contains("alice") && !plan.contains("could not"),
-        "{plan}"
-    );
+    let deny = |config: &mut Value| {
+        config["policies"][9]["scope"][0]["denied_groups"]
+            .as_array_mut()
+            .unwrap()
+            .push(json!(group("Alices")));
+    };
+    let filter = |filter: &'static str| {
+        move |config: &mut Value| {
+            let mut connections = config["connections"].as_array_mut().unwrap().iter_mut();
+            connections.find(|connection| connection["alias"] == ALIAS).unwrap()["endpoint"]["Ldaps"]["user_filter"] =
+                json!(filter);
+        }
+    };
+    let denial = company.measure("a plan", 2, company.plan(deny)).await;
+    let without_alice = filter("(&(objectCategory=person)(objectClass=user)(!(sAMAccountName=alice)))");
+    let filtered = company.measure("a plan with another filter", 3, company.plan(without_alice)).await;
+    for plan in [denial, filtered].map(Result::unwrap_err) {
+        assert!(
+            plan.contains("1 fewer user can reset") && plan.contains("alice") && !plan.contains("unknown"),
+            "{plan}"
+        );
+    }
+    company.plan(filter("(&(objectCategory=person)(objectClass=user))")).await.unwrap();
     let staff = company.measure("the staff report", 2, company.report(2, "staff")).await;
     assert!(staff.contains("hugo"), "{staff}");
     let leader = company.world.leader(1).await;

@@ -79,6 +79,11 @@ impl Schedule {
         self.at
     }
 
+    #[must_use]
+    pub fn is_never(self) -> bool {
+        self.days == 0
+    }
+
     /// Falls back to the common time if the schedule has none.
     #[must_use]
     pub fn with_default_time(self, default_time: DailyTime) -> RunTimes {

@@ -54,7 +54,7 @@ pub fn parse_generalized(text: &str) -> Option<i64> {
 }
 
 /// A day in UTC, written as `2026-11-25`.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(try_from = "String", into = "String")]
 pub struct Date(Timestamp);
 
@@ -109,7 +109,7 @@ pub fn weekday(at: Timestamp) -> i64 {
 }
 
 /// An instant as date, weekday and time of day.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct DateTimeParts {
     /// Such as `2026-11-25`.
     pub date: String,

@@ -1,15 +1,9 @@
-//! Tries changed filters, groups and OUs in the directory, to see whether they leave any user and any administrator.
+//! Tries changed servers and OUs in the directory, for ids and rights that they lack.
 
 use super::directory_names::served_ous;
-use super::safeguards::lost_resets::PLAN_FRESHNESS;
 use crate::ports::Ports;
-use crate::ports::listings::{ListedAccount, Listing};
-use crate::users::listing;
-use crate::users::objects::ListedMemberships;
-use crate::users::roles::is_claimable;
 use passquorum_domain::config::{DomainConnection, RealmConfig};
 use passquorum_domain::directory::DistinguishedName;
-use passquorum_domain::policy::scope::UserScope;
 use passquorum_domain::ports::{Directory, DirectoryError, RightStatus, RightsQuery, UserFilter};
 use passquorum_domain::types::ids::ConnectionId;
 use std::collections::BTreeMap;
@@ -18,29 +12,17 @@ use std::time::Duration;
 use tokio::time::timeout;
 
 const TRIAL_TIMEOUT: Duration = Duration::from_secs(5);
-const DRAFT_TIMEOUT: Duration = Duration::from_secs(20);
 pub(super) const FILTER_REMEDY: &str = "Correct the user filter or the filter for disabled accounts, and let the service account read the attributes that they name.";
-const NO_ADMINISTRATOR_WARNING: &str = "No administrator with the full role could sign in: the directory shows no enabled member of their groups.";
 
-/// The first failure ends the trial, so that a refused bind is not repeated.
+/// The tests of servers report one that fails.
 pub(super) async fn warnings(ports: &Ports, current: &RealmConfig, next: &RealmConfig) -> Vec<String> {
     let state = ports.consensus.local_state();
     let configured = next;
-    let renamed = &state.with_present_names(current);
-    let next = &state.with_present_names(next);
-    let (opened, listings) = Default::default();
-    let mut trial = DirectoryTrial { ports, current: renamed, next, configured, opened, listings };
+    let [current, next] = &[current, next].map(|config| state.with_present_names(config));
+    let mut trial = DirectoryTrial { ports, current, next, configured, opened: BTreeMap::new() };
     let mut warnings = Vec::new();
-    match trial.run(current, &mut warnings).await {
-        Ok(()) => {
-            // The tests of servers report one that fails.
-            timeout(TRIAL_TIMEOUT, trial.check_ids(&mut warnings)).await.ok();
-            timeout(TRIAL_TIMEOUT, trial.check_rights(&mut warnings)).await.ok();
-        }
-        Err(cause) => warnings.push(format!(
-            "The realm could not check whether the filters, groups and OUs leave any user: {cause}."
-        )),
-    }
+    timeout(TRIAL_TIMEOUT, trial.check_ids(&mut warnings)).await.ok();
+    timeout(TRIAL_TIMEOUT, trial.check_rights(&mut warnings)).await.ok();
     warnings
 }
 
@@ -65,24 +47,6 @@ pub(super) async fn has_enabled_user(
     Ok(false)
 }
 
-fn is_usable(account: &ListedAccount) -> bool {
-    !account.status.is_closed() && !account.is_access_account
-}
-
-/// Empty if an identity provider can give the full role, since the directory does not know to whom.
-fn administrator_scopes(config: &RealmConfig) -> Vec<UserScope> {
-    let groups = config.administrators.iter().filter(|group| group.role.is_full());
-    if groups.clone().any(|group| is_claimable(config, &group.members())) {
-        return Vec::new();
-    }
-    groups
-        .map(|group| UserScope {
-            allowed_groups: vec![group.group.clone()],
-            ..UserScope::empty(group.connection)
-        })
-        .collect()
-}
-
 struct DirectoryTrial<'a> {
     ports: &'a Ports,
     current: &'a RealmConfig,
@@ -90,38 +54,9 @@ struct DirectoryTrial<'a> {
     /// The next version with the names as they are written.
     configured: &'a RealmConfig,
     opened: BTreeMap<ConnectionId, Arc<dyn Directory>>,
-    listings: BTreeMap<ConnectionId, Arc<Listing>>,
 }
 
 impl DirectoryTrial<'_> {
-    async fn run(&mut self, current: &RealmConfig, warnings: &mut Vec<String>) -> Result<(), String> {
-        let next = self.configured;
-        for connection in &next.connections {
-            if has_filter(connection) && self.changes_users(connection.id) {
-                let listing = self.list(current, connection).await?;
-                if !listing.accounts.iter().any(|account| is_usable(account)) {
-                    warnings.push(format!(
-                        "The filters of {} leave no enabled user. {FILTER_REMEDY}",
-                        connection.alias
-                    ));
-                }
-            }
-        }
-        if self.leaves_nobody(current, &administrator_scopes(current), &administrator_scopes(next)).await? {
-            warnings.push(NO_ADMINISTRATOR_WARNING.to_owned());
-        }
-        for policy in &next.policies {
-            let before = current.policy(policy.id).map(|before| before.scope.as_slice()).unwrap_or_default();
-            if self.leaves_nobody(current, before, &policy.scope).await? {
-                warnings.push(format!(
-                    "The policy {} would serve nobody: its groups and OUs admit no enabled user.",
-                    policy.name
-                ));
-            }
-        }
-        Ok(())
-    }
-
     /// Warns if a connection gets servers that lack the recorded groups and OUs.
     async fn check_ids(&mut self, warnings: &mut Vec<String>) {
         let next = self.next;
@@ -181,15 +116,6 @@ impl DirectoryTrial<'_> {
         }
     }
 
-    /// Whether the connection is new, or selects its users in another way.
-    fn changes_users(&self, id: ConnectionId) -> bool {
-        let [before, after] = [self.current, self.next].map(|config| {
-            let ldaps = config.connection(id)?.ldaps()?;
-            Some((&ldaps.base, &ldaps.user_filter, &ldaps.disabled_filter))
-        });
-        before != after
-    }
-
     async fn open(&mut self, connection: &DomainConnection) -> Result<Arc<dyn Directory>, DirectoryError> {
         if let Some(directory) = self.opened.get(&connection.id) {
             return Ok(Arc::clone(directory));
@@ -201,58 +127,5 @@ impl DirectoryTrial<'_> {
         };
         self.opened.insert(connection.id, Arc::clone(&directory));
         Ok(directory)
-    }
-
-    /// A changed connection gets a listing of its own.
-    async fn list(
-        &mut self,
-        current: &RealmConfig,
-        connection: &DomainConnection,
-    ) -> Result<Arc<Listing>, String> {
-        if let Some(listing) = self.listings.get(&connection.id) {
-            return Ok(Arc::clone(listing));
-        }
-        let content = listing::configured_content(self.configured, connection.id);
-        let result = if current.connection(connection.id) == Some(connection) {
-            listing::get(self.ports, connection, content, PLAN_FRESHNESS).await
-        } else {
-            let reading = async {
-                let directory = self.open(self.next.connection(connection.id).unwrap_or(connection)).await?;
-                listing::read_listing(self.ports, connection, &*directory, content, None).await.map(Arc::new)
-            };
-            timeout(DRAFT_TIMEOUT, Box::pin(reading))
-                .await
-                .map_err(|_| "the directory showed none in time")?
-        };
-        let listing = result.map_err(|error| error.to_string())?;
-        self.listings.insert(connection.id, Arc::clone(&listing));
-        Ok(listing)
-    }
-
-    /// Scopes that the change does not touch are not tried.
-    async fn leaves_nobody(
-        &mut self,
-        current: &RealmConfig,
-        before: &[UserScope],
-        after: &[UserScope],
-    ) -> Result<bool, String> {
-        let is_changed = before != after || after.iter().any(|scope| self.changes_users(scope.connection));
-        if !is_changed || !after.iter().any(UserScope::allows_any) {
-            return Ok(false);
-        }
-        let next = self.configured;
-        for scope in after.iter().filter(|scope| scope.allows_any()) {
-            let Some(connection) = next.connection(scope.connection) else { continue };
-            let listing = self.list(current, connection).await?;
-            let memberships = ListedMemberships::new(&listing, next);
-            if listing
-                .accounts
-                .iter()
-                .any(|account| is_usable(account) && scope.includes(&memberships.of(account)))
-            {
-                return Ok(false);
-            }
-        }
-        Ok(true)
     }
 }

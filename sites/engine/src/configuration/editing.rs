@@ -1,7 +1,8 @@
 //! The only way to change the configuration: an edit on top of the revision that its author saw. The whole edit is
 //! validated first, so that the author sees all problems at once. Then it is committed with a note for the audit.
 
-use super::plan::{ChangePlan, ProblemFormatter};
+use super::judgement::Judgement;
+use super::plan::{ChangePlan, PLAN_FRESHNESS, ProblemFormatter};
 use super::{alerts, history, scripts, sealed_passwords, tracking};
 use crate::audit::note::seal_with_facts;
 use crate::error::AppError;
@@ -9,6 +10,7 @@ use crate::locale::realm_texts;
 use crate::passwords::breaches;
 use crate::ports::Ports;
 use crate::profiles::former_profiles;
+use crate::users::listing::Freshness;
 use futures::FutureExt as _;
 use passquorum_domain::config::{ConfigChange, ConfigProblem, DomainConnection, RealmConfig, undo_change};
 use passquorum_domain::state::RealmState;
@@ -18,9 +20,13 @@ use passquorum_domain::state::outcome::CommandEffect;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::{ConnectionId, Revision};
+use passquorum_domain::types::time::Span;
 use std::collections::BTreeSet;
 use std::sync::Arc;
+use tokio::sync::OnceCell;
 
+/// A confirmed change may use the listing of its review.
+const COMMIT_FRESHNESS: Freshness = Freshness::YoungerThan(Span::minutes(1));
 const PRIVATE_KEY_WARNING: &str = "The CA certificates contain a private key. Only the certificates are saved; keep the key where it is used.";
 const UNTESTED_NOTE: &str = "No server was tested, because the change trusts other CAs with stored secrets.";
 
@@ -200,7 +206,7 @@ impl DraftEdit {
             problems.extend(scripts::check_syntax(ports, &current, &change).await);
         }
         match next.filter(|_| problems.is_empty()) {
-            Some(next) => Ok(ValidatedEdit { current, next, change, warnings }),
+            Some(next) => Ok(ValidatedEdit { current, next, change, warnings, judgement: OnceCell::new() }),
             None => Err(EditError::Invalid(problems)),
         }
     }
@@ -230,15 +236,23 @@ pub struct ValidatedEdit {
     pub next: RealmConfig,
     pub change: ConfigChange,
     warnings: Vec<String>,
+    judgement: OnceCell<Judgement>,
 }
 
 impl ValidatedEdit {
+    async fn judge(&self, ports: &Ports, freshness: Freshness) -> Judgement {
+        let judge = || Judgement::between(ports, &self.current, &self.next, freshness).boxed();
+        self.judgement.get_or_init(judge).await.clone()
+    }
+
     pub async fn plan(&self, ports: &Ports) -> ChangePlan {
         self.plan_with(ports, |problem, _| problem.to_string()).await
     }
 
     pub async fn plan_with(&self, ports: &Ports, describe: ProblemFormatter) -> ChangePlan {
-        let mut plan = ChangePlan::between(ports, &self.current, &self.next, describe).await;
+        let judgement = self.judge(ports, PLAN_FRESHNESS).await;
+        let mut plan =
+            ChangePlan::with_judgement(ports, &self.current, &self.next, judgement, describe).await;
         plan.warnings.extend_from_slice(&self.warnings);
         plan
     }
@@ -266,10 +280,19 @@ impl ValidatedEdit {
         let note = if note.is_empty() { effect } else { format!("{note}; {effect}") };
         let roles = history::describe_role_changes(&self.current, &self.next);
         let detail = Some(seal_with_facts(ports, &note, roles.as_deref()).map_err(AppError::from)?);
+        let recipients = alerts::recipients(&self.current, &self.next);
+        let harms = if recipients.is_empty() {
+            Vec::new()
+        } else {
+            self.judge(ports, COMMIT_FRESHNESS).await.warnings
+        };
         let action = Action::change_config(self.current.revision, self.change);
         match ports.commit_with_detail(actor.clone(), action, detail).await {
             Ok(CommandEffect::Config(revision)) => {
-                alerts::report_change(ports, &actor, &note, &self.current, &self.next).await;
+                if !harms.is_empty() {
+                    let sender = if self.next.general.email.is_some() { &self.next } else { &*self.current };
+                    alerts::send(ports, sender, &recipients, &actor, &harms.join("\n\n"), &note).await;
+                }
                 tracking::learn_added(ports, &self.current, &self.next).boxed().await;
                 Ok(revision)
             }

@@ -1,6 +1,5 @@
-//! Notices and warnings about people who have left: their accounts, and the API tokens that they created.
+//! Notices about people who have left: their accounts, and the API tokens that they created.
 
-use passquorum_domain::config::RealmConfig;
 use passquorum_domain::projections::findings::{Finding, FindingCode};
 use passquorum_domain::state::RealmState;
 use passquorum_domain::types::time::Timestamp;
@@ -33,12 +32,4 @@ fn describe_unconfirmed(count: usize) -> Option<Finding> {
     };
     let remedy = "Check the list under Daily tasks, or run passquorum tasks leavers.";
     Some(Finding::new(FindingCode::LeaversUnconfirmed, message, remedy))
-}
-
-pub(super) fn period_warning(current: &RealmConfig, next: &RealmConfig) -> Option<String> {
-    let days = next.general.leaver_days?;
-    let unit = if days == 1 { "day" } else { "days" };
-    current.general.leaver_days.is_none_or(|before| days < before).then(|| {
-        format!("Accounts that stay disabled for {days} {unit} will lose their methods for good, also those of people on leave.")
-    })
 }

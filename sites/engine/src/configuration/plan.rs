@@ -1,20 +1,24 @@
 //! The plan of a change: its differences and warnings. Every interface shows this one.
 
-use super::{consequences, directory_trial, save_warnings, scripts, service_checks, unlikely_values};
+use super::judgement::Judgement;
+use super::{
+    directory_trial, outdated_translations, registration_notices, save_warnings, scripts, service_checks,
+    unlikely_values,
+};
 use crate::locale::email::regional_warnings;
 use crate::ports::Ports;
 use crate::profiles::former_profiles;
-use crate::users::listing;
+use crate::users::listing::{self, Freshness};
 use futures::FutureExt as _;
-use passquorum_domain::config::{
-    ConfigProblem, DomainConnection, ObjectDifference, RealmConfig, diff_configs,
-};
+use passquorum_domain::config::{ConfigProblem, ObjectDifference, RealmConfig, diff_configs};
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::finding::Severity;
 use passquorum_domain::types::ids::Revision;
 use serde::{Deserialize, Serialize};
 use std::time::Duration;
 
+/// After this a plan uses the last listing.
+pub(super) const PLAN_FRESHNESS: Freshness = Freshness::FreshWithin(Duration::from_secs(20));
 const COUNT_TIMEOUT: Duration = Duration::from_secs(5);
 const NO_PASSWORD_WARNING: &str = "After this change only members of the emergency groups can sign in with a password. Check in another browser that you can still sign in, before you sign out here.";
 
@@ -54,28 +58,40 @@ impl ChangePlan {
         next: &RealmConfig,
         describe: ProblemFormatter,
     ) -> Self {
+        let judgement = Judgement::between(ports, current, next, PLAN_FRESHNESS).boxed().await;
+        Self::with_judgement(ports, current, next, judgement, describe).await
+    }
+
+    /// Adds the warnings of likely mistakes.
+    pub(super) async fn with_judgement(
+        ports: &Ports,
+        current: &RealmConfig,
+        next: &RealmConfig,
+        Judgement { mut warnings, has_failed_listing }: Judgement,
+        describe: ProblemFormatter,
+    ) -> Self {
         let differences = diff_configs(current, next);
-        let mut warnings = removal_warnings(current, next);
-        warnings.extend(super::leaver_notices::period_warning(current, next));
-        warnings.extend(super::safeguards::loss_warnings(current, next));
         warnings.extend(sign_in_warning(current, next));
-        warnings.extend(retention_warning(ports, current, next).await);
         warnings.extend(save_warnings::warnings(ports, current, next).boxed().await);
         for problem in next.unusable_problems() {
             warnings.push(format!("{}. This problem existed before your change.", describe(&problem, next)));
         }
-        warnings.extend(directory_trial::warnings(ports, current, next).boxed().await);
+        if !has_failed_listing {
+            warnings.extend(directory_trial::warnings(ports, current, next).boxed().await);
+        }
         warnings.extend(super::foreign_members::list_added(ports, current, next).boxed().await);
-        warnings.extend(consequences::describe(ports, current, next).boxed().await);
         warnings.extend(former_profiles::attribute_conflicts(ports, current, next).await);
         warnings.extend(scripts::disallowed_commands_warning(ports, current, next));
         warnings.extend(unlikely_values::network_warnings(current, next));
         warnings.extend(unlikely_values::span_warnings(&differences));
         warnings.extend(unlikely_values::date_warnings(current, next, ports.now()));
-        warnings.extend(super::registration_notices::period_warnings(current, next));
+        warnings.extend(registration_notices::period_warnings(current, next));
+        warnings.extend(registration_notices::invitation_warnings(current, next));
         warnings.extend(regional_warnings(current, next));
         warnings.extend(super::exchange_online::warnings(current, next));
         let mut notes = unlikely_values::network_ranges(current, next);
+        notes.extend(retention_note(ports, current, next).await);
+        notes.extend(outdated_translations::describe(current, next));
         notes.extend(listing::describe_age(ports));
         Self { differences, warnings, notes, failed_tests: Vec::new() }
     }
@@ -98,15 +114,15 @@ impl ChangePlan {
     }
 }
 
-async fn retention_warning(ports: &Ports, current: &RealmConfig, next: &RealmConfig) -> Option<String> {
+async fn retention_note(ports: &Ports, current: &RealmConfig, next: &RealmConfig) -> Option<String> {
     let (before, after) = (current.general.history.retention_days, next.general.history.retention_days);
     if after >= before {
         return None;
     }
     let count = ports.history.count_before(ports.now().minus(next.general.history.retention()));
     let records = match tokio::time::timeout(COUNT_TIMEOUT, count).await {
-        Ok(Ok(1)) => "1 record is older today".to_owned(),
-        Ok(Ok(count)) => format!("{count} records are older today"),
+        Ok(Ok(1)) => format!("1 record is older than {after} days today"),
+        Ok(Ok(count)) => format!("{count} records are older than {after} days today"),
         Ok(Err(_)) | Err(_) => "The older records could not be counted".to_owned(),
     };
     let deletion = if ports.has_level(FeatureLevel::TENTH) {
@@ -114,48 +130,11 @@ async fn retention_warning(ports: &Ports, current: &RealmConfig, next: &RealmCon
     } else {
         "at once, because the upgrade is not finished"
     };
-    Some(format!(
-        "This shortens the history from {before} to {after} days. {records}. Permanent deletion begins {deletion}."
-    ))
+    Some(format!("{records}. Permanent deletion begins {deletion}."))
 }
 
 fn sign_in_warning(current: &RealmConfig, next: &RealmConfig) -> Option<String> {
     let (before, after) = (&current.general.factors, &next.general.factors);
     let is_changed = before.staff != after.staff || before.relying_party_id() != after.relying_party_id();
     (is_changed && after.staff.single_sign_on_only).then(|| NO_PASSWORD_WARNING.to_owned())
-}
-
-/// A change that replaces a whole section removes whatever it leaves out.
-fn removal_warnings(current: &RealmConfig, next: &RealmConfig) -> Vec<String> {
-    let mut warnings = Vec::new();
-    for connection in &current.connections {
-        let alias = &connection.alias;
-        match next.connection(connection.id) {
-            None => warnings.push(format!("This removes the connection {alias}.")),
-            Some(after) if replaces_all_servers(connection, after) => {
-                warnings.push(format!("This replaces all servers of the connection {alias}."));
-            }
-            Some(_) => {}
-        }
-    }
-    if !current.policies.is_empty() && next.policies.is_empty() {
-        warnings.push("This removes every policy, so the realm serves nobody.".to_owned());
-    }
-    if current.general.email.is_some() && next.general.email.is_none() {
-        warnings.push("This removes every mail server, so the realm sends no more email.".to_owned());
-    }
-    for webhook in &current.general.webhooks {
-        if next.general.webhooks.iter().all(|other| other.id != webhook.id) {
-            warnings.push(format!(
-                "This removes the webhook {}. It gets no record of later events.",
-                webhook.name
-            ));
-        }
-    }
-    warnings
-}
-
-fn replaces_all_servers(before: &DomainConnection, after: &DomainConnection) -> bool {
-    let remaining = after.ldaps().map(|ldaps| ldaps.servers.as_slice()).unwrap_or_default();
-    before.ldaps().is_some_and(|ldaps| !ldaps.servers.iter().any(|server| remaining.contains(server)))
 }

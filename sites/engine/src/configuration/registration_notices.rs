@@ -1,5 +1,6 @@
 //! Notices about users who may be kept from registering: a policy's last day, and held invitations.
 
+use super::merged_warnings::MergedWarnings;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::projections::findings::{Finding, FindingCode};
@@ -55,4 +56,20 @@ pub(super) fn period_warnings(current: &RealmConfig, next: &RealmConfig) -> Vec<
         ))
     };
     next.policies.iter().filter_map(warn).collect()
+}
+
+/// The form turns invitations on by itself when a policy stops offering questions.
+pub(super) fn invitation_warnings(current: &RealmConfig, next: &RealmConfig) -> Vec<String> {
+    let begins = |policy: &&ManagementPolicy| {
+        policy.enforcement.registration.is_some()
+            && current.policy(policy.id).is_some_and(|before| before.enforcement.registration.is_none())
+    };
+    let mut warnings = MergedWarnings::default();
+    for policy in next.policies.iter().filter(begins) {
+        warnings.add(
+            "This turns on invitations by email to unregistered users",
+            &format!("policy {}", policy.name),
+        );
+    }
+    warnings.into_sentences()
 }

@@ -24,8 +24,6 @@ pub const CHANGE_NOTE: &str = "Turn on recommended safeguards";
 pub const NO_QUESTIONS: &str = "no-questions";
 /// How long users have to register.
 const GRACE_DAYS: u16 = 30;
-const TURN_ON_ADVICE: &str =
-    "Turn them on with the Safeguards page, or with passquorum safeguards --apply --only NAME.";
 
 #[derive(Clone, Copy)]
 pub struct Safeguard {
@@ -214,41 +212,6 @@ pub fn inherit(ports: &Ports, config: &RealmConfig, policy: &mut ManagementPolic
     }
     (!titles.is_empty())
         .then(|| format!("Like other policies, it gets these safeguards: {}.", titles.join("; ")))
-}
-
-/// Names the safeguards that a change turns off, and those that a new policy lacks although another has them.
-pub fn loss_warnings(current: &RealmConfig, next: &RealmConfig) -> Vec<String> {
-    let mut warnings = Vec::new();
-    let lost = describe_matching(|safeguard| {
-        matches!(safeguard.edit, SafeguardEdit::Realm(_))
-            && safeguard.is_on(current)
-            && !safeguard.is_on(next)
-    });
-    warnings.extend(lost.map(|lost| format!("These safeguards are turned off: {lost}.")));
-    for policy in next.policies.iter().filter(|policy| current.policy(policy.id) != Some(*policy)) {
-        let before = current.policy(policy.id);
-        let compared = before.map_or(current.policies.as_slice(), std::slice::from_ref);
-        let lost = describe_matching(|safeguard| {
-            !safeguard.is_on_in(policy) && compared.iter().any(|other| safeguard.is_on_in(other))
-        });
-        let Some(lost) = lost else { continue };
-        let name = &policy.name;
-        warnings.push(if before.is_some() {
-            format!("These safeguards are turned off in the policy {name}: {lost}.")
-        } else {
-            format!(
-                "The new policy {name} lacks safeguards that other policies have: {lost}. {TURN_ON_ADVICE}"
-            )
-        });
-    }
-    warnings
-}
-
-fn describe_matching(is_match: impl Fn(&Safeguard) -> bool) -> Option<String> {
-    let matching = Safeguard::ALL.into_iter().filter(is_match);
-    let names: Vec<_> =
-        matching.map(|safeguard| format!("{} ({})", safeguard.title, safeguard.name)).collect();
-    (!names.is_empty()).then(|| names.join("; "))
 }
 
 /// What to do if policies have rules by location, and visitors from the internet may count as inside.

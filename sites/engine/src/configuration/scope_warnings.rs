@@ -1,24 +1,29 @@
 //! Warnings about limits of one policy that another policy or a role undoes.
 
+use super::merged_warnings::MergedWarnings;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::directory::DistinguishedName;
 use passquorum_domain::policy::scope::UserScope;
+use passquorum_domain::types::ids::PolicyId;
 use std::collections::BTreeSet;
 
+const MAY_SERVE: &str = "Other policies may serve the users of a group or OU that one policy denies. To keep them out, deny them in each";
+const HELPS_ALL: &str = "A policy's operators also help users of other policies. To limit them, remove their group on the page Roles";
+
 pub(super) fn list_added(current: &RealmConfig, next: &RealmConfig) -> Vec<String> {
-    list(next).difference(&list(current)).cloned().collect()
+    let mut warnings = MergedWarnings::default();
+    for (sentence, name, _) in list(next).difference(&list(current)) {
+        warnings.add(sentence, name.as_str());
+    }
+    warnings.into_sentences()
 }
 
-fn list(config: &RealmConfig) -> BTreeSet<String> {
+fn list(config: &RealmConfig) -> BTreeSet<(&'static str, &DistinguishedName, PolicyId)> {
     let mut warnings = BTreeSet::new();
     for policy in &config.policies {
         for scope in policy.scope.iter().filter(|scope| scope.allows_any()) {
-            warnings.extend(missing_denials(config, scope).into_iter().map(|name| {
-                format!(
-                    "The policy {} may serve users of {name}, whom another policy denies. To keep them out, deny them in both.",
-                    policy.name
-                )
-            }));
+            warnings
+                .extend(missing_denials(config, scope).into_iter().map(|name| (MAY_SERVE, name, policy.id)));
         }
         let realm_wide = policy.helpdesk.groups.iter().filter(|role| {
             config
@@ -26,12 +31,7 @@ fn list(config: &RealmConfig) -> BTreeSet<String> {
                 .iter()
                 .any(|other| other.connection == role.connection && other.group.is_same(&role.group))
         });
-        warnings.extend(realm_wide.map(|role| {
-            format!(
-                "The operators in {} also help users of other policies. To limit them to the policy {}, remove the group on the page Roles.",
-                role.group, policy.name
-            )
-        }));
+        warnings.extend(realm_wide.map(|role| (HELPS_ALL, &role.group, policy.id)));
     }
     warnings
 }
@@ -56,14 +56,6 @@ fn missing_denials<'c>(config: &'c RealmConfig, scope: &UserScope) -> Vec<&'c Di
     }
     missing.retain(|name| !is_allowed(name));
     missing
-}
-
-/// A denial that both scopes have passes no user on to the later one.
-pub(super) fn without_shared_denials(earlier: &UserScope, later: &UserScope) -> UserScope {
-    let mut scope = earlier.clone();
-    scope.denied_groups.retain(|group| !denies_group(later, group));
-    scope.denied_ous.retain(|ou| !denies_ou(later, ou));
-    scope
 }
 
 fn denies_group(scope: &UserScope, group: &DistinguishedName) -> bool {

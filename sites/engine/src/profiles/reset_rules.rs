@@ -1,13 +1,11 @@
 //! What a policy's *Forgot my password* asks for, inside and outside.
 
 use crate::notify;
-use crate::users::standing;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::safeguards::Location;
-use passquorum_domain::policy::scope::RoleScope;
 use passquorum_domain::policy::workflow::{
-    Activity, AuthenticationMethod, AuthenticationMethods, CodeAddress, Factor, UserAttribute, WorkflowKind,
+    Activity, AuthenticationMethod, AuthenticationMethods, CodeAddress, WorkflowKind,
 };
 use passquorum_domain::state::RealmState;
 use passquorum_domain::types::time::Timestamp;
@@ -37,24 +35,6 @@ impl<'c> ResetRules<'c> {
         Self { config, policy, inside, outside }
     }
 
-    /// Whether every user gets the same answer from both.
-    pub(crate) fn is_equivalent(&self, other: &ResetRules<'_>) -> bool {
-        let has_same_providers = self.policy.factors().all(|factor| match factor {
-            Factor::Provider(name) => {
-                self.config.general.factors.provider(name) == other.config.general.factors.provider(name)
-            }
-            _ => true,
-        });
-        has_same_providers
-            && self.inside == other.inside
-            && self.outside == other.outside
-            && self.attributes() == other.attributes()
-            && self.privileged_groups() == other.privileged_groups()
-            && [true, false]
-                .into_iter()
-                .all(|has_address| self.lacks_notice(has_address) == other.lacks_notice(has_address))
-    }
-
     pub(super) fn steps(&self) -> &[AuthenticationMethods] {
         self.inside.as_deref().unwrap_or_default()
     }
@@ -66,18 +46,6 @@ impl<'c> ResetRules<'c> {
                 |method| if let AuthenticationMethod::MailCode(code) = method { Some(code.to) } else { None },
             )
             .collect()
-    }
-
-    /// The groups whose members need more than others, those of staff included.
-    fn privileged_groups(&self) -> Vec<RoleScope> {
-        let requirements = self.steps().iter().filter_map(|step| step.privileged.as_ref());
-        requirements
-            .flat_map(|privileged| [standing::staff_groups(self.config), privileged.groups.clone()].concat())
-            .collect()
-    }
-
-    fn attributes(&self) -> Vec<UserAttribute> {
-        self.policy.factors().flat_map(|factor| self.config.general.factors.user_attributes(factor)).collect()
     }
 
     /// Whether the policy requires an email about a reset, and none can be sent.

@@ -13,7 +13,7 @@ use crate::users::standing::{PolicyDecision, StandingFacts};
 use futures::future::join_all;
 use passquorum_domain::config::{DomainConnection, RealmConfig};
 use passquorum_domain::policy::ManagementPolicy;
-use passquorum_domain::policy::scope::{ScopeDecision, ScopeMemberships};
+use passquorum_domain::policy::scope::{RoleScope, ScopeDecision, ScopeMemberships, UserScope};
 use passquorum_domain::ports::DirectoryError;
 use passquorum_domain::types::ids::{ConnectionId, KeyedHash};
 use std::sync::Arc;
@@ -22,7 +22,7 @@ use std::sync::Arc;
 const USERS_PER_TURN: usize = 500;
 
 pub(crate) struct UserSurvey<'c> {
-    config: &'c RealmConfig,
+    pub(crate) config: &'c RealmConfig,
     pub(crate) listings: Vec<Arc<Listing>>,
     /// The connections that could not be listed.
     pub(crate) left_out: Vec<(&'c DomainConnection, DirectoryError)>,
@@ -38,6 +38,8 @@ pub(crate) struct SurveyedUser<'s> {
     pub(crate) reset: Option<SurveyedReset<'s>>,
     /// Whether that is because the policy excludes protected accounts.
     pub(crate) is_excluded: bool,
+    /// The memberships through any connection that shows the user.
+    memberships_in: &'s dyn Fn(ConnectionId) -> Option<&'s ScopeMemberships>,
 }
 
 pub(crate) struct SurveyedReset<'s> {
@@ -54,9 +56,24 @@ impl<'s> SurveyedUser<'s> {
     pub(crate) fn policy(&self) -> Option<&'s ManagementPolicy> {
         self.reset.as_ref().map(|reset| reset.rules.policy)
     }
+
+    pub(crate) fn is_member(&self, role: &RoleScope) -> bool {
+        (self.memberships_in)(role.connection).is_some_and(|found| found.member_of.contains(&role.group))
+    }
+
+    pub(crate) fn is_in_scope_of(&self, policy: &ManagementPolicy) -> bool {
+        let includes = |scope: &UserScope| {
+            (self.memberships_in)(scope.connection).is_some_and(|found| scope.includes(found))
+        };
+        policy.scope.iter().any(includes)
+    }
 }
 
 impl<'c> UserSurvey<'c> {
+    pub(crate) fn new(config: &'c RealmConfig, listings: Vec<Arc<Listing>>) -> Self {
+        Self { config, listings, left_out: Vec::new() }
+    }
+
     /// Lists the selected connections of the policies, and those through which an earlier policy may serve the same users.
     pub(crate) async fn read(
         ports: &Ports,
@@ -81,7 +98,7 @@ impl<'c> UserSurvey<'c> {
                 freshness,
             ));
         }
-        let mut survey = Self { config, listings: Vec::new(), left_out: Vec::new() };
+        let mut survey = Self::new(config, Vec::new());
         for (connection, result) in connections.into_iter().zip(join_all(requests).await) {
             match result {
                 Ok(listing) => survey.listings.push(listing),
@@ -158,7 +175,16 @@ impl<'c> UserSurvey<'c> {
                         SurveyedReset { rules, ability: rules.judge(&state, &facts), facts }
                     });
                     if let Some(memberships) = facts.memberships_in(listing.connection.id) {
-                        on_user(SurveyedUser { listing, account, subject, memberships, reset, is_excluded });
+                        let memberships_in = &|connection| facts.memberships_in(connection);
+                        on_user(SurveyedUser {
+                            listing,
+                            account,
+                            subject,
+                            memberships,
+                            reset,
+                            is_excluded,
+                            memberships_in,
+                        });
                     }
                 }
                 tokio::task::yield_now().await;

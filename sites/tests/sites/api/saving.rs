@@ -59,7 +59,8 @@ async fn missing_ou_is_saved_with_a_warning() {
     let gone = "OU=Later,DC=example,DC=com";
     api.world.directory.lose(gone);
     let changed = api.change(&denying(&[gone])).await.json();
-    assert_eq!(changed["warnings"][0], format!("EXAMPLE has no OU {gone}, which the policy Everyone uses."));
+    let missing = format!("EXAMPLE has no OU {gone}, which the policy Everyone uses.");
+    assert!(changed["warnings"].to_string().contains(&missing), "{changed}");
     assert!(changed["warnings"].to_string().contains("Everyone would serve nobody"), "{changed}");
     let again = api.change(&denying(&[gone, "OU=Guests,DC=example,DC=com"])).await.json();
     assert!(!again["warnings"].to_string().contains(gone), "what was there before is not looked for again");
@@ -131,7 +132,7 @@ async fn a_dry_run_has_the_plan_of_the_save() {
     for (patch, words) in [
         (everyone(json!({ "mail": { "texts": { "-": text } } })), "write it for en."),
         (json!({ "administrators": nobody }), "No administrator"),
-        (everyone(Value::Null), "serves nobody"),
+        (everyone(Value::Null), "from the policy Everyone to no policy"),
         (json!({ "general": { "monitors": ["172.0.0.0/8"] } }), "to 172.255.255.255"),
         (everyone(json!({ "lockout": { "duration": 1800 } })), "1.8 seconds"),
         (everyone(json!({ "safeguards": { "registration_until": "1999-01-01" } })), "in the past"),

@@ -2,9 +2,9 @@
 
 use super::*;
 use crate::fakes::{CONNECTION, config};
+use crate::plans;
 use passquorum_domain::config::attempts::AttemptSettings;
 use passquorum_domain::directory::{DomainLockout, LockoutPolicy, LoginName};
-use passquorum_sites_engine::configuration::save_warnings;
 use passquorum_sites_engine::users::{self, UserMatch};
 
 #[tokio::test]
@@ -14,7 +14,7 @@ async fn turning_kerberos_on_warns_of_offline_guesses() {
     let domain = serde_json::json!({ "connection": CONNECTION });
     next.general.factors.staff.kerberos.push(serde_json::from_value(domain).unwrap());
     for (current, is_expected) in [(&config(), true), (&next, false)] {
-        let warnings = save_warnings::warnings(&ports, current, &next).await;
+        let warnings = plans::warnings(&ports, current, &next).await;
         assert_eq!(warnings.concat().contains("32 random characters"), is_expected);
     }
 }

@@ -3,6 +3,7 @@
 use super::{by_password, by_questions, realm};
 use crate::fakes::{CONNECTION, POLICY, SECOND};
 use crate::notify::enable_email;
+use crate::plans;
 use crate::sign_in::second_factor::group;
 use passquorum_domain::config::admin_role::{AdminRole, AdministratorGroup};
 use passquorum_domain::config::factors::{ClaimedGroup, StaffRole};
@@ -24,7 +25,7 @@ use passquorum_domain::types::utc::Date;
 use passquorum_sites_engine::configuration::attack_paths::{
     AccountKind, AttackAsset, AttackPath, AttackPathAnalysis, PolicyAudit, review,
 };
-use passquorum_sites_engine::configuration::consequences;
+use passquorum_sites_engine::configuration::merged_warnings::MergedWarnings;
 use serde_json::{from_value, json};
 use uuid::Uuid;
 
@@ -34,7 +35,8 @@ const USER: AccountKind = AccountKind { staff: false, has_factor: true };
 const NEW_STAFF: AccountKind = AccountKind { staff: true, has_factor: false };
 const STAFF: AccountKind = AccountKind { staff: true, has_factor: true };
 const SALES: PolicyId = PolicyId(Uuid::from_u128(0xb1));
-const MOVED: &str = "move from the policy Everyone to Sales gets weaker. For users with a strong method, an attacker needs only the answers";
+const MOVED: &str =
+    "needs only the answers (reset in Forgot my password): users who move from the policy Everyone to Sales";
 
 /// One policy, Everyone, for the OU People.
 fn config_with(preset: PolicyPreset) -> RealmConfig {
@@ -126,7 +128,9 @@ fn serves_staff(config: &RealmConfig, id: PolicyId) -> bool {
 }
 
 fn warnings(current: &RealmConfig, next: &RealmConfig) -> String {
-    review::warnings(current, next, FeatureLevel::CURRENT, NOW).join("\n")
+    let mut warnings = MergedWarnings::default();
+    review::add_new_paths(&mut warnings, current, next, FeatureLevel::CURRENT, NOW);
+    warnings.into_sentences().join("\n")
 }
 
 #[track_caller]
@@ -288,18 +292,24 @@ fn the_review_ignores_moves_that_no_user_can_make() {
 fn the_review_warns_when_privileged_users_lose_a_safeguard() {
     let standard = config_with(PolicyPreset::Standard);
     let open = edited(&standard, |config| config.policies[0].safeguards.exclude_protected = false);
-    assert_contains(&warnings(&standard, &open), "For protected accounts without a strong method");
+    assert_contains(&warnings(&standard, &open), "protected accounts in the policy");
     let stricter =
         edited(&standard, |config| list(config).privileged.as_mut().unwrap().groups = vec![group("Board")]);
-    assert_contains(&warnings(&stricter, &standard), "For members of CN=Board");
+    assert_contains(&warnings(&stricter, &standard), "members of CN=Board");
 }
 
 #[tokio::test]
 async fn the_review_names_the_shorter_passwords_of_moved_users() {
-    let strict = config_with(PolicyPreset::Strict);
-    let next = edited(&strict, |config| config.policies.insert(0, sales(PolicyPreset::Standard)));
-    let sentences = consequences::describe(&realm().ports(), &strict, &next).await;
-    assert_contains(&sentences.concat(), "from the policy Everyone to Sales falls from 15 to 12");
+    let strict = edited(&config_with(PolicyPreset::Strict), |config| {
+        config.policies[0].scope = crate::fakes::policy().scope
+    });
+    let mut next = edited(&strict, |config| config.policies.insert(0, sales(PolicyPreset::Standard)));
+    next.policies[0].scope.clone_from(&strict.policies[0].scope);
+    let sentences = plans::warnings(&realm().ports(), &strict, &next).await;
+    assert_contains(
+        &sentences.concat(),
+        "falls from 15 to 12: users who move from the policy Everyone to Sales",
+    );
 }
 
 #[tokio::test]
@@ -310,8 +320,9 @@ async fn the_review_warns_of_a_removed_protected_group() {
         let DirectoryEndpoint::Ldaps(ldaps) = &mut config.connections[1].endpoint else { unreachable!() };
         ldaps.protected_groups = vec![group("Wheel").group];
     });
-    assert_contains(&warnings(&protected, &open), "OTHER no longer protects the members of CN=Wheel");
-    assert_eq!(warnings(&open, &protected), "");
+    let text = "no longer protected accounts: connection OTHER, CN=Wheel";
+    assert_contains(&plans::warnings(&world.ports(), &protected, &open).await.concat(), text);
+    assert!(!plans::warnings(&world.ports(), &open, &protected).await.concat().contains(text));
 }
 
 #[test]

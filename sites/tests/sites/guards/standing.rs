@@ -3,6 +3,7 @@
 use super::*;
 use crate::fakes::{CONNECTION, Controller, FakeUser, Quorum};
 use crate::helpdesk_tasks::find;
+use crate::plans;
 use crate::roles::{OTHER, give};
 use crate::staff::administrator;
 use passquorum_domain::config::RealmConfig;
@@ -13,7 +14,7 @@ use passquorum_domain::policy::preset::PolicyPreset;
 use passquorum_domain::ports::DirectoryErrorKind;
 use passquorum_domain::projections::findings::Severity;
 use passquorum_domain::state::audit::Site;
-use passquorum_sites_engine::configuration::{notices, save_warnings};
+use passquorum_sites_engine::configuration::notices;
 use passquorum_sites_engine::profiles::{explanation, user_count};
 use passquorum_sites_engine::staff::sign_in::{IdentifiedUser, authorize};
 use passquorum_sites_engine::users::{self, UserMatch};
@@ -159,10 +160,8 @@ async fn saving_a_groups_claim_warns_of_unknown_staff() {
     for (world, expected) in [(World::new(), "does not remember"), (realm(), "not recognised")] {
         let mut next = config(&world);
         next.general.factors.issuers.push(issuer.clone());
-        assert!(
-            save_warnings::warnings(&world.ports(), &config(&world), &next).await.concat().contains(expected)
-        );
-        assert!(!save_warnings::warnings(&world.ports(), &next, &next).await.concat().contains(expected));
+        assert!(plans::warnings(&world.ports(), &config(&world), &next).await.concat().contains(expected));
+        assert!(!plans::warnings(&world.ports(), &next, &next).await.concat().contains(expected));
     }
 }
 

@@ -15,6 +15,7 @@ use self::scenario::{
 use self::situation::Situation;
 use super::*;
 use crate::notify::enable_email;
+use crate::plans::warnings;
 use crate::size::size;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::email::NoticeRecipients;
@@ -23,7 +24,6 @@ use passquorum_domain::policy::helpdesk::HelpdeskTask;
 use passquorum_domain::policy::preset::PolicyPreset;
 use passquorum_domain::ports::Clock as _;
 use passquorum_sites_engine::configuration::attack_paths::{AttackAsset, AttackPathAnalysis, PolicyAudit};
-use passquorum_sites_engine::configuration::save_warnings::warnings;
 
 fn config(world: &World) -> RealmConfig {
     RealmConfig::clone(world.consensus.state().config().unwrap())
@@ -293,12 +293,9 @@ async fn a_change_that_makes_a_policy_weaker_is_named_and_one_that_makes_it_stro
     let standard = config(&world);
     let ports = world.ports();
     let weaker = warnings(&ports, &standard, &classic).await.join("\n");
-    assert!(
-        weaker.contains("gets weaker. For users with a strong method, an attacker needs only the answers"),
-        "{weaker}"
-    );
+    assert!(weaker.contains("an attacker needs only the answers"), "{weaker}");
     let stronger = warnings(&ports, &classic, &standard).await.join("\n");
-    assert!(!stronger.contains("gets weaker"), "{stronger}");
+    assert!(!stronger.contains("only the answers"), "{stronger}");
 }
 
 #[test]

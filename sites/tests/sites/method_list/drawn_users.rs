@@ -62,16 +62,16 @@ const ACCESS_FACTS: [AccountFact; 2] = [
 ];
 
 #[derive(Default)]
-struct User {
-    name: String,
-    methods: Vec<&'static str>,
-    device: Option<SoftwareAuthenticator>,
-    app: Option<TotpKey>,
-    codes: Vec<String>,
+pub(super) struct User {
+    pub(super) name: String,
+    pub(super) methods: Vec<&'static str>,
+    pub(super) device: Option<SoftwareAuthenticator>,
+    pub(super) app: Option<TotpKey>,
+    pub(super) codes: Vec<String>,
 }
 
 impl User {
-    fn password(&self, world: &World) -> String {
+    pub(super) fn password(&self, world: &World) -> String {
         world.directory.user(&self.name).password
     }
 
@@ -91,7 +91,7 @@ impl User {
         world.directory.write_profile(&user.record.user, &current, Some(&value)).await.unwrap();
     }
 
-    async fn add_credentials(&mut self, world: &World, seed: u8) {
+    pub(super) async fn add_credentials(&mut self, world: &World, seed: u8) {
         let (mut browser, _) = overview(world, &self.name, &self.password(world)).await;
         for method in &self.methods {
             match *method {
@@ -130,7 +130,7 @@ impl User {
     }
 
     /// Whether the user gets a new password in the office and at home.
-    async fn attempt_resets(&mut self, world: &World, offered: &[&str]) -> [bool; 2] {
+    pub(super) async fn attempt_resets(&mut self, world: &World, offered: &[&str]) -> [bool; 2] {
         let mut results = [false; 2];
         for (result, address) in results.iter_mut().zip(OFFICE_AND_HOME) {
             world.clock.forward(Span::minutes(20));

@@ -2,11 +2,11 @@
 
 use super::*;
 use crate::browser::register;
+use crate::plans;
 use crate::roles::borrowed;
 use passquorum_domain::policy::password_rules::{LengthRule, PasswordRule};
 use passquorum_domain::policy::workflow::WorkflowKind;
 use passquorum_domain::types::language::Language;
-use passquorum_sites_engine::configuration::consequences;
 
 /// Sends a form with these changes. An empty value clears a box.
 async fn review(world: &World, path: &str, changes: &[(&str, &str)]) -> Page {
@@ -70,7 +70,7 @@ async fn a_review_has_the_labels_of_the_form_and_says_who_loses_what() {
     for words in [
         "2 fewer users can reset",
         "This turns on invitations",
-        "The minimum length in the policy Everyone falls from 10 to 8.",
+        "The minimum length falls from 10 to 8: policy Everyone",
     ] {
         assert!(page.html.contains(words), "{words}: {}", page.html);
     }
@@ -127,7 +127,7 @@ async fn a_changed_text_names_the_translations_that_it_leaves_behind() {
         ),
         (&translated, renamed(&translated, "Join", Some("Beitreten")), vec![]),
     ] {
-        assert_eq!(consequences::describe(&ports, current, &next).await, words);
+        assert_eq!(plans::plan(&ports, current, &next).await.notes, words);
     }
 }
 

@@ -2,6 +2,7 @@
 
 use super::first_password::{hiring, send_link};
 use super::*;
+use crate::plans;
 use crate::sign_in::enrolment::enrol_app;
 use crate::sign_in::second_factor::{FACTOR, PASSWORD, is_in, open_factor_prompt};
 use passquorum_domain::policy::helpdesk::HelpdeskTask;
@@ -9,10 +10,7 @@ use passquorum_domain::policy::workflow::Factor;
 use passquorum_domain::ports::Clock as _;
 use passquorum_sites_engine::configuration::attack_paths::AttackPathAnalysis;
 use passquorum_sites_engine::configuration::safeguards::lost_resets::LostResets;
-use passquorum_sites_engine::configuration::safeguards::{
-    PlanContext, Safeguard, SafeguardPlan, inherit, loss_warnings,
-};
-use passquorum_sites_engine::configuration::save_warnings;
+use passquorum_sites_engine::configuration::safeguards::{PlanContext, Safeguard, SafeguardPlan, inherit};
 
 const PAGE: &str = "/admin/safeguards";
 
@@ -66,7 +64,7 @@ async fn rules_by_location_ask_for_inside_networks() {
     for (network, is_advised) in [(Some("10.0.0.0/8"), false), (None, true), (Some("0.0.0.0/0"), true)] {
         let mut next = config(&world);
         next.general.inside_networks = network.iter().map(|text| text.parse().unwrap()).collect();
-        let review = save_warnings::warnings(&world.ports(), &config(&world), &next).await;
+        let review = plans::warnings(&world.ports(), &config(&world), &next).await;
         let audit =
             AttackPathAnalysis::new(&next, FeatureLevel::CURRENT, world.clock.now()).audit(&next.policies[0]);
         world.consensus.configure(ConfigChange::SetGeneral(next.general));
@@ -84,16 +82,17 @@ async fn a_new_rule_for_outside_asks_for_inside_networks_once() {
     let mut next = current.clone();
     next.policies[0].safeguards.outside_methods = Some(3);
     for (before, is_advised) in [(&current, true), (&next, false)] {
-        let review = save_warnings::warnings(&world.ports(), before, &next).await;
+        let review = plans::warnings(&world.ports(), before, &next).await;
         assert_eq!(review.concat().contains("No company networks are listed"), is_advised, "{review:?}");
     }
 }
 
 #[tokio::test]
-async fn the_review_says_that_questions_stop_working_outside() {
+async fn the_review_says_that_questions_stop_working() {
     let world = world(PolicyPreset::Classic);
-    let review = save_warnings::warnings(&world.ports(), &config(&world), &plan(&world).next).await.concat();
-    assert!(review.contains("can no longer reset from outside"), "{review}");
+    crate::browser::register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
+    let review = plans::warnings(&world.ports(), &config(&world), &plan(&world).next).await.concat();
+    assert!(review.contains("once questions have stopped working: EXAMPLE\\alice"), "{review}");
 }
 
 #[tokio::test]
@@ -218,8 +217,8 @@ async fn numbers_stay_off_where_every_reset_needs_approval() {
     assert!(
         Safeguard::ALL.iter().any(|safeguard| safeguard.name == "verify-callers" && safeguard.is_on(&strict))
     );
-    let review = save_warnings::warnings(&world.ports(), &strict, &with_numbers).await.concat();
-    assert!(review.contains("no longer requires approval for every reset"), "{review}");
+    let review = plans::warnings(&world.ports(), &strict, &with_numbers).await.concat();
+    assert!(review.contains("no longer needs approval every time"), "{review}");
 }
 
 /// Every safeguard is on, except the one that would end the administrator's session.
@@ -235,14 +234,15 @@ fn guarded_world() -> World {
 
 #[tokio::test]
 async fn each_safeguard_turns_off_alone_and_with_a_warning() {
-    let all_on = plan(&guarded_world()).next;
+    let world = guarded_world();
+    let all_on = plan(&world).next;
     for safeguard in Safeguard::ALL {
         let mut next = all_on.clone();
         safeguard.turn_off(&mut next);
         for other in Safeguard::ALL {
             assert_eq!(other.is_on(&next), other.name != safeguard.name, "{}", safeguard.name);
         }
-        assert!(loss_warnings(&all_on, &next).concat().contains(safeguard.title), "{}", safeguard.name);
+        assert_ne!(plans::warnings(&world.ports(), &all_on, &next).await, [""; 0], "{}", safeguard.name);
         all_on.with_change(ConfigChange::Replace(Box::new(next))).unwrap();
     }
 }
@@ -258,7 +258,7 @@ async fn turning_off_needs_a_review_and_a_recent_sign_in_and_alerts_the_administ
     root.submit(PAGE, &[("revision", revision.as_str()), ("stage", "confirmed")]).await;
     let review =
         root.submit(PAGE, &[("revision", revision.as_str()), ("was.second-person", "on")]).await.html;
-    assert!(review.contains("(second-person)") && review.contains("Check your changes"), "{review}");
+    assert!(review.contains("needs no approval") && review.contains("Check your changes"), "{review}");
     world.clock.forward(Span::minutes(10));
     assert_eq!(send(&mut root, PAGE, &fields).await.status, StatusCode::UNAUTHORIZED);
     assert_eq!(config(&world), before);
@@ -268,7 +268,7 @@ async fn turning_off_needs_a_review_and_a_recent_sign_in_and_alerts_the_administ
     fields.retain(|(name, _)| name != "second-person");
     send(&mut root, PAGE, &fields).await;
     assert_eq!(names_off(&world), ["second-person", "staff-second-factor"]);
-    assert!(letters(&world).iter().any(|email| email.text.contains("second-person")));
+    assert!(letters(&world).iter().any(|email| email.text.contains("needs no approval")));
 }
 
 #[tokio::test]
@@ -283,10 +283,10 @@ async fn a_new_policy_gets_the_safeguards_that_are_on_or_a_warning() {
     send(&mut root, "/admin/policies/00000000-0000-0000-0000-000000000777", &fields).await;
     assert_eq!(names_off(&world), ["staff-second-factor"]);
     let mut next = config(&world);
-    assert!(loss_warnings(&before, &next).is_empty());
+    assert!(!plans::warnings(&world.ports(), &before, &next).await.concat().contains("lacks"));
     next.policies[1].safeguards.approvers.clear();
-    let warning = loss_warnings(&before, &next).concat();
-    assert!(warning.contains("Second lacks") && warning.contains("(second-person)."), "{warning}");
+    let warning = plans::warnings(&world.ports(), &before, &next).await.concat();
+    assert!(warning.contains("NAME for second-person: policy Second."), "{warning}");
 }
 
 #[tokio::test]
@@ -331,7 +331,7 @@ async fn the_review_names_what_undoes_a_ban_on_helpdesk_resets() {
     for (before, after, text) in
         [(&allowed, &banned, "can still assign"), (&banned, &allowed, "forbids that today")]
     {
-        assert!(save_warnings::warnings(&world.ports(), before, after).await.concat().contains(text));
-        assert!(!save_warnings::warnings(&world.ports(), after, after).await.concat().contains(text));
+        assert!(plans::warnings(&world.ports(), before, after).await.concat().contains(text));
+        assert!(!plans::warnings(&world.ports(), after, after).await.concat().contains(text));
     }
 }

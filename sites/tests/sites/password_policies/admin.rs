@@ -199,11 +199,8 @@ async fn a_new_policy_begins_with_the_rules_in_force_and_what_it_weakens_or_hide
     let mut next = (*current).clone();
     let only_words = serde_json::from_value(policy(3, "on", &[], &[])).unwrap();
     next.general.passwords.policies.insert(0, only_words);
-    let warnings =
-        passquorum_sites_engine::configuration::save_warnings::warnings(&world.ports(), &current, &next)
-            .await;
-    for expected in ["Their minimum length falls from 14 to that of the domain.", "Policy 1 reaches no user"]
-    {
+    let warnings = crate::plans::warnings(&world.ports(), &current, &next).await;
+    for expected in ["The minimum length falls from 14 to that of the domain", "Policy 1 reaches no user"] {
         assert!(warnings.iter().any(|warning| warning.contains(expected)), "{warnings:?}");
     }
     assert!(!warnings.iter().any(|warning| warning.contains("Policy 2 reaches")), "it was so before");

@@ -59,8 +59,11 @@ async fn a_shorter_retention_is_counted_and_waits() {
     let current = RealmConfig::clone(world.consensus.state().config().unwrap());
     let mut next = current.clone();
     next.general.history.retention_days = 30;
-    let plan = ChangePlan::between(&world.ports(), &current, &next, |_, _| String::new()).await;
-    assert!(plan.warnings.concat().contains(". 2 records are older"), "{:?}", plan.warnings);
+    let ChangePlan { warnings, notes, .. } = crate::plans::plan(&world.ports(), &current, &next).await;
+    assert!(
+        warnings[0].contains("from 400 to 30 days") && notes[0].starts_with("2 records"),
+        "{warnings:?} {notes:?}"
+    );
     for days in [30, 10] {
         configure(&world, |general| general.history.retention_days = days);
     }

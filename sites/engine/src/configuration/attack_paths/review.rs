@@ -3,87 +3,79 @@
 use super::routing::{AssignmentSearch, PolicyAssignment};
 use super::user_class::{ClassTraits, UserClass};
 use super::{AttackPath, AttackPathAnalysis};
-use passquorum_domain::config::{DomainConnection, RealmConfig};
+use crate::configuration::judgement::people::Role;
+use crate::configuration::merged_warnings::MergedWarnings;
+use passquorum_domain::config::RealmConfig;
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::time::Timestamp;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
-const TOO_COMPLEX_WARNING: &str = "The scopes have too many combinations, so it is unknown whether users move to a weaker policy. Check some users with passquorum policy explain.";
+const TOO_COMPLEX_WARNING: &str = "The scopes have too many combinations, so it is unknown whether users move to a weaker policy. Check some users with passquorum policy explain";
 
-/// Warns of new ways in that take no more than a user's weakest one before: once for each policy and kind of account.
-#[must_use]
-pub fn warnings(
+/// Warns of each new way in that no old one covers, with the policies and kinds of account that get it.
+pub fn add_new_paths(
+    warnings: &mut MergedWarnings,
     current: &RealmConfig,
     next: &RealmConfig,
     level: FeatureLevel,
     now: Timestamp,
-) -> Vec<String> {
+) {
+    let current = &without_removed_roles(current, next);
     let mut old_analysis = AttackPathAnalysis::new(current, level, now);
     let mut new_analysis = AttackPathAnalysis::new(next, level, now);
     let mut search = AssignmentSearch::default();
-    let mut warned = BTreeSet::new();
-    let mut warnings = removed_protected_groups(current, next);
-    let mut is_complete = true;
+    let (mut warned, mut sentences) = (BTreeSet::new(), BTreeMap::new());
     for class in &distinct_classes(current, next) {
         for transition in PolicyTransition::candidates(current, next, class) {
+            // Each with whether it leads to users without a strong method, and with one.
+            let mut new_paths = BTreeMap::new();
             for has_factor in [false, true] {
-                let key = (transition.policy.id, transition.is_staff(), has_factor);
-                if warned.contains(&key) {
-                    continue;
-                }
                 let old_paths = assignment_paths(&mut old_analysis, transition.before, class, has_factor);
-                let new_paths = assignment_paths(&mut new_analysis, transition.after, class, has_factor);
-                let Some(path) = new_paths.iter().find(|path| transition.is_weaker(path, &old_paths)) else {
-                    continue;
-                };
-                let is_possible = search.is_satisfiable(class, &[transition.after, transition.before]);
-                is_complete &= is_possible.is_some();
-                if is_possible.unwrap_or_else(|| transition.keeps_policy()) {
-                    warned.insert(key);
-                    warnings.push(transition.describe(path, has_factor));
+                for path in assignment_paths(&mut new_analysis, transition.after, class, has_factor) {
+                    let key = (transition.policy.id, transition.is_staff(), path.describe_needs());
+                    if !warned.contains(&key) && transition.is_new(&path, &old_paths) {
+                        new_paths.entry(key).or_insert((path, Vec::new())).1.push(has_factor);
+                    }
                 }
+            }
+            if new_paths.is_empty() {
+                continue;
+            }
+            let is_possible = search.is_satisfiable(class, &[transition.after, transition.before]);
+            if is_possible.is_none() {
+                warnings.add(TOO_COMPLEX_WARNING, "");
+            }
+            if !is_possible.unwrap_or_else(|| transition.keeps_policy()) {
+                continue;
+            }
+            for (key, (path, has_factor)) in new_paths {
+                let sentence = sentences.entry(path.describe_needs()).or_insert_with(|| {
+                    format!("There is a new way in, for which an attacker needs only {}", path.describe())
+                });
+                warnings.add(sentence, &transition.describe(&has_factor));
+                warned.insert(key);
             }
         }
     }
-    warnings.extend((!is_complete).then(|| TOO_COMPLEX_WARNING.to_owned()));
-    warnings
 }
 
-/// The analysis cannot see these: the members leave the class of protected accounts.
-fn removed_protected_groups(current: &RealmConfig, next: &RealmConfig) -> Vec<String> {
-    let mut warnings = Vec::new();
-    for connection in &next.connections {
-        let Some(before) = current.connection(connection.id).and_then(DomainConnection::ldaps) else {
-            continue;
-        };
-        let Some(after) = connection.ldaps() else { continue };
-        let removed = before
-            .protected_groups
-            .iter()
-            .filter(|group| !after.protected_groups.iter().any(|other| other.is_same(group)));
-        warnings.extend(removed.map(|group| {
-            format!(
-                "The connection {} no longer protects the members of {group}. Policies, operators and connected systems may treat them as ordinary users.",
-                connection.alias
-            )
-        }));
+/// Whoever loses a role has an account that is worth less, and may be protected like any other.
+fn without_removed_roles(current: &RealmConfig, next: &RealmConfig) -> RealmConfig {
+    let old_roles = Role::of_groups(current);
+    let new_roles = Role::of_groups(next);
+    let mut reduced = current.clone();
+    let is_held =
+        |(group, role): &(_, Role)| old_roles.iter().any(|old| old.0 == *group && old.1.includes(*role));
+    if new_roles.iter().all(is_held) {
+        reduced.administrators.clone_from(&next.administrators);
+        reduced.helpdesk.clone_from(&next.helpdesk);
+        for policy in &mut reduced.policies {
+            let groups = next.policy(policy.id).map(|policy| policy.helpdesk.groups.clone());
+            policy.helpdesk.groups = groups.unwrap_or_default();
+        }
     }
-    warnings
-}
-
-/// Whether the change can move an ordinary user from one policy to another.
-pub(crate) fn moves_users(
-    current: &RealmConfig,
-    from: &ManagementPolicy,
-    next: &RealmConfig,
-    to: &ManagementPolicy,
-) -> bool {
-    let traits = ClassTraits::default();
-    let before = PolicyAssignment { config: current, policy: Some(from), traits };
-    let after = PolicyAssignment { config: next, policy: Some(to), traits };
-    !keeps_scopes(before, after)
-        && AssignmentSearch::default().is_satisfiable(&UserClass::default(), &[after, before]).unwrap_or(true)
+    reduced
 }
 
 /// Users of one class, with the policy that serves them before a change and the one after it.
@@ -131,32 +123,21 @@ impl<'c> PolicyTransition<'c> {
         self.after.traits.is_privileged && !self.class.is_protected
     }
 
-    fn is_weaker(&self, path: &AttackPath, old_paths: &[AttackPath]) -> bool {
-        if self.before.policy.is_none() {
-            return path.weak;
-        }
-        // A user's own method is cheaper than two people, and must not hide that the second one is gone.
-        if path.needs.contains(&super::AttackAsset::ApproverPassword) {
-            return !old_paths
-                .iter()
-                .any(|old| old.through == path.through && old.needs.is_subset(&path.needs));
-        }
-        // Not every user has a namesake, so a way through one does not excuse a way of their own.
-        old_paths.iter().filter(|old| old.through.is_none() || path.through.is_some()).all(|old| {
-            let is_known =
-                old.through.is_some() == path.through.is_some() && old.needs.is_subset(&path.needs);
-            !is_known && path.cost() <= old.cost()
-        })
+    /// The comparison of people names the users who had no policy, so only their weak ways count here.
+    fn is_new(&self, path: &AttackPath, old_paths: &[AttackPath]) -> bool {
+        // Not every user has a namesake, so a way through one and a way of their own do not cover each other.
+        let covers = |old: &AttackPath| {
+            old.through.is_some() == path.through.is_some() && old.needs.is_subset(&path.needs)
+        };
+        if self.before.policy.is_none() { path.weak } else { !old_paths.iter().any(covers) }
     }
 
-    fn describe(&self, path: &AttackPath, has_factor: bool) -> String {
+    fn describe(&self, has_factor: &[bool]) -> String {
         let name = &self.policy.name;
-        let subject = match self.before.policy {
-            Some(_) if self.keeps_policy() => format!("The policy {name}"),
-            Some(origin) => {
-                format!("The protection of users who move from the policy {} to {name}", origin.name)
-            }
-            None => format!("The protection of users whom the policy {name} begins to serve"),
+        let place = match self.before.policy {
+            Some(_) if self.keeps_policy() => format!("in the policy {name}"),
+            Some(origin) => format!("who move from the policy {} to {name}", origin.name),
+            None => format!("whom the policy {name} begins to serve"),
         };
         let users = match &self.class.group {
             _ if self.is_staff() => "staff".to_owned(),
@@ -164,8 +145,12 @@ impl<'c> PolicyTransition<'c> {
             Some(group) => format!("members of {}", group.group),
             None => "users".to_owned(),
         };
-        let factor = if has_factor { "with a strong method" } else { "without a strong method" };
-        format!("{subject} gets weaker. For {users} {factor}, an attacker needs only {}.", path.describe())
+        let factor = match has_factor {
+            [true] => " with a strong method",
+            [false] => " without a strong method",
+            _ => "",
+        };
+        format!("{users}{factor} {place}")
     }
 }
 

@@ -1,0 +1,202 @@
+//! The harmful changes of the general settings.
+
+use super::Comparison;
+use super::policies::other_url;
+use super::rules::*;
+use passquorum_domain::config::attempts::AttemptSettings;
+use passquorum_domain::config::languages::LanguageSettings;
+use passquorum_domain::config::schedule::{Schedule, TaskKind};
+use passquorum_domain::config::{
+    AccentColours, Branding, GeneralSettings, HistoryDatabase, HistorySettings, LogonIdentifier,
+    LogonSettings, OfflineSettings, PersonSearch, ReportSettings,
+};
+use passquorum_domain::email::{EmailAddress, EmailSettings, EmailText, SmtpSecurity, SmtpServer};
+use passquorum_domain::types::address::IpNetwork;
+use passquorum_domain::webhook::{EventGroup, Webhook};
+use std::collections::{BTreeMap, BTreeSet};
+
+const LOCKOUT_ATTACKS: &str = "A stranger's guesses can lock more people out";
+const MORE_SHOWN: &str = "Visitors can see more about users";
+const OTHER_LOGON_NAME: &str = "Users must enter another name";
+const OTHER_RECEIVER: &str = "Audit records go to another receiver";
+const FEWER_RECORDS: &str = "A receiver gets fewer audit records";
+const OTHER_DATABASE: &str = "The history moves to another database";
+
+items! {
+    EmailAddress: |address| address, address;
+    SmtpServer: |server| (&server.host, server.port), format!("mail server {}", server.host);
+    EmailText: |text| (text.template, &text.language), "";
+    Webhook: |webhook| webhook.id, format!("webhook {}", webhook.name);
+}
+
+declare! {
+    GeneralSettings {
+        organisation: harmless;
+        source_limit: parts_of("limit per IP address");
+        session: warn(higher, "An unfinished task stays open for longer");
+        mirror: warn(|before: &Option<_>, _| before.is_some(), "Logon-screen clients no longer find current settings");
+        monitors: warn(covers_more, "More hosts can read status and metrics without a token");
+        logging: harmless;
+        certificate_life: warn(higher, "The certificates of nodes are valid for longer");
+        email:
+            counted_if(unset),
+            warn(unset, "This removes every mail server, so the realm sends no more email"),
+            parts;
+        daily_tasks: harmless;
+        personal_data: warn(|before, after| (*after as u8) < (*before as u8), MORE_SHOWN);
+        logon: parts;
+        branding: parts;
+        webhooks: warn_of_added(OTHER_RECEIVER), warn_of_removed(FEWER_RECORDS), parts;
+        leavers: warn(gains, "Other users count as leavers, and lose their methods for good");
+        leaver_days: sooner_removal;
+        schedules: stopped_tasks;
+        factors: parts;
+        passwords: parts;
+        offline: parts;
+        reports: parts;
+        history: parts;
+        attempts: parts;
+        languages: parts;
+        inside_networks: counted, warn(
+            |before: &Vec<_>, after: &Vec<_>| !before.is_empty() && (after.is_empty() || covers_more(before, after)),
+            "The company networks grow, so more visitors count as internal",
+        );
+    }
+    EmailSettings {
+        servers: warn_of_added("Codes and links go through another mail server"), parts;
+        sender: harmless;
+        sender_name: harmless;
+        administrators: warn_of_removed("An address no longer gets the emails for administrators");
+        language: harmless;
+        texts: parts;
+        max_per_minute: harmless;
+        max_per_day: harmless;
+    }
+    SmtpServer {
+        host: harmless;
+        port: harmless;
+        security: warn(|_, after| *after == SmtpSecurity::None, "Codes and links are sent without encryption");
+        authorities: warn(trusts_more, OTHER_CAS);
+        login: harmless;
+    }
+    EmailText {
+        template: harmless;
+        language: harmless;
+        subject: harmless;
+        body: harmless;
+    }
+    LogonSettings {
+        list_domains: harmless;
+        identifier: warn(newly_set, OTHER_LOGON_NAME), warn(unset, OTHER_LOGON_NAME), parts;
+        search: warn(newly_set, MORE_SHOWN), parts;
+    }
+    LogonIdentifier {
+        attribute: warn(changed, OTHER_LOGON_NAME);
+        label: harmless;
+    }
+    PersonSearch {
+        max_results: warn(higher, MORE_SHOWN);
+        attributes: warn(gains, MORE_SHOWN);
+    }
+    Branding {
+        product: harmless;
+        logo: harmless;
+        dark_logo: harmless;
+        accent: parts;
+        help: harmless;
+        phone: harmless;
+        footer: harmless;
+    }
+    AccentColours {
+        light: harmless;
+        dark: harmless;
+    }
+    Webhook {
+        id: harmless;
+        name: harmless;
+        url: warn(changed, OTHER_RECEIVER);
+        secret: harmless;
+        events: warn(
+            |before, after: &BTreeSet<_>| !after.contains(&EventGroup::Everything) && loses(before, after),
+            FEWER_RECORDS,
+        );
+        authorities: warn(trusts_more, OTHER_CAS);
+        format: harmless;
+        details: warn(gains, "A receiver gets more personal data");
+        credential: harmless;
+        token_url: warn(is_set, OTHER_RECEIVER);
+        token_client: harmless;
+        token_scope: harmless;
+        line_feed: harmless;
+    }
+    OfflineSettings {
+        computers: warn_of_added("More computers accept an offline reset");
+        address: other_url;
+    }
+    ReportSettings {
+        mailed: harmless;
+        recipients: warn_of_added("Reports with users' names go to another address");
+        days: harmless;
+        allowance: harmless;
+    }
+    HistorySettings {
+        retention_days: shorter_history;
+        database: warn(newly_set, OTHER_DATABASE), warn(unset, OTHER_DATABASE), parts_of("history database");
+    }
+    HistoryDatabase {
+        address: warn(changed, OTHER_DATABASE);
+        name: warn(changed, OTHER_DATABASE);
+        user: harmless;
+        password: harmless;
+        authorities: warn(trusts_more, OTHER_CAS);
+        clear_text: warn(turned_on, "The history is sent without encryption");
+    }
+    AttemptSettings {
+        source_counts_only_failures: warn(turned_off, LOCKOUT_ATTACKS);
+        one_password_counter: warn(turned_off, LOCKOUT_ATTACKS);
+        staff_separate_counters: warn(turned_off, LOCKOUT_ATTACKS);
+        staff_max_failures: warn(limit_raised, "The sign-in of administrators and operators allows more guesses");
+    }
+    LanguageSettings {
+        offered: harmless;
+        texts: harmless;
+    }
+}
+
+fn covers_more<L: AsRef<[IpNetwork]>>(before: &L, after: &L) -> bool {
+    after.as_ref().iter().any(|network| {
+        let (first, last) = network.range();
+        !before.as_ref().iter().any(|old| old.contains(first) && old.contains(last))
+    })
+}
+
+fn sooner_removal(before: &Option<u16>, after: &Option<u16>, comparison: &mut Comparison<'_>) {
+    if let Some(days) = after.filter(|_| limit_raised(after, before)) {
+        let unit = if days == 1 { "day" } else { "days" };
+        comparison.warn(&format!(
+            "Accounts that stay disabled for {days} {unit} will lose their methods for good, also those of people on leave"
+        ));
+    } else {
+        comparison.warn("Leavers keep their methods for longer");
+    }
+}
+
+fn stopped_tasks(
+    before: &BTreeMap<TaskKind, Schedule>,
+    after: &BTreeMap<TaskKind, Schedule>,
+    comparison: &mut Comparison<'_>,
+) {
+    for (kind, schedule) in after {
+        if schedule.is_never() && !before.get(kind).is_some_and(|old| old.is_never()) {
+            comparison.warn_at(kind.name(), "A daily task no longer runs");
+        }
+    }
+}
+
+fn shorter_history(before: &u16, after: &u16, comparison: &mut Comparison<'_>) {
+    if after < before {
+        comparison.warn(&format!(
+            "This shortens the history from {before} to {after} days, so older records will be deleted for good"
+        ));
+    }
+}
