@@ -52,7 +52,7 @@ fn edit_policy(world: &World, edit: impl FnOnce(&mut ManagementPolicy)) {
     world.consensus.configure(ConfigChange::PutPolicy(Box::new(policy)));
 }
 
-fn set_steps(world: &World, kind: WorkflowKind, activities: Vec<Activity>) {
+pub(crate) fn set_steps(world: &World, kind: WorkflowKind, activities: Vec<Activity>) {
     edit_policy(world, |policy| {
         policy.workflows.iter_mut().find(|workflow| workflow.kind == kind).unwrap().activities = activities;
     });

@@ -190,13 +190,14 @@ impl EmailTemplate {
         }
     }
 
-    /// Whether it reports a new password, a passcode or a changed method to the user.
+    /// Whether it reports a new password, an unlock, a passcode or a changed method to the user.
     #[must_use]
     pub fn allows_objection(self) -> bool {
         matches!(
             self,
             Self::PasswordReset
                 | Self::PasswordChanged
+                | Self::AccountUnlocked
                 | Self::HelpdeskReset
                 | Self::PasscodeAssigned
                 | Self::PasscodeDelivery

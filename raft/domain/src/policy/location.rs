@@ -28,11 +28,11 @@ impl ManagementPolicy {
         Cow::Owned(policy)
     }
 
-    /// Whether users can take a workflow at this location. One that resets without the list would avoid what the list needs there.
+    /// Whether users can take a workflow at this location. One that resets or unlocks without the list would avoid what the list needs there.
     #[must_use]
     pub fn is_open(&self, workflow: &Workflow, location: Location) -> bool {
         self.allows_tasks_of(workflow, location)
-            && !(self.requires_more(location) && resets_without_list(workflow))
+            && !(self.requires_more(location) && recovers_without_list(workflow))
     }
 
     /// Whether neither the workflow's kind nor any task that its steps perform is closed at this location.
@@ -79,11 +79,11 @@ fn performed_tasks(workflow: &Workflow) -> Vec<WorkflowKind> {
     tasks
 }
 
-fn resets_without_list(workflow: &Workflow) -> bool {
+fn recovers_without_list(workflow: &Workflow) -> bool {
     let mut unguarded = workflow.activities.iter().take_while(|step| {
         !matches!(step, Activity::AuthenticateWithPolicyMethods(_) | Activity::AuthenticateWithPasscode(_))
     });
-    unguarded.any(|step| matches!(step, Activity::ResetPassword(_)))
+    unguarded.any(|step| matches!(step, Activity::ResetPassword(_) | Activity::UnlockAccount(_)))
 }
 
 impl AuthenticationMethod {

@@ -4,7 +4,7 @@ use super::*;
 use crate::browser::{ANSWERS, register};
 use crate::perimeter::Wire;
 use passquorum_domain::policy::safeguards::{ApproverKind, Location};
-use passquorum_domain::policy::workflow::WorkflowKind;
+use passquorum_domain::policy::workflow::{Activity, UnlockAccount, WorkflowKind};
 use passquorum_domain::ports::Clock as _;
 use passquorum_domain::projections::findings::FindingCode;
 use passquorum_domain::state::audit::AuditEvent;
@@ -219,6 +219,20 @@ async fn a_closed_task_refuses_every_name_and_every_step() {
     browser.node = outside(&world).node;
     assert!(browser.post(STEP, &[]).await.html.contains(CLOSED));
     assert_eq!(refusal_count(&world), 3);
+}
+
+#[tokio::test]
+async fn an_unlock_with_its_own_method_is_closed_where_two_are_needed() {
+    let world = world(PolicyPreset::Standard);
+    let is_closed =
+        async || start(&mut outside(&world), "unlock-account", "alice").await.html.contains(CLOSED);
+    edit_policy(&world, |policy| policy.safeguards.outside_methods = Some(2));
+    assert!(!is_closed().await, "it uses the policy's methods");
+    let steps = vec![crate::services::proof("app"), Activity::UnlockAccount(UnlockAccount::default())];
+    crate::guards::set_steps(&world, WorkflowKind::UnlockAccount, steps);
+    assert!(is_closed().await);
+    edit_policy(&world, |policy| policy.safeguards.outside_methods = None);
+    assert!(!is_closed().await);
 }
 
 #[tokio::test]
