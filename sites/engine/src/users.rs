@@ -107,6 +107,14 @@ impl DirectoryMatches {
         self.iter().any(is_access_account)
     }
 
+    /// A record that shows the account closed, or else the one with the newest password. A domain controller may lag behind another.
+    pub(crate) fn strictest_record(&self) -> &UserRecord {
+        let records = self.iter().map(|matched| &*matched.record);
+        records
+            .max_by_key(|record| (record.status.is_closed(), record.password_set))
+            .unwrap_or(&self.first.record)
+    }
+
     pub fn user(&self) -> &UserRef {
         &self.first.record.user
     }

@@ -37,6 +37,8 @@ struct AdminUserPage {
     explanation: Option<PolicyExplanation>,
     records: Option<(Vec<CredentialSummary>, UserHistory)>,
     objection: Option<OpenObjection>,
+    /// The names of the API tokens that the user has made, directly or through others.
+    tokens: Vec<String>,
     is_own_account: bool,
 }
 
@@ -92,6 +94,7 @@ impl AdminUserPage {
             explanation: None,
             records: None,
             objection: None,
+            tokens: Vec::new(),
             is_own_account: false,
         })
     }
@@ -174,8 +177,11 @@ async fn render_user(
             DEFAULT_HISTORY_ROWS,
         )
         .await;
-        page.records = Some((credentials::list(ports, &ports.consensus.local_state(), subject), events));
-        page.objection = OpenObjection::read(&ports.consensus.local_state(), subject, ports.now());
+        let state = ports.consensus.local_state();
+        page.records = Some((credentials::list(ports, &state, subject), events));
+        page.objection = OpenObjection::read(&state, subject, ports.now());
+        let tokens = state.api_tokens().filter(|token| state.token_creator(token.id) == Some(subject));
+        page.tokens = tokens.map(|token| token.name.clone()).collect();
         page.is_own_account = subject == context.staff.subject;
     } else if let Some(PolicyExplanation::One { verdict, .. }) = &mut page.explanation {
         verdict.invitation = None;

@@ -338,6 +338,7 @@ async fn both_releases_apply_the_commands_and_settings_of_the_old_level() {
     let mut site = Site::of_the_release_before().await;
     site.change(2, &site.new.clone()).await;
     audit_facts::check_sign_ins(&site, 2).await;
+    commands::check_tokens(&site, 2, 3).await;
     commands::check_results(&site, 2, 3).await;
     settings::check_results(&site, 2, 3).await;
     statistics::check_count(&site, 2, 3).await;

@@ -1,7 +1,7 @@
 //! Grants, and the methods and people that each rests on. `RealmState::basis_holds` decides whether they are still trusted.
 
 use super::credential::{Credential, CredentialKind};
-use super::revocation::RevocationMark;
+use super::revocation::{PasswordDate, RevocationMark};
 use super::session::SessionId;
 use crate::types::ids::{ConnectionId, CredentialId, KeyedHash, PolicyId};
 use crate::types::time::Timestamp;
@@ -13,6 +13,7 @@ use std::collections::{BTreeMap, BTreeSet};
 pub enum GrantKind {
     /// A run that has passed a proof.
     Run,
+    /// A session of staff, or their sign-in while it waits for a factor or registers one.
     Session,
     /// An operator's verification of a caller.
     Verification,
@@ -22,10 +23,12 @@ pub enum GrantKind {
     Passcode,
     /// A link for a first password.
     Link,
+    /// An API token or an unused join token.
+    Token,
 }
 
 impl GrantKind {
-    pub const ALL: [Self; 7] = [
+    pub const ALL: [Self; 8] = [
         Self::Run,
         Self::Session,
         Self::Verification,
@@ -33,6 +36,7 @@ impl GrantKind {
         Self::Approval,
         Self::Passcode,
         Self::Link,
+        Self::Token,
     ];
 }
 
@@ -69,6 +73,16 @@ pub struct Party {
     /// Their last revocation at that time.
     pub mark: RevocationMark,
     pub methods: BTreeSet<MethodId>,
+    /// Their password at that time, if a new one ends the grant. The state has it from feature level 11 on.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub password: Option<PasswordDate>,
+}
+
+/// The administrator who made a token, or the first token of its chain, and when.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct TokenRoot {
+    pub person: KeyedHash,
+    pub at: Timestamp,
 }
 
 /// Somebody who vouches for the user: an operator, an administrator or an approver.
@@ -114,11 +128,24 @@ pub struct Basis {
     /// The last audit record before a grant from below feature level 10, where only the audit records losses of trust.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub audit_seq: Option<u64>,
+    /// The root of the token that is or made the grant, from feature level 11 on.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub token_root: Option<TokenRoot>,
+}
+
+impl Basis {
+    /// The basis of a run or a sign-in. It inherits whoever is behind the passcode or link that it has `spent`.
+    #[must_use]
+    pub fn of_run(user: Party, run: SessionId, spent: Option<&Self>) -> Self {
+        let (sponsors, token_root) =
+            spent.map(|spent| (spent.sponsors.clone(), spent.token_root)).unwrap_or_default();
+        Self { sponsors, token_root, was_enabled: true, run: Some(run), ..user.into() }
+    }
 }
 
 impl From<Party> for Basis {
     fn from(user: Party) -> Self {
-        Self { user, sponsors: Vec::new(), was_enabled: false, run: None, audit_seq: None }
+        Self { user, sponsors: Vec::new(), was_enabled: false, run: None, audit_seq: None, token_root: None }
     }
 }
 

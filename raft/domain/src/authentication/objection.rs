@@ -76,6 +76,9 @@ pub struct ObjectionRecord {
     /// When the last link expires that a recovery with an approved passcode can cause.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) recovery_links_until: Option<Timestamp>,
+    /// The names of the API tokens that the objection has revoked, from feature level 11 on.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub(crate) revoked_tokens: Vec<String>,
 }
 
 impl ObjectionRecord {

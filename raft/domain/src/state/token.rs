@@ -1,5 +1,6 @@
 //! Join tokens and API tokens. The cluster keeps a keyed hash of the secret, never the secret.
 
+use crate::authentication::grant::TokenRoot;
 use crate::state::audit::Actor;
 use crate::state::instance::NodeRole;
 use crate::types::feature_level::FeatureLevel;
@@ -38,6 +39,12 @@ pub struct TokenRecord {
     /// Whether the account behind an API token is disabled or missing. Kept from feature level 10 on.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub creator_left: bool,
+    /// This field and the next outlast the revocation of the token's maker. Kept from feature level 11 on.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub root: Option<TokenRoot>,
+    /// The tokens that led to this one, and were not revoked when it was made.
+    #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
+    pub ancestors: BTreeSet<ApiTokenId>,
 }
 
 impl TokenRecord {

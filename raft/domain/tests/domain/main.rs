@@ -38,6 +38,8 @@ mod standing;
 #[cfg(test)]
 mod tenth_level;
 #[cfg(test)]
+mod tokens;
+#[cfg(test)]
 mod touched_cells;
 #[cfg(test)]
 mod webhooks;

@@ -3,18 +3,16 @@
 use super::accounts::AccountListing;
 use crate::error::AppError;
 use crate::ports::Ports;
-use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::Action;
 use passquorum_domain::state::daily_task::{DailyTask, TaskStep};
 use passquorum_domain::types::feature_level::FeatureLevel;
-use passquorum_domain::types::ids::{ApiTokenId, KeyedHash};
 
 pub(super) async fn mark_tokens(ports: &Ports) -> Result<(), AppError> {
     let state = ports.consensus.local_state();
     let Some(config) = state.config() else { return Ok(()) };
     let creators: Vec<_> =
-        state.api_tokens().filter_map(|token| Some((token.id, find_creator(&state, token.id)?))).collect();
+        state.api_tokens().filter_map(|token| Some((token.id, state.token_creator(token.id)?))).collect();
     if creators.is_empty() || state.level() < FeatureLevel::TENTH {
         return Ok(());
     }
@@ -27,17 +25,4 @@ pub(super) async fn mark_tokens(ports: &Ports) -> Result<(), AppError> {
         }
     }
     Ok(())
-}
-
-/// The administrator who created a token, directly or through other tokens.
-fn find_creator(state: &RealmState, mut id: ApiTokenId) -> Option<KeyedHash> {
-    // No chain is longer than the list of tokens.
-    for _ in state.api_tokens() {
-        match state.api_token_record(id)?.made_by.as_ref()? {
-            Actor::Administrator(subject) => return Some(*subject),
-            Actor::ApiToken(parent) => id = *parent,
-            _ => return None,
-        }
-    }
-    None
 }

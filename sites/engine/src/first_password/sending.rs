@@ -94,7 +94,7 @@ pub struct LinkSender {
     pub request: RequestId,
     /// The note for the audit, which gets the address too.
     pub note: String,
-    /// None for a program, whose links outlast its token.
+    /// None for a program, whose links rest on the root of its token.
     pub basis: Option<Basis>,
 }
 

@@ -259,7 +259,12 @@ async fn find_verification(
         && let Some((until, proof)) =
             caller::find_proof(context, &status.policy, subject, status.is_privileged())
     {
-        let basis = proof.basis.unwrap_or_else(|| state.basis_of(GrantKind::Verification, subject));
+        let mut basis = proof.basis.unwrap_or_else(|| state.basis_of(GrantKind::Verification, subject));
+        for operator in
+            basis.sponsors.iter_mut().filter(|sponsor| sponsor.party.person == context.staff.subject)
+        {
+            operator.role = status.basis.sponsors.first().and_then(|present| present.role);
+        }
         verified = grants::holds(ports, state, GrantKind::Verification, &basis, &status.record)
             .await?
             .then_some((until, basis));

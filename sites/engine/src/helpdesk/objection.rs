@@ -1,11 +1,11 @@
 //! What staff see of a user's "This was not me".
 
 use crate::locale::{Message, MessageKey};
+use crate::methods::suspension;
 use crate::profiles::disputed_profile::DisputedProfile;
 use crate::profiles::profile_store::StoredProfile;
 use passquorum_domain::authentication::grant::MethodId;
 use passquorum_domain::state::RealmState;
-use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::{CredentialId, KeyedHash};
 use passquorum_domain::types::time::Timestamp;
 use serde::Serialize;
@@ -55,7 +55,7 @@ impl ObjectionStatus {
         let is_open = state.has_open_objection(subject, now);
         Some(Self {
             outside_methods: suspended.iter().filter_map(outside_method_name).collect(),
-            is_clearable: is_open && state.level() >= FeatureLevel::TENTH,
+            is_clearable: suspension::is_clearable(state, subject, now),
             at: objection.at,
             notified_at: objection.notified_at,
             locked_until: objection.lock_end(now),
@@ -96,6 +96,7 @@ pub struct OpenObjection {
     pub profile: DisputedProfile,
     /// The names of the suspended methods that the realm cannot remove.
     pub other_methods: Vec<Message>,
+    pub revoked_tokens: Vec<String>,
 }
 
 impl OpenObjection {
@@ -108,6 +109,7 @@ impl OpenObjection {
                 .with("at", objection.at)
                 .with("notice", objection.notified_at),
             profile: DisputedProfile::from_state(state, subject),
+            revoked_tokens: state.disputed_tokens(subject).to_vec(),
             other_methods: state.suspended_methods(subject).iter().filter_map(outside_method_name).collect(),
         })
     }

@@ -43,7 +43,7 @@ pub(super) async fn mark_verified(
     if method == VerificationMethod::Questions {
         basis.user.methods = [MethodId::Answers].into();
     }
-    // Each request checks the operator's role anyway, and a cookie must stay small.
+    // A cookie must stay small, so each request adds the operator's role again.
     basis.sponsors.truncate(1);
     basis.sponsors.iter_mut().for_each(|operator| operator.role = None);
     let payload: (Timestamp, VerificationProof) = (

@@ -7,16 +7,24 @@ use crate::users;
 use crate::users::roles::{GroupMember, may_help};
 use crate::visitor::session::StaffSession;
 use passquorum_domain::authentication::grant::{
-    Basis, GrantKind, MaskedAccount, Party, Sponsor, SponsorRole, StaffAccount,
+    Basis, GrantKind, MaskedAccount, MethodId, Party, Sponsor, SponsorRole, StaffAccount,
 };
+use passquorum_domain::authentication::revocation::PasswordDate;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::directory::{ObjectGuid, UserRecord, UserRef};
+use passquorum_domain::ports::DirectoryError;
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::{Actor, Site};
-use passquorum_domain::state::outcome::Rejection;
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::{KeyedHash, PolicyId};
 use passquorum_domain::types::sealed::KeyPurpose;
+use passquorum_domain::types::time::Timestamp;
+use std::collections::BTreeSet;
+use std::time::Duration;
+use tokio::time::timeout;
+
+/// A grant is refused also without a quorum, so the revocation must not hold up the answer.
+const REVOCATION_TIMEOUT: Duration = Duration::from_secs(1);
 
 /// `account` is the user's. If the directory cannot be reached, this fails and ends nothing.
 pub(crate) async fn holds(
@@ -25,24 +33,34 @@ pub(crate) async fn holds(
     kind: GrantKind,
     basis: &Basis,
     account: &UserRecord,
-) -> Result<bool, AppError> {
-    if !state.basis_holds(kind, basis) {
+) -> Result<bool, DirectoryError> {
+    if !state.basis_holds(kind, basis) || has_new_password(&basis.user, account) {
         return Ok(false);
     }
     if basis.was_enabled && account.status.is_closed() {
-        // The grant stays void when the account is enabled again. Below feature level 10 a revocation does that only for runs.
-        if kind == GrantKind::Run || state.level() >= FeatureLevel::TENTH {
-            revocation::revoke_proofs(ports, &Actor::Realm, basis.user.person, None).await;
+        // Below feature level 10 a revocation keeps only runs and sessions void.
+        if matches!(kind, GrantKind::Run | GrantKind::Session) || state.level() >= FeatureLevel::TENTH {
+            end_grants(ports, &basis.user).await;
         }
         return Ok(false);
     }
-    let config = state.config().ok_or(Rejection::NoRealm)?;
+    let Some(config) = state.config() else { return Ok(false) };
     for sponsor in &basis.sponsors {
-        if !Box::pin(has_role(ports, config, sponsor, &account.user)).await? {
+        if !Box::pin(still_vouches(ports, config, sponsor, &account.user)).await? {
             return Ok(false);
         }
     }
     Ok(true)
+}
+
+fn has_new_password(party: &Party, account: &UserRecord) -> bool {
+    party.password.is_some_and(|date| date.is_replaced_by(PasswordDate { set: account.password_set }))
+}
+
+/// The grants that rest on a closed account stay void when it is enabled again.
+async fn end_grants(ports: &Ports, party: &Party) {
+    let _ = timeout(REVOCATION_TIMEOUT, revocation::revoke_proofs(ports, &Actor::Realm, party.person, None))
+        .await;
 }
 
 /// The same for the user's grant in the state.
@@ -52,32 +70,35 @@ pub(crate) async fn stored_grant_holds(
     kind: GrantKind,
     account: &UserRecord,
 ) -> Result<bool, AppError> {
-    holds(ports, state, kind, &state.basis_of(kind, users::subject(ports, &account.user)?), account).await
+    Ok(holds(ports, state, kind, &state.basis_of(kind, users::subject(ports, &account.user)?), account)
+        .await?)
 }
 
-async fn has_role(
+async fn still_vouches(
     ports: &Ports,
     config: &RealmConfig,
-    sponsor: &Sponsor,
+    Sponsor { party, role }: &Sponsor,
     user: &UserRef,
-) -> Result<bool, AppError> {
-    let person = sponsor.party.person;
-    let (staff, policy) = match sponsor.role {
+) -> Result<bool, DirectoryError> {
+    let (staff, policy) = match *role {
         None => return Ok(true),
         Some(SponsorRole::Manager) => {
-            let Some(manager) = find_manager(ports, user).await? else { return Ok(false) };
-            return Ok(users::subject(ports, &manager.user)? == person);
+            let manager = ports.directories.open(user.connection).await?.read_manager(user).await?;
+            return Ok(match manager {
+                Some(manager)
+                    if users::subject(ports, &manager.user).is_ok_and(|subject| subject == party.person) =>
+                {
+                    is_unchanged(ports, party, &manager).await
+                }
+                _ => false,
+            });
         }
         Some(SponsorRole::Operator(staff, policy)) => (staff, Some(policy)),
         Some(SponsorRole::Administrator(staff)) => (staff, None),
     };
-    let Some(matches) =
-        users::find_by_ref(ports, config, &unmask_account(ports, person, staff.account)?).await?
-    else {
-        return Ok(false);
-    };
-    if !matches.iter().all(|matched| is_active(&matched.record)) {
-        revocation::revoke_proofs(ports, &Actor::Realm, person, None).await;
+    let Ok(account) = unmask_account(ports, party.person, staff.account) else { return Ok(false) };
+    let Some(matches) = users::find_by_ref(ports, config, &account).await? else { return Ok(false) };
+    if !is_unchanged(ports, party, matches.strictest_record()).await {
         return Ok(false);
     }
     let member = GroupMember::absent(matches, staff.is_claimed);
@@ -86,6 +107,13 @@ async fn has_role(
         Some(None) => member.is_in(&config.helpdesk).await?,
         None => member.administrator_groups(config).await?.iter().any(|group| group.role.is_full()),
     })
+}
+
+async fn is_unchanged(ports: &Ports, party: &Party, account: &UserRecord) -> bool {
+    if !is_active(account) {
+        end_grants(ports, party).await;
+    }
+    is_active(account) && !has_new_password(party, account)
 }
 
 /// The user's manager, unless that account is disabled or has expired.
@@ -112,7 +140,20 @@ pub(crate) fn staff_sponsor(
         Some(policy) => SponsorRole::Operator(account, policy),
         None => SponsorRole::Administrator(account),
     };
-    Ok(Sponsor { party: Party { methods: staff.methods(), ..state.party(staff.subject) }, role: Some(role) })
+    Ok(new_sponsor(state, staff.subject, staff.methods(), staff.password_set, role))
+}
+
+/// Somebody who vouches now, and has passed these methods while their password had this date.
+pub(crate) fn new_sponsor(
+    state: &RealmState,
+    person: KeyedHash,
+    methods: BTreeSet<MethodId>,
+    password_set: Option<Timestamp>,
+    role: SponsorRole,
+) -> Sponsor {
+    // Programs of feature level 10 would store the basis without the date.
+    let password = (state.level() >= FeatureLevel::ELEVENTH).then_some(PasswordDate { set: password_set });
+    Sponsor { party: Party { methods, password, ..state.party(person) }, role: Some(role) }
 }
 
 pub(crate) fn mask_account(

@@ -4,14 +4,21 @@ use crate::error::AppError;
 use crate::locale::MessageKey;
 use crate::ports::Ports;
 use passquorum_domain::authentication::grant::MethodId;
+use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::{Actor, AuditEvent};
 use passquorum_domain::state::command::{Action, TrustChange};
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::KeyedHash;
+use passquorum_domain::types::time::Timestamp;
 
 /// Only a visitor who has passed the method reads it.
 pub(crate) const METHOD_SUSPENDED: MessageKey = MessageKey("method-suspended");
+
+/// Whether an operator who may unlock the user's self-service can clear an objection.
+pub(crate) fn is_clearable(state: &RealmState, subject: KeyedHash, now: Timestamp) -> bool {
+    state.has_open_objection(subject, now) && state.level() >= FeatureLevel::TENTH
+}
 
 /// Ends the lock of the user's objection, and lets all suspended methods work again. Below feature level 10 an operator cannot.
 pub(crate) async fn clear_objection(

@@ -9,16 +9,19 @@ use crate::ports::Ports;
 use crate::users;
 use crate::users::UserMatch;
 use crate::users::missing_groups::{self, MissingGroup};
+use crate::users::roles::GroupMember;
 use crate::users::standing::{self, PolicyDecision, SkipReason, UserStanding};
 use passquorum_domain::config::ObjectPurpose;
 use passquorum_domain::directory::{DistinguishedName, LoginName, UserRecord};
 use passquorum_domain::policy::scope::{RoleScope, ScopeDecision, ScopePart};
 use passquorum_domain::ports::logon_state::{AccountObstacles, ExpectedState};
+use passquorum_domain::state::audit::Site;
 use passquorum_domain::state::known_objects::KnownObjects;
 use passquorum_domain::state::outcome::Rejection;
 use passquorum_domain::types::ids::KeyedHash;
 use passquorum_domain::types::ids::PolicyId;
 use serde::Serialize;
+use std::collections::BTreeSet;
 
 /// The user with a name, and the decision of each policy.
 #[derive(Debug, Serialize)]
@@ -98,6 +101,8 @@ pub struct ExplainedAccount {
     pub record: UserRecord,
     pub subject: KeyedHash,
     pub password: PasswordDates,
+    /// The titles of the user's roles on both sites.
+    pub roles: BTreeSet<&'static str>,
 }
 
 #[derive(Debug, Serialize)]
@@ -183,8 +188,11 @@ pub async fn explain(ports: &Ports, name: &LoginName) -> Result<PolicyExplanatio
         UserMatch::Ambiguous => return Ok(PolicyExplanation::Several),
     };
     let mut serving = None;
-    let assessment = standing::assess(config, &matches).await?;
     let subject = users::subject(ports, matches.user())?;
+    let claimed = state.claimed_groups(subject, ports.now());
+    let member = GroupMember::absent(matches, !claimed.is_empty());
+    let matches = &member.matches;
+    let assessment = standing::assess(config, matches).await?;
     let mut missing = Vec::new();
     let mut namesakes = Vec::new();
     for matched in matches.iter() {
@@ -202,7 +210,11 @@ pub async fn explain(ports: &Ports, name: &LoginName) -> Result<PolicyExplanatio
         }
     }
     missing.retain(MissingGroup::hides_standing);
-    let claimed = state.claimed_groups(subject, ports.now());
+    let mut roles = BTreeSet::new();
+    if assessment.standing.is_staff() {
+        roles.extend(member.administrator_groups(config).await?.iter().map(|group| group.role.title()));
+        roles.extend(member.find_role_match(config, Site::Helpdesk).await?.map(|_| "operator"));
+    }
     let logon =
         matches.first.directory.logon_state(&matches.first.record.user, ExpectedState::default()).await;
     let may_enforce_change = !logon.as_ref().is_ok_and(|logon| logon.enforces_change == Some(false));
@@ -261,6 +273,7 @@ pub async fn explain(ports: &Ports, name: &LoginName) -> Result<PolicyExplanatio
         name: config.logon_name(record.user.connection, &record.account),
         record: UserRecord::clone(record),
         subject,
+        roles,
         password: PasswordDates::load(ports, config, matched, may_enforce_change).await?,
     });
     let domain = config.connection(record.user.connection).ok_or(Rejection::NotFound)?.alias.clone();

@@ -192,10 +192,7 @@ pub async fn remove(
         .await?;
     }
     // Each credential has had its own email. This takes the rest.
-    if selection == CredentialSelection::All
-        && !credentials.is_empty()
-        && ports.has_level(FeatureLevel::TENTH)
-    {
+    if selection == CredentialSelection::All && ports.has_level(FeatureLevel::TENTH) {
         removal::remove_stored(ports, actor, PersonRemoval::new(subject, Removal::Methods), &name).await?;
     }
     let disputed = DisputedProfile::from_state(&ports.consensus.local_state(), subject);

@@ -56,14 +56,13 @@ pub(crate) async fn verify_after_proof(context: &RunContext<'_>) -> Result<(), A
         return Ok(());
     }
     let account = context.read_account().await?;
-    let current = ProofBasis::new(initial_mark, &account);
     // A node of feature level 7 has dropped the basis.
-    let initial = basis.unwrap_or(current);
+    let initial = basis.unwrap_or_else(|| ProofBasis::new(initial_mark, &account));
+    let password = (!run_config.has_set_password).then_some(initial.password);
+    let user = Party { person: *hash, mark: initial_mark, methods: context.methods(), password };
     let basis = Basis {
-        sponsors: context.inherited_basis().map(|basis| basis.sponsors.clone()).unwrap_or_default(),
         was_enabled: !initial.is_disabled,
-        run: Some(progress.session_id(ports)?),
-        ..Party { person: *hash, mark: initial_mark, methods: context.methods() }.into()
+        ..Basis::of_run(user, progress.session_id(ports)?, context.inherited_basis())
     };
     // The request has read the state linearizably.
     if !grants::holds(ports, &ports.consensus.local_state(), GrantKind::Run, &basis, &account).await? {
@@ -74,11 +73,7 @@ pub(crate) async fn verify_after_proof(context: &RunContext<'_>) -> Result<(), A
     {
         return Err(closed_account_error(account.status));
     }
-    if initial.password.is_replaced_by(current.password) && !run_config.has_set_password {
-        Err(revoked_error())
-    } else {
-        Ok(())
-    }
+    Ok(())
 }
 
 /// Fails during the lock of an objection. A passcode passes it, so that somebody who reads the mailbox cannot keep the user out.

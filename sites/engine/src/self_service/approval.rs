@@ -9,7 +9,7 @@ use crate::run::{NextStep, RunContext, RunOutcome, RunProgress, StepCompletion, 
 use crate::users;
 use crate::visitor::FormData;
 use crate::visitor::step_form::{InputKind, StepButton, StepField, StepForm};
-use passquorum_domain::authentication::grant::{MethodId, Party, Sponsor, SponsorRole};
+use passquorum_domain::authentication::grant::{MethodId, SponsorRole};
 use passquorum_domain::policy::workflow::Factor;
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::approval::Approval;
@@ -58,16 +58,10 @@ pub(super) async fn submit(context: &RunContext<'_>, form: &FormData) -> Result<
     if decision == ApprovalDecision::Approve && !has_established_method(context, &state).await? {
         return Err(AppError::new(ErrorCode::Forbidden).with_message(WEAK_METHOD));
     }
-    let party = Party { methods: context.methods(), ..state.party(context.subject()) };
-    approval
-        .decide(
-            &context.app.ports,
-            Actor::User(context.subject()),
-            &name,
-            Sponsor { party, role: Some(SponsorRole::Manager) },
-            decision,
-        )
-        .await?;
+    let password_set = context.read_account().await?.password_set;
+    let manager =
+        grants::new_sponsor(&state, context.subject(), context.methods(), password_set, SponsorRole::Manager);
+    approval.decide(&context.app.ports, Actor::User(context.subject()), &name, manager, decision).await?;
     let completion = match decision {
         ApprovalDecision::Approve => StepCompletion::Passed,
         ApprovalDecision::Deny => StepCompletion::Unchanged,

@@ -43,7 +43,6 @@ use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::{KeyedHash, PolicyId};
 use passquorum_domain::types::sealed::KeyPurpose;
-use passquorum_domain::types::time::Timestamp;
 
 /// A user who has proved who they are.
 pub struct IdentifiedUser {
@@ -124,7 +123,7 @@ async fn build_session(
         (None, roles::operators_need_factor(config))
     };
     let subject = users::subject(ports, matches.user())?;
-    let password_set = password_last_set(matches);
+    let password_set = matches.strictest_record().password_set;
     let revocation = ports.consensus.local_state().revocation(subject).mark;
     let staff = StaffSession {
         site,
@@ -277,9 +276,4 @@ fn is_usable(matches: &DirectoryMatches) -> bool {
         disabled || expired || must_change_password
     };
     !matches.iter().any(is_unusable)
-}
-
-/// When the user's password was last set, as far as the queried domain controllers know.
-fn password_last_set(matches: &DirectoryMatches) -> Option<Timestamp> {
-    matches.iter().filter_map(|matched| matched.record.password_set).max()
 }

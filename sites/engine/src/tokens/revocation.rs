@@ -78,11 +78,11 @@ pub async fn revoke_join_token(ports: &Ports, actor: &Actor, id: JoinTokenId) ->
 
 /// Adds all descendants to `known`, and returns those that can be revoked.
 pub fn find_descendants(state: &RealmState, root: Uuid, known: &mut BTreeSet<Uuid>) -> Vec<DescendantToken> {
-    let creators = list_creators(state);
+    let ancestors = list_ancestors(state);
     let mut pending: Vec<Uuid> = known.iter().copied().chain([root]).collect();
     while let Some(parent) = pending.pop() {
-        for &(id, creator) in &creators {
-            if *creator == Actor::ApiToken(ApiTokenId(parent)) && known.insert(id) {
+        for &(id, ancestor) in &ancestors {
+            if ancestor.0 == parent && known.insert(id) {
                 pending.push(id);
             }
         }
@@ -94,15 +94,19 @@ pub fn find_descendants(state: &RealmState, root: Uuid, known: &mut BTreeSet<Uui
     api.chain(join).filter(|token| known.contains(&token.id)).collect()
 }
 
-/// Only the audit knows who made a token that is already revoked.
-fn list_creators(state: &RealmState) -> Vec<(Uuid, &Actor)> {
+/// Pairs of a token and one that led to it. For a token from below feature level 11 only the audit knows who made a revoked maker.
+fn list_ancestors(state: &RealmState) -> Vec<(Uuid, ApiTokenId)> {
     let api = state.api_tokens().map(|token| (token.id.0, state.api_token_record(token.id)));
     let join = state.join_tokens().map(|token| (token.id.0, state.join_token_record(token.id)));
-    let registered = api.chain(join).filter_map(|(id, record)| Some((id, record?.made_by.as_ref()?)));
-    let audited = state.audit().filter_map(|record| match &record.event {
-        AuditEvent::ApiTokenCreated(id) => Some((id.0, &record.actor)),
-        AuditEvent::JoinTokenCreated(id, _) | AuditEvent::ReplacementTokenCreated(id, _) => {
-            Some((id.0, &record.actor))
+    let records = api.chain(join).filter_map(|(id, record)| Some((id, record?)));
+    let token_of = |actor: &Actor| if let Actor::ApiToken(id) = *actor { Some(id) } else { None };
+    let registered = records.flat_map(|(id, record)| {
+        let maker = record.made_by.as_ref().and_then(token_of);
+        record.ancestors.iter().copied().chain(maker).map(move |ancestor| (id, ancestor))
+    });
+    let audited = state.audit().filter_map(|record| match record.event {
+        AuditEvent::ApiTokenCreated(ApiTokenId(id)) | AuditEvent::JoinTokenCreated(JoinTokenId(id), _) => {
+            Some((id, token_of(&record.actor)?))
         }
         _ => None,
     });

@@ -4,9 +4,12 @@ use super::Api;
 use passquorum_domain::state::command::Action;
 use passquorum_domain::state::instance::NodeRole;
 use passquorum_domain::state::token::{JoinToken, TokenRecord};
+use passquorum_domain::state::{CellKey, RealmState};
 use passquorum_domain::types::ids::{ApiTokenId, JoinTokenId, KeyedHash};
 use passquorum_domain::types::time::{Span, Timestamp};
+use passquorum_sites_engine::tokens::revocation::find_descendants;
 use serde_json::Value;
+use std::collections::BTreeSet;
 use uuid::Uuid;
 
 const OWN: ApiTokenId = ApiTokenId(Uuid::from_u128(1));
@@ -65,6 +68,22 @@ async fn a_join_token_is_revoked_until_a_node_has_used_it() {
     assert_eq!(api.call("DELETE", &path, &[], "").await.status, 204);
     api.call("DELETE", &path, &[], "").await.problem(404, "PQ-NOT-FOUND");
     assert_eq!(api.consensus.state().join_tokens().count(), 0);
+}
+
+#[tokio::test]
+async fn descendants_are_found_after_the_audit_window_has_moved_on() {
+    let api = Api::new();
+    api.world.raise();
+    crate::staff::tokens::make_chain(&api.world).await;
+    let id = |number| ApiTokenId(Uuid::from_u128(number));
+    api.consensus.apply(Action::RevokeApiToken(id(13))).unwrap();
+    let state = api.consensus.state();
+    let mut forgetful = RealmState::default();
+    for key in state.cell_keys().filter(|key| !matches!(key, CellKey::Audit(_))) {
+        forgetful.restore_cell(key.clone(), state.cell(&key).unwrap()).unwrap();
+    }
+    let found = find_descendants(&forgetful, id(12).0, &mut BTreeSet::new());
+    assert_eq!(Vec::from_iter(found.iter().map(|token| token.id)), [id(14).0]);
 }
 
 #[tokio::test]

@@ -5,14 +5,18 @@ mod events;
 mod rows;
 mod scene;
 mod sessions;
+mod tokens;
 
+use crate::helpdesk_tasks::by_method::subject;
 use crate::size::sample;
 use events::Event;
 use passquorum_domain::authentication::grant::GrantKind;
 use passquorum_domain::types::feature_level::FeatureLevel;
 use rows::{Approver, Entrance, Issuer, Row};
-use scene::Scene;
+use scene::{Person, Scene};
+use serde_json::json;
 use sessions::StaffEntrance::{Admin, Helpdesk, HelpdeskApi};
+use tokens::TokenUse;
 
 fn rows_of(kind: GrantKind) -> Vec<Row> {
     match kind {
@@ -21,8 +25,11 @@ fn rows_of(kind: GrantKind) -> Vec<Row> {
             Row::Run(Entrance::Dmz),
             Row::Run(Entrance::Api),
             Row::RunByPasscode,
+            Row::ByToken(TokenUse::Run),
         ],
-        GrantKind::Session => vec![Row::Session(Admin), Row::Session(Helpdesk), Row::Session(HelpdeskApi)],
+        GrantKind::Session => {
+            vec![Row::Session(Admin), Row::Session(Helpdesk), Row::Session(HelpdeskApi), Row::Registration]
+        }
         GrantKind::Verification => vec![Row::Verification(Helpdesk), Row::Verification(HelpdeskApi)],
         GrantKind::Call => vec![Row::Call(Helpdesk), Row::Call(HelpdeskApi), Row::CallersBrowser],
         GrantKind::Approval => vec![
@@ -35,8 +42,10 @@ fn rows_of(kind: GrantKind) -> Vec<Row> {
             Row::Passcode(Issuer::ApprovedOperator, Entrance::Voter),
             Row::Passcode(Issuer::Administrator, Entrance::Dmz),
             Row::PasscodeAtSignIn,
+            Row::ByToken(TokenUse::Passcode),
         ],
-        GrantKind::Link => vec![Row::Link],
+        GrantKind::Link => vec![Row::Link, Row::ByToken(TokenUse::Link)],
+        GrantKind::Token => vec![Row::Token, Row::OlderToken, Row::ByToken(TokenUse::Token)],
     }
 }
 
@@ -55,7 +64,7 @@ async fn check(events: &[Event], mut is_sampled: impl FnMut() -> bool) {
                 scene.restore(&after_grant);
                 total += 1;
                 let works = event.play(&scene, person, grant.clone()).await;
-                if works == Event::LOSSES_OF_TRUST.contains(event) {
+                if works == event.ends(row, person) {
                     let outcome = if works { "still works" } else { "has ended" };
                     wrong.push(format!("{row:?} | {person:?} | {event:?} | {outcome}"));
                 }
@@ -78,4 +87,20 @@ async fn a_loss_of_trust_ends_every_grant_that_rests_on_it() {
 #[tokio::test]
 async fn a_harmless_event_ends_no_grant() {
     check(&Event::HARMLESS, sample(7)).await;
+}
+
+#[tokio::test]
+async fn a_stored_basis_has_nothing_new_below_level_11() {
+    for (level, is_new) in [(FeatureLevel::TENTH, false), (FeatureLevel::ELEVENTH, true)] {
+        let scene = Scene::new(level).await;
+        let user = subject(&scene.world, Person::User.account());
+        for (row, field) in [
+            (Row::Passcode(Issuer::Operator, Entrance::Voter), "password"),
+            (Row::ByToken(TokenUse::Passcode), "token_root"),
+        ] {
+            row.grant(&scene).await;
+            let basis = json!(scene.world.consensus.state().basis_of(GrantKind::Passcode, user));
+            assert_eq!(basis.to_string().contains(field), is_new, "{basis}");
+        }
+    }
 }

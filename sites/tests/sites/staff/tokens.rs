@@ -121,7 +121,8 @@ pub(crate) async fn make_chain(world: &World) {
             scopes: [ApiScope::Read].into(),
             expires_at: None,
         };
-        make(world, Actor::ApiToken(id(number - 1)), Action::CreateApiToken(token)).await;
+        let maker = if number == 11 { Actor::Realm } else { Actor::ApiToken(id(number - 1)) };
+        make(world, maker, Action::CreateApiToken(token)).await;
     }
 }
 

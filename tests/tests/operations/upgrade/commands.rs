@@ -1,6 +1,8 @@
 //! The commands that need feature level 9 or 10, in a realm of two releases.
 
 use super::Site;
+use passquorum_tests::rig::https::{self, Trust};
+use serde_json::json;
 
 fn path(site: &Site, name: &str) -> String {
     site.folder.path().join(name).display().to_string()
@@ -24,6 +26,22 @@ pub(super) async fn check_manual_backups(site: &Site, nodes: &[u64]) {
         site.run_cli(&site.new, node, &["backup", &file, "--recipient", &recipient]).await.unwrap();
         site.run_cli(&site.old, node, &["backup", "verify", &file, "--key", &key]).await.unwrap();
     }
+}
+
+/// The new program must store what a token makes as the old one does, without its root and ancestors.
+pub(super) async fn check_tokens(site: &Site, via: u64, other: u64) {
+    let client = https::client(Trust::Anyone).unwrap();
+    site.post(&client, via, "/api-tokens", &json!({ "name": "successor", "scopes": ["read"] })).await;
+    let key = path(site, "tokens.key");
+    let recipient = create_recipient(site, &key).await;
+    let mut sections = Vec::new();
+    for node in [via, other] {
+        let file = path(site, &format!("tokens-{node}.backup"));
+        site.run_cli(&site.new, node, &["backup", &file, "--recipient", &recipient]).await.unwrap();
+        let mut backup = site.json(node, &["backup", "verify", &file, "--key", &key, "--json"]).await;
+        sections.push(backup["sections"]["uses of tokens"].take());
+    }
+    assert!(sections[0].is_object() && sections[0] == sections[1], "{sections:?}");
 }
 
 /// Leaves three voters under a new CA, and no backup under way. `node switch` needs a realm with fewer voters.

@@ -143,7 +143,8 @@ pub(in crate::cli::commands) fn print_credentials(response: Value, outcome: &str
     }
     if has_open_objection {
         print_line(
-            "the user reported \"This was not me\": remove stolen methods and set a new password before `passquorum methods clear`",
+            "the user reported \"This was not me\": remove stolen methods and set a new password before `passquorum methods clear`; \
+             for an administrator, also check the roles and `passquorum token list`",
         )?;
     }
     Ok(())

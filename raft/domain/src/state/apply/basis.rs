@@ -1,7 +1,8 @@
 //! The one rule for all grants: whether the methods and people that a grant rests on are still trusted.
 
 use crate::authentication::call::CallEvent;
-use crate::authentication::grant::{Basis, GrantKind, Party, Sponsor, TrustLoss};
+use crate::authentication::grant::{Basis, GrantKind, Party, Sponsor, TokenRoot, TrustLoss};
+use crate::authentication::objection::Objection;
 use crate::state::RealmState;
 use crate::state::approval::ApprovalEvent;
 use crate::state::audit::{Actor, AuditEvent, AuditRecord};
@@ -13,8 +14,13 @@ impl RealmState {
     /// Whether a grant still holds, as far as the state knows. The engine adds what only the directory knows.
     #[must_use]
     pub fn basis_holds(&self, kind: GrantKind, basis: &Basis) -> bool {
+        if basis.token_root.is_some_and(|root| self.is_disputed(root)) {
+            return false;
+        }
         let user = &basis.user;
         let (ends_with_own_change, holder) = match kind {
+            // Scripts outlive their maker.
+            GrantKind::Token => return true,
             GrantKind::Run | GrantKind::Session => (true, None),
             GrantKind::Passcode | GrantKind::Link => (!self.is_passcode_approved(user.person), None),
             // An operator holds these, and may remove a lost method or set a password before the next task.
@@ -30,6 +36,13 @@ impl RealmState {
         };
         is_user_trusted
             && basis.sponsors.iter().all(|sponsor| self.is_trusted(&sponsor.party, basis.audit_seq, None))
+    }
+
+    fn is_disputed(&self, root: TokenRoot) -> bool {
+        let objection = self.objections.get(&root.person).and_then(|record| record.latest);
+        objection.is_some_and(|latest| {
+            Objection::disputed_period(latest.notified_at, latest.at).contains(&root.at)
+        })
     }
 
     fn is_trusted(&self, party: &Party, audit_seq: Option<u64>, holder: Option<KeyedHash>) -> bool {
@@ -61,7 +74,7 @@ impl RealmState {
         // A loss may be remembered for longer than its revocation.
         let losses = self.trust.get(&person).into_iter().flat_map(|record| &record.losses);
         let mark = losses.map(|(mark, _)| *mark).fold(self.revocation(person).mark, Ord::max);
-        Party { person, mark, methods: BTreeSet::new() }
+        Party { person, mark, methods: BTreeSet::new(), password: None }
     }
 
     /// The basis of the passcode or link that the user has used last, which its run inherits.
@@ -88,7 +101,7 @@ impl RealmState {
         Basis { sponsors: sponsors.collect(), audit_seq: Some(seq), ..self.party(subject).into() }
     }
 
-    /// Scripts rotate their tokens, so a token sponsors nothing.
+    /// Scripts rotate their tokens, so a token is no sponsor. Only its root counts.
     pub(super) fn acting_sponsor(&self, actor: &Actor) -> Option<Sponsor> {
         let (Actor::Helpdesk(person) | Actor::Administrator(person) | Actor::User(person)) = *actor else {
             return None;

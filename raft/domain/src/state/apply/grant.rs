@@ -22,8 +22,8 @@ impl RealmState {
             GrantKind::Passcode | GrantKind::Link => {
                 self.passcodes.get(&subject).is_some_and(|passcode| passcode.grant_kind() == kind)
             }
-            // Cookies hold these.
-            GrantKind::Run | GrantKind::Session | GrantKind::Verification => false,
+            // Cookies hold these, and a token has its own record.
+            GrantKind::Run | GrantKind::Session | GrantKind::Verification | GrantKind::Token => false,
         }
     }
 
@@ -56,6 +56,7 @@ impl ApplyContext<'_> {
             GrantStep::Approval(_) => GrantKind::Approval,
             GrantStep::Call(_) => GrantKind::Call,
         };
+        let basis = Basis { token_root: self.acting_root()?, ..basis };
         if !self.state.basis_holds(kind, &basis) {
             return Err(Rejection::NotFound);
         }
@@ -101,7 +102,7 @@ impl ApplyContext<'_> {
                 GrantKind::Call => drop(self.state.edit().calls().remove(&subject)),
                 GrantKind::Approval => self.remove_approval(subject),
                 GrantKind::Passcode | GrantKind::Link => self.withdraw_passcode(subject),
-                GrantKind::Run | GrantKind::Session | GrantKind::Verification => {}
+                GrantKind::Run | GrantKind::Session | GrantKind::Verification | GrantKind::Token => {}
             }
         }
     }

@@ -28,6 +28,10 @@ impl ApplyContext<'_> {
         if to == FeatureLevel::TENTH {
             self.store_inferred_suspensions();
         }
+        if to == FeatureLevel::ELEVENTH {
+            self.store_token_roots();
+            self.revoke_lost_tokens();
+        }
         self.record_directories();
         self.audit(AuditEvent::LevelRaised(to), None);
         Ok(CommandEffect::Done)

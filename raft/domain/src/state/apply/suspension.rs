@@ -29,6 +29,12 @@ impl RealmState {
         self.suspended_methods(subject).contains(method)
     }
 
+    /// The names of the API tokens that the user's objection has revoked.
+    #[must_use]
+    pub fn disputed_tokens(&self, subject: KeyedHash) -> &[String] {
+        self.objections.get(&subject).map_or(&[], |record| &record.revoked_tokens)
+    }
+
     /// Below feature level 10 the state has only the dates.
     fn infer_suspended_methods(&self, subject: KeyedHash, record: &ObjectionRecord) -> BTreeSet<MethodId> {
         let Some(objection) = record.latest.filter(|_| !self.is_cleared_in_audit(subject)) else {
@@ -178,13 +184,21 @@ impl ApplyContext<'_> {
             is_passcode_earlier: true,
             earlier_approval: None,
         });
+        let revoked_tokens = if earlier.is_some() { record.revoked_tokens } else { Vec::new() };
         self.state.edit().objections().insert(
             subject,
-            ObjectionRecord { latest, account, suspended: methods, ..ObjectionRecord::default() },
+            ObjectionRecord {
+                latest,
+                account,
+                suspended: methods,
+                revoked_tokens,
+                ..ObjectionRecord::default()
+            },
         );
         self.audit(AuditEvent::Objected { until: at.plus(Objection::LOCK_DURATION) }, Some(subject));
         self.end_runs_and_sessions(subject, None);
         self.record_loss(subject, TrustLoss::Account { by_operator: None });
+        self.revoke_lost_tokens();
         self.queue_notices(subject, alerts);
         Ok(CommandEffect::Done)
     }

@@ -27,12 +27,14 @@ use crate::visitor::{FormData, Visitor};
 use crate::{methods, users};
 use enrolment::EnrolmentStep;
 use passquorum_domain::authentication::exchange::ExchangeKind;
-use passquorum_domain::authentication::revocation::RevocationMark;
+use passquorum_domain::authentication::grant::{Basis, GrantKind, Party};
+use passquorum_domain::authentication::revocation::{PasswordDate, RevocationMark};
 use passquorum_domain::authentication::session::SessionId;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::directory::{LoginName, UserRef};
 use passquorum_domain::policy::workflow::Factor;
 use passquorum_domain::ports::random_uuid;
+use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::Site;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::{CredentialId, ExchangeId, KeyedHash, PolicyId};
@@ -76,7 +78,7 @@ pub struct PendingSignIn {
     /// Set while the user registers `factor`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     enrolment: Option<EnrolmentStep>,
-    /// Whether an administrator's passcode came with the password. It is used up, so the enrolment must not ask for it.
+    /// Whether this sign-in has used an administrator's passcode up. It then rests on that, and must not ask for it again.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub(super) has_used_passcode: bool,
     /// The language that a program has asked for.
@@ -145,6 +147,13 @@ impl PendingSignIn {
     fn run_id(&self, ports: &Ports) -> Result<SessionId, AppError> {
         let data = [b"passquorum sign-in: ".as_slice(), self.id.as_bytes()].concat();
         Ok(SessionId(ports.vault.keyed_hash(KeyPurpose::Session, &data)?))
+    }
+
+    fn basis(&self, ports: &Ports, state: &RealmState) -> Result<Basis, AppError> {
+        let password = self.password_set.map(|at| PasswordDate { set: Some(at) });
+        let user = Party { mark: self.revocation, password, ..state.party(self.subject) };
+        let spent = state.spent_basis(self.subject).filter(|_| self.has_used_passcode);
+        Ok(Basis::of_run(user, self.run_id(ports)?, spent))
     }
 
     /// Records in the audit that the user cannot give a second factor, and returns the failure to show.
@@ -346,14 +355,14 @@ impl SignInContext<'_> {
             }
         };
         let note = format!("{} from {}, {proof}", pending.name, self.visitor.origin());
-        let run = pending.run_id(&ports)?;
-        if ports.current_state().await?.revocation(pending.subject).revokes(pending.revocation, Some(run)) {
+        let state = ports.current_state().await?;
+        let basis = pending.basis(&ports, &state)?;
+        if !state.basis_holds(GrantKind::Session, &basis) {
             return Err(expired_error());
         }
         let user = pending.user.as_ref().ok_or_else(expired_error)?;
         let Some(member) =
-            session_check::find_member(&ports, claim.config, user, pending.password_set, Some(&proof))
-                .await?
+            session_check::find_member(&ports, claim.config, user, &basis, Some(&proof)).await?
         else {
             let error = AppError::new(ErrorCode::Forbidden).with_message(MessageKey("sign-in-no-role"));
             return Err(record_refusal(

@@ -1,32 +1,31 @@
 //! Checks a running session against the directory and the present configuration.
 
-use super::{is_usable, password_last_set};
+use super::is_usable;
 use crate::error::AppError;
+use crate::methods::grants;
 use crate::ports::Ports;
 use crate::staff::permission::AdminRights;
 use crate::users;
-use crate::users::DirectoryMatches;
 use crate::users::roles::{GroupMember, operators_need_factor, roles_need_factor};
 use crate::visitor::session::{GroupHash, SignInMethod, SignInProof, StaffSession};
+use passquorum_domain::authentication::grant::{Basis, GrantKind};
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::config::admin_role::AdministratorGroup;
 use passquorum_domain::directory::UserRef;
 use passquorum_domain::policy::scope::RoleScope;
 use passquorum_domain::ports::{DirectoryError, DirectoryErrorKind, VaultError};
 use passquorum_domain::state::audit::Site;
-use passquorum_domain::types::time::Timestamp;
 
-/// Looks up a user who is signed in. Returns none if the account is gone or not usable, if the password was changed since the sign-in, if
-/// the session was revoked, or if the settings no longer accept the way of the sign-in.
+/// Looks up a user who is signed in. Returns none if the session no longer holds, or the settings no longer accept its sign-in.
 pub async fn find_session_member(
     ports: &Ports,
     config: &RealmConfig,
     staff: &StaffSession,
 ) -> Result<Option<GroupMember>, DirectoryError> {
-    if lacks_helpdesk_factor(config, staff) || staff.is_revoked(&ports.consensus.local_state()) {
+    if lacks_helpdesk_factor(config, staff) {
         return Ok(None);
     }
-    find_member(ports, config, &staff.user, staff.password_set, staff.proof.as_ref()).await
+    find_member(ports, config, &staff.user, &staff.basis(), staff.proof.as_ref()).await
 }
 
 /// Whether this is an operator's session without the second factor that operators need.
@@ -34,25 +33,25 @@ pub fn lacks_helpdesk_factor(config: &RealmConfig, staff: &StaffSession) -> bool
     staff.site == Site::Helpdesk && operators_need_factor(config) && !staff.has_second_factor()
 }
 
-/// Looks up a user who gave this proof while their password had this date.
+/// Looks up a user who gave this proof, if its basis holds.
 pub(super) async fn find_member(
     ports: &Ports,
     config: &RealmConfig,
     user: &UserRef,
-    set_at: Option<Timestamp>,
+    basis: &Basis,
     proof: Option<&SignInProof>,
 ) -> Result<Option<GroupMember>, DirectoryError> {
-    if proof.is_some_and(|proof| !is_method_allowed(config, &proof.method)) {
+    let state = ports.consensus.local_state();
+    // The state comes first, so that a revoked session ends during an outage of the directory too.
+    if !state.basis_holds(GrantKind::Session, basis)
+        || proof.is_some_and(|proof| !is_method_allowed(config, &proof.method))
+    {
         return Ok(None);
     }
-    // A domain controller may lag behind another, so an earlier time is no sign of a change.
-    let is_password_unchanged =
-        |matches: &DirectoryMatches| set_at.is_none_or(|at| password_last_set(matches) <= Some(at));
-    let matches = users::find_by_ref(ports, config, user).await?;
+    let Some(matches) = users::find_by_ref(ports, config, user).await? else { return Ok(None) };
+    let holds = grants::holds(ports, &state, GrantKind::Session, basis, matches.strictest_record()).await?;
     let claimed_groups = proof.and_then(|proof| claimed_groups(ports, config, proof));
-    Ok(matches
-        .filter(|matches| is_usable(matches) && is_password_unchanged(matches))
-        .map(|matches| GroupMember { matches, claimed_groups }))
+    Ok((holds && is_usable(&matches)).then_some(GroupMember { matches, claimed_groups }))
 }
 
 /// A session ends when its issuer is removed, since the issuer may have been removed for lying.

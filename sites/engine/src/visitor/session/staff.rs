@@ -6,8 +6,8 @@
 use super::{BrowserId, SealedCookie, decode_sealed};
 use crate::error::AppError;
 use crate::ports::Ports;
-use passquorum_domain::authentication::grant::{GrantKind, MethodId, Party};
-use passquorum_domain::authentication::revocation::RevocationMark;
+use passquorum_domain::authentication::grant::{Basis, GrantKind, MethodId, Party};
+use passquorum_domain::authentication::revocation::{PasswordDate, RevocationMark};
 use passquorum_domain::authentication::session::SessionId;
 use passquorum_domain::directory::UserRef;
 use passquorum_domain::policy::scope::RoleScope;
@@ -190,8 +190,13 @@ impl StaffSession {
     }
 
     pub fn is_revoked(&self, state: &RealmState) -> bool {
-        let user = Party { person: self.subject, mark: self.revocation, methods: self.methods() };
-        !state.basis_holds(GrantKind::Session, &user.into())
+        !state.basis_holds(GrantKind::Session, &self.basis())
+    }
+
+    pub(crate) fn basis(&self) -> Basis {
+        let password = self.password_set.map(|at| PasswordDate { set: Some(at) });
+        let user = Party { person: self.subject, mark: self.revocation, methods: self.methods(), password };
+        Basis { was_enabled: true, ..user.into() }
     }
 
     /// The methods that the session rests on.

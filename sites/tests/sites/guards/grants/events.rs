@@ -30,6 +30,8 @@ pub(super) enum Event {
     Unregistering,
     DisabledAccount,
     LostRole,
+    PasswordSetInDirectory,
+    AllMethodsRemoved,
     SignOut,
     OwnReplacement,
     WrongGuesses,
@@ -38,7 +40,7 @@ pub(super) enum Event {
 }
 
 impl Event {
-    pub(super) const LOSSES_OF_TRUST: [Self; 8] = [
+    pub(super) const LOSSES_OF_TRUST: [Self; 10] = [
         Self::UsedMethodRemoved,
         Self::OtherMethodRemoved,
         Self::OwnRemoval,
@@ -47,6 +49,8 @@ impl Event {
         Self::Unregistering,
         Self::DisabledAccount,
         Self::LostRole,
+        Self::PasswordSetInDirectory,
+        Self::AllMethodsRemoved,
     ];
     pub(super) const HARMLESS: [Self; 5] = [
         Self::SignOut,
@@ -55,6 +59,15 @@ impl Event {
         Self::DirectoryOutage,
         Self::OwnPasswordChange,
     ];
+
+    /// Scripts outlive the administrator who made their token.
+    pub(super) fn ends(self, row: Row, person: Person) -> bool {
+        match (row, person) {
+            (Row::OlderToken, _) => false,
+            (Row::Token | Row::ByToken(_), Person::Administrator) => self == Self::Objection,
+            _ => Self::LOSSES_OF_TRUST.contains(&self),
+        }
+    }
 
     pub(super) fn applies_to(self, row: Row, person: Person) -> bool {
         match self {
@@ -70,6 +83,10 @@ impl Event {
             Self::OwnPasswordChange => {
                 person == Person::User && matches!(row, Row::Passcode(Issuer::ApprovedOperator, _))
             }
+            // An operator may set the caller's password before the next task.
+            Self::PasswordSetInDirectory => person != Person::User || matches!(row, Row::Run(_)),
+            // For the others this is the removal of a method.
+            Self::AllMethodsRemoved => person == Person::NewEmployee,
             Self::Objection
             | Self::LockByStaff
             | Self::Unregistering
@@ -93,12 +110,18 @@ impl Event {
             grant.session(person).renew(scene).await;
         }
         let works = grant.clone().works(scene).await;
-        if works || self != Self::LockByStaff {
-            return works;
+        // These must have ended the grant, and not only have refused it.
+        match self {
+            Self::LockByStaff if !works => {
+                run_bulk_task(scene, person, &[("lock", "unlock")]).await;
+                assert!(!is_locked(scene, person));
+            }
+            Self::DisabledAccount if !works && grant.row.is_shown_despite_disabled(person) => {
+                scene.world.directory.edit(person.account(), |user| user.record.status.disabled = false);
+                scene.world.clock.forward(PAUSE);
+            }
+            _ => return works,
         }
-        // The lock must have ended the grant, and not only have refused it.
-        run_bulk_task(scene, person, &[("lock", "unlock")]).await;
-        assert!(!is_locked(scene, person));
         grant.works(scene).await
     }
 
@@ -136,6 +159,13 @@ impl Event {
             Self::DisabledAccount => directory.edit(account, |user| user.record.status.disabled = true),
             Self::LostRole if person == Person::Manager => scene.set_manager(Person::SecondAdministrator),
             Self::LostRole => directory.edit(account, |user| user.groups = vec![group("Staff").group]),
+            Self::PasswordSetInDirectory => {
+                let now = scene.world.clock.now();
+                directory.edit(account, |user| user.record.password_set = Some(now));
+            }
+            Self::AllMethodsRemoved => {
+                assert_ok(scene.api("methods/remove", json!({ "name": account, "all": true })).await);
+            }
             Self::SignOut => sign_out(scene, person, grant).await,
             Self::OwnReplacement => drop(add_codes(&mut confirm_by_app(scene, person).await).await),
             Self::WrongGuesses => guess_until_locked(scene, person, grant.row).await,

@@ -2,18 +2,19 @@
 
 use super::scene::{Person, Scene, assert_ok, json_of};
 use super::sessions::{Session, StaffEntrance};
+use super::tokens::{self, TokenUse};
 use crate::browser::{Browser, Page, STEP, start};
-use crate::factors::{between, press};
+use crate::factors::{between, code, press, shown};
 use crate::guards::{NEW, edit_policy};
 use crate::helpdesk_tasks::{act, named};
 use crate::method_list::first_password::link_in;
 use crate::perimeter::Wire;
-use crate::sign_in::enrolment::enrol_app;
 use crate::staff::sign_in;
 use passquorum_domain::authentication::credential::CredentialKind;
 use passquorum_domain::policy::helpdesk::HelpdeskTask;
 use passquorum_domain::policy::safeguards::ApproverKind;
 use passquorum_domain::ports::Clock as _;
+use passquorum_factors::totp::TotpKey;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 
@@ -66,7 +67,15 @@ pub(super) enum Row {
     Passcode(Issuer, Entrance),
     /// An administrator's passcode, with which an operator registers an app.
     PasscodeAtSignIn,
+    /// The same sign-in after its passcode.
+    Registration,
     Link,
+    /// An administrator made it after the notice to which they can object.
+    Token,
+    /// One from before the disputed period.
+    OlderToken,
+    /// What such a token has made. The token itself is revoked by then.
+    ByToken(TokenUse),
 }
 
 impl Row {
@@ -84,8 +93,12 @@ impl Row {
             | Self::Passcode(Issuer::Operator, _) => vec![User, Operator],
             Self::Approval(approver, _) => vec![User, Operator, approver.person()],
             Self::Passcode(Issuer::ApprovedOperator, _) => vec![User, Operator, SecondOperator],
-            Self::Passcode(Issuer::Administrator, _) => vec![User, Administrator],
-            Self::PasscodeAtSignIn => vec![Operator, Administrator],
+            Self::Passcode(Issuer::Administrator, _) | Self::ByToken(TokenUse::Passcode | TokenUse::Run) => {
+                vec![User, Administrator]
+            }
+            Self::PasscodeAtSignIn | Self::Registration => vec![Operator, Administrator],
+            Self::Token | Self::OlderToken | Self::ByToken(TokenUse::Token) => vec![Administrator],
+            Self::ByToken(TokenUse::Link) => vec![NewEmployee, Administrator],
             Self::Link => vec![NewEmployee, Operator],
         }
     }
@@ -100,13 +113,22 @@ impl Row {
             | Self::Session(_)
             | Self::Verification(_)
             | Self::Call(_)
-            | Self::CallersBrowser => true,
+            | Self::CallersBrowser
+            | Self::Token
+            | Self::OlderToken => true,
             Self::RunByPasscode
             | Self::Approval(..)
             | Self::Passcode(..)
             | Self::PasscodeAtSignIn
+            | Self::Registration
+            | Self::ByToken(_)
             | Self::Link => person != self.owner(),
         }
+    }
+
+    /// A disabled operator fails at the password, before the realm sees their passcode.
+    pub(super) fn is_shown_despite_disabled(self, person: Person) -> bool {
+        (self, person) != (Self::PasscodeAtSignIn, Person::Operator)
     }
 
     pub(super) async fn grant(self, scene: &Scene) -> Grant {
@@ -139,7 +161,19 @@ impl Row {
             }
             Self::Passcode(issuer, _) => grant.issue_passcode(scene, issuer).await,
             Self::PasscodeAtSignIn => grant.issue_passcode(scene, Issuer::Administrator).await,
+            Self::Registration => {
+                grant.issue_passcode(scene, Issuer::Administrator).await;
+                assert!(grant.begin_registration(scene).await);
+            }
             Self::Link => grant.send_link(scene).await,
+            Self::Token => grant.secret = tokens::create_as_administrator(scene).await,
+            Self::OlderToken => grant.secret.clone_from(&scene.older_token),
+            Self::ByToken(usage) => {
+                grant.secret = usage.make(scene).await;
+                if usage == TokenUse::Run {
+                    grant.run = Some(Run::by_passcode(scene, Entrance::Voter, &grant.secret).await);
+                }
+            }
         }
         grant
     }
@@ -211,7 +245,7 @@ pub(super) struct Grant {
     pub(super) row: Row,
     pub(super) sessions: BTreeMap<Person, Session>,
     run: Option<Run>,
-    /// The passcode, or the code of the link.
+    /// The passcode, the code of the link, the token, or the key of the app to register.
     secret: String,
 }
 
@@ -232,7 +266,14 @@ impl Grant {
         let old_password = scene.password(owner);
         match self.row {
             Row::Session(_) => return self.session(owner).is_served(scene).await,
-            Row::PasscodeAtSignIn => return self.registers_app(scene).await,
+            Row::PasscodeAtSignIn => {
+                let mut attempt = self.clone();
+                return attempt.begin_registration(scene).await && attempt.registers_app(scene).await;
+            }
+            Row::Registration => return self.registers_app(scene).await,
+            Row::Token | Row::OlderToken | Row::ByToken(TokenUse::Token) => {
+                return tokens::works(scene, &self.secret).await;
+            }
             // In a call the operator only lets the caller choose a password.
             Row::Call(_) => {
                 return self.session(Person::Operator).reset_password(scene).await.status.is_success();
@@ -240,13 +281,16 @@ impl Grant {
             Row::Verification(_) | Row::Approval(..) => {
                 self.session(Person::Operator).reset_password(scene).await
             }
-            Row::Run(_) | Row::RunByPasscode | Row::CallersBrowser => {
+            Row::Run(_) | Row::RunByPasscode | Row::CallersBrowser | Row::ByToken(TokenUse::Run) => {
                 self.run.as_mut().unwrap().submit(scene, &NEW).await
             }
             Row::Passcode(_, entrance) => {
                 Run::by_passcode(scene, entrance, &self.secret).await.submit(scene, &NEW).await
             }
-            Row::Link => {
+            Row::ByToken(TokenUse::Passcode) => {
+                Run::by_passcode(scene, Entrance::Voter, &self.secret).await.submit(scene, &NEW).await
+            }
+            Row::Link | Row::ByToken(TokenUse::Link) => {
                 let mut browser = scene.browser();
                 browser.get(&format!("{LINK_PATH}?code={}", self.secret)).await;
                 browser.post(LINK_PATH, &[("code", &self.secret)]).await;
@@ -256,17 +300,28 @@ impl Grant {
         scene.password(owner) != old_password
     }
 
-    async fn registers_app(&self, scene: &Scene) -> bool {
+    /// Signs in and enters the passcode. Returns whether that leads to the key of an app.
+    async fn begin_registration(&mut self, scene: &Scene) -> bool {
         let owner = self.row.owner();
-        let old_apps = scene.credentials(owner, CredentialKind::App);
         let mut browser = scene.browser();
         sign_in(&mut browser, "helpdesk", owner.account(), &scene.password(owner)).await;
         if !browser.get(FACTOR_PATH).await.html.contains("name=\"passcode\"") {
             browser.post(FACTOR_PATH, &[("enrol", "on")]).await;
         }
-        if browser.post(FACTOR_PATH, &[("passcode", &self.secret)]).await.html.contains("class=\"shown\"") {
-            enrol_app(&scene.world, &mut browser, FACTOR_PATH).await;
+        let page = browser.post(FACTOR_PATH, &[("passcode", &self.secret)]).await;
+        let has_key = page.html.contains("class=\"shown\"");
+        if has_key {
+            shown(&page).clone_into(&mut self.secret);
+            self.run = Some(Run { entrance: Entrance::Voter, browser, api_run: Value::Null });
         }
+        has_key
+    }
+
+    async fn registers_app(&mut self, scene: &Scene) -> bool {
+        let owner = self.row.owner();
+        let old_apps = scene.credentials(owner, CredentialKind::App);
+        let code = code(&scene.world, &TotpKey::parse(&self.secret).unwrap(), 0);
+        self.run.as_mut().unwrap().browser.submit(FACTOR_PATH, &[("code", &code)]).await;
         scene.credentials(owner, CredentialKind::App) != old_apps
     }
 
@@ -339,7 +394,11 @@ impl Grant {
         let employee = named(&scene.world, Person::NewEmployee.account(), "1");
         let browser = &mut self.sign_in(scene, Person::Operator, StaffEntrance::Helpdesk).await.browser;
         assert_ok(act(browser, "/helpdesk/first-password", &employee, &[("to", "nina@home.example")]).await);
-        let link = link_in(&scene.emailed_line(LINK_PATH));
-        self.secret = scene.browser().get(&link).await.hidden("code").unwrap();
+        self.secret = emailed_link_code(scene).await;
     }
+}
+
+pub(super) async fn emailed_link_code(scene: &Scene) -> String {
+    let link = link_in(&scene.emailed_line(LINK_PATH));
+    scene.browser().get(&link).await.hidden("code").unwrap()
 }

@@ -3,6 +3,7 @@
 //! Everybody but the new employee has recovery codes and an app, both eight days old. Grants rest on the codes. The app is for
 //! whatever a person does afterwards.
 
+use super::tokens;
 use crate::browser::{Browser, Page, STEP, start};
 use crate::daily_tasks::{hire, send_all};
 use crate::factors::{add_app, add_codes, reset};
@@ -96,6 +97,7 @@ pub(super) struct Scene {
     pub(super) node: Router,
     /// From the notice of a password change, which involved no method.
     pub(super) objection_links: BTreeMap<Person, String>,
+    pub(super) older_token: String,
     methods: RefCell<BTreeMap<Person, Methods>>,
 }
 
@@ -110,10 +112,17 @@ impl Scene {
     pub(super) async fn new(level: FeatureLevel) -> Self {
         let world = realm(level);
         let node = world.node("n1");
-        let mut scene = Self { world, node, objection_links: BTreeMap::new(), methods: RefCell::default() };
+        let mut scene = Self {
+            world,
+            node,
+            objection_links: BTreeMap::new(),
+            older_token: String::new(),
+            methods: RefCell::default(),
+        };
         for person in Person::ALL.into_iter().filter(|person| *person != Person::NewEmployee) {
             scene.register(person, &mut scene.open_methods(person).await).await;
         }
+        scene.older_token = tokens::create_as_administrator(&scene).await;
         scene.world.clock.forward(Span::days(8));
         configure_email(&scene.world, NoticeRecipients { user: true, administrators: false });
         edit_policy(&scene.world, |policy| {
@@ -166,8 +175,12 @@ impl Scene {
     }
 
     pub(super) async fn api(&self, path: &str, body: Value) -> Page {
+        self.api_with(&format!("pqa1.{TOKEN_ID}.secret"), path, body).await
+    }
+
+    pub(super) async fn api_with(&self, token: &str, path: &str, body: Value) -> Page {
         let request = Request::post(format!("/api/v1/{path}"))
-            .header("authorization", format!("Bearer pqa1.{TOKEN_ID}.secret"))
+            .header("authorization", format!("Bearer {token}"))
             .extension(PeerAddress([192, 0, 2, 7].into()));
         self.browser().send(request.body(Body::from(body.to_string())).unwrap()).await
     }

@@ -9,6 +9,7 @@ use crate::methods::guard::ChangePermit;
 use crate::methods::staff_passcode::StaffPasscode;
 use crate::methods::{self, MethodDialogue, MethodOutcome, credential_kind, credentials};
 use crate::ports::Ports;
+use crate::staff::sign_in::session_check::find_member;
 use crate::visitor::FormData;
 use crate::visitor::session::{BrowserId, SealedCookie, StaffSession};
 use crate::visitor::step_form::StepForm;
@@ -147,17 +148,21 @@ impl SignInContext<'_> {
         dialogue.build_form(&claim).await.map(Some)
     }
 
-    /// The factor that this sign-in has registered. Fails if it was revoked, or has finished without one.
+    /// The factor that this sign-in has registered. Fails if the sign-in no longer holds, or has finished without one.
     async fn enrolled_factor(
         &self,
         config: &RealmConfig,
         pending: &PendingSignIn,
     ) -> Result<Option<Factor>, AppError> {
-        let state = self.app.ports.current_state().await?;
-        let run = pending.run_id(&self.app.ports)?;
-        if state.revocation(pending.subject).revokes(pending.revocation, Some(run)) {
-            return Err(expired_error());
-        }
+        let ports = &self.app.ports;
+        let state = ports.current_state().await?;
+        let (user, basis) = (pending.user.as_ref().ok_or_else(expired_error)?, pending.basis(ports, &state)?);
+        let member = find_member(ports, config, user, &basis, pending.first.as_ref()).await?;
+        member
+            .ok_or_else(expired_error)?
+            .find_role_match(config, pending.site)
+            .await?
+            .ok_or_else(expired_error)?;
         for factor in REGISTRABLE_FACTORS {
             let id = self.identity_claim(config, pending, &factor)?.new_credential_id()?;
             if state.credentials(pending.subject).any(|credential| credential.id == id) {
@@ -230,6 +235,7 @@ impl SignInContext<'_> {
             MethodOutcome::Done(_) => FactorOutcome::Next(Box::new(PendingSignIn {
                 position,
                 enrolment: Some(EnrolmentStep::Registration),
+                has_used_passcode: true,
                 ..pending
             })),
             MethodOutcome::Rejected(errors) => {
