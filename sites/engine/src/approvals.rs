@@ -3,7 +3,7 @@
 use crate::error::AppError;
 use crate::locale::text::{TASK_NOT_OFFERED, task_label};
 use crate::locale::{Message, MessageKey, Texts};
-use crate::methods::calls;
+use crate::methods::{calls, suspension};
 use crate::ports::Ports;
 use crate::visitor::step_form::Paragraph;
 use passquorum_domain::authentication::grant::{Basis, GrantKind, Sponsor};
@@ -83,6 +83,9 @@ pub struct PendingApproval {
     objection: Option<ObjectionTimes>,
     #[serde(skip_serializing_if = "Option::is_none")]
     call_declined_at: Option<Timestamp>,
+    /// Whether the operator may use the unlock to clear an open objection.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    can_clear_objection: bool,
     /// When an earlier request about the user was denied, if that was recent.
     #[serde(skip_serializing_if = "Option::is_none")]
     denied_at: Option<Timestamp>,
@@ -118,6 +121,8 @@ impl PendingApproval {
             tasks: approval.unused_tasks().collect(),
             until: approval.until,
             objection: objection.map(|Objection { at, notified_at, .. }| ObjectionTimes { at, notified_at }),
+            can_clear_objection: approval.unused_tasks().any(|task| task == HelpdeskTask::UnlockProfile)
+                && suspension::is_clearable(state, subject, now),
             call_declined_at: calls::find_recent_decline(state, subject, now),
             denied_at: denial.map(|record| record.at).filter(|at| now.since(*at) < DENIAL_WARNING_LIFETIME),
             policy: approval.request.policy,
@@ -130,7 +135,10 @@ impl PendingApproval {
     pub fn paragraphs(&self, texts: &Texts) -> Vec<Paragraph> {
         let user = format!("{} ({})", self.display_name, self.name);
         let summary = MessageKey("approval-summary").with("operator", &self.operator).with("user", user);
-        let items = self.tasks.iter().map(|task| texts.text(task_label(*task).0)).collect();
+        let mut items: Vec<_> = self.tasks.iter().map(|task| texts.text(task_label(*task).0)).collect();
+        if self.can_clear_objection {
+            items.push(format!("{}: {}", texts.text("objection-clear"), texts.text("objection-clear-lead")));
+        }
         let mut paragraphs = vec![
             Paragraph { items, ..texts.format(&summary).into() },
             Paragraph::with_emphasis(texts.text("approval-reason"), self.reason.clone()),

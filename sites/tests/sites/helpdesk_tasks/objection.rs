@@ -11,6 +11,7 @@ use crate::notify::{configure_email, letters};
 use crate::perimeter::Wire;
 use passquorum_domain::directory::LoginName;
 use passquorum_domain::policy::safeguards::ApproverKind;
+use passquorum_domain::policy::workflow::{Activity, UnlockAccount, WorkflowKind};
 use passquorum_domain::ports::Clock as _;
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_sites_engine::profiles::user_methods;
@@ -137,6 +138,50 @@ async fn an_objection_ends_what_was_approved_and_warns_the_next_approver() {
         let page = crate::staff::administrator(&world).await.get("/admin/approvals").await;
         assert!(page.html.contains("may be the caller"), "{level}");
     }
+}
+
+#[tokio::test]
+async fn the_approver_of_an_unlock_reads_that_it_can_clear_the_objection() {
+    for (has_objected, task, is_told) in [
+        (true, "task-UnlockProfile", true),
+        (true, "task-ResetPassword", false),
+        (false, "task-UnlockProfile", false),
+    ] {
+        let world = realm(HelpdeskPolicy { another_way: true, ..by_factors() });
+        edit_policy(&world, |policy| policy.safeguards.approvers = [ApproverKind::Staff].into());
+        add_app(&world, "alice").await;
+        if has_objected {
+            object(&world).await;
+        } else {
+            let mut browser = Browser::new(world.node("n1"));
+            start(&mut browser, "register", "alice").await;
+            for _ in 0..5 {
+                browser.post(STEP, &[("password", "A-Wrong-Guess")]).await;
+            }
+        }
+        let request = [("reason", "Called back on the desk phone"), (task, "on")];
+        send(&world, &mut hilda(&world).await, "alice", &request).await;
+        let page = crate::staff::administrator(&world).await.get("/admin/approvals").await.html;
+        assert!(page.contains("Called back"), "{page}");
+        assert_eq!(page.contains("all suspended methods work again"), is_told, "{task}");
+    }
+}
+
+#[tokio::test]
+async fn the_email_about_an_unlock_disputes_its_method() {
+    let world = realm(all());
+    let key = add_app(&world, "alice").await;
+    crate::daily_tasks::send_all(&world);
+    world.clock.forward(Span::hours(2));
+    let steps = vec![crate::services::proof("app"), Activity::UnlockAccount(UnlockAccount::default())];
+    crate::guards::set_steps(&world, WorkflowKind::UnlockAccount, steps);
+    world.directory.edit("alice", |user| user.record.status.locked = true);
+    let mut browser = Browser::new(world.node("n1"));
+    start(&mut browser, "unlock-account", "alice").await;
+    browser.post(STEP, &[("code", &next_code(&world, &key))]).await;
+    browser.post(STEP, &[]).await;
+    object(&world).await;
+    assert_eq!(world.consensus.state().suspended_methods(subject(&world, "alice")).len(), 1);
 }
 
 fn has_passcode(world: &World) -> bool {
