@@ -36,6 +36,28 @@ pub(super) fn line_of(text: &str, field: &str) -> Option<usize> {
     found.map(|offset| line_at(text, offset))
 }
 
+/// The innermost field that starts on a line.
+pub(super) fn field_at(text: &str, line: usize) -> Option<String> {
+    fn search(value: &DeValue<'_>, is_on_line: &dyn Fn(usize) -> bool) -> Option<String> {
+        let visit = |name: String, start, inner| {
+            search(inner, is_on_line)
+                .or_else(|| is_on_line(start).then(String::new))
+                .map(|rest| name + rest.as_str())
+        };
+        match value {
+            DeValue::Table(table) => table.iter().find_map(|(key, inner)| {
+                visit(format!(".{}", key.get_ref()), key.span().start, inner.get_ref())
+            }),
+            DeValue::Array(items) => items
+                .iter()
+                .enumerate()
+                .find_map(|(index, item)| visit(format!("[{index}]"), item.span().start, item.get_ref())),
+            _ => None,
+        }
+    }
+    search(&DeValue::Table(DeTable::parse(text).ok()?.into_inner()), &|offset| line_at(text, offset) == line)
+}
+
 /// The names of a tree's files, in the order of the configuration.
 #[derive(Default)]
 pub(super) struct FileNames {

@@ -1,6 +1,7 @@
 //! What a tree promises: it reads back as it was written, tells no secret, and names what is wrong with it.
 
 mod parts;
+mod patches;
 mod reviews;
 
 use super::arbitrary;
@@ -16,9 +17,19 @@ use passquorum_domain::types::ids::ConnectionId;
 use passquorum_domain::types::sealed::Sealed;
 use passquorum_storage::codec::{self, PayloadKind};
 use proptest::prelude::*;
+use proptest::test_runner::RngSeed;
 use uuid::Uuid;
 
 const FORM: PayloadKind = PayloadKind::new(9999, 1);
+
+fn seeded(cases: u32) -> ProptestConfig {
+    ProptestConfig {
+        rng_seed: RngSeed::Fixed(1),
+        failure_persistence: None,
+        max_shrink_iters: 0,
+        ..ProptestConfig::with_cases(cases)
+    }
+}
 
 proptest! {
     #![proptest_config(ProptestConfig::with_cases(24))]

@@ -30,10 +30,12 @@ pub fn config_trees(data: &[u8]) {
     let Ok(text) = std::str::from_utf8(data) else { return };
     let files = text.split("=== ").filter_map(|file| file.split_once('\n'));
     let tree = ConfigTree(files.map(|(path, text)| (path.to_owned(), text.to_owned())).collect());
+    let parsed = tree.parse(&RealmConfig::empty());
+    let current = parsed.as_ref().map_or_else(|_| RealmConfig::empty(), |parsed| parsed.config.clone());
     for part in ["policies/everyone", "connections/demo.toml", "general.toml"] {
-        drop(tree.clone().with_parts(&tree, &[part.to_owned()], &["lockout.duration".to_owned()]));
+        drop(tree.parse_parts(&current, &[part.to_owned()], &["lockout.duration".to_owned()]));
     }
-    let Ok(parsed) = tree.parse(&RealmConfig::empty()) else { return };
+    let Ok(parsed) = parsed else { return };
     let serialized = ConfigTree::from_config(&parsed.config).expect("what was read can be written");
     let reparsed = serialized.parse(&parsed.config).expect("what was written can be read");
     assert_eq!(ConfigTree::from_config(&reparsed.config).expect("what was read can be written"), serialized);

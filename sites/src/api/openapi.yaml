@@ -288,7 +288,7 @@ paths:
       operationId: patchConfig
       tags: [config]
       summary: Changes only what a JSON merge patch names.
-      description: 'A list of objects is patched like an object. Its keys are names or ids, or indexes of objects without a name. The key `-` adds an object. The type `application/merge-patch+json` works too.'
+      description: 'A list of objects is patched like an object. Its keys are ids, names or kinds. An object without a name also goes by its index, but such a patch is not safe to repeat. The key `-` adds an object, unless the list has an equal one. The type `application/merge-patch+json` works too.'
       security: [{token: [config]}]
       x-body-limit: 1048576
       parameters:

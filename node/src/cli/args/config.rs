@@ -23,7 +23,7 @@ pub struct TreeArgs {
     pub output: OutputArgs,
     /// The folder that `config export --tree` wrote.
     pub tree: PathBuf,
-    /// Take only this part, such as policies/finance or mail.toml, and match its objects by name. The tree may be another
+    /// Take only this part, such as policies/finance or mail.toml, and match its objects by id or name. The tree may be another
     /// realm's. May be repeated.
     #[arg(long, value_name = "PART")]
     pub only: Vec<String>,

@@ -1,12 +1,15 @@
 //! Applies a JSON merge patch (RFC 7396) to the configuration.
 //!
 //! The RFC replaces a list whole, which would remove objects that the patch does not name. So a list of objects is
-//! patched like an object, whose keys are the names of its items.
+//! patched like an object, whose keys are the ids, names or kinds of its items.
+//!
+//! Invariant: unless it has a key by position, a patch that is sent again changes nothing.
 
+use super::identity::ObjectIdentity;
 use super::{ConfigProblem, RealmConfig};
-use serde_json::{Value, json};
+use serde_json::{Map, Value, json};
+use std::collections::BTreeSet;
 
-const NAME_MEMBERS: [&str; 7] = ["id", "name", "alias", "text", "group", "address", "host"];
 /// The key that adds an item, as in a JSON pointer (RFC 6901).
 const APPEND_KEY: &str = "-";
 const WHOLE_LIST_MESSAGE: &str = r#"this would replace all objects of the list; use {"NAME": {…}} to change one, {"NAME": null} to remove one, or {"-": {…}} to add one"#;
@@ -17,9 +20,13 @@ impl RealmConfig {
         if patch.get("revision").is_some() {
             return Err(problem("revision", "leave it out, or send it in the header If-Match"));
         }
-        let mut document = self.to_full_document();
-        merge(&mut document, patch, "")?;
-        serde_json::from_value(document).map_err(|error| problem(&common_path(patch), &error.to_string()))
+        let mut merge = Merge::default();
+        let next = merge.apply(self, patch)?;
+        if !merge.uses_position && Merge::default().apply(&next, patch).is_ok_and(|again| again != next) {
+            let message = "sent again, this patch would change other objects, since its keys would then mean them; use ids";
+            return Err(problem(&common_path(patch), message));
+        }
+        Ok(next)
     }
 
     /// Includes sections that are not serialised while they have their defaults, so that a patch can set one of their fields.
@@ -56,56 +63,122 @@ fn common_path(patch: &Value) -> String {
     only.map_or_else(String::new, |(name, value)| format!(".{name}{}", common_path(value)))
 }
 
-fn merge(target: &mut Value, patch: &Value, path: &str) -> Result<(), ConfigProblem> {
-    let Value::Object(changes) = patch else {
-        if target.as_array().is_some_and(|items| items.iter().any(Value::is_object)) {
-            return Err(problem(path, WHOLE_LIST_MESSAGE));
-        }
-        target.clone_from(patch);
-        return Ok(());
-    };
-    match target {
-        Value::Array(items) => {
-            for (key, change) in changes {
-                let path = format!("{path}.{key}");
-                if key == APPEND_KEY {
-                    items.push(change.clone());
-                } else {
-                    merge(find_item(items, key, &path)?, change, &path)?;
-                }
-            }
-            items.retain(|item| !item.is_null());
-        }
-        Value::Object(members) => {
-            for (key, change) in changes {
-                merge(members.entry(key.as_str()).or_insert(Value::Null), change, &format!("{path}.{key}"))?;
-                if change.is_null() {
-                    members.remove(key);
-                }
-            }
-        }
-        _ => {
-            // An empty list may be left out of the document.
-            *target = if changes.contains_key(APPEND_KEY) { json!([]) } else { json!({}) };
-            merge(target, patch, path)?;
-        }
-    }
-    Ok(())
+#[derive(Default)]
+struct Merge {
+    uses_position: bool,
+    /// The JSON pointer of each list that got an item, and its length before.
+    extended: Vec<(String, usize)>,
 }
 
-/// An item without a name goes by its index.
-fn find_item<'a>(items: &'a mut [Value], key: &str, path: &str) -> Result<&'a mut Value, ConfigProblem> {
-    let mut found = items.iter_mut().enumerate().filter(|(index, item)| {
-        let names: Vec<&str> =
-            NAME_MEMBERS.into_iter().filter_map(|member| item.get(member)?.as_str()).collect();
-        names.iter().any(|name| passquorum_text::eq_folded(name, key))
-            || (names.is_empty() && key.parse::<usize>() == Ok(*index))
-    });
-    match (found.next(), found.next()) {
-        (Some((_, item)), None) => Ok(item),
-        (Some(_), Some(_)) => Err(problem(path, "several objects have this name; use an id")),
-        (None, _) => {
-            Err(problem(path, "there is no such object; check its name, or add it with the key \"-\""))
+impl Merge {
+    fn apply(&mut self, config: &RealmConfig, patch: &Value) -> Result<RealmConfig, ConfigProblem> {
+        let parse = |document| {
+            serde_json::from_value(document).map_err(|error| problem(&common_path(patch), &error.to_string()))
+        };
+        let mut document = config.to_full_document();
+        self.merge(&mut document, patch, "", "")?;
+        let next: RealmConfig = parse(document)?;
+        if self.extended.is_empty() {
+            return Ok(next);
         }
+        // Items are compared as they would be stored, since a patch may leave out defaults or write a value in another way.
+        let mut document = json!(next);
+        let stored = json!(config.normalize_config_cas(next).ok());
+        for (pointer, old_len) in &self.extended {
+            if let Some(Value::Array(stored)) = stored.pointer(pointer)
+                && let Some(Value::Array(items)) = document.pointer_mut(pointer)
+            {
+                let is_kept =
+                    |(index, item)| index < *old_len || !stored.iter().take(index).any(|old| old == item);
+                let mut kept = stored.iter().enumerate().map(is_kept);
+                items.retain(|_| kept.next().unwrap_or(true));
+            }
+        }
+        parse(document)
+    }
+
+    fn merge(
+        &mut self,
+        target: &mut Value,
+        patch: &Value,
+        path: &str,
+        pointer: &str,
+    ) -> Result<(), ConfigProblem> {
+        let Value::Object(changes) = patch else {
+            if target.as_array().is_some_and(|items| items.iter().any(Value::is_object)) {
+                return Err(problem(path, WHOLE_LIST_MESSAGE));
+            }
+            target.clone_from(patch);
+            return Ok(());
+        };
+        match target {
+            Value::Array(items) => {
+                let count =
+                    |items: &[Value], end| items.iter().take(end).filter(|item| !item.is_null()).count();
+                // Removals come first, so that a patch can replace an item, and no later change moves one.
+                let (removals, others): (Vec<_>, Vec<_>) =
+                    changes.iter().partition(|(_, change)| change.is_null());
+                for (key, change) in removals.into_iter().chain(others) {
+                    let path = format!("{path}.{key}");
+                    if key == APPEND_KEY {
+                        self.extended.push((pointer.to_owned(), count(items, items.len())));
+                        items.push(change.clone());
+                        continue;
+                    }
+                    for index in self.find_items(items, key, &path)? {
+                        let pointer = format!("{pointer}/{}", count(items, index));
+                        let Some(item) = items.get_mut(index) else { continue };
+                        self.merge(item, &with_variant(item, key, change), &path, &pointer)?;
+                    }
+                }
+                items.retain(|item| !item.is_null());
+            }
+            Value::Object(members) => {
+                for (key, change) in changes {
+                    let member = members.entry(key.as_str()).or_insert(Value::Null);
+                    self.merge(member, change, &format!("{path}.{key}"), &format!("{pointer}/{key}"))?;
+                    if change.is_null() {
+                        members.remove(key);
+                    }
+                }
+            }
+            _ => {
+                // An empty list may be left out of the document.
+                *target = if changes.contains_key(APPEND_KEY) { json!([]) } else { json!({}) };
+                self.merge(target, patch, path, pointer)?;
+            }
+        }
+        Ok(())
+    }
+
+    /// The position of the item with this key, and those of its duplicates.
+    fn find_items(&mut self, items: &[Value], key: &str, path: &str) -> Result<Vec<usize>, ConfigProblem> {
+        let wanted = ObjectIdentity::from_key(key);
+        let likeness = |item| ObjectIdentity::of(item).likeness(&wanted);
+        let Some(best) = items.iter().filter_map(likeness).min() else {
+            let is_anonymous = |item| ObjectIdentity::of(item).is_anonymous();
+            let position =
+                key.parse().ok().filter(|index: &usize| items.get(*index).is_some_and(is_anonymous));
+            self.uses_position = true;
+            let message = "there is no such object; check its name, or add it with the key \"-\"";
+            return position.map(|index| vec![index]).ok_or_else(|| problem(path, message));
+        };
+        let found = || items.iter().enumerate().filter(|(_, item)| likeness(item) == Some(best));
+        let forms: BTreeSet<_> =
+            found().map(|(_, item)| passquorum_text::fold_case(&item.to_string())).collect();
+        if forms.len() > 1 {
+            let message = "several objects have this name or kind; use an id, or change the list with passquorum config apply";
+            return Err(problem(path, message));
+        }
+        Ok(found().map(|(index, _)| index).collect())
+    }
+}
+
+/// In `{"Length": {"min": 12}}` the key names both the item and its only member.
+fn with_variant(item: &Value, key: &str, change: &Value) -> Value {
+    let mut tags = item.as_object().into_iter().filter(|members| members.len() == 1).flat_map(Map::keys);
+    match tags.find(|tag| tag.eq_ignore_ascii_case(key)) {
+        Some(tag) if change.is_object() && change.get(tag).is_none() => json!({ tag: change }),
+        _ => change.clone(),
     }
 }

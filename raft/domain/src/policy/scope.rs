@@ -94,25 +94,26 @@ impl UserScope {
     /// The decision and its reason, given which of this scope's groups and containers the user belongs to.
     #[must_use]
     pub fn decide(&self, user: &ScopeMemberships) -> ScopeDecision {
-        let first_match = |groups: &[DistinguishedName],
-                           ous: &[DistinguishedName],
+        let first_match = |(groups, ous): (&[DistinguishedName], &[DistinguishedName]),
                            candidates: &[DistinguishedName]| {
             let find_in =
                 |names: &[DistinguishedName]| names.iter().find(|name| candidates.contains(name)).cloned();
             find_in(groups).map(ScopePart::Group).or_else(|| find_in(ous).map(ScopePart::Ou))
         };
-        if let Some(denied) = first_match(&self.denied_groups, &self.denied_ous, &user.restricting()) {
-            return ScopeDecision::Denied(denied);
-        }
-        // The members of a deleted group keep their policy, since a later one may be weaker.
-        let admitting = [user.member_of.as_slice(), &user.former_member_of].concat();
-        let Some(allowed) = first_match(&self.allowed_groups, &self.allowed_ous, &admitting) else {
-            return first_match(&self.allowed_groups, &self.allowed_ous, &user.lost)
-                .map_or(ScopeDecision::NotNamed, ScopeDecision::Undecided);
+        let open_question = |part, unknown| {
+            let namesake = first_match(part, &user.in_namesake_of).map(ScopeDecision::InNamesake);
+            namesake.or_else(|| first_match(part, unknown).map(ScopeDecision::Undecided))
         };
-        match first_match(&self.denied_groups, &self.denied_ous, &user.not_found) {
-            Some(missing) => ScopeDecision::Undecided(missing),
-            None => ScopeDecision::Allowed(allowed),
+        let allowed = (self.allowed_groups.as_slice(), self.allowed_ous.as_slice());
+        let denied = (self.denied_groups.as_slice(), self.denied_ous.as_slice());
+        // The members of a deleted group keep their policy, since a later one may be weaker.
+        let memberships = [user.member_of.as_slice(), &user.former_member_of].concat();
+        match (first_match(denied, &memberships), first_match(allowed, &memberships)) {
+            (Some(part), _) => ScopeDecision::Denied(part),
+            (None, Some(part)) => {
+                open_question(denied, &user.not_found).unwrap_or(ScopeDecision::Allowed(part))
+            }
+            (None, None) => open_question(allowed, &user.lost).unwrap_or(ScopeDecision::NotNamed),
         }
     }
 
@@ -142,6 +143,17 @@ pub enum ScopeDecision {
     /// This part would admit the user, but their account is protected and the policy excludes it. No later policy
     /// serves them.
     Protected(ScopePart),
+    /// The user is in a namesake of this group or OU. No later policy serves them, since it may be weaker.
+    #[serde(rename = "undecided")]
+    InNamesake(ScopePart),
+}
+
+impl ScopeDecision {
+    /// Whether the policy may be meant for the user.
+    #[must_use]
+    pub fn may_admit(&self) -> bool {
+        matches!(self, Self::Allowed(_) | Self::Undecided(_) | Self::InNamesake(_))
+    }
 }
 
 /// The part of a scope that a user falls under.

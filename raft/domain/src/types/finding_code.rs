@@ -92,7 +92,7 @@ finding_codes! {
     IdlePolicy, "idle-policy", Note, "The users for whom the policy is meant may not be served.";
     MissingGroup, "missing-group", Note, "Some users may not be served, and some administrators or operators may lack their role.";
     MissingScope, "missing-scope", Note, "The users of these groups and OUs may not be served.";
-    ReusedName, "reused-name", Note, "Members of the new object get the restrictions of the original, but no access.";
+    ReusedName, "reused-name", Warning, "Members of the new object get no access through it, and may be unable to reset.";
     StrictLockout, "strict-lockout", Note, "All users get fewer password attempts on the sites, or wait longer.";
     SharedId, "shared-id", Note, "Users with duplicate ids cannot use their methods.";
     RegistrationDeadline, "registration-deadline", Note, "After the deadline, users need a temporary access code to register.";

@@ -51,12 +51,11 @@ async fn diff_tree(client: &LocalClient, args: &TreeArgs) -> Result<TreeDiff, Cl
         ));
     }
     let current: RealmConfig = client.get("/api/v1/config").await?;
-    let tree = if args.only.is_empty() {
-        tree
+    let parsed = if args.only.is_empty() {
+        tree.parse(&current)?
     } else {
-        ConfigTree::from_config(&current)?.with_parts(&tree, &args.only, &args.keep)?
+        tree.parse_parts(&current, &args.only, &args.keep)?
     };
-    let parsed = tree.parse(&current)?;
     passquorum_raft::check_config_size(&current, parsed.config.clone())?;
     let changes = diff_configs(&current, &parsed.config);
     Ok(TreeDiff { parsed, current, changes })
