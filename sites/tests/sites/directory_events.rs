@@ -123,13 +123,18 @@ async fn realm(level: u32, reference: Reference) -> World {
 /// One line for each pair of a reference and an event after which some user is treated wrongly.
 async fn failing_cells(level: u32, events: &[Event], mut is_sampled: impl FnMut() -> bool) -> Vec<String> {
     let mut failures = Vec::new();
+    let unserved =
+        observe(&realm(level, Reference::DeniedGroup).await, Reference::DeniedGroup).await.remove(0);
     for reference in Reference::ALL {
         let before = observe(&realm(level, reference).await, reference).await;
         let (member, outsider) = (&before[0], &before[2]);
         assert_ne!(member, outsider, "{reference:?} has no effect that this test sees");
         for event in events.iter().copied().filter(|_| is_sampled()) {
-            let expected =
+            let mut expected =
                 event.expected_members(reference).map(|is_member| if is_member { member } else { outsider });
+            if event.has_namesake() && reference.effect() == Effect::ChoosesPolicy {
+                expected[1] = &unserved;
+            }
             let world = realm(level, reference).await;
             event.apply(&world, reference);
             for moment in ["at once", "after a refresh"] {

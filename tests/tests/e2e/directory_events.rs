@@ -87,8 +87,9 @@ async fn failures(world: &World, domain: &Domain, modify: impl AsyncFn(String)) 
     ] {
         modify(ldif).await;
         // The standing of staff restricts, as the rules do. So both outlive the group, and reach its namesake.
+        let is_namesake = event == "namesake";
         for (account, policy, is_restricted) in
-            [("alice", "Strict", true), ("bob", "Everyone", event == "namesake")]
+            [("alice", Some("Strict"), true), ("bob", (!is_namesake).then_some("Everyone"), is_namesake)]
         {
             let user = format!("{}\\{account}", domain.alias);
             let found = treatment(world, &user).await;

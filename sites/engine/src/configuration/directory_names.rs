@@ -1,17 +1,21 @@
 //! Looks up what a configuration names in a domain: its search base, groups, OUs, containers and attributes.
 
+use super::tracking::is_bind_refused;
 use crate::ports::Ports;
 use crate::users::missing_groups::{adopt_command, rename_remedy};
 use crate::users::{objects, unique_names};
 use passquorum_domain::config::factors::ProviderParameter;
-use passquorum_domain::config::{DirectoryEndpoint, DomainConnection, NamedObject, RealmConfig};
+use passquorum_domain::config::{
+    ConfigProblem, DirectoryEndpoint, DomainConnection, NamedObject, RealmConfig,
+};
 use passquorum_domain::directory::DistinguishedName;
 use passquorum_domain::policy::password_policy::PasswordPolicy;
 use passquorum_domain::policy::workflow::Activity;
-use passquorum_domain::ports::{DirectoryError, DirectoryErrorKind, UserFilter};
+use passquorum_domain::ports::{Directory, DirectoryError, DirectoryErrorKind, UserFilter};
+use passquorum_domain::state::known_objects::KnownObjects;
 use passquorum_domain::types::ids::ConnectionId;
 use passquorum_rules::rule;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 use tokio::time::timeout;
 
@@ -79,15 +83,7 @@ async fn check_names(
     let base = state.present_base(connection);
     let entry_names = unique_names(entries.iter().map(|entry| &entry.name));
     let missing_entries = objects::find_missing(&known, &*directory, &entry_names).await?;
-    let mut replaced = Vec::new();
-    for name in &entry_names {
-        if let Some(object) = known.get(name)
-            && objects::find_namesake(&*directory, name, object).await?.is_some()
-        {
-            replaced.push(name.clone());
-        }
-    }
-    let originals = objects::locate(&known, &*directory, &replaced).await?;
+    let replaced = describe_replaced(&known, &*directory, alias, &entry_names).await?;
     let names: BTreeSet<_> = attributes.iter().map(|(name, _)| name.clone()).collect();
     let unknown = directory.unknown_attributes(&Vec::from_iter(names)).await?;
     let mut unusable_groups = Vec::new();
@@ -107,12 +103,8 @@ async fn check_names(
         }
     }
     let entry_warnings = entries.into_iter().filter_map(|ReferencedEntry { kind, name, used_by }| {
-        if let Some(present) = originals.get(&name) {
-            let remedy = rename_remedy(alias, &name, present);
-            return Some(format!("{name}, which {used_by} uses, refers to an earlier {kind} of that name, which still exists and works as {present}. {remedy}"));
-        }
-        if replaced.contains(&name) {
-            return Some(format!("{name}, which {used_by} uses, refers to an earlier {kind} of that name. To use the present one, run {}.", adopt_command(alias, &name)));
+        if let Some(description) = replaced.get(&name) {
+            return Some(format!("{name}, which {used_by} uses, {description}"));
         }
         if missing_entries.contains(&name) {
             return Some(format!("{alias} has no {kind} {name}, which {used_by} uses."));
@@ -130,6 +122,63 @@ async fn check_names(
     let attribute_warnings = attribute_warnings
         .map(|(name, used_by)| format!("{alias} has no attribute {name}, which {used_by} uses."));
     Ok(entry_warnings.chain(attribute_warnings).collect())
+}
+
+/// For each name that has a namesake, the rest of a sentence about it, and the remedy.
+async fn describe_replaced(
+    known: &KnownObjects,
+    directory: &dyn Directory,
+    alias: &str,
+    names: &[DistinguishedName],
+) -> Result<BTreeMap<DistinguishedName, String>, DirectoryError> {
+    let mut descriptions = BTreeMap::new();
+    for name in names {
+        let Some(object) = known.get(name) else { continue };
+        if objects::find_namesake(directory, name, object).await?.is_none() {
+            continue;
+        }
+        let rest = match objects::locate(known, directory, std::slice::from_ref(name)).await?.get(name) {
+            Some(present) => format!(", which is now {present}. {}", rename_remedy(alias, name, present)),
+            None => format!(". To use the present one, run {}.", adopt_command(alias, name)),
+        };
+        descriptions.insert(name.clone(), format!("refers to an earlier group or OU of that name{rest}"));
+    }
+    Ok(descriptions)
+}
+
+/// Refuses each new use of a name that has a namesake: its author may mean either object. If the directory does not answer, the plan warns.
+pub(super) async fn check_namesakes(
+    ports: &Ports,
+    current: &RealmConfig,
+    next: &RealmConfig,
+) -> Vec<ConfigProblem> {
+    let mut added = next.named_objects();
+    for old in current.named_objects() {
+        let is_same = |new: &NamedObject<'_>| {
+            (new.connection, new.purpose) == (old.connection, old.purpose) && new.name.is_same(old.name)
+        };
+        if let Some(index) = added.iter().position(is_same) {
+            added.remove(index);
+        }
+    }
+    let mut problems = Vec::new();
+    for connection in current.connections.iter().filter(|connection| !is_bind_refused(ports, connection)) {
+        let known = ports.consensus.local_state().known_objects(connection.id);
+        let uses =
+            || added.iter().filter(|new| new.connection == connection.id && known.get(new.name).is_some());
+        let names = unique_names(uses().map(|new| new.name));
+        if names.is_empty() {
+            continue;
+        }
+        let Ok(directory) = ports.directories.open(connection.id).await else { continue };
+        let lookup = describe_replaced(&known, &*directory, &connection.alias, &names);
+        let Ok(Ok(replaced)) = timeout(LOOKUP_TIMEOUT, lookup).await else { continue };
+        problems.extend(uses().filter_map(|new| {
+            let message = format!("{} {}", new.name, replaced.get(new.name)?);
+            Some(ConfigProblem { field: new.field.clone(), message })
+        }));
+    }
+    problems
 }
 
 fn referenced_entries(config: &RealmConfig, connection: &DomainConnection) -> Vec<ReferencedEntry> {

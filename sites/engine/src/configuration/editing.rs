@@ -2,7 +2,7 @@
 //! validated first, so that the author sees all problems at once. Then it is committed with a note for the audit.
 
 use super::plan::{ChangePlan, ProblemFormatter};
-use super::{alerts, history, scripts, sealed_passwords, tracking};
+use super::{alerts, directory_names, history, scripts, sealed_passwords, tracking};
 use crate::audit::note::seal_with_facts;
 use crate::error::AppError;
 use crate::locale::realm_texts;
@@ -198,6 +198,9 @@ impl DraftEdit {
                 problems.extend(former_profiles::check_orphaned(ports, &current, &change).await);
             }
             problems.extend(scripts::check_syntax(ports, &current, &change).await);
+            if let Some(next) = next.as_ref().filter(|_| source == EditSource::New) {
+                problems.extend(directory_names::check_namesakes(ports, &current, next).boxed().await);
+            }
         }
         match next.filter(|_| problems.is_empty()) {
             Some(next) => Ok(ValidatedEdit { current, next, change, warnings }),

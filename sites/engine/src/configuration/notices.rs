@@ -200,13 +200,11 @@ fn check_namesakes(ports: &Ports, config: &RealmConfig, connection: &DomainConne
         else {
             continue;
         };
-        let mut message = format!(
-            "{}, which {} uses, is now {}. Another object has the old name.",
+        let effect = missing_groups::namesake_effect(object.purpose);
+        let message = format!(
+            "{}, which {} uses, is now {}. Another object has the old name.{effect}",
             object.name, object.owner, record.name
         );
-        if matches!(object.purpose, ObjectPurpose::Administrators | ObjectPurpose::Operators) {
-            message.push_str(" Its members get no role, but are protected like administrators, so operators cannot help them.");
-        }
         let remedy = missing_groups::rename_remedy(&connection.alias, object.name, &record.name);
         notices.push(Finding::new(FindingCode::ReusedName, message, remedy).about(object.field));
     }

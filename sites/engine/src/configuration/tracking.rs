@@ -143,7 +143,10 @@ pub async fn adopt(
             only.is_same(name) || known.get(name).is_some_and(|old| only.is_same(&old.name))
         })
     });
-    let names: Vec<_> = tracked.keys().cloned().collect();
+    let mut names: Vec<_> = tracked.keys().cloned().collect();
+    // The name of an earlier revision cannot be entered again before it is adopted.
+    names.extend(only.filter(|only| tracked.is_empty() && known.get(only).is_some()).cloned());
+    let is_unknown = names.is_empty();
     let directory = ports.directories.open(connection).await?;
     let present = objects::locate(&known, &*directory, &names).await?;
     let mut adopted = Vec::new();
@@ -153,7 +156,7 @@ pub async fn adopt(
             && let Some(new) = objects::find_namesake(&*directory, only.unwrap_or(&name), old).await?
         {
             let original = present.get(&name);
-            if let Some(original) = original.filter(|_| !force) {
+            if let Some(original) = original.filter(|_| !force && tracked.contains_key(&name)) {
                 let message = format!(
                     "The original {name} still exists as {original}, and the settings apply to it. Write that name in the settings that should keep it. To move the remaining settings to the new object, adopt with --force."
                 );
@@ -163,7 +166,11 @@ pub async fn adopt(
             uses.retain(|object| {
                 object.name.is_same(&name) && state.shares_objects(object.connection, connection)
             });
-            let effect = describe_adoption(&uses, &new.name, original);
+            let effect = if tracked.contains_key(&name) {
+                describe_adoption(&uses, &new.name, original)
+            } else {
+                format!("No setting names {name} now. If you enter it or roll back, it means the new object.")
+            };
             let note =
                 format!("domain {}: {name} is {} instead of {}. {effect}", domain.alias, new.id, old.id);
             let detail = Some(ports.seal_detail(&note)?);
@@ -173,7 +180,7 @@ pub async fn adopt(
         }
     }
     if let Some(name) = only.filter(|_| adopted.is_empty()) {
-        let message = if tracked.is_empty() {
+        let message = if is_unknown {
             format!(
                 "No setting names {name} in {}. Write the name as the configuration has it.",
                 domain.alias

@@ -121,11 +121,12 @@ fn effective_policy(
     connection: ConnectionId,
     user: &ScopeMemberships,
 ) -> Option<PolicyId> {
-    let serves =
-        |policy: &&ManagementPolicy| scopes_in(config, policy, connection).any(|scope| scope.includes(user));
+    let decides = |policy: &&ManagementPolicy| {
+        scopes_in(config, policy, connection).any(|scope| scope.decide(user).may_admit())
+    };
     let password_policy =
         config.password_policies_of(connection, &user.restricting()).enforced.map(|policy| policy.id);
-    password_policy.or_else(|| config.policies.iter().find(serves).map(|policy| policy.id))
+    password_policy.or_else(|| config.policies.iter().find(decides).map(|policy| policy.id))
 }
 
 type PolicyInConfig<'c> = (&'c RealmConfig, Option<PolicyId>);

@@ -126,15 +126,11 @@ fn with_present_name(known: &KnownObjects, mut decision: ScopeDecision) -> Scope
 }
 
 /// The user may not be in the object that a decision names.
-fn membership_caveat(known: &KnownObjects, decision: &ScopeDecision) -> String {
-    let (ScopeDecision::Allowed(part) | ScopeDecision::Denied(part)) = decision else { return String::new() };
+fn membership_caveat(known: &KnownObjects, decision: &ScopeDecision) -> &'static str {
+    let (ScopeDecision::Allowed(part) | ScopeDecision::Denied(part)) = decision else { return "" };
     let (ScopePart::Group(name) | ScopePart::Ou(name)) = part;
-    let Some(record) = known.get(name) else { return String::new() };
-    let deletion = if record.is_deleted { " (last known member of a deleted group)" } else { "" };
-    if record.has_namesake && matches!(decision, ScopeDecision::Denied(_)) {
-        return format!("{deletion}, or in the object that is now called {name}");
-    }
-    deletion.to_owned()
+    let is_deleted = known.get(name).is_some_and(|record| record.is_deleted);
+    if is_deleted { " (last known member of a deleted group)" } else { "" }
 }
 
 fn describe_decision(decision: &ScopeDecision, serves: bool, missing: &[MissingGroup]) -> String {
@@ -146,13 +142,16 @@ fn describe_decision(decision: &ScopeDecision, serves: bool, missing: &[MissingG
     match decision {
         ScopeDecision::Allowed(part) if serves => format!("applies: {part}"),
         ScopeDecision::Allowed(part) => {
-            format!("would also serve this user ({part}), but an earlier policy already does")
+            format!("would also serve this user ({part}), but an earlier policy decides")
         }
         ScopeDecision::Protected(part) => format!(
             "excluded: the user is {part}, but the account is protected, by adminCount or by a protected group. To serve it, name one of its groups under Safeguards"
         ),
         ScopeDecision::Denied(part) => format!("denied: {part}"),
         ScopeDecision::NotNamed => "not in its scope".to_owned(),
+        ScopeDecision::InNamesake(ScopePart::Group(name) | ScopePart::Ou(name)) => format!(
+            "undecided: the user is in another object that took the name of {name}. No policy serves them until you run passquorum directory adopt, or change that entry in the policy"
+        ),
         ScopeDecision::Undecided(part) => format!(
             "undecided: it depends on who is {part}, but the directory has no such entry. Correct or remove that group or OU in the policy"
         ),
@@ -221,7 +220,10 @@ pub async fn explain(ports: &Ports, name: &LoginName) -> Result<PolicyExplanatio
         |PolicyDecision { policy, matched, scope: decision, skip_reason }| {
             let is_first = serving.is_none()
                 && skip_reason.is_none()
-                && matches!(decision, ScopeDecision::Allowed(_) | ScopeDecision::Protected(_));
+                && matches!(
+                    decision,
+                    ScopeDecision::Allowed(_) | ScopeDecision::Protected(_) | ScopeDecision::InNamesake(_)
+                );
             let serves = is_first && matches!(decision, ScopeDecision::Allowed(_));
             if is_first {
                 serving = Some(matched);
@@ -233,7 +235,7 @@ pub async fn explain(ports: &Ports, name: &LoginName) -> Result<PolicyExplanatio
                 why: skip_reason.map_or_else(
                     || {
                         describe_decision(&with_present_name(&known, decision.clone()), serves, &missing)
-                            + &membership_caveat(&known, &decision)
+                            + membership_caveat(&known, &decision)
                     },
                     |reason| describe_skip(reason, is_unknown).to_owned(),
                 ),

@@ -29,7 +29,8 @@ impl MissingGroup {
     pub(crate) fn describe(&self) -> String {
         let Self { name, alias, field, owner, .. } = self;
         let kind = if self.is_group { "group" } else { "OU" };
-        format!("The {kind} {name} of {owner} ({field}) is missing from {alias}. {}", self.effect())
+        let namesake = if self.namesake.is_some() { namesake_effect(self.purpose) } else { "" };
+        format!("The {kind} {name} of {owner} ({field}) is missing from {alias}. {}{namesake}", self.effect())
     }
 
     fn effect(&self) -> &'static str {
@@ -160,6 +161,19 @@ impl MissingGroup {
                 self.owner
             )
         }
+    }
+}
+
+/// A sentence to append, if a namesake's members lose something through this setting.
+pub(crate) fn namesake_effect(purpose: ObjectPurpose) -> &'static str {
+    match purpose {
+        ObjectPurpose::Allowed(_) | ObjectPurpose::Denied(_) => {
+            " Users whose policy depends on the new object of that name get no policy until it is adopted."
+        }
+        ObjectPurpose::Administrators | ObjectPurpose::Operators => {
+            " Members of the new group of that name get no role, but are protected like administrators, so operators cannot help them."
+        }
+        _ => "",
     }
 }
 

@@ -141,7 +141,7 @@ fn first_allowing_policy<'a, 'c: 'a, 'm: 'a>(
             ScopeDecision::Allowed(part) => {
                 return Ok(Some(ServingPolicy { policy, matched, admitted_by: part.clone() }));
             }
-            ScopeDecision::Protected(_) => return Ok(None),
+            ScopeDecision::Protected(_) | ScopeDecision::InNamesake(_) => return Ok(None),
             // Do not go on to a later policy: it may demand weaker proofs than this one.
             ScopeDecision::Undecided(part) => {
                 tracing::error!(
@@ -336,8 +336,7 @@ impl<'m, M> StandingFacts<'m, M> {
             {
                 decision.scope = ScopeDecision::Protected(part.clone());
             }
-            let may_serve = matches!(decision.scope, ScopeDecision::Allowed(_) | ScopeDecision::Undecided(_));
-            decision.skip_reason = if !may_serve {
+            decision.skip_reason = if !decision.scope.may_admit() {
                 None
             } else if standing.is_access_account {
                 Some(SkipReason::AccessAccount)
@@ -355,9 +354,7 @@ impl<'m, M> StandingFacts<'m, M> {
     fn skips_first_policy(&self, config: &RealmConfig, standing: UserStanding) -> bool {
         self.decide_policies(config, standing)
             .into_iter()
-            .find(|decision| {
-                matches!(decision.scope, ScopeDecision::Allowed(_) | ScopeDecision::Undecided(_))
-            })
+            .find(|decision| decision.scope.may_admit())
             .is_some_and(|decision| decision.skip_reason.is_some())
     }
 
@@ -382,7 +379,7 @@ fn precedence(decision: &ScopeDecision) -> u8 {
     match decision {
         ScopeDecision::NotNamed => 0,
         ScopeDecision::Denied(_) => 1,
-        ScopeDecision::Undecided(_) => 2,
+        ScopeDecision::Undecided(_) | ScopeDecision::InNamesake(_) => 2,
         ScopeDecision::Allowed(_) | ScopeDecision::Protected(_) => 3,
     }
 }

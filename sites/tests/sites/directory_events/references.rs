@@ -54,7 +54,7 @@ pub(super) enum Reference {
 pub(super) enum Effect {
     /// It ends with the object.
     Grants,
-    /// The last members keep their policy, since the next one may be weaker.
+    /// The last members keep their policy, and a namesake's members get none, since the next one may be weaker.
     ChoosesPolicy,
     /// It holds for the last members, and for those of a namesake.
     Restricts,

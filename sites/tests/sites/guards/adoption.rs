@@ -8,7 +8,7 @@ use crate::sign_in::second_factor::group;
 use http::StatusCode;
 use passquorum_ad_sync::memory::DirectoryEvent;
 use passquorum_domain::config::passwords::ControllerSettings;
-use passquorum_domain::config::{DirectoryEndpoint, RealmConfig};
+use passquorum_domain::config::{ConfigChange, DirectoryEndpoint, RealmConfig};
 use passquorum_domain::directory::DistinguishedName;
 use passquorum_domain::policy::password_policy::{PasswordPolicy, PasswordScope};
 use passquorum_domain::projections::mirror::MirrorDocument;
@@ -19,9 +19,13 @@ use passquorum_domain::types::document::JsonDocument;
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::finding::Severity;
 use passquorum_rules::rule::{LengthRule, Rule};
+use passquorum_sites_engine::configuration::editing::{
+    ConfigEdit, DraftEdit, EditError, EditSource, PasswordOrigin,
+};
 use passquorum_sites_engine::configuration::plan::ChangePlan;
 use passquorum_sites_engine::configuration::{notices, tracking};
 use passquorum_sites_engine::passwords::UserRules;
+use passquorum_sites_engine::profiles::user_count;
 
 async fn tracked_realm() -> World {
     let world = realm();
@@ -149,6 +153,98 @@ async fn the_plan_warns_of_another_use_of_a_name_that_has_a_namesake() {
     assert!(!plan_warnings(&world, &next).await.contains("an earlier group"));
     next.administrators.push(role.into());
     assert!(plan_warnings(&world, &next).await.contains("an earlier group"));
+}
+
+/// The problems of the edit, with their fields.
+async fn refusal(world: &World, source: EditSource, edit: impl FnOnce(&mut RealmConfig)) -> Option<String> {
+    let ports = world.ports();
+    let mut next = config(world);
+    edit(&mut next);
+    let edit =
+        ConfigEdit::new(next.revision, ConfigChange::Replace(Box::new(next)), PasswordOrigin::SealedHere);
+    let draft = DraftEdit::prepare(&ports, ConfigEdit { source, ..edit }).await.ok().unwrap();
+    match draft.validate(&ports).await {
+        Ok(_) => None,
+        Err(EditError::Invalid(problems)) => Some(format!("{problems:?}")),
+        Err(_) => unreachable!(),
+    }
+}
+
+#[tokio::test]
+async fn a_newly_entered_name_that_has_a_namesake_is_refused_until_it_is_adopted() {
+    for is_deleted in [false, true] {
+        let world = tracked_realm().await;
+        let ports = world.ports();
+        let role = group("PQ Helpdesk");
+        let name = role.group.as_str();
+        let add = |config: &mut RealmConfig| config.helpdesk.push(role.clone());
+        if is_deleted {
+            world.directory.delete(name);
+        } else {
+            world.directory.rename(name, group("Retired").group.as_str());
+        }
+        let promote = |config: &mut RealmConfig| config.administrators.push(role.clone().into());
+        assert_eq!(refusal(&world, EditSource::New, promote).await, None);
+        world.directory.create_group(name);
+        assert!(refusal(&world, EditSource::New, promote).await.unwrap().contains("administrators["));
+        let rename = |config: &mut RealmConfig| config.policies[0].name = "All".into();
+        assert_eq!(refusal(&world, EditSource::New, rename).await, None);
+
+        configure(&world, |config| config.helpdesk.clear());
+        tracking::refresh(&ports).await;
+        let problems = refusal(&world, EditSource::New, add).await.unwrap();
+        assert!(problems.contains("helpdesk[0].group") && problems.contains("directory adopt"), "{problems}");
+        assert_eq!(refusal(&world, EditSource::Revision, add).await, None);
+        let adopted = tracking::adopt(&ports, Actor::Realm, CONNECTION, Some(&role.group), false).await;
+        assert!(adopted.unwrap()[0].effect.contains("No setting"));
+        assert_eq!(refusal(&world, EditSource::New, add).await, None);
+    }
+}
+
+#[tokio::test]
+async fn members_of_a_namesake_get_no_later_policy_until_it_is_adopted() {
+    for (is_deleted, is_denied) in [(false, false), (false, true), (true, false), (true, true)] {
+        let world = tracked_realm().await;
+        let ports = world.ports();
+        let name = group("Finance").group;
+        world.directory.create_group(name.as_str());
+        configure(&world, |config| {
+            let mut strict = config.policies[0].clone();
+            (strict.id, strict.name) = (crate::roles::OTHER, "Strict".into());
+            let scope = &mut strict.scope[0];
+            if is_denied {
+                scope.denied_groups.push(name.clone());
+            } else {
+                (scope.allowed_groups, scope.allowed_ous) = (vec![name.clone()], Vec::new());
+            }
+            config.policies.insert(0, strict);
+        });
+        tracking::refresh(&ports).await;
+        let served = async || {
+            let (counts, _) = user_count::take_census(&ports, &config(&world)).await.unwrap();
+            counts.policies.iter().map(|policy| policy.users).sum::<u64>()
+        };
+        let before = served().await;
+        if is_deleted {
+            world.directory.delete(name.as_str());
+        } else {
+            world.directory.rename(name.as_str(), group("Finance-old").group.as_str());
+        }
+        world.directory.create_group(name.as_str());
+        world.directory.edit("alice", |user| user.groups.push(name.clone()));
+        tracking::refresh(&ports).await;
+        let policies = explain(&world, "alice").await["policies"].take();
+        assert!(policies[0]["why"].to_string().contains("directory adopt"), "{policies}");
+        assert!(policies[0]["decision"]["undecided"].is_object() && policies[1]["serves"] == false);
+        world.clock.forward(passquorum_domain::types::time::Span::hours(1));
+        assert_eq!(served().await, before - 1);
+        let notices = notices::list(&ports).await;
+        let notice = notices.iter().find(|notice| notice.what.contains("no policy until")).unwrap();
+        assert_ne!(notice.severity, Severity::Note);
+
+        tracking::adopt(&ports, Actor::Realm, CONNECTION, Some(&name), true).await.unwrap();
+        assert_eq!(explain(&world, "alice").await["policies"][usize::from(is_denied)]["serves"], true);
+    }
 }
 
 #[tokio::test]
@@ -280,5 +376,5 @@ async fn the_repair_of_a_deleted_group_names_its_consequence() {
     let notices = notices::list(&world.ports()).await;
     assert!(notices.iter().any(|notice| notice.remedy.contains("no longer denied")), "{notices:?}");
     let why = explain(&world, "hilda").await["policies"][0]["why"].to_string();
-    assert!(why.contains("last known member") && why.contains("is now called"), "{why}");
+    assert!(why.contains("last known member"), "{why}");
 }

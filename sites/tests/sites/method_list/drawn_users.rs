@@ -18,6 +18,7 @@ use passquorum_domain::ports::Directory as _;
 use passquorum_factors::passkey::SoftwareAuthenticator;
 use passquorum_factors::totp::TotpKey;
 use passquorum_sites::PeerAddress;
+use passquorum_sites_engine::configuration::tracking;
 use passquorum_sites_engine::profiles::explanation::{self, PolicyExplanation};
 use passquorum_sites_engine::profiles::profile_store::{self, RegisteredProfile, StoredProfile};
 use passquorum_sites_engine::profiles::user_count;
@@ -30,6 +31,8 @@ const METHOD_NAMES: [&str; 5] = ["passkey", "app", "recovery-code", "email-code"
 const TEAM: &str = "CN=Team,DC=example,DC=com";
 const FINANCE: &str = "CN=Finance,DC=example,DC=com";
 const DENIED: &str = "CN=Denied,DC=example,DC=com";
+/// Groups of the first policy's scope, whose names go to other groups.
+const REPLACED: [&str; 2] = ["CN=Audit,DC=example,DC=com", "CN=Exempt,DC=example,DC=com"];
 const POWERFUL: &str = "CN=Powerful,DC=example,DC=com";
 
 fn dn(text: &str) -> DistinguishedName {
@@ -38,7 +41,7 @@ fn dn(text: &str) -> DistinguishedName {
 
 type AccountFact = (&'static str, fn(&mut FakeUser));
 
-const ACCOUNT_FACTS: [AccountFact; 14] = [
+const ACCOUNT_FACTS: [AccountFact; 16] = [
     ("disabled", |user| user.record.status.disabled = true),
     ("expired", |user| (user.record.status.expired, user.record.status.not_yet_valid) = (true, false)),
     ("not yet valid", |user| (user.record.status.expired, user.record.status.not_yet_valid) = (true, true)),
@@ -51,6 +54,8 @@ const ACCOUNT_FACTS: [AccountFact; 14] = [
     ("in no scope", |user| user.groups.clear()),
     ("finance, nested", |user| user.groups.push(dn(TEAM))),
     ("denied", |user| user.groups.push(dn(DENIED))),
+    ("namesake of an allowed group", |user| user.groups.push(dn(REPLACED[0]))),
+    ("namesake of a denied group", |user| user.groups.extend([FINANCE, REPLACED[1]].map(dn))),
     ("privileged group", |user| user.groups.push(dn(POWERFUL))),
     ("operator", |user| user.groups.push(crate::fakes::config().helpdesk.remove(0).group)),
 ];
@@ -172,7 +177,8 @@ fn draw_policies(world: &World, random: &mut StdRng, offered: &[&str]) -> String
     let mut config = config(world);
     let mut finance = config.policies[0].clone();
     (finance.id, finance.name) = (PolicyId(Uuid::from_u128(77)), "Finance".into());
-    finance.scope[0].allowed_groups = vec![dn(FINANCE)];
+    finance.scope[0].allowed_groups = vec![dn(FINANCE), dn(REPLACED[0])];
+    finance.scope[0].denied_groups.push(dn(REPLACED[1]));
     finance.workflows.iter_mut().for_each(|workflow| workflow.id = WorkflowId(Uuid::new_v4()));
     config.policies.insert(0, finance);
     let mut description = format!("{offered:?}");
@@ -230,7 +236,10 @@ async fn draw_users(world: &World, random: &mut StdRng, offered: &[&'static str]
 async fn play(seed: u64) -> (Vec<String>, Vec<[bool; 2]>) {
     let mut random = StdRng::seed_from_u64(seed);
     let world = World::raised();
-    [FINANCE, TEAM, DENIED, POWERFUL].into_iter().for_each(|group| world.directory.create_group(group));
+    [FINANCE, TEAM, DENIED, POWERFUL]
+        .into_iter()
+        .chain(REPLACED)
+        .for_each(|group| world.directory.create_group(group));
     world.directory.domain().objects.nest(&dn(TEAM), &dn(FINANCE));
     let dropped = [random.random_range(0..8), random.random_range(3..8)];
     let offered: Vec<_> =
@@ -238,6 +247,15 @@ async fn play(seed: u64) -> (Vec<String>, Vec<[bool; 2]>) {
     let mut users = draw_users(&world, &mut random, &offered).await;
     enable_email(&world, NoticeRecipients { user: true, administrators: false });
     let policies = draw_policies(&world, &mut random, &offered);
+    tracking::refresh(&world.ports()).await;
+    for group in REPLACED {
+        if random.random_bool(0.5) {
+            world.directory.rename(group, &group.replace("CN=", "CN=Former "));
+        } else {
+            world.directory.delete(group);
+        }
+        world.directory.create_group(group);
+    }
 
     let mut disagreements = Vec::new();
     let mut compare = |what: String, said: String, real: String| {
