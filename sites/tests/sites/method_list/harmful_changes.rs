@@ -92,7 +92,7 @@ fn full_realm() -> (World, RealmConfig) {
     let json = include_str!("../../../../tests/golden/0e2f6011/config/config.json")
         .replace("00000000-0000-4000-8000-000000000001", &CONNECTION.to_string())
         .replace("00000000-0000-4000-8000-000000000141", &SECOND.to_string())
-        .replace("operator-sees", "operator-types")
+        .replace("\"from\": \"both\"", "\"from\": \"helpdesk\"")
         .replace("\"timeout\": 120000", "\"timeout\": 10000")
         .replace("CN=SSPR-Admins,OU=Groups", "CN=PQ Admins")
         .replace("DC=demo,DC=example", "DC=example,DC=com");
@@ -114,6 +114,18 @@ fn full_realm() -> (World, RealmConfig) {
     (world, config)
 }
 
+/// Approvals and rules by location make the search for attack paths eight times as long.
+fn simplify(config: &RealmConfig, change: &str) -> RealmConfig {
+    let mut config = config.clone();
+    if !change.contains("safeguards") {
+        let safeguards = &mut config.policies[0].safeguards;
+        safeguards.approvers.clear();
+        safeguards.inside_only_tasks.clear();
+        (safeguards.outside_methods, safeguards.registration_inside_only) = (None, false);
+    }
+    config
+}
+
 #[tokio::test]
 async fn each_harmful_change_of_a_setting_warns_and_alerts_and_no_harmless_one_does() {
     let (world, base) = full_realm();
@@ -124,13 +136,14 @@ async fn each_harmful_change_of_a_setting_warns_and_alerts_and_no_harmless_one_d
     untried.retain(|field| !fields.contains(field) && *field != "connection");
     assert_eq!(untried, [""; 0], "described, but never changed");
 
-    let (mut wrong, mut seen, mut is_sampled) = (Vec::new(), BTreeSet::new(), sample(25));
+    let (mut wrong, mut seen, mut is_sampled) = (Vec::new(), BTreeSet::new(), sample(60));
     for edit in edits.iter().filter(|edit| !is_attempted(&edit.path)) {
         for (change, [from, to]) in edit.directions.iter().zip([[&base, &edit.edited], [&edit.edited, &base]])
         {
             if !seen.insert(change) || !is_sampled() {
                 continue;
             }
+            let [from, to] = &[from, to].map(|config| simplify(config, change));
             world.consensus.set_state(state.clone());
             replace(&world, from);
             let Some(verdict) = Box::pin(save(&world, to)).await else { continue };

@@ -10,7 +10,7 @@ use passquorum_sites_engine::profiles::explanation::{self, PolicyExplanation};
 
 const METHODS: [&str; 3] = ["passkey", "app", "recovery-code"];
 /// Each with their groups and methods.
-const PEOPLE: [(&str, &[&str], &[&str]); 9] = [
+const PEOPLE: [(&str, &[&str], &[&str]); 10] = [
     ("ordinary", &["Staff"], &METHODS),
     ("one-app", &["Staff"], &["app"]),
     ("accountant", &["Staff", "Finance"], &METHODS),
@@ -19,7 +19,8 @@ const PEOPLE: [(&str, &[&str], &[&str]); 9] = [
     ("guest", &["Staff", "Finance", "Guests"], &["app"]),
     ("reader", &["Staff", "Readers"], &METHODS),
     ("clerk", &["Staff", "Desk"], &METHODS),
-    ("protected", &["Staff", "Finance"], &METHODS),
+    ("protected", &["Staff"], &METHODS),
+    ("protected-accountant", &["Staff", "Finance"], &METHODS),
 ];
 
 fn group(name: &str) -> RoleScope {
@@ -61,7 +62,7 @@ async fn realm() -> (World, Vec<User>) {
         user.add_credentials(&world, seed).await;
         world.directory.edit(name, |account| {
             account.groups = groups.iter().map(|name| group(name).group).collect();
-            account.is_protected = name == "protected";
+            account.is_protected = name.starts_with("protected");
         });
         users.push(user);
     }
