@@ -158,18 +158,6 @@ impl SiteContext {
         run: SealedRun,
         form: FormData,
     ) -> Result<SubmitResponse, AppError> {
-        self.port
-            .submit_step(
-                &request_context.visitor(),
-                self.entry_point.only_task(),
-                run,
-                with_language(form, request_context),
-            )
-            .await
-    }
-
-    /// Whether this door offers workflows that administrators defined.
-    fn offers_custom_workflows(&self) -> bool {
-        self.entry_point.offers(WorkflowKind::Custom)
+        self.port.submit_step(&request_context.visitor(), run, with_language(form, request_context)).await
     }
 }

@@ -64,11 +64,10 @@ pub trait SelfService: Send + Sync {
         run: SealedRun,
     ) -> Result<Box<CurrentStep>, AppError>;
 
-    /// Submits the present step. With `only_task`, a step of another task is refused.
+    /// Submits the present step.
     async fn submit_step(
         &self,
         visitor: &Visitor,
-        only_task: Option<WorkflowKind>,
         run: SealedRun,
         form: FormData,
     ) -> Result<SubmitResponse, AppError>;
@@ -109,7 +108,7 @@ pub enum SelfServiceRequest {
     Former,
     /// Submit the present step.
     Submit { run: SealedRun, form: FormData },
-    /// Submit the present step at a page that offers only one task. A step of another task is refused.
+    /// The same from a DMZ node of release 0.4.0. The task is ignored.
     SubmitOnly { task: WorkflowKind, run: SealedRun, form: FormData },
     /// Start a workflow that an administrator defined.
     BeginCustom {

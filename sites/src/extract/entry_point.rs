@@ -1,8 +1,6 @@
 //! The entry point ("door") through which a visitor uses the Self-Service site. Only the first segment of the path
 //! decides it. So one browser can use all doors side by side, and every node knows the door of a request.
 
-use passquorum_domain::policy::workflow::WorkflowKind;
-
 /// An entry point of the Self-Service site. Pages link only to pages of the same door.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum EntryPoint {
@@ -10,7 +8,7 @@ pub(crate) enum EntryPoint {
     Browser,
     /// The small window of a logon screen. No link leads out of it.
     Logon,
-    /// The logon screen of a legacy client, which offers only *Forgot my password*.
+    /// The same under a released path.
     LegacyLogon,
 }
 
@@ -55,15 +53,5 @@ impl EntryPoint {
     /// Whether its pages are for a small window.
     pub(crate) fn is_logon_screen(self) -> bool {
         self != Self::Browser
-    }
-
-    /// The only task of this door, if it is limited to one.
-    pub(crate) fn only_task(self) -> Option<WorkflowKind> {
-        (self == Self::LegacyLogon).then_some(WorkflowKind::ForgotPassword)
-    }
-
-    /// Whether this door offers a task.
-    pub(crate) fn offers(self, task: WorkflowKind) -> bool {
-        self.only_task().is_none_or(|only_task| only_task == task)
     }
 }

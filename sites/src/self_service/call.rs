@@ -30,12 +30,13 @@ struct CallPage {
     fields: IdentifyFields,
 }
 
-/// The configuration, if this entry point offers the page.
+/// The configuration, if a policy offers the page.
 pub(super) fn require_offer(context: &SiteContext) -> Result<Arc<RealmConfig>, AppError> {
-    let config = context.app.ports.local_config().filter(|config| {
-        context.entry_point.offers(WorkflowKind::ForgotPassword)
-            && config.policies.iter().any(ManagementPolicy::verifies_by_number)
-    });
+    let config = context
+        .app
+        .ports
+        .local_config()
+        .filter(|config| config.policies.iter().any(ManagementPolicy::verifies_by_number));
     config.ok_or_else(|| AppError::new(ErrorCode::NotFound).with_message(text::TASK_NOT_OFFERED))
 }
 

@@ -81,8 +81,8 @@ pub(super) async fn show_home(
     let scopes = || policies().flat_map(|policy| &policy.scope);
     let has_locks = scopes().next().is_none()
         || scopes().any(|scope| !context.app.ports.directories.lacks_locks(scope.connection));
-    let offered = TASK_SLUGS.iter().filter(|(kind, _)| context.entry_point.offers(*kind));
-    let offered = offered
+    let offered = TASK_SLUGS
+        .iter()
         .filter(|(kind, _)| has_locks || *kind != WorkflowKind::UnlockAccount)
         .filter_map(|(kind, slug)| Some((policies().find_map(|policy| policy.workflow(*kind))?, *slug)));
     let (mut built_in, closed): (Vec<_>, Vec<_>) = offered
@@ -113,8 +113,7 @@ pub(super) async fn show_home(
     let other_tasks = built_in.into_iter().filter(|(workflow, _)| !is_duplicate(workflow));
     let mut other_tasks: Vec<_> = other_tasks.map(|(workflow, slug)| link(workflow, slug)).collect();
 
-    let custom =
-        policies().flat_map(|policy| &policy.workflows).filter(|_| context.offers_custom_workflows());
+    let custom = policies().flat_map(|policy| &policy.workflows);
     let (custom, closed_custom): (Vec<_>, Vec<_>) = custom
         .filter(|workflow| workflow.enabled && !workflow.hidden && workflow.kind == WorkflowKind::Custom)
         .partition(|workflow| is_open(RequestedTask::Custom(workflow.id)));

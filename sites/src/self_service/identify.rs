@@ -69,12 +69,8 @@ impl IdentifyFields {
 }
 
 /// The task that a URL names.
-pub(super) fn resolve_task(context: &SiteContext, slug: &str) -> Result<RequestedTask, AppError> {
-    let is_offered = |task: &RequestedTask| match task {
-        RequestedTask::Kind(kind) => context.entry_point.offers(*kind),
-        RequestedTask::Custom(_) => context.offers_custom_workflows(),
-    };
-    RequestedTask::from_slug(slug).filter(is_offered).ok_or_else(|| AppError::new(ErrorCode::NotFound))
+pub(super) fn resolve_task(slug: &str) -> Result<RequestedTask, AppError> {
+    RequestedTask::from_slug(slug).ok_or_else(|| AppError::new(ErrorCode::NotFound))
 }
 
 /// What the visitor has entered.
@@ -126,7 +122,7 @@ pub(super) async fn show_form(
     Path(slug): Path<String>,
     computer: ComputerParams,
 ) -> Result<Response, PageError> {
-    let task = resolve_task(&context, &slug)?;
+    let task = resolve_task(&slug)?;
     let RejectedForm { problems, entered: values } = request.rejected_form.clone().unwrap_or_default();
     let values = FormData::from(values);
     let [name, domain] = ["name", DOMAIN_FIELD].map(|field| values.text(field).unwrap_or(""));
@@ -160,7 +156,7 @@ pub(super) async fn submit_form(
     Path(slug): Path<String>,
     CsrfUnchecked(form): CsrfUnchecked<FormData>,
 ) -> Result<Response, PageError> {
-    let task = resolve_task(&context, &slug)?;
+    let task = resolve_task(&slug)?;
     let input = form.text("name").unwrap_or("");
     let mut problems = FieldErrors::default();
     if OfflineChallenge::from_form(&form, &mut problems).is_none()

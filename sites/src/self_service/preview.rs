@@ -5,7 +5,6 @@ use super::identify::{IdentifyFields, IdentifyPage};
 use super::step::{FallbackOptions, FinishedPage, StepPage};
 use crate::extract::RequestContext;
 use crate::extract::computer::ComputerParams;
-use crate::extract::entry_point::EntryPoint;
 use crate::page_error::PageError;
 use crate::view::{self, PageLayout, PreviewBar};
 use axum::response::Response;
@@ -91,9 +90,7 @@ pub(crate) fn render_page(
             user_name: run.user_name,
             names_account: false,
             marker: run.marker,
-            fallbacks: proof.map(|proof| {
-                FallbackOptions::new(app, request, EntryPoint::Browser, workflow.kind, proof, &form)
-            }),
+            fallbacks: proof.map(|proof| FallbackOptions::new(app, request, workflow.kind, proof, &form)),
             alternatives: form.split_off_alternatives(),
             form,
             problems: FieldErrors::default(),

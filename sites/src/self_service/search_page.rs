@@ -79,7 +79,7 @@ pub(super) async fn show_search(
     Path(slug): Path<String>,
     computer: ComputerParams,
 ) -> Result<Response, PageError> {
-    resolve_task(&context, &slug)?;
+    resolve_task(&slug)?;
     require_enabled(&context)?;
     render_page(&context, &request, slug, "", computer, FieldErrors::default(), SearchStage::NameInput).await
 }
@@ -90,7 +90,7 @@ pub(super) async fn submit_search(
     Path(slug): Path<String>,
     CsrfUnchecked(form): CsrfUnchecked<FormData>,
 ) -> Result<Response, PageError> {
-    resolve_task(&context, &slug)?;
+    resolve_task(&slug)?;
     require_enabled(&context)?;
     let input: String = form.text("name").unwrap_or("").chars().take(PersonQuery::MAX_LEN).collect();
     let computer = ComputerParams::from_form(&form);

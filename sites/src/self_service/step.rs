@@ -58,7 +58,6 @@ impl FallbackOptions {
     pub(super) fn new(
         app: &App,
         request: &RequestContext,
-        entry_point: EntryPoint,
         current_kind: WorkflowKind,
         proof: ProofKind,
         form: &StepForm,
@@ -70,7 +69,7 @@ impl FallbackOptions {
             WorkflowKind::UsePasscode => proof != ProofKind::Passcode,
             _ => false,
         };
-        Self { tasks: list_tasks(app, request, entry_point, is_fallback) }
+        Self { tasks: list_tasks(app, request, is_fallback) }
     }
 }
 
@@ -78,25 +77,20 @@ impl FallbackOptions {
 fn list_tasks(
     app: &App,
     request: &RequestContext,
-    entry_point: EntryPoint,
     filter: impl Fn(WorkflowKind) -> bool,
 ) -> Vec<(&'static str, String)> {
     let config = app.ports.local_config();
-    let tasks = TASK_SLUGS.iter().filter(|(kind, _)| filter(*kind) && entry_point.offers(*kind)).filter_map(
-        |(kind, slug)| {
-            let workflow = config.as_ref()?.policies.iter().find_map(|policy| policy.workflow(*kind))?;
-            (!workflow.hidden).then(|| (*slug, request.localize(&workflow.name, &workflow.names)))
-        },
-    );
+    let tasks = TASK_SLUGS.iter().filter(|(kind, _)| filter(*kind)).filter_map(|(kind, slug)| {
+        let workflow = config.as_ref()?.policies.iter().find_map(|policy| policy.workflow(*kind))?;
+        (!workflow.hidden).then(|| (*slug, request.localize(&workflow.name, &workflow.names)))
+    });
     tasks.collect()
 }
 
 fn add_passcode_link(context: &SiteContext, request: &RequestContext, form: &mut StepForm) {
     let is_note = |field: &StepField| field.name == StepForm::NEEDS_PASSCODE;
     let Some(group) = form.groups.iter_mut().find(|group| group.fields.iter().any(is_note)) else { return };
-    for (slug, title) in
-        list_tasks(&context.app, request, context.entry_point, |kind| kind == WorkflowKind::UsePasscode)
-    {
+    for (slug, title) in list_tasks(&context.app, request, |kind| kind == WorkflowKind::UsePasscode) {
         let value = format!("{}start/{slug}", context.entry_point.home_path());
         group.fields.push(StepField {
             value,
@@ -208,10 +202,6 @@ fn render_step(
     step: CurrentStep,
     problems: FieldErrors,
 ) -> Result<Response, PageError> {
-    // A task that the visitor started through another door continues there.
-    if !context.entry_point.offers(step.run.kind) {
-        return Err(AppError::new(ErrorCode::SessionExpired).into());
-    }
     let name = request.task_title(request.translate(&step.run.name));
     let user_name = step.run.user_name.clone();
     let marker = step.run.marker.clone();
@@ -220,9 +210,8 @@ fn render_step(
     match content {
         PageContent::Step { mut form, problems: stored_problems, csrf, proof } => {
             add_passcode_link(context, request, &mut form);
-            let fallbacks = proof.map(|proof| {
-                FallbackOptions::new(&context.app, request, context.entry_point, kind, proof, &form)
-            });
+            let fallbacks =
+                proof.map(|proof| FallbackOptions::new(&context.app, request, kind, proof, &form));
             let problems = if problems.is_empty() { stored_problems } else { problems };
             let mut page = PageLayout::with_token(&context.app, request, Site::SelfService, name, csrf);
             if form.title != page.title {

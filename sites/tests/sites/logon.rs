@@ -1,11 +1,14 @@
-//! The site in the small window of a logon screen: no page links out of it, and a legacy client is offered one task.
+//! The site in the small window of a logon screen: no page links out of it.
 
 use crate::browser::*;
 use crate::fakes::*;
+use crate::helpdesk_tasks::by_method::edit_policy;
 use crate::perimeter::Wire;
 use axum::Router;
 use axum::body::Body;
 use http::StatusCode;
+use passquorum_domain::policy::workflow::Workflow;
+use passquorum_domain::types::ids::WorkflowId;
 
 const NEW: [(&str, &str); 2] = [("new", "Correct-Horse-7"), ("confirm", "Correct-Horse-7")];
 
@@ -57,7 +60,7 @@ async fn reset_from_the_logon_screen(router: Router, entrance: &str, entry_point
 
 #[tokio::test]
 async fn a_reset_from_the_logon_screen_never_leads_out_of_its_window() {
-    for (entrance, entry_point) in [("/PMUser/Login.aspx", "/logon-old/"), ("/logon", "/logon/")] {
+    for (entrance, entry_point) in [("/PMUser/Login.aspx", "/logon/"), ("/logon-old", "/logon-old/")] {
         let world = World::new();
         let node = world.node("n1");
         register(&node, "alice", "Alice-0ld-Secret").await;
@@ -71,7 +74,7 @@ async fn logon_screen_reset_works_on_a_dmz_node() {
     let world = World::new();
     register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
     let perimeter = world.dmz_router(Wire::to(&world));
-    reset_from_the_logon_screen(perimeter, "/PMUSER/", "/logon-old/").await;
+    reset_from_the_logon_screen(perimeter, "/PMUSER/", "/logon/").await;
     assert_eq!(world.directory.user("alice").password, "Correct-Horse-7");
 }
 
@@ -84,12 +87,12 @@ async fn lookup_receives_the_client_computers_controller() {
     for router in [world.node("n1"), world.dmz_router(Wire::to(&world))] {
         let mut browser = Browser::new(router);
         let page = browser.get("/PMUser/?dc=DC7.corp.example").await;
-        let start = "/logon-old/start/forgot-password?dc=dc7.corp.example";
+        let start = "/logon/start/forgot-password?dc=dc7.corp.example";
         assert!(page.html.contains(&format!("href=\"{start}\"")), "{}", page.html);
         let page = browser.get(start).await;
         assert!(page.html.contains("name=\"dc\" value=\"dc7.corp.example\""), "{}", page.html);
         // The controller is kept after an invalid user name.
-        let start = "/logon-old/start/forgot-password";
+        let start = "/logon/start/forgot-password";
         let page = browser.post(start, &[("name", "\\alice"), ("dc", "dc7.corp.example")]).await;
         assert!(page.html.contains("name=\"dc\" value=\"dc7.corp.example\""), "{}", page.html);
         browser.post(start, &[("name", "alice"), ("dc", "dc7.corp.example")]).await;
@@ -102,41 +105,17 @@ async fn lookup_receives_the_client_computers_controller() {
 }
 
 #[tokio::test]
-async fn an_old_client_is_offered_forgot_my_password_and_nothing_else() {
-    let world = World::new();
-    let mut browser = Browser::new(world.node("n1"));
-    let offers = |html: &str| html.matches("class=\"task\"").count();
-    assert_eq!(offers(&browser.get("/logon-old/").await.html), 1);
-    assert!(offers(&browser.get("/logon/").await.html) > 1);
-    assert_eq!(browser.get("/logon-old/start/register").await.status, StatusCode::NOT_FOUND);
-    browser.get("/logon-old/start/forgot-password").await;
-    let posted = browser.post("/logon-old/start/register", &[("name", "alice")]).await;
-    assert_eq!(posted.status, StatusCode::NOT_FOUND);
-    // A task that was begun through another door of the same browser goes on there, and only there.
-    browser.get("/logon/start/register").await;
-    let page = browser.post("/logon/start/register", &[("name", "alice")]).await;
-    assert_eq!(page.status, StatusCode::OK);
-    let page = browser.get("/logon-old/step").await;
-    assert!(page.html.contains("PQ-SESSION-EXPIRED"), "{}", page.html);
-    assert_eq!(browser.get("/logon/step").await.status, StatusCode::OK);
-}
-
-#[tokio::test]
-async fn legacy_logon_path_refuses_other_tasks_steps() {
-    for in_the_perimeter in [false, true] {
-        let world = World::raised();
-        let node = if in_the_perimeter { world.dmz_router(Wire::to(&world)) } else { world.node("n1") };
-        let mut browser = Browser::new(node);
-        start(&mut browser, "change-password", "alice").await;
-        let fields =
-            [("current", "Alice-0ld-Secret"), ("new", "Correct-Horse-7"), ("confirm", "Correct-Horse-7")];
-        let page = browser.submit("/logon-old/step", &fields).await;
-        assert!(page.html.contains("PQ-SESSION-EXPIRED"), "{}", page.html);
-        assert_eq!(world.directory.user("alice").password, "Alice-0ld-Secret");
-        assert_eq!(world.consensus.state().tickets().count(), 0);
-        browser.get("/self-service/step").await;
-        let page = browser.post("/self-service/step", &fields).await;
-        assert_eq!(page.heading(), "Your password has been changed", "its own door: {}", page.html);
+async fn the_published_url_and_the_old_path_take_a_temporary_access_code() {
+    let world = World::raised();
+    let passcode = Workflow::defaults(|| WorkflowId(uuid::Uuid::from_u128(900))).remove(5);
+    edit_policy(&world, |policy| policy.workflows.push(passcode));
+    for (entrance, entry_point) in [("/PMUser/", "/logon/"), ("/logon-old/", "/logon-old/")] {
+        let mut browser = Browser::new(world.node("n1"));
+        let start = format!("{entry_point}start/use-passcode");
+        assert!(addresses(&browser.get(entrance).await.html).contains(&start.as_str()));
+        let page = browser.submit(&start, &[("name", "alice")]).await;
+        assert!(page.html.contains("name=\"passcode\""), "{}", page.html);
+        stays_inside(&page, entry_point);
     }
 }
 

@@ -155,8 +155,6 @@ async fn a_task_of_an_administrators_own_has_an_address_and_stands_on_the_front_
     let mut browser = Browser::new(world.dmz_router(crate::perimeter::Wire::to(&world)));
     let home = browser.get("/self-service/").await;
     assert!(home.html.contains(&link) && home.html.contains("What we do."), "{}", home.html);
-    assert!(!browser.get("/logon-old/").await.html.contains(&task), "an old window has one task");
-    assert_eq!(browser.get(&format!("/logon-old/start/{task}")).await.status, StatusCode::NOT_FOUND);
     let page = browser.get(&format!("/self-service/start/{task}")).await;
     assert_eq!(page.heading(), "Something of ours");
     for name in ["zelda", "alice"] {

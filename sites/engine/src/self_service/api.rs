@@ -129,7 +129,7 @@ impl ApiUser {
             .with_field(LANGUAGE_FIELD, None);
         let submit = async {
             let form = user.add_hidden_fields(form)?;
-            user.engine.submit_step(&user.visitor, None, run.clone(), form).await
+            user.engine.submit_step(&user.visitor, run.clone(), form).await
         };
         match submit.await {
             Ok(SubmitResponse::Continue(run)) => user.show_step(run).await,

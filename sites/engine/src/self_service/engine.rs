@@ -83,12 +83,11 @@ impl SelfService for Engine {
     async fn submit_step(
         &self,
         visitor: &Visitor,
-        only_task: Option<WorkflowKind>,
         run: SealedRun,
         form: FormData,
     ) -> Result<SubmitResponse, AppError> {
         let texts = self.page_texts(&form);
-        let work = Box::pin(self.process_step(visitor, only_task, &run, &form));
+        let work = Box::pin(self.process_step(visitor, &run, &form));
         let work = Box::pin(request_state::scope(crate::users::share_reads(work)));
         let response = request_log::step(visitor.request_id(), "submit", work).await;
         Ok(match response.map_err(|error| error.localize(&texts))? {
@@ -227,7 +226,6 @@ impl Engine {
     async fn process_step(
         &self,
         visitor: &Visitor,
-        only_task: Option<WorkflowKind>,
         run: &SealedRun,
         form: &FormData,
     ) -> Result<SubmitResponse, AppError> {
@@ -238,10 +236,6 @@ impl Engine {
         // These errors belong to the form before.
         progress.activity_state.rejected_form = None;
         let progress = &progress;
-        // A task that the user started at the full site continues there, not at a page that offers only one task.
-        if only_task.is_some_and(|only_task| only_task != progress.kind) {
-            return Err(AppError::new(ErrorCode::SessionExpired));
-        }
         let marker = form.text("step").unwrap_or("");
         if marker == EXTEND_MARKER {
             let run_config = RunConfig::load(&self.0, progress, None).await?;

@@ -10,7 +10,6 @@ use crate::first_password::CODE_FIELD;
 use crate::visitor::session::SealedRun;
 use crate::visitor::{FormData, Visitor};
 use passquorum_async_methods::async_methods;
-use passquorum_domain::policy::workflow::WorkflowKind;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::language::Language;
 
@@ -71,14 +70,10 @@ impl<T: VoterTransport> SelfService for T {
     async fn submit_step(
         &self,
         visitor: &Visitor,
-        only_task: Option<WorkflowKind>,
         run: SealedRun,
         form: FormData,
     ) -> Result<SubmitResponse, AppError> {
-        let request = match only_task {
-            Some(task) => SelfServiceRequest::SubmitOnly { task, run, form },
-            None => SelfServiceRequest::Submit { run, form },
-        };
+        let request = SelfServiceRequest::Submit { run, form };
         match self.send(visitor, request).await? {
             SelfServiceResponse::Elsewhere => Ok(SubmitResponse::Stale),
             SelfServiceResponse::Advanced(run) => Ok(SubmitResponse::Continue(run)),
@@ -129,11 +124,8 @@ pub async fn dispatch(
         SelfServiceRequest::ShowIn { language, run } => {
             SelfServiceResponse::Step(service.show_step(visitor, language, run).await?)
         }
-        SelfServiceRequest::Submit { run, form } => {
-            service.submit_step(visitor, None, run, form).await?.into()
-        }
-        SelfServiceRequest::SubmitOnly { task, run, form } => {
-            service.submit_step(visitor, Some(task), run, form).await?.into()
+        SelfServiceRequest::Submit { run, form } | SelfServiceRequest::SubmitOnly { run, form, .. } => {
+            service.submit_step(visitor, run, form).await?.into()
         }
         SelfServiceRequest::End { run } => {
             service.end_run(visitor, run).await?;
