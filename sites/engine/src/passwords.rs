@@ -43,6 +43,7 @@ pub struct UserRules {
     enforced: PasswordPolicy,
     shadow: Option<PasswordPolicy>,
     word_lists: WordLists,
+    local_names: Vec<String>,
     owner: AccountDetails,
     /// `None` while the visitor has proved nothing.
     account: Option<(UserRecord, DomainPasswordRules)>,
@@ -137,6 +138,7 @@ impl UserRules {
                 .unwrap_or_else(PasswordPolicy::empty),
             shadow: selected.shadow.cloned(),
             word_lists: config.general.passwords.word_lists.clone(),
+            local_names: common_passwords::local_names(config),
             owner: AccountDetails::default(),
             account: None,
         }
@@ -221,7 +223,7 @@ impl UserRules {
         let context = RuleContext {
             is_breached: self.is_breached(app, new_password).await?,
             is_common: self.policies().any(PasswordPolicy::refuses_common)
-                && common_passwords::contains(new_password),
+                && common_passwords::contains(new_password, &self.local_names),
             current_password: current_password.map(Password::expose),
             age: age.map(|age| Duration::from_millis(age.0)),
             used_before: accepted.history_position(&app.ports).await?,

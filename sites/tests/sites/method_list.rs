@@ -100,7 +100,10 @@ async fn a_user_of_the_standard_preset_registers_and_resets_and_never_reads_of_q
     let (mut browser, choice) = forgot(&world, "alice").await;
     let rules = by(&mut browser, APP, &[("code", &code(&world, &key, 0))]).await;
     assert_eq!(rules.heading(), NEW_PASSWORD);
-    assert!(choose(&mut browser, "Password123!").await.html.contains("too common"));
+    for common in ["Password123!", "Example2027!!", "ExampleWorks2027", "Example Works 1!", "WORKS-2027-0815"]
+    {
+        assert!(choose(&mut browser, common).await.html.contains("too common"), "{common}");
+    }
     assert!(choose(&mut browser, "Tide-lamp-7").await.html.contains("12 characters"));
     let done = choose(&mut browser, "Tide lamp cork 7").await;
     assert_eq!(world.directory.user("alice").password, "Tide lamp cork 7");
