@@ -77,6 +77,24 @@ async fn only_the_user_gets_a_link_and_only_by_policy() {
 }
 
 #[tokio::test]
+async fn the_password_registers_nothing_while_an_objection_is_open() {
+    let world = realm(all());
+    let is_refused = async || {
+        at_methods(&world, "alice")
+            .await
+            .get(STEP)
+            .await
+            .html
+            .contains("The deadline for registering with your password has passed.")
+    };
+    assign_passcode(&world, "1").await;
+    assert!(!is_refused().await);
+    object(&world).await;
+    world.clock.forward(Span::hours(25));
+    assert!(!is_locked(&world).await && is_refused().await);
+}
+
+#[tokio::test]
 async fn a_repeated_objection_alerts_once() {
     let world = realm(all());
     add_app(&world, "alice").await;

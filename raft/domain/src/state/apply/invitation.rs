@@ -33,7 +33,7 @@ impl RealmState {
         Invitation::deadline(self.invitation(subject), safeguards)
     }
 
-    /// Whether the password is enough for this user to register, if they never had a factor.
+    /// Whether the password is enough for this user to register, if they never had a factor. A disputed password is not.
     #[must_use]
     pub fn allows_first_registration(
         &self,
@@ -43,6 +43,7 @@ impl RealmState {
         now: Timestamp,
     ) -> bool {
         safeguards.allows_first_registration(location, now)
+            && !self.has_open_objection(subject, now)
             && self.registration_deadline(safeguards, subject).is_none_or(|last| !last.is_past(now))
     }
 }
