@@ -13,6 +13,8 @@ use toml::{Table, Value};
 use uuid::Uuid;
 
 const PART_HINT: &str = "the tree has no such part; name a folder as policies/NAME, connections/NAME.toml, or a file such as mail.toml";
+/// The values of a policy that belong to one realm. `--keep` takes them even if neither realm sets them.
+const LOCAL_KEYS: [&str; 2] = ["helpdesk.groups", "first_password.address"];
 const POLICY_FILE: &str = "/policy.toml";
 
 fn problem(file: &str, message: impl Into<String>) -> TreeProblem {
@@ -115,6 +117,7 @@ impl ConfigTree {
                     originals.insert(path.clone(), std::mem::replace(&mut text, rewritten));
                 }
                 kept.extend(found);
+                kept.extend(keep.iter().filter(|key| old.is_some() && LOCAL_KEYS.contains(&key.as_str())));
                 merged.0.insert(path, text);
             }
         }

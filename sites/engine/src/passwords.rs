@@ -84,6 +84,10 @@ impl UserRules {
         let memberships = read_memberships(ports, config, directory, &record).await?;
         let connection = record.user.connection;
         let selected = config.password_policies_of(connection, &memberships.restricting());
+        let own = config.password_policies_of(
+            connection,
+            &[memberships.member_of.clone(), memberships.former_member_of.clone()].concat(),
+        );
         let possible =
             config.password_policies_of(connection, &[memberships.restricting(), memberships.lost].concat());
         // Either of the two policies may be the weaker one.
@@ -96,7 +100,11 @@ impl UserRules {
                 retry: RetrySafety::Pointless,
             });
         }
+        // The policy of a namesake only adds to a user's own.
+        let own =
+            (own.enforced != selected.enforced).then(|| Self::from_selection(config, serving, own).enforced);
         let mut rules = Self::from_selection(config, serving, selected);
+        rules.enforced.rules.extend(own.into_iter().flat_map(|policy| policy.rules));
         let [_, _, principal_name, email] = AttributeName::name_attributes();
         let addresses = [(principal_name, &record.upn), (email, &record.email)];
         let attributes = addresses.map(|(name, value)| (name, Vec::from_iter(value.clone()))).into();

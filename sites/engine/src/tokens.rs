@@ -81,13 +81,18 @@ impl NewApiToken {
 
 impl ValidatedToken {
     /// Returns the token's text, which cannot be read again.
-    pub async fn create(self, ports: &Ports, actor: Actor) -> Result<String, AdmissionError> {
+    pub async fn create(
+        self,
+        ports: &Ports,
+        actor: Actor,
+        creator_name: &str,
+    ) -> Result<String, AdmissionError> {
         let Self { name, scopes, lifetime } = self;
         let token = ports.admission.create_api_token(actor.clone(), &name, scopes.clone(), lifetime).await?;
         if !scopes.is_subset(&READING_SCOPES.into()) {
             let scopes: Vec<_> = scopes.iter().map(|scope| scope.name()).collect();
             let text = format!("There is a new API token {name}, with these scopes: {}.", scopes.join(", "));
-            alerts::report(ports, &actor, &text).await;
+            alerts::report(ports, &actor, &text, creator_name).await;
         }
         Ok(token)
     }

@@ -206,7 +206,7 @@ pub(super) async fn create_token(
         Ok(token) => token,
         Err(problems) => return render_page(&context, PageNotice::None, None, form, problems).await,
     };
-    let new_token = token.create(ports, context.staff.actor()).await;
+    let new_token = token.create(ports, context.staff.actor(), &context.staff.display_name).await;
     let new_token = new_token.map_err(|error| AppError::new(error.code()).with_cause(error))?;
     render_page(&context, PageNotice::None, Some(new_token), TokenForm::default(), FieldErrors::default())
         .await

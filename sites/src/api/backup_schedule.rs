@@ -67,7 +67,7 @@ async fn replace_schedule(
         let text = format!(
             "Scheduled backups have a new recipient: {recipient}. Whoever has its key can read them, including the realm's keys."
         );
-        alerts::report(ports, &caller.actor, &text).await;
+        alerts::report(ports, &caller.actor, &text, "").await;
     }
     Ok(Json(ScheduleChangeResponse { changed: is_changed, warnings }))
 }

@@ -83,7 +83,7 @@ pub(super) async fn create_api_token(
     let request: NewApiToken = body.json()?;
     let config = ports.current_config().await?;
     let token = request.validate(&caller.scopes, &config.general.factors.staff).map_err(first_problem)?;
-    Ok(created_response(token.create(&ports, caller.actor).await?))
+    Ok(created_response(token.create(&ports, caller.actor, "").await?))
 }
 
 fn first_problem(problems: Vec<TokenProblem>) -> ApiError {

@@ -113,7 +113,8 @@ async fn the_published_url_and_the_old_path_take_a_temporary_access_code() {
         let mut browser = Browser::new(world.node("n1"));
         let start = format!("{entry_point}start/use-passcode");
         assert!(addresses(&browser.get(entrance).await.html).contains(&start.as_str()));
-        let page = browser.submit(&start, &[("name", "alice")]).await;
+        browser.get(&start).await;
+        let page = browser.post(&start, &[("name", "alice")]).await;
         assert!(page.html.contains("name=\"passcode\""), "{}", page.html);
         stays_inside(&page, entry_point);
     }

@@ -3,7 +3,8 @@
 use super::*;
 use crate::host::env::SystemEntropy;
 use passquorum_domain::config::admin_role::AdminRole;
-use passquorum_domain::policy::scope::UserScope;
+use passquorum_domain::directory::DistinguishedName;
+use passquorum_domain::policy::scope::{RoleScope, UserScope};
 use passquorum_domain::types::ids::{PolicyId, WorkflowId};
 use passquorum_sites_engine::configuration::default_policy;
 use rand::rngs::StdRng;
@@ -164,6 +165,17 @@ fn the_target_keeps_its_url_and_a_renamed_workflow_its_value() {
     expected.policies[0].workflows[0].name = "Start here".to_owned();
     let keep = ["scope", "first_password.address", "hidden"].map(str::to_owned);
     assert_eq!(apply(&test, &production, "policies/everyone", &keep), Ok(expected));
+}
+
+#[test]
+fn the_recipe_works_whether_or_not_the_target_has_operators_and_a_url() {
+    let keep = ["scope", "helpdesk.groups", "first_password.address"].map(str::to_owned);
+    let (test, mut production) = (realm(1), realm(2));
+    assert_eq!(apply(&test, &production, "policies/everyone", &keep), Ok(production.clone()));
+    let (connection, group) =
+        (production.connections[0].id, DistinguishedName::parse("CN=Desk,DC=example").unwrap());
+    production.policies[0].helpdesk.groups.push(RoleScope { connection, group });
+    assert_eq!(apply(&test, &production, "policies/everyone", &keep), Ok(production));
 }
 
 #[test]

@@ -13,9 +13,9 @@ const MAX_TEXT_CHARS: usize = 2_500;
 const MAX_NOTE_CHARS: usize = 400;
 
 /// Reports a change that is not one of the configuration.
-pub async fn report(ports: &Ports, actor: &Actor, text: &str) {
+pub async fn report(ports: &Ports, actor: &Actor, text: &str, note: &str) {
     if let Some(config) = ports.local_config() {
-        send(ports, &config, addresses(&config), actor, text, "").await;
+        send(ports, &config, addresses(&config), actor, text, note).await;
     }
 }
 
@@ -38,10 +38,13 @@ pub(super) async fn send(
     note: &str,
 ) {
     let Some(settings) = &config.general.email else { return };
+    let mut author = describe_actor(actor);
+    if let Actor::ApiToken(id) = actor {
+        author.extend(ports.consensus.local_state().api_token(*id).map(|token| format!(" ({})", token.name)));
+    }
     let ending =
         if note.is_empty() { ".".to_owned() } else { format!(": {}", shorten(note, MAX_NOTE_CHARS)) };
-    let details =
-        format!("{}\n\nChanged by {}{ending}", shorten(text, MAX_TEXT_CHARS), describe_actor(actor));
+    let details = format!("{}\n\nChanged by {}{ending}", shorten(text, MAX_TEXT_CHARS), author);
     for to in recipients {
         let rendered =
             render_security_alert(&config.general, settings, &details, &notify::common_parameters(ports));

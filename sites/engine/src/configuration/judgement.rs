@@ -36,7 +36,7 @@ impl Judgement {
             people = Box::pin(PeopleComparison::between(ports, current, next, freshness)).await;
         }
         for (from, to) in people.moves(current, next) {
-            comparison.compare_passwords_of_move(from, to);
+            comparison.compare_move(from, to);
         }
         let mut warnings = people.describe(current, next);
         warnings.extend(comparison.warnings.into_sentences());

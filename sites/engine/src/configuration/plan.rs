@@ -134,7 +134,11 @@ async fn retention_note(ports: &Ports, current: &RealmConfig, next: &RealmConfig
 }
 
 fn sign_in_warning(current: &RealmConfig, next: &RealmConfig) -> Option<String> {
-    let (before, after) = (&current.general.factors, &next.general.factors);
-    let is_changed = before.staff != after.staff || before.relying_party_id() != after.relying_party_id();
-    (is_changed && after.staff.single_sign_on_only).then(|| NO_PASSWORD_WARNING.to_owned())
+    let [before, after] = [current, next].map(|config| {
+        let (factors, staff) = (&config.general.factors, &config.general.factors.staff);
+        let ways =
+            (&staff.issuers, &staff.kerberos, &staff.emergency, staff.passkeys, factors.relying_party_id());
+        (staff.single_sign_on_only, ways)
+    });
+    (before != after && after.0).then(|| NO_PASSWORD_WARNING.to_owned())
 }

@@ -16,6 +16,7 @@ use passquorum_factors::passkey::is_public_suffix;
 /// The warnings about the next version, in whole sentences. Only newly named objects are looked up in the directory.
 pub(super) async fn warnings(ports: &Ports, current: &RealmConfig, next: &RealmConfig) -> Vec<String> {
     let state = ports.consensus.local_state();
+    let current = &with_names_of(current, next);
     let mut messages = current.attribute_size_warnings(next);
     messages.extend(next.policies.iter().filter_map(|policy| notification_warning(current, next, policy)));
     messages.extend(next.policies.iter().filter_map(|policy| helpdesk_reset_warning(current, policy)));
@@ -60,6 +61,17 @@ pub(super) async fn warnings(ports: &Ports, current: &RealmConfig, next: &RealmC
         .map(|connection| super::directory_names::describe_missing(ports, next, connection, Some(current)));
     messages.extend(join_all(lookups).await.into_iter().flatten());
     messages
+}
+
+/// Warnings are compared by their words, so a renamed policy would get its old ones again.
+fn with_names_of(current: &RealmConfig, next: &RealmConfig) -> RealmConfig {
+    let mut renamed = current.clone();
+    for policy in &mut renamed.policies {
+        if let Some(later) = next.policy(policy.id) {
+            policy.name.clone_from(&later.name);
+        }
+    }
+    renamed
 }
 
 fn unused_password_policies(config: &RealmConfig) -> Vec<String> {

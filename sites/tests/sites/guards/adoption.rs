@@ -2,6 +2,7 @@
 
 use super::realm;
 use super::standing::{config, explain, reset_as_operator};
+use crate::browser::{Browser, STEP, start};
 use crate::fakes::{CONNECTION, SECOND, World};
 use crate::identity::{configure, connect};
 use crate::sign_in::second_factor::group;
@@ -11,6 +12,7 @@ use passquorum_domain::config::passwords::ControllerSettings;
 use passquorum_domain::config::{ConfigChange, DirectoryEndpoint, RealmConfig};
 use passquorum_domain::directory::DistinguishedName;
 use passquorum_domain::policy::password_policy::{PasswordPolicy, PasswordScope};
+use passquorum_domain::policy::password_rules::PasswordRule;
 use passquorum_domain::projections::mirror::MirrorDocument;
 use passquorum_domain::state::audit::{Actor, AuditEvent};
 use passquorum_domain::state::command::Action;
@@ -137,6 +139,38 @@ async fn nobody_gets_the_password_rules_of_a_deleted_group_with_unknown_members(
     let alice = world.directory.user("alice").record;
     let domain = directory.password_rules(&alice.user).await.unwrap();
     assert!(UserRules::for_user(&ports, &config(&world), None, &*directory, alice, domain).await.is_err());
+}
+
+#[tokio::test]
+async fn a_namesake_gives_no_weaker_password_rules() {
+    for is_namesake in [false, true] {
+        let world = tracked_realm().await;
+        let name = group("Pupils").group;
+        world.directory.create_group(name.as_str());
+        add_password_policy(&world, &name);
+        configure(&world, |config| {
+            config.policies[0].password_rules = vec![PasswordRule::Length(LengthRule { min: 20, max: 64 })];
+        });
+        tracking::refresh(&world.ports()).await;
+        if is_namesake {
+            world.directory.delete(name.as_str());
+            world.directory.create_group(name.as_str());
+        }
+        world.directory.edit("alice", |user| user.groups.push(name));
+        let mut browser = Browser::new(world.node("n1"));
+        start(&mut browser, "change-password", "alice").await;
+        browser
+            .post(
+                STEP,
+                &[
+                    ("current", "Alice-0ld-Secret"),
+                    ("new", "Correct-Horse-7"),
+                    ("confirm", "Correct-Horse-7"),
+                ],
+            )
+            .await;
+        assert_eq!(world.directory.user("alice").password == "Correct-Horse-7", !is_namesake);
+    }
 }
 
 async fn plan_warnings(world: &World, next: &RealmConfig) -> String {

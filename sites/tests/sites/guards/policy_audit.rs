@@ -292,7 +292,7 @@ fn the_review_ignores_moves_that_no_user_can_make() {
 fn the_review_warns_when_privileged_users_lose_a_safeguard() {
     let standard = config_with(PolicyPreset::Standard);
     let open = edited(&standard, |config| config.policies[0].safeguards.exclude_protected = false);
-    assert_contains(&warnings(&standard, &open), "protected accounts in the policy");
+    assert_contains(&warnings(&standard, &open), "protected accounts without a strong method");
     let stricter =
         edited(&standard, |config| list(config).privileged.as_mut().unwrap().groups = vec![group("Board")]);
     assert_contains(&warnings(&stricter, &standard), "members of CN=Board");
@@ -305,7 +305,9 @@ async fn the_review_names_the_shorter_passwords_of_moved_users() {
     });
     let mut next = edited(&strict, |config| config.policies.insert(0, sales(PolicyPreset::Standard)));
     next.policies[0].scope.clone_from(&strict.policies[0].scope);
+    next.policies[0].lockout.threshold = 50;
     let sentences = plans::warnings(&realm().ports(), &strict, &next).await;
+    assert_contains(&sentences.concat(), "more guesses: users who move");
     assert_contains(
         &sentences.concat(),
         "falls from 15 to 12: users who move from the policy Everyone to Sales",

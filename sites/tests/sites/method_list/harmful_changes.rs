@@ -63,7 +63,9 @@ async fn save(world: &World, next: &RealmConfig) -> Option<Verdict> {
         ..ConfigEdit::new(config(world).revision, change, PasswordOrigin::SealedHere)
     };
     let validated = DraftEdit::prepare(&ports, edit).await.ok()?.validate(&ports).await.ok()?;
-    let warnings = Box::pin(validated.plan(&ports)).await.warnings;
+    let mut warnings = Box::pin(validated.plan(&ports)).await.warnings;
+    // The test has only two of the five directories.
+    warnings.retain(|warning| !warning.starts_with("The realm could not check whether the groups"));
     send_all(world);
     Box::pin(validated.commit(&ports, Actor::Realm, "")).await.ok()?;
     let alerts = letters(world).into_iter().map(|email| (email.to.to_string(), email.text)).collect();
@@ -184,8 +186,10 @@ async fn an_adoption_and_a_token_that_can_change_something_raise_the_alert() {
         let request = NewApiToken { name: "pipeline".into(), scopes: [scope].into(), life_seconds: None };
         let token =
             request.validate(&ApiScope::ALL.into(), &config(&world).general.factors.staff).ok().unwrap();
-        token.create(&ports, Actor::Realm).await.unwrap();
-        let is_reported = letters(&world).iter().any(|email| email.text.contains("API token pipeline"));
+        token.create(&ports, Actor::Realm, "Rita Root").await.unwrap();
+        let is_reported = letters(&world)
+            .iter()
+            .any(|email| email.text.contains("API token pipeline") && email.text.contains("Rita Root"));
         assert_eq!(is_reported, !["read", "reports"].contains(&scope.name()), "{scope:?}");
         send_all(&world);
     }

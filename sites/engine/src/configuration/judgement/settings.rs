@@ -68,9 +68,12 @@ impl Comparison<'_> {
         self.place.truncate(depth);
     }
 
-    pub(super) fn compare_passwords_of_move(&mut self, from: &ManagementPolicy, to: &ManagementPolicy) {
+    pub(super) fn compare_move(&mut self, from: &ManagementPolicy, to: &ManagementPolicy) {
         self.within(format!("users who move from the policy {} to {}", from.name, to.name), |comparison| {
-            passwords::weaker_rules(&from.password_policy().rules, &to.password_policy().rules, comparison);
+            passwords::weaker_own_rules(&from.password_rules, &to.password_rules, comparison);
+            parts(&from.lockout, &to.lockout, comparison);
+            parts(&from.safeguards, &to.safeguards, comparison);
+            policies::changed_helpdesk(&from.helpdesk, &to.helpdesk, comparison);
         });
     }
 }

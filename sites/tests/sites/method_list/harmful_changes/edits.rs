@@ -147,9 +147,11 @@ impl Editor<'_> {
         let mut root = self.root.clone();
         *root.pointer_mut(pointer).unwrap() = value;
         let Ok(edited) = serde_json::from_value::<RealmConfig>(root) else { return false };
+        let change = ConfigChange::Replace(Box::new(edited.clone()));
         let is_valid = edited != *self.config
+            && self.config.new_unusable_problems(&change).is_empty()
             && is_meant(&serde_json::to_value(&edited).unwrap())
-            && self.config.with_change(ConfigChange::Replace(Box::new(edited.clone()))).is_ok();
+            && self.config.with_change(change).is_ok();
         if is_valid {
             let directions = directions.map(|direction| format!("{path} {direction}"));
             self.edits.push(Edit { path: path.to_owned(), pointer: pointer.to_owned(), directions, edited });

@@ -10,7 +10,9 @@ use passquorum_domain::config::{
     AccentColours, Branding, GeneralSettings, HistoryDatabase, HistorySettings, LogonIdentifier,
     LogonSettings, OfflineSettings, PersonSearch, ReportSettings,
 };
-use passquorum_domain::email::{EmailAddress, EmailSettings, EmailText, SmtpSecurity, SmtpServer};
+use passquorum_domain::email::{
+    EmailAddress, EmailSettings, EmailText, OauthClient, SmtpLogin, SmtpSecurity, SmtpServer,
+};
 use passquorum_domain::types::address::IpNetwork;
 use passquorum_domain::webhook::{EventGroup, Webhook};
 use std::collections::{BTreeMap, BTreeSet};
@@ -57,10 +59,7 @@ declare! {
         history: parts;
         attempts: parts;
         languages: parts;
-        inside_networks: counted, warn(
-            |before: &Vec<_>, after: &Vec<_>| !before.is_empty() && (after.is_empty() || covers_more(before, after)),
-            "The company networks grow, so more visitors count as internal",
-        );
+        inside_networks: counted, other_networks;
     }
     EmailSettings {
         servers: warn_of_added("Codes and links go through another mail server"), parts;
@@ -77,7 +76,17 @@ declare! {
         port: harmless;
         security: warn(|_, after| *after == SmtpSecurity::None, "Codes and links are sent without encryption");
         authorities: warn(trusts_more, OTHER_CAS);
-        login: harmless;
+        login: parts;
+    }
+    SmtpLogin {
+        user: harmless;
+        password: harmless;
+        oauth: parts;
+    }
+    OauthClient {
+        token_url: warn(changed, "The mail server's secret goes to another URL");
+        client: harmless;
+        scope: harmless;
     }
     EmailText {
         template: harmless;
@@ -168,6 +177,19 @@ fn covers_more<L: AsRef<[IpNetwork]>>(before: &L, after: &L) -> bool {
         let (first, last) = network.range();
         !before.as_ref().iter().any(|old| old.contains(first) && old.contains(last))
     })
+}
+
+/// Without any network, every visitor of a node outside the DMZ is internal.
+fn other_networks<L: AsRef<[IpNetwork]>>(before: &L, after: &L, comparison: &mut Comparison<'_>) {
+    if before.as_ref().is_empty() {
+        return;
+    }
+    if after.as_ref().is_empty() || covers_more(before, after) {
+        comparison.warn("The company networks grow, so more visitors count as internal");
+    }
+    if !after.as_ref().is_empty() && covers_more(after, before) {
+        comparison.warn("The company networks shrink, so the rules for outside apply to more visitors");
+    }
 }
 
 fn sooner_removal(before: &Option<u16>, after: &Option<u16>, comparison: &mut Comparison<'_>) {

@@ -21,6 +21,7 @@ use passquorum_domain::policy::safeguards::Safeguards;
 use passquorum_domain::policy::scope::RoleScope;
 use passquorum_domain::types::address::SiteUrl;
 use passquorum_domain::types::utc::Date;
+use std::collections::BTreeSet;
 
 const MORE_GUESSES: &str = "A lockout allows more guesses";
 const EASIER_ANSWERS: &str = "Security questions get easier to guess";
@@ -171,7 +172,9 @@ declare! {
         inside_only_tasks: counted, warn(loses, "More tasks are open outside the company network");
         outside_methods: counted, warn(lower, "Fewer methods are enough outside the company network");
         verify_by_number: warn(turned_off, "Operators can no longer verify a caller by a number");
-        approvers: warn(widened, "A caller without a method needs no approval, or more people can give it");
+        approvers:
+            warn(|_, after: &BTreeSet<_>| after.is_empty(), "A caller without a method needs no approval"),
+            warn(|before: &BTreeSet<_>, after| !before.is_empty() && gains(before, after), "More people can approve");
         send_passcodes: warn(turned_off, "Operators see temporary access codes");
         passcode_delay: warn(lower, "Temporary access codes work sooner");
         objection_link: warn(turned_off, "Notifications lose the link “This was not me”");
@@ -260,7 +263,11 @@ pub(super) fn other_url(before: &Option<SiteUrl>, after: &Option<SiteUrl>, compa
 }
 
 /// Without verification operators help anybody, so no way to verify a caller is a weaker one.
-fn changed_helpdesk(before: &HelpdeskPolicy, after: &HelpdeskPolicy, comparison: &mut Comparison<'_>) {
+pub(super) fn changed_helpdesk(
+    before: &HelpdeskPolicy,
+    after: &HelpdeskPolicy,
+    comparison: &mut Comparison<'_>,
+) {
     let mut before = before.clone();
     if before.verification.is_none() {
         before.another_way = true;

@@ -192,8 +192,11 @@ fn changed_steps<L: AsRef<[Activity]>>(before: &L, after: &L, comparison: &mut C
     let (before, after) = (before.as_ref(), after.as_ref());
     let [old_places, new_places] = [before, after].map(|steps| {
         let places = steps.iter().enumerate().filter(|(_, step)| runs_code(step));
-        let is_change = |step: &&Activity| step.makes_change() || step.authenticates();
-        places.map(|(index, _)| steps.iter().take(index).filter(is_change).count()).collect::<Vec<_>>()
+        let describe = |(index, _)| {
+            let earlier = || steps.iter().take(index);
+            (earlier().any(Activity::authenticates), earlier().filter(|step| step.makes_change()).count())
+        };
+        places.map(describe).collect::<Vec<_>>()
     });
     if old_places != new_places {
         comparison.warn(SCRIPT);
