@@ -245,23 +245,26 @@ async fn no_job_costs_more_than_two_listings() {
             .unwrap()
             .push(json!(group("Alices")));
     };
-    let filter = |filter: &'static str| {
-        move |config: &mut Value| {
-            let mut connections = config["connections"].as_array_mut().unwrap().iter_mut();
-            connections.find(|connection| connection["alias"] == ALIAS).unwrap()["endpoint"]["Ldaps"]["user_filter"] =
-                json!(filter);
-        }
+    // No policy serves the one member of this group. The plan must list the draft of the connection to see that.
+    let protect = |config: &mut Value| {
+        let mut connections = config["connections"].as_array_mut().unwrap().iter_mut();
+        let ldaps =
+            &mut connections.find(|connection| connection["alias"] == ALIAS).unwrap()["endpoint"]["Ldaps"];
+        ldaps["protected_groups"] = json!([group("Deny0")]);
     };
     let denial = company.measure("a plan", 2, company.plan(deny)).await;
-    let without_alice = filter("(&(objectCategory=person)(objectClass=user)(!(sAMAccountName=alice)))");
-    let filtered = company.measure("a plan with another filter", 3, company.plan(without_alice)).await;
-    for plan in [denial, filtered].map(Result::unwrap_err) {
+    let both = |config: &mut Value| {
+        deny(config);
+        protect(config);
+    };
+    let with_draft = company.measure("a plan with a changed connection", 3, company.plan(both)).await;
+    for plan in [denial, with_draft].map(Result::unwrap_err) {
         assert!(
             plan.contains("1 fewer user can reset") && plan.contains("alice") && !plan.contains("unknown"),
             "{plan}"
         );
     }
-    company.plan(filter("(&(objectCategory=person)(objectClass=user))")).await.unwrap();
+    company.plan(protect).await.unwrap();
     let staff = company.measure("the staff report", 2, company.report(2, "staff")).await;
     assert!(staff.contains("hugo"), "{staff}");
     let leader = company.world.leader(1).await;
