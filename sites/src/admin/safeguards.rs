@@ -12,7 +12,7 @@ use askama::Template;
 use axum::response::Response;
 use http::StatusCode;
 use passquorum_domain::config::RealmConfig;
-use passquorum_sites_engine::configuration::safeguards::lost_resets::LostResets;
+use passquorum_sites_engine::configuration::lost_resets::LostResets;
 use passquorum_sites_engine::configuration::safeguards::{
     CHANGE_NOTE, PlanContext, Safeguard, SafeguardPlan, SafeguardStatus, administrator,
 };

@@ -15,7 +15,7 @@ use passquorum_domain::directory::LoginName;
 use passquorum_domain::state::outcome::Rejection;
 use passquorum_domain::types::ids::Revision;
 use passquorum_sites_engine::configuration::editing::{ConfigEdit, DraftEdit, PasswordOrigin};
-use passquorum_sites_engine::configuration::safeguards::lost_resets::LostResets;
+use passquorum_sites_engine::configuration::lost_resets::LostResets;
 use passquorum_sites_engine::configuration::safeguards::{
     CHANGE_NOTE, PlanContext, Safeguard, SafeguardPlan, SafeguardStatus, administrator,
 };

@@ -6,7 +6,7 @@ use crate::cli::client::{ClientError, LocalClient};
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::types::utc;
 use passquorum_sites::api::types::SafeguardsResponse;
-use passquorum_sites_engine::configuration::safeguards::lost_resets::LostResets;
+use passquorum_sites_engine::configuration::lost_resets::LostResets;
 use passquorum_sites_engine::configuration::safeguards::{SafeguardStatus, count_off};
 use passquorum_sites_engine::profiles::user_methods::UserPasscode;
 use serde_json::{Value, json};

@@ -4,7 +4,6 @@
 
 pub mod administrator;
 mod list;
-pub mod lost_resets;
 
 pub(super) use list::always_needs_approval;
 

@@ -9,7 +9,7 @@ use passquorum_domain::policy::helpdesk::HelpdeskTask;
 use passquorum_domain::policy::workflow::Factor;
 use passquorum_domain::ports::Clock as _;
 use passquorum_sites_engine::configuration::attack_paths::AttackPathAnalysis;
-use passquorum_sites_engine::configuration::safeguards::lost_resets::LostResets;
+use passquorum_sites_engine::configuration::lost_resets::LostResets;
 use passquorum_sites_engine::configuration::safeguards::{PlanContext, Safeguard, SafeguardPlan, inherit};
 
 const PAGE: &str = "/admin/safeguards";

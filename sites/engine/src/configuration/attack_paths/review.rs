@@ -3,8 +3,8 @@
 use super::routing::{AssignmentSearch, PolicyAssignment};
 use super::user_class::{ClassTraits, UserClass};
 use super::{AttackPath, AttackPathAnalysis};
-use crate::configuration::judgement::people::Role;
 use crate::configuration::merged_warnings::MergedWarnings;
+use crate::configuration::role::Role;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::types::feature_level::FeatureLevel;

@@ -1,12 +1,10 @@
 //! Compares each user before and after a change: their reset, their policy and their roles.
 
 mod listings;
-mod role;
-
-pub(crate) use self::role::Role;
 
 use crate::configuration::directory_trial::{FILTER_REMEDY, has_filter};
 use crate::configuration::merged_warnings::list_first;
+use crate::configuration::role::Role;
 use crate::error::AppError;
 use crate::ports::Ports;
 use crate::ports::listings::ListedAccount;

@@ -3,7 +3,7 @@
 use super::rules::*;
 use super::workflows::{FEWER_METHODS, NEW_METHOD, OFFLINE_RESET, SCRIPT};
 use super::{Comparison, passwords};
-use crate::configuration::judgement::people::Role;
+use crate::configuration::role::Role;
 use crate::configuration::safeguards::{Safeguard, always_needs_approval};
 use passquorum_domain::authentication::lockout::LockoutSettings;
 use passquorum_domain::config::{DirectoryEndpoint, DomainConnection, LdapsSettings, RealmConfig};
