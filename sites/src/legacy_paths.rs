@@ -13,8 +13,8 @@ use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_sites_engine::error::AppError;
 
 const SELF_SERVICE_REDIRECTS: [(&str, EntryPoint); 4] = [
-    ("pmuser", EntryPoint::Logon),
-    ("pmuseradlds", EntryPoint::Logon),
+    ("pmuser", EntryPoint::LegacyLogon),
+    ("pmuseradlds", EntryPoint::LegacyLogon),
     ("pmselfservice", EntryPoint::Browser),
     ("pmnewuser", EntryPoint::Browser),
 ];

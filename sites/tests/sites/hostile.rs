@@ -112,15 +112,15 @@ async fn old_addresses_lead_to_the_new_ones() {
     let world = World::new();
     let mut browser = Browser::new(world.node("n1"));
     for (old, new) in [
-        ("/PMUser", "/logon/"),
-        ("/pmuser/", "/logon/"),
-        ("/PMUser/Login.aspx?x=1", "/logon/"),
-        ("/PMUserADLDS/a/b", "/logon/"),
+        ("/PMUser", "/logon-old/"),
+        ("/pmuser/", "/logon-old/"),
+        ("/PMUser/Login.aspx?x=1", "/logon-old/"),
+        ("/PMUserADLDS/a/b", "/logon-old/"),
         ("/PMSelfService/entry?lang=en", "/self-service/"),
         ("/PMNEWUSER", "/self-service/"),
         ("/logon", "/logon/"),
-        ("/PMUser/?dc=DC1.corp.example", "/logon/?dc=dc1.corp.example"),
-        ("/PMUser/?dc=a%0d%0aX:y", "/logon/"),
+        ("/PMUser/?dc=DC1.corp.example", "/logon-old/?dc=dc1.corp.example"),
+        ("/PMUser/?dc=a%0d%0aX:y", "/logon-old/"),
         ("/logon?dc=%5C%5CDC1", "/logon/?dc=dc1"),
         ("/PMHelpdesk?dc=dc1", "/helpdesk/"),
         ("/PMHelpdesk", "/helpdesk/"),

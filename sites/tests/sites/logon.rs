@@ -60,7 +60,7 @@ async fn reset_from_the_logon_screen(router: Router, entrance: &str, entry_point
 
 #[tokio::test]
 async fn a_reset_from_the_logon_screen_never_leads_out_of_its_window() {
-    for (entrance, entry_point) in [("/PMUser/Login.aspx", "/logon/"), ("/logon-old", "/logon-old/")] {
+    for (entrance, entry_point) in [("/PMUser/Login.aspx", "/logon-old/"), ("/logon", "/logon/")] {
         let world = World::new();
         let node = world.node("n1");
         register(&node, "alice", "Alice-0ld-Secret").await;
@@ -74,7 +74,7 @@ async fn logon_screen_reset_works_on_a_dmz_node() {
     let world = World::new();
     register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
     let perimeter = world.dmz_router(Wire::to(&world));
-    reset_from_the_logon_screen(perimeter, "/PMUSER/", "/logon/").await;
+    reset_from_the_logon_screen(perimeter, "/PMUSER/", "/logon-old/").await;
     assert_eq!(world.directory.user("alice").password, "Correct-Horse-7");
 }
 
@@ -87,12 +87,12 @@ async fn lookup_receives_the_client_computers_controller() {
     for router in [world.node("n1"), world.dmz_router(Wire::to(&world))] {
         let mut browser = Browser::new(router);
         let page = browser.get("/PMUser/?dc=DC7.corp.example").await;
-        let start = "/logon/start/forgot-password?dc=dc7.corp.example";
+        let start = "/logon-old/start/forgot-password?dc=dc7.corp.example";
         assert!(page.html.contains(&format!("href=\"{start}\"")), "{}", page.html);
         let page = browser.get(start).await;
         assert!(page.html.contains("name=\"dc\" value=\"dc7.corp.example\""), "{}", page.html);
         // The controller is kept after an invalid user name.
-        let start = "/logon/start/forgot-password";
+        let start = "/logon-old/start/forgot-password";
         let page = browser.post(start, &[("name", "\\alice"), ("dc", "dc7.corp.example")]).await;
         assert!(page.html.contains("name=\"dc\" value=\"dc7.corp.example\""), "{}", page.html);
         browser.post(start, &[("name", "alice"), ("dc", "dc7.corp.example")]).await;
@@ -105,11 +105,11 @@ async fn lookup_receives_the_client_computers_controller() {
 }
 
 #[tokio::test]
-async fn the_published_url_and_the_old_path_take_a_temporary_access_code() {
+async fn the_logon_screen_takes_a_temporary_access_code() {
     let world = World::raised();
     let passcode = Workflow::defaults(|| WorkflowId(uuid::Uuid::from_u128(900))).remove(5);
     edit_policy(&world, |policy| policy.workflows.push(passcode));
-    for (entrance, entry_point) in [("/PMUser/", "/logon/"), ("/logon-old/", "/logon-old/")] {
+    for (entrance, entry_point) in [("/PMUser/", "/logon-old/"), ("/logon/", "/logon/")] {
         let mut browser = Browser::new(world.node("n1"));
         let start = format!("{entry_point}start/use-passcode");
         assert!(addresses(&browser.get(entrance).await.html).contains(&start.as_str()));

@@ -147,7 +147,7 @@ async fn each_fault_between_the_domain_and_the_page_is_found_and_named() {
     machine.diagnose(&[]).await.expect(1, &["no-point", "no-url"], &[]);
     let found = machine.reach(&balancer, &["--url", &url]).await;
     found.expect(1, &["no-point"], &[]);
-    assert!(found.report["url"].as_str().unwrap().ends_with("/logon/"), "{:#}", found.report);
+    assert!(found.report["url"].as_str().unwrap().ends_with("/logon-old/"), "{:#}", found.report);
 
     // First only a stale point. Then also valid points of three nodes, which any account may read.
     world.publish("gone", ELSEWHERE, 60 * 24 * 30, Some(9)).await;

@@ -74,7 +74,7 @@ async fn a_person_at_the_logon_screen_registers_and_resets_without_a_way_out_of_
 
     // An old client opens the URL from its service connection point.
     browser.open(&format!("{}/PMUser/", world.base(perimeter))).await.unwrap();
-    assert!(browser.url().await.unwrap().ends_with("/logon/"));
+    assert!(browser.url().await.unwrap().ends_with("/logon-old/"));
     assert_eq!(browser.texts("a.task strong").await.unwrap()[0], "Forgot my password");
     look(&browser, "5-old-home").await;
     browser.click("a.task").await.unwrap();

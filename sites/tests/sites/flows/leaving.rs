@@ -48,7 +48,7 @@ fn ends(world: &World) -> usize {
 #[tokio::test]
 async fn abandoned_task_ends_on_every_site_and_node() {
     for (entrance, entry_point) in
-        [("/self-service/?cancel", "/self-service/"), ("/logon/", "/logon/"), ("/PMUser/", "/logon/")]
+        [("/self-service/?cancel", "/self-service/"), ("/logon/", "/logon/"), ("/PMUser/", "/logon-old/")]
     {
         for through_the_perimeter in [false, true] {
             let world = world(World::raised()).await;
