@@ -155,8 +155,8 @@ impl Company {
         wait::until("the tasks end", LIMIT, are_done).await.unwrap();
     }
 
-    /// Fails with the plan if it has a warning.
-    async fn plan(&self, edit: impl FnOnce(&mut Value)) -> Result<String, String> {
+    /// The warnings and notes. A dry run with differences never ends with 0.
+    async fn plan(&self, edit: impl FnOnce(&mut Value)) -> String {
         let file = self.world.dir.path().join("plan.json");
         let path = file.display().to_string();
         self.run(2, &["config", "export", &path]).await;
@@ -164,7 +164,7 @@ impl Company {
         edit(&mut config);
         std::fs::write(&file, config.to_string()).unwrap();
         let arguments = ["config", "import", &path, "--dry-run", "--fail-on-warning"];
-        self.world.realm.passquorum_within(LIMIT, 2, &arguments).await.map_err(|error| error.to_string())
+        self.world.realm.passquorum_within(LIMIT, 2, &arguments).await.unwrap_err().to_string()
     }
 }
 
@@ -258,13 +258,14 @@ async fn no_job_costs_more_than_two_listings() {
         protect(config);
     };
     let with_draft = company.measure("a plan with a changed connection", 3, company.plan(both)).await;
-    for plan in [denial, with_draft].map(Result::unwrap_err) {
+    for plan in [denial, with_draft] {
         assert!(
             plan.contains("1 fewer user can reset") && plan.contains("alice") && !plan.contains("unknown"),
             "{plan}"
         );
     }
-    company.plan(protect).await.unwrap();
+    let harmless = company.plan(protect).await;
+    assert!(!harmless.contains("warning:") && harmless.contains("note:"), "{harmless}");
     let staff = company.measure("the staff report", 2, company.report(2, "staff")).await;
     assert!(staff.contains("hugo"), "{staff}");
     let leader = company.world.leader(1).await;

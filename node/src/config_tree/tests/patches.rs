@@ -74,7 +74,7 @@ proptest! {
             }
         }
         prop_assert!(repeated.is_empty(), "{} of {changed}: {:#?}", repeated.len(), repeated.first());
-        prop_assert!(changed > 0);
+        prop_assume!(changed > 0);
     }
 }
 
