@@ -64,7 +64,11 @@ proptest! {
         let mut lists = Vec::new();
         collect_lists(&document, &[], &mut lists);
         let (mut changed, mut repeated) = (0, Vec::new());
-        for _ in 0..PATCHES_PER_CONFIG {
+        // Few patches fit a small configuration, so the draws go on until one has changed it.
+        for draw in 0..50 * PATCHES_PER_CONFIG {
+            if draw >= PATCHES_PER_CONFIG && changed > 0 {
+                break;
+            }
             let (path, items) = lists.choose(&mut random).unwrap();
             let patch = path.iter().rfold(draw_changes(items, &mut random), |inner, key| json!({ key: inner }));
             let Ok(once) = config.with_patch(&patch) else { continue };
@@ -74,7 +78,7 @@ proptest! {
             }
         }
         prop_assert!(repeated.is_empty(), "{} of {changed}: {:#?}", repeated.len(), repeated.first());
-        prop_assume!(changed > 0);
+        prop_assert!(changed > 0);
     }
 }
 
