@@ -18,6 +18,7 @@ use passquorum_domain::ports::{
     UserCandidate, UserFilter, UserLookup, UserPages,
 };
 use passquorum_domain::types::time::Timestamp;
+use passquorum_rules::context::AttributeName;
 use std::collections::{BTreeMap, BTreeSet};
 
 #[async_methods]
@@ -94,6 +95,20 @@ impl<H: DomainHost> Directory for MemoryDirectory<H> {
                 .into_iter()
                 .filter_map(|key| Some((key, domain.attribute(user, key.name())?.to_owned())))
                 .collect())
+        })
+        .await
+    }
+
+    async fn read_attribute_values(
+        &self,
+        user: &UserRef,
+        requested: &BTreeSet<AttributeName>,
+    ) -> Result<BTreeMap<AttributeName, Vec<String>>, DirectoryError> {
+        let (guid, requested) = (user.guid, requested.clone());
+        self.read("read user", ReadKind::Plain, move |domain, _| {
+            let user = domain.user(guid)?;
+            let values = |name: &AttributeName| Some(vec![domain.attribute(user, name.as_str())?.to_owned()]);
+            Ok(requested.iter().filter_map(|name| Some((name.clone(), values(name)?))).collect())
         })
         .await
     }

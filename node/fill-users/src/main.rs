@@ -24,7 +24,7 @@ use passquorum_node::keys::keyring::Keyring;
 use passquorum_node::keys::node_keys::{KeyFolder, NodeKeys};
 use passquorum_node::server::compose::{peer_tls, start_cluster};
 use passquorum_raft::{Cluster, RecoveredState, create_storage, recover_state};
-use passquorum_sites_engine::methods::credentials;
+use passquorum_sites_engine::users::credential_content;
 use rand::RngExt as _;
 use serde_json::{Value, json};
 use std::ops::RangeInclusive;
@@ -118,7 +118,7 @@ impl UserGenerator {
         ] {
             let id = CredentialId(random_uuid(&*self.env.entropy));
             let added = self.env.clock.now();
-            let content = credentials::seal(&self.keyring, subject, id, name.to_owned(), secret);
+            let content = credential_content::seal(&self.keyring, subject, id, name.to_owned(), secret);
             let content = content.map_err(|error| error.to_string())?;
             let codes = random_hashes(codes);
             generated.push(Credential {

@@ -315,6 +315,8 @@ fn base_config() -> impl Strategy<Value = RealmConfig> {
                         registration_until: Date::try_from("2027-02-28".to_owned()).ok(),
                         inside_only_tasks: policy.workflows.iter().map(|workflow| workflow.kind).collect(),
                         outside_methods: Some(2),
+                        outside_private_address: true,
+                        outside_change_needs_method: true,
                         verify_by_number: true,
                         approvers: [ApproverKind::Staff, ApproverKind::Manager].into(),
                         send_passcodes: true,

@@ -54,7 +54,12 @@ async fn applying_turns_on_what_is_chosen_and_keeps_an_administrator() {
     assert!(is_on(&realm, "token-lifetime"));
     assert!(!is_on(&realm, "second-person"));
 
-    assert!(output(&realm, "safeguards --apply --yes").contains("saved as revision"));
+    let saved = output(&realm, "safeguards --apply --yes");
+    assert!(
+        saved.contains("saved as revision") && saved.contains("--only NAME: registration-deadline,"),
+        "{saved}"
+    );
+    assert!(is_on(&realm, "change-needs-method") && !is_on(&realm, "registration-deadline"));
     assert!(is_on(&realm, "second-person"));
     assert!(!is_on(&realm, "staff-second-factor"));
 

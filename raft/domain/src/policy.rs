@@ -106,6 +106,9 @@ impl ManagementPolicy {
 
     /// The lowest feature level that allows this policy.
     pub(crate) fn required_level(&self) -> FeatureLevel {
+        if self.safeguards.outside_private_address || self.safeguards.outside_change_needs_method {
+            return FeatureLevel::ELEVENTH;
+        }
         if self.safeguards.allow_smart_card_passwords || self.safeguards.registration_days.is_some() {
             return FeatureLevel::TENTH;
         }

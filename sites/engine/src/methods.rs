@@ -143,6 +143,7 @@ pub(crate) fn registration_dialogue(
         CredentialKind::Phone => {
             phone::PhoneRegistration::from_settings(settings, permit).map(|phone| Box::new(phone) as _)
         }
+        CredentialKind::PrivateAddress => None,
     };
     dialogue.ok_or_else(method_removed_error)
 }

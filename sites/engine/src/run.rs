@@ -19,6 +19,7 @@ mod delivery;
 mod earlier_changes;
 mod ending;
 mod location;
+mod method_changes;
 mod notification;
 mod plan;
 mod progress;
@@ -51,9 +52,7 @@ use crate::app::App;
 use crate::connected_systems::SystemAccount;
 use crate::error::AppError;
 use crate::locale::{Texts, text};
-use crate::methods::factor_status::FactorStatus;
-use crate::methods::guard::{GuardDecision, RunProofs};
-use crate::methods::{DialogueState, IdentityClaim, guard};
+use crate::methods::{DialogueState, IdentityClaim};
 use crate::users::standing::UserStanding;
 use crate::visitor::Visitor;
 use crate::visitor::origin::VisitorOrigin;
@@ -286,10 +285,9 @@ fn workflow_snapshot(app: &App, state: &RealmState, progress: &RunProgress) -> O
     let config = current.or_else(|| state.revision(revision).map(|stored| &stored.config))?;
     let policy = config.policy(progress.policy)?;
     let location = if progress.has_outside_rules { Location::Outside } else { Location::Inside };
-    let policy = &*policy.at_location(location);
     if let Some(purpose) = progress.consent {
         return Some((
-            consent::plan_steps(config, policy, purpose, app.ports.now())?,
+            consent::plan_steps(config, &policy.at_location(location), purpose, app.ports.now())?,
             Translations::default(),
             None,
         ));
@@ -302,8 +300,14 @@ fn workflow_snapshot(app: &App, state: &RealmState, progress: &RunProgress) -> O
         ));
     }
     let workflow = policy.workflows.iter().find(|stored| stored.id == workflow)?;
-    let activities =
-        after_passcode::plan_after_passcode(config, policy, workflow, state.level(), app.ports.now());
+    let activities = after_passcode::plan_after_passcode(
+        config,
+        policy,
+        workflow,
+        location,
+        state.level(),
+        app.ports.now(),
+    );
     Some((activities, workflow.names.clone(), workflow.notices))
 }
 
@@ -388,42 +392,6 @@ impl<'a> RunContext<'a> {
         earlier.iter().any(|activity| matches!(activity, Activity::AuthenticateWithPasscode(_)))
     }
 
-    pub(crate) async fn factor_status(&self, state: &RealmState) -> Result<FactorStatus, AppError> {
-        let owner = self.identity_claim(&"").owner();
-        FactorStatus::read(owner, state, &self.config().general.factors, self.policy()?, &[]).await
-    }
-
-    /// Whether the user may change their methods now, or what they have to show first.
-    pub(crate) async fn authorize_method_change(&self) -> Result<GuardDecision, AppError> {
-        self.check_guard(self.has_passcode()).await
-    }
-
-    /// The same for the step that has just accepted a passcode.
-    pub(crate) async fn authorize_by_passcode(&self) -> Result<GuardDecision, AppError> {
-        self.check_guard(matches!(self.activity(), Some(Activity::AuthenticateWithPasscode(_)))).await
-    }
-
-    async fn check_guard(&self, has_passcode: bool) -> Result<GuardDecision, AppError> {
-        let run = self.progress.session_id(&self.app.ports)?;
-        let strength = self.progress.strength();
-        let claim =
-            IdentityClaim { is_unverified: self.is_anonymous() && !has_passcode, ..self.identity_claim(&"") };
-        guard::check(
-            &claim,
-            self.policy()?,
-            self.standing().await?,
-            RunProofs {
-                run,
-                strength,
-                methods: self.methods(),
-                has_registered: self.progress.has_registered,
-                has_passcode,
-                may_register_first: self.may_register_first()?,
-            },
-        )
-        .await
-    }
-
     /// Whether the visitor has passed no method so far, not even one of several that a step needs.
     pub fn is_anonymous(&self) -> bool {
         !self.is_authenticated() && self.progress.activity_state.passed_methods == 0
@@ -441,7 +409,16 @@ impl<'a> RunContext<'a> {
 
     /// The user's claim at this step, for a dialogue about the method or credential that `method` names.
     pub fn identity_claim(&self, method: &dyn std::fmt::Display) -> IdentityClaim<'_> {
-        let RunProgress { run, position, tickets_used, activity_state, .. } = self.progress;
+        self.claim_at(self.progress.tickets_used, method)
+    }
+
+    /// The claim of the dialogue that follows the present one in this step.
+    pub(crate) fn next_identity_claim(&self, method: &dyn std::fmt::Display) -> IdentityClaim<'_> {
+        self.claim_at(self.progress.tickets_used.saturating_add(1), method)
+    }
+
+    fn claim_at(&self, tickets_used: u32, method: &dyn std::fmt::Display) -> IdentityClaim<'_> {
+        let RunProgress { run, position, activity_state, .. } = self.progress;
         IdentityClaim {
             app: self.app,
             config: self.config(),

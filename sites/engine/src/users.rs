@@ -3,6 +3,7 @@
 
 pub(crate) mod closed_account;
 pub mod contact;
+pub mod credential_content;
 pub mod decoy;
 mod decoy_user;
 pub mod domain_lockouts;
@@ -13,6 +14,7 @@ pub(crate) mod missing_groups;
 mod namesakes;
 pub mod objects;
 pub(crate) mod other_domains;
+pub(crate) mod private_address;
 pub(crate) mod read_back;
 pub mod roles;
 pub mod short_names;

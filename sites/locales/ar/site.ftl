@@ -994,7 +994,7 @@ methods-add-more = أضف طريقة. ليس لديك بعد ما يكفي لإ�
 methods-questions = أسئلة الأمان
 methods-registered = مسجّلة
 methods-none = لا شيء بعد
-methods-recommended = موصى به على هذا الجهاز
+methods-recommended = موصى به
 methods-about-passkey = أكّد هويتك ببصمة الإصبع أو الوجه أو رقم التعريف الشخصي، على هاتفك أو مفتاح أمان.
 methods-about-app = يعرض تطبيق على هاتفك رمزًا. استخدم مثلًا Microsoft Authenticator أو Google Authenticator.
 methods-about-phone = يصلك رمز برسالة نصية أو مكالمة هاتفية.
@@ -1022,6 +1022,7 @@ change-private-address = تغيير العنوان
 add-questions = اختيار الأسئلة
 done-title-methods = تم حفظ طرق التحقق الخاصة بك
 done-methods = يمكنك استخدامها إذا نسيت كلمة مرورك.
+done-register-offer = لم تسجّل بعد. سجّل الآن لتتمكن من إعادة تعيين كلمة المرور بنفسك إذا نسيتها.
 
 ## خوادم RADIUS والرسائل وأرقام الهاتف
 radius-lead = أدخل رمز أداة المصادقة. إذا طلب هاتفك الموافقة، فوافق أثناء انتظار هذه الصفحة.

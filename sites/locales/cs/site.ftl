@@ -945,7 +945,7 @@ methods-add-more = Přidejte metodu. K resetování hesla jich zatím nemáte do
 methods-questions = Bezpečnostní otázky
 methods-registered = Zaregistrováno
 methods-none = Zatím nic
-methods-recommended = Doporučeno na tomto zařízení
+methods-recommended = Doporučeno
 methods-about-passkey = Potvrďte otiskem prstu, obličejem nebo kódem PIN na telefonu či bezpečnostním klíči.
 methods-about-app = Aplikace ve vašem telefonu zobrazí kód. Použijte například Microsoft Authenticator nebo Google Authenticator.
 methods-about-phone = Kód dostanete zprávou SMS nebo hovorem.
@@ -973,6 +973,7 @@ change-private-address = Změnit adresu
 add-questions = Zvolit otázky
 done-title-methods = Vaše metody byly uloženy
 done-methods = Můžete je použít, když zapomenete heslo.
+done-register-offer = Zatím nemáte registraci. Zaregistrujte se nyní, abyste si mohli zapomenuté heslo resetovat sami.
 
 radius-lead = Zadejte kód z tokenu. Pokud vás telefon požádá o schválení, proveďte ho, zatímco tato stránka čeká.
 radius-lead-caller = Zeptejte se volajícího na kód z jeho tokenu. Pokud ho telefon požádá o schválení, ať ho provede, zatímco tato stránka čeká.

@@ -844,7 +844,7 @@ methods-add-more = Tilføj en metode. Du har endnu ikke nok til at kunne nulstil
 methods-questions = Sikkerhedsspørgsmål
 methods-registered = Registreret
 methods-none = Ingen endnu
-methods-recommended = Anbefales på denne enhed
+methods-recommended = Anbefalet
 methods-about-passkey = Bekræft med fingeraftryk, ansigt eller pinkode på din telefon eller en sikkerhedsnøgle.
 methods-about-app = En app på din telefon viser en kode. Brug for eksempel Microsoft Authenticator eller Google Authenticator.
 methods-about-phone = Du får en kode via sms eller opkald.
@@ -872,6 +872,7 @@ change-private-address = Skift adresse
 add-questions = Vælg spørgsmål
 done-title-methods = Dine metoder er gemt
 done-methods = Du kan bruge dem, hvis du glemmer din adgangskode.
+done-register-offer = Du er ikke registreret endnu. Gør det nu, så du selv kan nulstille en glemt adgangskode.
 
 radius-lead = Angiv din tokenkode. Hvis din telefon beder dig om at godkende, skal du gøre det, mens denne side venter.
 radius-lead-caller = Bed opkalderen om tokenkoden. Hvis opkalderens telefon beder om godkendelse, skal den gives, mens denne side venter.

@@ -905,7 +905,7 @@ methods-add-more = Fügen Sie eine Methode hinzu. Sie haben noch nicht genug, um
 methods-questions = Sicherheitsfragen
 methods-registered = Registriert
 methods-none = Noch keine
-methods-recommended = Auf diesem Gerät empfohlen
+methods-recommended = Empfohlen
 methods-about-passkey = Bestätigen Sie mit Fingerabdruck, Gesicht oder PIN auf Ihrem Smartphone oder einem Sicherheitsschlüssel.
 methods-about-app = Eine App auf Ihrem Smartphone zeigt einen Code. Verwenden Sie zum Beispiel Microsoft Authenticator oder Google Authenticator.
 methods-about-phone = Sie erhalten einen Code per SMS oder Anruf.
@@ -933,6 +933,7 @@ change-private-address = Adresse ändern
 add-questions = Fragen wählen
 done-title-methods = Ihre Methoden wurden gespeichert
 done-methods = Sie können sie verwenden, wenn Sie Ihr Kennwort vergessen haben.
+done-register-offer = Sie haben sich noch nicht registriert. Holen Sie das jetzt nach, damit Sie ein vergessenes Kennwort selbst zurücksetzen können.
 
 ## RADIUS, Nachrichten und Telefonnummern
 radius-lead = Geben Sie Ihren Tokencode ein. Falls Ihr Telefon um eine Bestätigung bittet, bestätigen Sie, während diese Seite wartet.

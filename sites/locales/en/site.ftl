@@ -887,7 +887,7 @@ methods-add-more = Add a method. You do not have enough yet to reset your passwo
 methods-questions = Security questions
 methods-registered = Registered
 methods-none = None yet
-methods-recommended = Recommended on this device
+methods-recommended = Recommended
 methods-about-passkey = Confirm with your fingerprint, face or PIN, on your phone or a security key.
 methods-about-app = An app on your phone shows a code. For example, use Microsoft Authenticator or Google Authenticator.
 methods-about-phone = You get a code by text message or phone call.
@@ -915,6 +915,7 @@ change-private-address = Change the address
 add-questions = Choose questions
 done-title-methods = Your methods have been saved
 done-methods = You can use them if you forget your password.
+done-register-offer = You have not registered yet. Do it now, so that you can reset a forgotten password yourself.
 
 ## RADIUS, messages and telephone numbers
 radius-lead = Enter your token code. If your phone asks you to approve, do so while this page waits.

@@ -895,7 +895,7 @@ methods-add-more = Agregue un método. Aún no tiene suficientes para restablece
 methods-questions = Preguntas de seguridad
 methods-registered = Registro completado
 methods-none = Nada todavía
-methods-recommended = Recomendado en este dispositivo
+methods-recommended = Recomendado
 methods-about-passkey = Confirme con su huella, su rostro o su PIN, en su teléfono o en una llave de seguridad.
 methods-about-app = Una aplicación de su teléfono muestra un código. Use, por ejemplo, Microsoft Authenticator o Google Authenticator.
 methods-about-phone = Recibe un código por SMS o por llamada.
@@ -923,6 +923,7 @@ change-private-address = Cambiar la dirección
 add-questions = Elegir preguntas
 done-title-methods = Se han guardado sus métodos
 done-methods = Podrá usarlos si olvida su contraseña.
+done-register-offer = Todavía no se ha registrado. Hágalo ahora para poder restablecer por su cuenta una contraseña olvidada.
 
 radius-lead = Escriba su código de autenticación. Si su teléfono le pide una aprobación, dela mientras esta página espera.
 radius-lead-caller = Pida al interlocutor su código de autenticación. Si el teléfono le pide una aprobación, debe darla mientras esta página espera.

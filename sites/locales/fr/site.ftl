@@ -897,7 +897,7 @@ methods-add-more = Ajoutez une méthode. Vous n’en avez pas encore assez pour 
 methods-questions = Questions de sécurité
 methods-registered = Enregistrement effectué
 methods-none = Rien pour l’instant
-methods-recommended = Recommandé sur cet appareil
+methods-recommended = Recommandé
 methods-about-passkey = Confirmez avec votre empreinte, votre visage ou votre code PIN, sur votre téléphone ou une clé de sécurité.
 methods-about-app = Une application sur votre téléphone affiche un code. Utilisez par exemple Microsoft Authenticator ou Google Authenticator.
 methods-about-phone = Vous recevez un code par SMS ou par appel.
@@ -925,6 +925,7 @@ change-private-address = Modifier l’adresse
 add-questions = Choisir des questions
 done-title-methods = Vos méthodes ont été enregistrées
 done-methods = Vous pourrez les utiliser si vous oubliez votre mot de passe.
+done-register-offer = Votre inscription n’est pas encore faite. Faites-la maintenant pour pouvoir réinitialiser vous-même un mot de passe oublié.
 
 radius-lead = Saisissez votre code d’authentification. Si votre téléphone vous demande une approbation, donnez-la pendant que cette page attend.
 radius-lead-caller = Demandez à l’appelant son code d’authentification. Si son téléphone lui demande une approbation, il doit la donner pendant que cette page attend.

@@ -900,7 +900,7 @@ methods-add-more = Aggiunga un metodo. Non ne ha ancora abbastanza per reimposta
 methods-questions = Domande di sicurezza
 methods-registered = Registrazione eseguita
 methods-none = Ancora niente
-methods-recommended = Consigliato su questo dispositivo
+methods-recommended = Consigliato
 methods-about-passkey = Confermi con l’impronta, il volto o il PIN, sul telefono o su una chiave di sicurezza.
 methods-about-app = Un’app sul telefono mostra un codice. Usi ad esempio Microsoft Authenticator o Google Authenticator.
 methods-about-phone = Riceve un codice tramite SMS o chiamata.
@@ -928,6 +928,7 @@ change-private-address = Cambia l’indirizzo
 add-questions = Scegli le domande
 done-title-methods = I suoi metodi sono stati salvati
 done-methods = Potrà usarli se dimentica la password.
+done-register-offer = Non ha ancora effettuato la registrazione. La effettui ora, così potrà reimpostare in autonomia una password dimenticata.
 
 radius-lead = Inserisca il suo codice di autenticazione. Se il telefono le chiede di approvare, lo faccia mentre questa pagina è in attesa.
 radius-lead-caller = Chieda al chiamante il codice di autenticazione. Se il telefono gli chiede di approvare, deve farlo mentre questa pagina è in attesa.

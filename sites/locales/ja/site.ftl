@@ -796,7 +796,7 @@ methods-add-more = 認証方法を追加してください。パスワードを�
 methods-questions = セキュリティの質問
 methods-registered = 登録済み
 methods-none = 未登録
-methods-recommended = このデバイスでのおすすめ
+methods-recommended = おすすめ
 methods-about-passkey = スマートフォンまたはセキュリティ キーで、指紋、顔、PIN のいずれかを使って確認します。
 methods-about-app = スマートフォンのアプリにコードが表示されます。Microsoft Authenticator や Google Authenticator などを使用できます。
 methods-about-phone = SMS または電話でコードを受け取ります。
@@ -824,6 +824,7 @@ change-private-address = アドレスを変更
 add-questions = 質問を選択
 done-title-methods = 認証方法を保存しました
 done-methods = パスワードを忘れたときに使用できます。
+done-register-offer = まだ登録されていません。パスワードを忘れたときに自分でリセットできるよう、今すぐ登録してください。
 
 radius-lead = トークンコードを入力してください。スマートフォンで承認を求められた場合は、このページが待機している間に承認してください。
 radius-lead-caller = 問い合わせ者にトークンコードを尋ねてください。スマートフォンで承認を求められた場合は、このページが待機している間に承認してもらってください。

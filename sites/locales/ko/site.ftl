@@ -802,7 +802,7 @@ methods-add-more = 인증 방법을 추가하세요. 아직 암호를 재설정�
 methods-questions = 보안 질문
 methods-registered = 등록됨
 methods-none = 아직 없음
-methods-recommended = 이 장치에서 권장
+methods-recommended = 권장
 methods-about-passkey = 휴대폰이나 보안 키에서 지문, 얼굴 또는 PIN으로 확인합니다.
 methods-about-app = 휴대폰의 앱에 코드가 표시됩니다. Microsoft Authenticator 또는 Google Authenticator 등을 사용하세요.
 methods-about-phone = 문자 메시지나 전화로 코드를 받습니다.
@@ -830,6 +830,7 @@ change-private-address = 주소 변경
 add-questions = 질문 선택
 done-title-methods = 인증 방법이 저장되었습니다
 done-methods = 암호를 잊었을 때 사용할 수 있습니다.
+done-register-offer = 아직 등록하지 않았습니다. 암호를 잊었을 때 직접 재설정할 수 있도록 지금 등록하세요.
 
 radius-lead = 토큰 코드를 입력하세요. 휴대폰에 승인 요청이 오면 이 페이지가 대기하는 동안 승인하세요.
 radius-lead-caller = 문의자에게 토큰 코드를 물어보세요. 문의자의 휴대폰에 승인 요청이 오면 이 페이지가 대기하는 동안 문의자가 승인해야 합니다.

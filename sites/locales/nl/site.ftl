@@ -898,7 +898,7 @@ methods-add-more = Voeg een methode toe. U hebt er nog niet genoeg om uw wachtwo
 methods-questions = Beveiligingsvragen
 methods-registered = Geregistreerd
 methods-none = Nog geen
-methods-recommended = Aanbevolen op dit apparaat
+methods-recommended = Aanbevolen
 methods-about-passkey = Bevestig met uw vingerafdruk, gezicht of pincode, op uw telefoon of een beveiligingssleutel.
 methods-about-app = Een app op uw telefoon toont een code. Gebruik bijvoorbeeld Microsoft Authenticator of Google Authenticator.
 methods-about-phone = U ontvangt een code via sms of een telefoonoproep.
@@ -926,6 +926,7 @@ change-private-address = Adres wijzigen
 add-questions = Vragen kiezen
 done-title-methods = Uw methoden zijn opgeslagen
 done-methods = U kunt ze gebruiken als u uw wachtwoord vergeet.
+done-register-offer = U bent nog niet geregistreerd. Doe dat nu, zodat u een vergeten wachtwoord zelf opnieuw kunt instellen.
 
 radius-lead = Voer uw tokencode in. Als uw telefoon om goedkeuring vraagt, geef die dan terwijl deze pagina wacht.
 radius-lead-caller = Vraag de beller om de tokencode. Als de telefoon van de beller om goedkeuring vraagt, geeft de beller die terwijl deze pagina wacht.

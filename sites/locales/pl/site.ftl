@@ -943,7 +943,7 @@ methods-add-more = Dodaj metodę. Nie masz ich jeszcze dość, aby zresetować h
 methods-questions = Pytania zabezpieczające
 methods-registered = Zarejestrowano
 methods-none = Na razie brak
-methods-recommended = Zalecane na tym urządzeniu
+methods-recommended = Zalecane
 methods-about-passkey = Potwierdź odciskiem palca, twarzą lub kodem PIN na telefonie albo kluczu zabezpieczeń.
 methods-about-app = Aplikacja na telefonie wyświetla kod. Użyj na przykład Microsoft Authenticator lub Google Authenticator.
 methods-about-phone = Otrzymasz kod przez SMS lub połączenie telefoniczne.
@@ -971,6 +971,7 @@ change-private-address = Zmień adres
 add-questions = Wybierz pytania
 done-title-methods = Twoje metody zostały zapisane
 done-methods = Możesz ich użyć, jeśli zapomnisz hasła.
+done-register-offer = Nie masz jeszcze rejestracji. Zarejestruj się teraz, aby móc samodzielnie zresetować zapomniane hasło.
 
 radius-lead = Wprowadź kod z tokenu. Jeśli telefon poprosi o zatwierdzenie, zrób to, gdy ta strona czeka.
 radius-lead-caller = Poproś osobę dzwoniącą o kod z jej tokenu. Jeśli telefon poprosi ją o zatwierdzenie, powinna to zrobić, gdy ta strona czeka.

@@ -890,7 +890,7 @@ methods-add-more = Adicione um método. Você ainda não tem métodos suficiente
 methods-questions = Perguntas de segurança
 methods-registered = Cadastrado
 methods-none = Nada cadastrado ainda
-methods-recommended = Recomendado neste dispositivo
+methods-recommended = Recomendado
 methods-about-passkey = Confirme com sua digital, seu rosto ou seu PIN, no celular ou em uma chave de segurança.
 methods-about-app = Um aplicativo no seu celular mostra um código. Use, por exemplo, o Microsoft Authenticator ou o Google Authenticator.
 methods-about-phone = Você recebe um código por SMS ou ligação.
@@ -918,6 +918,7 @@ change-private-address = Alterar o endereço
 add-questions = Escolher perguntas
 done-title-methods = Seus métodos foram salvos
 done-methods = Você poderá usá-los se esquecer a senha.
+done-register-offer = Você ainda não se cadastrou. Faça isso agora para poder redefinir por conta própria uma senha esquecida.
 
 radius-lead = Digite seu código de acesso. Se o celular pedir sua aprovação, aprove enquanto esta página aguarda.
 radius-lead-caller = Peça o código de acesso ao solicitante. Se o celular dele pedir aprovação, ele deve aprovar enquanto esta página aguarda.

@@ -891,7 +891,7 @@ methods-add-more = Adicione um método. Ainda não tem métodos suficientes para
 methods-questions = Perguntas de segurança
 methods-registered = Registado
 methods-none = Ainda sem registo
-methods-recommended = Recomendado neste dispositivo
+methods-recommended = Recomendado
 methods-about-passkey = Confirme com a impressão digital, o rosto ou o PIN, no telemóvel ou numa chave de segurança.
 methods-about-app = Uma aplicação no seu telemóvel apresenta um código. Utilize, por exemplo, o Microsoft Authenticator ou o Google Authenticator.
 methods-about-phone = Recebe um código por SMS ou chamada.
@@ -919,6 +919,7 @@ change-private-address = Alterar o endereço
 add-questions = Escolher perguntas
 done-title-methods = Os seus métodos foram guardados
 done-methods = Pode utilizá-los caso se esqueça da palavra-passe.
+done-register-offer = Ainda não se registou. Faça-o agora para poder repor, sem ajuda, uma palavra-passe esquecida.
 
 radius-lead = Introduza o seu código de acesso. Se o telemóvel lhe pedir aprovação, aprove enquanto esta página aguarda.
 radius-lead-caller = Peça o código de acesso ao autor da chamada. Se o telemóvel deste pedir aprovação, deve dá-la enquanto esta página aguarda.

@@ -842,7 +842,7 @@ methods-add-more = Lägg till en metod. Du har ännu inte tillräckligt många f
 methods-questions = Säkerhetsfrågor
 methods-registered = Har registrerats
 methods-none = Inga än
-methods-recommended = Rekommenderas på den här enheten
+methods-recommended = Rekommenderas
 methods-about-passkey = Bekräfta med fingeravtryck, ansikte eller PIN-kod på din telefon eller en säkerhetsnyckel.
 methods-about-app = En app i din telefon visar en kod. Använd till exempel Microsoft Authenticator eller Google Authenticator.
 methods-about-phone = Du får en kod via sms eller samtal.
@@ -870,6 +870,7 @@ change-private-address = Ändra adressen
 add-questions = Välj frågor
 done-title-methods = Dina metoder har sparats
 done-methods = Du kan använda dem om du glömmer ditt lösenord.
+done-register-offer = Du har inte registrerat dig ännu. Gör det nu, så att du själv kan återställa ett glömt lösenord.
 
 radius-lead = Ange din tokenkod. Om telefonen ber dig att godkänna gör du det medan den här sidan väntar.
 radius-lead-caller = Be uppringaren om tokenkoden. Om uppringarens telefon ber om ett godkännande ska det ges medan den här sidan väntar.

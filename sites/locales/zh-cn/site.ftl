@@ -796,7 +796,7 @@ methods-add-more = 请添加验证方式。现有的验证方式还不足以重�
 methods-questions = 安全问题
 methods-registered = 已注册
 methods-none = 暂无
-methods-recommended = 建议在此设备上选用
+methods-recommended = 推荐
 methods-about-passkey = 在手机或安全密钥上使用指纹、面容或 PIN 进行确认。
 methods-about-app = 手机上的应用会显示验证码。例如，可使用 Microsoft Authenticator 或 Google Authenticator。
 methods-about-phone = 通过短信或电话接收验证码。
@@ -824,6 +824,7 @@ change-private-address = 更改地址
 add-questions = 选择问题
 done-title-methods = 您的验证方式已保存
 done-methods = 如果忘记密码，您可以使用这些方式。
+done-register-offer = 您尚未注册。请立即注册，以便在忘记密码时自行重置。
 
 radius-lead = 请输入您的令牌验证码。如果手机要求您批准，请在此页面等待期间批准。
 radius-lead-caller = 请向来电者询问其令牌验证码。如果其手机要求批准，请对方在此页面等待期间批准。

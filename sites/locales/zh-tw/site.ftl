@@ -796,7 +796,7 @@ methods-add-more = 請新增驗證方法。現有的方法還不足以重設密�
 methods-questions = 安全性問題
 methods-registered = 已註冊
 methods-none = 尚無
-methods-recommended = 建議在此裝置上選用
+methods-recommended = 建議
 methods-about-passkey = 在手機或安全性金鑰上使用指紋、臉部或 PIN 進行確認。
 methods-about-app = 手機上的應用程式會顯示驗證碼。例如，可使用 Microsoft Authenticator 或 Google Authenticator。
 methods-about-phone = 透過簡訊或電話接收驗證碼。
@@ -824,6 +824,7 @@ change-private-address = 變更地址
 add-questions = 選擇問題
 done-title-methods = 您的驗證方法已儲存
 done-methods = 忘記密碼時，您可以使用這些方法。
+done-register-offer = 您尚未註冊。請立即註冊，以便在忘記密碼時自行重設。
 
 radius-lead = 請輸入您的權杖驗證碼。如果手機要求您核准，請在此頁面等候期間核准。
 radius-lead-caller = 請向來電者詢問權杖驗證碼。如果對方的手機要求核准，請對方在此頁面等候期間核准。

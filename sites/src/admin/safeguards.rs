@@ -9,6 +9,7 @@ use crate::extract::CsrfCheckedForm;
 use crate::page_error::PageError;
 use crate::view::{PageLayout, render_with_status};
 use askama::Template;
+use axum::extract::RawQuery;
 use axum::response::Response;
 use http::StatusCode;
 use passquorum_domain::config::RealmConfig;
@@ -16,6 +17,7 @@ use passquorum_sites_engine::configuration::lost_resets::LostResets;
 use passquorum_sites_engine::configuration::safeguards::{
     CHANGE_NOTE, PlanContext, Safeguard, SafeguardPlan, SafeguardStatus, administrator,
 };
+use passquorum_sites_engine::visitor::FormData;
 
 pub(super) const PAGE_PATH: &str = "/admin/safeguards";
 const EMPTY_MESSAGE: &str = "Nothing was saved, because no safeguard would change.";
@@ -99,9 +101,20 @@ fn render_page(
     )
 }
 
-pub(super) async fn show_list(context: AdminContext) -> Result<Response, PageError> {
+/// The dashboard's advice moves switches by the query, as a form does.
+pub(super) async fn show_list(
+    context: AdminContext,
+    RawQuery(query): RawQuery,
+) -> Result<Response, PageError> {
     let config = context.config().await?;
-    render_page(&context, &config, None, StatusCode::OK, PageNotice::after_save(context.saved_revision))
+    let fields = FormReader::new(FormData::parse(query.unwrap_or_default().as_bytes()).unwrap_or_default());
+    render_page(
+        &context,
+        &config,
+        Some(&fields),
+        StatusCode::OK,
+        PageNotice::after_save(context.saved_revision),
+    )
 }
 
 /// Says why a switch that was moved has no effect.

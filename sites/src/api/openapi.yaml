@@ -3294,6 +3294,8 @@ components:
         limit_links: {type: boolean, title: 'Limit links for a first password', description: 'At most three links a day per account. Each one also sends a notification to the account''s mailbox.'}
         exclude_protected: {type: boolean, title: 'Exclude protected accounts', description: 'These are members of Domain Admins and similar groups, accounts with adminCount 1, and members of the protected groups that you list for the domain on the Domains page.'}
         allow_smart_card_passwords: {type: boolean, title: 'Allow passwords for smart-card accounts', description: 'Otherwise neither users nor operators can set a password for an account that requires a smart card. Such a password never expires, and works for network logons.'}
+        outside_private_address: {type: boolean, title: 'A private address as the second method outside the company network', description: 'After a strong method, a code to the user''s private address counts as the additional method. It never counts for a privileged user. It needs a mail server.'}
+        outside_change_needs_method: {type: boolean, title: 'A strong method for password changes outside the company network', description: 'Users enter their password, and then pass one strong method.'}
     Notices:
       description: 'Who gets a mail when a workflow has ended. The setting of a workflow replaces that of its policy.'
       type: object
@@ -5038,7 +5040,7 @@ components:
       required: [id, kind, name, added, last_used]
       properties:
         id: {$ref: '#/components/schemas/Id'}
-        kind: {type: string, x-extensible-enum: [app, passkey, phone, recovery-codes]}
+        kind: {type: string, x-extensible-enum: [app, passkey, phone, recovery-codes, private-address]}
         name: {type: string, description: 'What the user called it, or the masked number. May be empty.'}
         added: {$ref: '#/components/schemas/Time'}
         last_used: {$ref: '#/components/schemas/TimeOrNone'}

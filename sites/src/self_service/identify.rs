@@ -12,6 +12,7 @@ use axum::response::Response;
 use http::StatusCode;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::directory::LoginName;
+use passquorum_domain::policy::safeguards::Location;
 use passquorum_domain::state::audit::Site;
 use passquorum_domain::state::outcome::Rejection;
 use passquorum_domain::types::error_code::ErrorCode;
@@ -96,7 +97,12 @@ async fn build_page(
     Ok(IdentifyPage {
         page: PageLayout::with_token(&context.app, request, Site::SelfService, title, csrf),
         progress: progress_bar(
-            &plan_steps(&config.expand_activities(policy, workflow, context.app.ports.now())),
+            &plan_steps(&config.expand_activities(
+                policy,
+                workflow,
+                Location::Inside,
+                context.app.ports.now(),
+            )),
             0,
             &request.locale.texts,
         ),

@@ -20,6 +20,7 @@ use passquorum_factors::totp;
 pub(crate) const SITE: &str = "https://pw.example.com";
 const PASSED: &str = "Choose a new password";
 const OVERVIEW: &str = "Your methods";
+pub(crate) const NEW_CODES: &str = "Save your recovery codes";
 
 pub(crate) fn reset() -> Activity {
     Activity::ResetPassword(ResetPassword { unlock: true, must_change: false, offline: false, hooks: None })
@@ -98,11 +99,22 @@ pub(crate) fn code(world: &World, key: &totp::TotpKey, ahead: i64) -> String {
     key.code(totp::step_at(world.clock.now()).checked_add_signed(ahead).unwrap()).to_string()
 }
 
-/// Registers an app from the overview, and waits for its next code.
+/// Removes the recovery codes that came with an app or passkey, and returns to the overview.
+pub(crate) async fn discard_first_codes(browser: &mut Browser, mut page: Page) {
+    if page.heading() == NEW_CODES {
+        let overview = browser.post(STEP, &[]).await;
+        let (_, codes) = overview.html.split_once(" left</p>").unwrap();
+        let id = codes.split_once("name=\"remove-").unwrap().1.split_once('"').unwrap().0;
+        page = press(browser, &format!("remove-{id}")).await;
+    }
+    assert_eq!(page.heading(), OVERVIEW, "{}", page.html);
+}
+
+/// Registers only an app from the overview, and waits for its next code.
 pub(crate) async fn add_app(world: &World, browser: &mut Browser, ahead: i64) -> totp::TotpKey {
     let key = totp::TotpKey::parse(shown(&press(browser, "add-app").await)).unwrap();
     let page = browser.post(STEP, &[("code", &code(world, &key, ahead)), ("name", "Work <phone>")]).await;
-    assert_eq!(page.heading(), OVERVIEW, "{}", page.html);
+    discard_first_codes(browser, page).await;
     world.clock.forward(Span::seconds(30));
     key
 }
@@ -117,7 +129,7 @@ pub(crate) async fn add_passkey(browser: &mut Browser, seed: u8) -> SoftwareAuth
     let device = SoftwareAuthenticator { seed: [seed; 32], origin: SITE.to_owned(), counter: 0 };
     let response = device.create(&options(&press(browser, "add-passkey").await)).unwrap();
     let page = browser.post(STEP, &[("passkey", &response), ("name", "Key ring")]).await;
-    assert_eq!(page.heading(), OVERVIEW, "{}", page.html);
+    discard_first_codes(browser, page).await;
     device
 }
 

@@ -5,6 +5,7 @@
 mod ability;
 mod drawn_users;
 pub(crate) mod first_password;
+pub(crate) mod from_home;
 mod guesses;
 mod guidance;
 mod harmful_changes;

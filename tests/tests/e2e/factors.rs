@@ -71,8 +71,6 @@ async fn register(
     browser.fill("Code from the app", &app_code(&key, 0)).await.unwrap();
     browser.fill("Name (optional)", "Work phone").await.unwrap();
     browser.submit().await.unwrap();
-    browser.wait_for_text(OVERVIEW).await.unwrap();
-    browser.press("Create codes").await.unwrap();
     browser.wait_for_text("Save your recovery codes").await.unwrap();
     look(browser, "41-new-codes").await;
     browser

@@ -134,6 +134,8 @@ async fn a_new_employee_gets_a_password_by_a_link_and_strangers_lock_nothing_whi
     browser.add_authenticator().await.unwrap();
     send(&browser, &[], "Add a passkey", "Choose a place that you can reach").await;
     browser.submit().await.unwrap();
+    browser.wait_for_text("Save your recovery codes").await.unwrap();
+    browser.submit().await.unwrap();
     browser.wait_for_text("Your methods").await.unwrap();
     send(&browser, &[], "Done", "Your password has been changed").await;
     look(&browser, "link-done").await;

@@ -84,6 +84,7 @@ impl Scenario {
         begin_registration(browser, site, "alice", OVERVIEW).await;
         browser.add_authenticator().await.unwrap();
         press(browser, "Add a passkey", "Choose a place that you can reach").await;
+        send(browser, &[], "Save your recovery codes").await;
         send(browser, &[], OVERVIEW).await;
         press(browser, "Done", "Your methods have been saved").await;
     }

@@ -88,6 +88,7 @@ async fn register(browser: &Browser, link: &str) -> (String, String) {
     enter(browser, "name", "alice", "Enter your password").await;
     enter(browser, "password", &seeded_password("alice"), "Your methods").await;
     check_page(browser, "You cannot reset your password yet", "registration-first").await;
+    browser.click("details:has([name=add-app]) summary").await.unwrap();
     browser.press("Add an app").await.unwrap();
     browser.wait_for_text("Scan this QR code").await.unwrap();
     let key = browser.texts("#key").await.unwrap().remove(0);
@@ -98,10 +99,8 @@ async fn register(browser: &Browser, link: &str) -> (String, String) {
     browser.turn_to(&first_tab).await.unwrap();
     ask_for_more_time(browser).await;
 
-    enter(browser, "code", &app_code(&key, 0), "Work phone").await;
-    check_page(browser, "To reset your password from home", "registration-second").await;
-    browser.click("[data-recommended] button").await.unwrap();
-    browser.wait_for_text("Save your recovery codes").await.unwrap();
+    enter(browser, "code", &app_code(&key, 0), "Save your recovery codes").await;
+    check_page(browser, "Each works once", "registration-second").await;
     let codes = browser.texts("#codes").await.unwrap().remove(0);
     browser.submit().await.unwrap();
     browser.wait_for_text("You have enough methods").await.unwrap();

@@ -55,7 +55,8 @@ pub(crate) async fn register_and_reset(browser: &Browser, site: &str) {
     browser.add_authenticator().await.unwrap();
     browser.press("Add a passkey").await.unwrap();
     browser.wait_for_text("Choose a place that you can reach").await.unwrap();
-    send(browser, &[("Name (optional)", "Key ring")], "Your methods").await;
+    send(browser, &[("Name (optional)", "Key ring")], "Save your recovery codes").await;
+    send(browser, &[], "Your methods").await;
     browser.press("Done").await.unwrap();
     browser.wait_for_text("Your methods have been saved").await.unwrap();
     start_task(browser, site, "forgot-password", "alice").await;

@@ -102,6 +102,7 @@ async fn a_visitor_takes_the_tour_with_an_app_a_passkey_and_a_killed_leader() {
     browser.add_authenticator().await.unwrap();
     browser.press("Add a passkey").await.unwrap();
     browser.wait_for_text("Choose a place that you can reach").await.unwrap();
+    visitor.send(&[], "Save your recovery codes").await;
     visitor.send(&[], "Your methods").await;
     browser.press("Done").await.unwrap();
     browser.wait_for_text("Your methods have been saved").await.unwrap();

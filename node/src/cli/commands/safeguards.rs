@@ -79,6 +79,12 @@ fn warning_lines(response: &SafeguardsResponse) -> impl Iterator<Item = String> 
     response.warnings.iter().cloned().chain(lost).map(|warning| format!("warning: {warning}"))
 }
 
+fn choice_line(response: &SafeguardsResponse) -> Option<String> {
+    let left = response.safeguards.iter().filter(|status| status.optional && !status.on && !status.planned);
+    let names: Vec<_> = left.map(|status| status.name.as_str()).collect();
+    (!names.is_empty()).then(|| format!("left to your choice, with --only NAME: {}", names.join(", ")))
+}
+
 fn render_entry(state: &str, status: &SafeguardStatus) -> Vec<String> {
     let mut lines = vec![format!("{state:<10}{}: {}", status.name, status.title)];
     lines.extend((!status.on).then(|| format!("          {}", status.effect)));
@@ -102,7 +108,7 @@ fn render_review(review: &SafeguardsResponse) -> Vec<String> {
     let entries =
         off.flat_map(|status| render_entry(if status.planned { "turn on" } else { "stays off" }, status));
     let ending = (!has_plan(review)).then(|| "there is nothing to turn on".to_owned());
-    entries.chain(warning_lines(review)).chain(ending).collect()
+    entries.chain(choice_line(review)).chain(warning_lines(review)).chain(ending).collect()
 }
 
 fn render_result(result: &SafeguardsResponse) -> Vec<String> {
@@ -114,6 +120,6 @@ fn render_result(result: &SafeguardsResponse) -> Vec<String> {
             utc::format(*until)
         ));
     }
-    lines.extend(warning_lines(result));
+    lines.extend(choice_line(result).into_iter().chain(warning_lines(result)));
     lines
 }

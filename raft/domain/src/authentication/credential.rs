@@ -1,4 +1,4 @@
-//! What users register besides their profile: authenticator apps, passkeys, telephone numbers and recovery codes.
+//! What users register besides their profile: authenticator apps, passkeys, telephone numbers, recovery codes and a private address.
 //!
 //! Credentials are in the replicated state, not in the directory, because using one changes it: the cluster decides
 //! which run gets a code. Secrets and names are sealed, and recovery codes are keyed hashes.
@@ -17,15 +17,17 @@ pub enum CredentialKind {
     Passkey,
     Phone,
     RecoveryCodes,
+    /// No factor. Only a user who has had one gets it. Known from feature level 11 on.
+    PrivateAddress,
 }
 
 impl CredentialKind {
-    pub const ALL: [Self; 4] = [Self::App, Self::Passkey, Self::Phone, Self::RecoveryCodes];
+    pub const FACTORS: [Self; 4] = [Self::App, Self::Passkey, Self::Phone, Self::RecoveryCodes];
 
     /// Whether a user has at most one, so that a new one replaces it.
     #[must_use]
     pub fn is_single(self) -> bool {
-        matches!(self, Self::Phone | Self::RecoveryCodes)
+        self.max_per_user() == 1
     }
 
     /// How many of this kind a user may have. Each further app gives a guessed code another chance.
@@ -34,7 +36,7 @@ impl CredentialKind {
         match self {
             Self::App => 3,
             Self::Passkey => 10,
-            Self::Phone | Self::RecoveryCodes => 1,
+            Self::Phone | Self::RecoveryCodes | Self::PrivateAddress => 1,
         }
     }
 }
@@ -47,6 +49,7 @@ impl fmt::Display for CredentialKind {
             Self::Passkey => "Passkey",
             Self::Phone => "Telephone number",
             Self::RecoveryCodes => "Recovery codes",
+            Self::PrivateAddress => "Private email address",
         })
     }
 }
@@ -76,7 +79,7 @@ pub enum CredentialUse {
     Signature { counter: u32 },
     /// The recovery code with this keyed hash.
     RecoveryCode(KeyedHash),
-    /// A message or call to a telephone number.
+    /// A message or call to a telephone number, or an email to a private address.
     Message,
 }
 
@@ -119,7 +122,7 @@ impl Credential {
             (CredentialKind::RecoveryCodes, CredentialUse::RecoveryCode(code)) if self.has_code(code) => {
                 next.codes.retain(|stored| *stored != code);
             }
-            (CredentialKind::Phone, CredentialUse::Message) => {}
+            (CredentialKind::Phone | CredentialKind::PrivateAddress, CredentialUse::Message) => {}
             _ => return None,
         }
         Some(next)

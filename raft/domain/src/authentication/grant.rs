@@ -62,7 +62,11 @@ impl MethodId {
 
 impl From<&Credential> for MethodId {
     fn from(credential: &Credential) -> Self {
-        Self::Credential(credential.kind, credential.id)
+        match credential.kind {
+            // It is one method wherever it is stored.
+            CredentialKind::PrivateAddress => Self::PrivateAddress,
+            kind => Self::Credential(kind, credential.id),
+        }
     }
 }
 

@@ -2,7 +2,7 @@
 
 use super::RealmConfig;
 use crate::policy::ManagementPolicy;
-
+use crate::policy::safeguards::Location;
 use crate::policy::workflow::{Activity, AuthenticationMethod, AuthenticationMethods, WorkflowKind};
 use crate::types::time::Timestamp;
 
@@ -12,7 +12,7 @@ impl RealmConfig {
     pub fn any_one_method(&self, policy: &ManagementPolicy, now: Timestamp) -> Option<AuthenticationMethods> {
         let workflow = policy.workflow(WorkflowKind::ForgotPassword)?;
         let mut choice = AuthenticationMethods::any_of(Vec::new());
-        for step in self.expand_activities(policy, workflow, now) {
+        for step in self.expand_activities(policy, workflow, Location::Inside, now) {
             let methods = match step {
                 Activity::AuthenticateWithQuestions(settings) => {
                     vec![AuthenticationMethod::Questions(settings)]

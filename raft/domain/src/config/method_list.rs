@@ -7,13 +7,26 @@ use crate::policy::methods::{ListedMethod, MethodList};
 use crate::policy::safeguards::Location;
 use crate::policy::scope::RoleScope;
 use crate::policy::workflow::{
-    Activity, AuthenticationMethods, EditProfile, Factor, RegisterMethods, RegistrableMethod,
-    RegistrationGoal, Workflow,
+    Activity, AuthenticationMethod, AuthenticationMethods, CodeAddress, EditProfile, EmailCodeAuthentication,
+    Factor, ProofRequirement, RegisterMethods, RegistrableMethod, RegistrationGoal, Workflow,
 };
 use crate::types::time::{Span, Timestamp};
 use std::collections::BTreeSet;
 
 impl RealmConfig {
+    /// Whether a code to the private address can be the method that the policy adds outside. In a list with a code by email it counts
+    /// anyway.
+    #[must_use]
+    pub fn takes_private_address(&self, policy: &ManagementPolicy) -> bool {
+        policy.safeguards.outside_private_address
+            && policy.requires_more(Location::Outside)
+            && self.general.email.is_some()
+            && policy.methods.as_ref().is_some_and(|list| {
+                !list.offered.contains(&ListedMethod::EmailCode)
+                    && list.factors().any(|factor| *factor != Factor::Passkey)
+            })
+    }
+
     /// The activities that a workflow's users go through. Only the offered methods depend on the time, never the number
     /// of steps: a run keeps its position.
     #[must_use]
@@ -21,12 +34,27 @@ impl RealmConfig {
         &self,
         policy: &ManagementPolicy,
         workflow: &Workflow,
+        location: Location,
         now: Timestamp,
     ) -> Vec<Activity> {
-        let (Some(list), Some(choice)) = (&policy.methods, policy.method_choice()) else {
+        let local = policy.at_location(location);
+        let (Some(list), Some(mut choice)) = (&local.methods, local.method_choice()) else {
             return workflow.activities.clone();
         };
-        let offered = registrable_methods(list, &self.general.factors);
+        let mut offered = registrable_methods(list, &self.general.factors);
+        if self.takes_private_address(policy) {
+            offered.insert(RegistrableMethod::PrivateAddress);
+            let recovers =
+                |step: &Activity| matches!(step, Activity::ResetPassword(_) | Activity::UnlockAccount(_));
+            if location == Location::Outside && workflow.activities.iter().any(recovers) {
+                let code = EmailCodeAuthentication { to: CodeAddress::Private, ..Default::default() };
+                choice.offered.push(AuthenticationMethod::MailCode(code));
+                choice.before_private_address = policy
+                    .methods
+                    .as_ref()
+                    .map(|own| ProofRequirement { strong: own.needs.strong.max(1), ..own.needs });
+            }
+        }
         let register = |goal| {
             let settings = RegisterMethods { offered: offered.clone(), min_count: 0, goal };
             (!offered.is_empty()).then_some(Activity::RegisterMethods(settings))

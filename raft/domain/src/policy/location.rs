@@ -33,6 +33,7 @@ impl ManagementPolicy {
     pub fn is_open(&self, workflow: &Workflow, location: Location) -> bool {
         self.allows_tasks_of(workflow, location)
             && !(self.requires_more(location) && recovers_without_list(workflow))
+            && !(self.safeguards.change_needs_method(location) && resets_without_method(workflow))
     }
 
     /// Whether neither the workflow's kind nor any task that its steps perform is closed at this location.
@@ -84,6 +85,14 @@ fn recovers_without_list(workflow: &Workflow) -> bool {
         !matches!(step, Activity::AuthenticateWithPolicyMethods(_) | Activity::AuthenticateWithPasscode(_))
     });
     unguarded.any(|step| matches!(step, Activity::ResetPassword(_) | Activity::UnlockAccount(_)))
+}
+
+/// Such a reset is a change of the password by another name.
+fn resets_without_method(workflow: &Workflow) -> bool {
+    let mut unguarded = workflow.activities.iter().take_while(|step| {
+        !step.proves_without_password() && !matches!(step, Activity::AuthenticateWithPasscode(_))
+    });
+    unguarded.any(|step| matches!(step, Activity::ResetPassword(_)))
 }
 
 impl AuthenticationMethod {

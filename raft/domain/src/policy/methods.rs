@@ -146,7 +146,10 @@ impl ManagementPolicy {
     #[must_use]
     pub fn method_choice(&self) -> Option<AuthenticationMethods> {
         let list = self.methods.as_ref()?;
-        let mut privileged = list.privileged.clone();
+        // A requirement that adds nothing still says who is privileged.
+        let anybody = || PrivilegedRequirement { groups: Vec::new(), needs: ProofRequirement::default() };
+        let mut privileged =
+            list.privileged.clone().or_else(|| self.safeguards.outside_private_address.then(anybody));
         if let Some(privileged) = &mut privileged {
             privileged.groups.extend_from_slice(&self.safeguards.protected_groups);
         }

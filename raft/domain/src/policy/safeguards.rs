@@ -40,6 +40,12 @@ pub struct Safeguards {
     /// How many methods of the policy's list a user needs outside.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub outside_methods: Option<u8>,
+    /// A code to the private address can be the method that `outside_methods` adds.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub outside_private_address: bool,
+    /// Outside, a change of the password needs a strong method too.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub outside_change_needs_method: bool,
     /// An operator can read out a number, with which the caller passes a method in their own browser.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub verify_by_number: bool,
@@ -104,8 +110,16 @@ impl Safeguards {
     }
 
     #[must_use]
+    pub fn change_needs_method(&self, location: Location) -> bool {
+        location == Location::Outside && self.outside_change_needs_method
+    }
+
+    #[must_use]
     pub fn has_location_rules(&self) -> bool {
-        self.registration_inside_only || !self.inside_only_tasks.is_empty() || self.outside_methods.is_some()
+        self.registration_inside_only
+            || !self.inside_only_tasks.is_empty()
+            || self.outside_methods.is_some()
+            || self.outside_change_needs_method
     }
 
     pub(super) fn needs_ninth_level(&self) -> bool {

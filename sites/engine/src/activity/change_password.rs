@@ -2,15 +2,16 @@
 //! counts as an attempt and is never carried from page to page.
 //!
 //! Until the user has proved who they are, the page shows only rules that are the same for every name. So browsers first get a
-//! page with only the current password.
+//! page with only the current password. Where the policy asks for a strong method too, that comes next.
 
 use super::check_password::{self, PasswordCheckOutcome};
-use super::{ActivityHandler, PreviewContext, hooks, new_password};
+use super::{ActivityHandler, PreviewContext, confirm, hooks, new_password};
+use crate::attempt::failure;
 use crate::error::AppError;
 use crate::error::field_errors::FieldErrors;
 use crate::locale::{MessageKey, Texts, text};
 use crate::passwords::UserRules;
-use crate::run::{ActivityState, RunContext, StepResult, prepare_change, proof_basis};
+use crate::run::{ActivityState, NextStep, RunContext, StepResult, prepare_change, proof_basis};
 use crate::visitor::FormData;
 use crate::visitor::step_form::StepForm;
 use passquorum_async_methods::async_methods;
@@ -18,6 +19,8 @@ use passquorum_domain::directory::UserRecord;
 use passquorum_domain::policy::workflow::{ChangePassword, PasswordAuthentication};
 use passquorum_domain::state::ticket::TicketKind;
 use passquorum_domain::types::feature_level::FeatureLevel;
+
+const PASSED_PASSWORD: u16 = 1;
 
 #[async_methods]
 impl ActivityHandler for ChangePassword {
@@ -48,8 +51,11 @@ impl ActivityHandler for ChangePassword {
         texts: &Texts,
     ) -> Result<StepForm, AppError> {
         let rules = page_rules(context).await?;
-        if verifies_first(context) {
+        if verifies_first(context)? {
             return Ok(check_password::build_form(texts));
+        }
+        if let Some(factors) = context.factors_for_change().await? {
+            return confirm::show(context, &factors).await;
         }
         new_password::show(context, true, &rules, texts).await
     }
@@ -59,8 +65,15 @@ impl ActivityHandler for ChangePassword {
     }
 
     async fn submit(&self, context: &RunContext<'_>, form: &FormData) -> Result<StepResult, AppError> {
-        if verifies_first(context) && form.text("current").is_none() {
+        if verifies_first(context)? && (form.text("current").is_none() || needs_method(context)?) {
             return verify_user(context, form).await;
+        }
+        if let Some(factors) = context.factors_for_change().await? {
+            let mut result = confirm::submit(context, &factors, form).await?;
+            if let NextStep::Stay(state) = &mut result.next {
+                state.passed_methods = PASSED_PASSWORD;
+            }
+            return Ok(result);
         }
         let mut problems = FieldErrors::default();
         let current = problems.check("current", form.password("current"));
@@ -108,8 +121,14 @@ impl ActivityHandler for ChangePassword {
 }
 
 /// Whether the page asks only for the current password. Programs of feature level 9 cannot take that form.
-fn verifies_first(context: &RunContext<'_>) -> bool {
-    context.is_anonymous() && context.is_in_browser() && context.app.ports.has_level(FeatureLevel::TENTH)
+fn verifies_first(context: &RunContext<'_>) -> Result<bool, AppError> {
+    Ok(context.is_anonymous()
+        && (needs_method(context)?
+            || (context.is_in_browser() && context.app.ports.has_level(FeatureLevel::TENTH))))
+}
+
+fn needs_method(context: &RunContext<'_>) -> Result<bool, AppError> {
+    Ok(context.policy()?.safeguards.change_needs_method(context.location))
 }
 
 async fn verify_user(context: &RunContext<'_>, form: &FormData) -> Result<StepResult, AppError> {
@@ -119,7 +138,17 @@ async fn verify_user(context: &RunContext<'_>, form: &FormData) -> Result<StepRe
         return Ok(result);
     }
     new_password::check_may_change(context).await?;
-    Ok(StepResult::stay(ActivityState { passed_methods: 1, ..context.progress.activity_state.restarted() }))
+    if needs_method(context)? {
+        let state = context.app.ports.request_state().await?;
+        // The password may be stolen.
+        if context.factor_status(&state).await?.factors().is_empty() {
+            context.audit_refusal(&[failure::TOO_FEW, failure::OUTSIDE]).await?;
+        }
+    }
+    Ok(StepResult::stay(ActivityState {
+        passed_methods: PASSED_PASSWORD,
+        ..context.progress.activity_state.restarted()
+    }))
 }
 
 /// The rules that the page may show.

@@ -151,7 +151,9 @@ async fn available_methods<'m>(
     methods: &'m AuthenticationMethods,
 ) -> Result<Vec<OfferedMethod<'m>>, AppError> {
     if context.is_anonymous() || needs_legacy_form(context) {
-        return Ok(remaining::with_indices(&methods.offered));
+        let mut offers = remaining::with_indices(&methods.offered);
+        offers.retain(|(_, method)| !methods.is_supplement(method));
+        return Ok(offers);
     }
     match RemainingMethods::for_user(context, methods, context.progress.activity_state.passed_methods).await?
     {

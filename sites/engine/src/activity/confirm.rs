@@ -1,4 +1,4 @@
-//! The pages on which a user shows a factor before an activity changes their methods. [`guard`] decides whether they must.
+//! The pages on which a user shows a factor before an activity changes their methods or password. [`guard`] decides whether they must.
 //!
 //! [`guard`]: crate::methods::guard
 
@@ -21,15 +21,21 @@ pub(super) async fn show_if_needed(context: &RunContext<'_>) -> Result<Option<St
     let GuardDecision::NeedsConfirmation(factors) = context.authorize_method_change().await? else {
         return Ok(None);
     };
+    let page = show(context, &factors).await?;
+    context.explain_refused_registration(page).await.map(Some)
+}
+
+/// The choice among these factors, or the page of the chosen one.
+pub(super) async fn show(context: &RunContext<'_>, factors: &[Factor]) -> Result<StepForm, AppError> {
     let texts = context.texts();
-    if let Some(mut page) = show_factor(context, &factors).await? {
+    if let Some(mut page) = show_factor(context, factors).await? {
         page.buttons.push(StepButton::new(BACK_BUTTON, texts.text("choose-another-way")));
-        return Ok(Some(page));
+        return Ok(page);
     }
     let mut page =
         StepForm::new(methods::AUTH_FORM_KIND, texts.text("confirm-title"), &texts).with_buttons([]);
-    page.groups.push(factor_buttons(&factors, &context.config().general.factors, &texts));
-    context.explain_refused_registration(page).await.map(Some)
+    page.groups.push(factor_buttons(factors, &context.config().general.factors, &texts));
+    Ok(page)
 }
 
 /// The permit for the activity. Without one the form belongs to [`show_if_needed`], and this returns its result.

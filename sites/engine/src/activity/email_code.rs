@@ -18,9 +18,11 @@ use crate::notify;
 use crate::profiles::profile_store::StoredProfile;
 use crate::run::{ActivityState, RunContext, StepResult, task_changed_error};
 use crate::users::decoy;
+use crate::users::private_address::find_address;
 use crate::visitor::FormData;
 use crate::visitor::step_form::{Paragraph, StepButton, StepField, StepForm, TextInputKind};
 use passquorum_async_methods::async_methods;
+use passquorum_domain::authentication::credential::CredentialUse;
 use passquorum_domain::authentication::email_code::{EmailCodeText, NewEmailCode};
 use passquorum_domain::authentication::grant::MethodId;
 use passquorum_domain::authentication::method_attempt::GuessableMethod;
@@ -122,14 +124,14 @@ impl ActivityHandler for EmailCodeAuthentication {
             problems.add("", text::NO_CODE_SENT);
             return Ok(StepResult::retry(problems));
         }
-        let profile = load_profile_if_needed(context, self.to).await?;
-        let is_rewritten = matches!(profile, StoredProfile::Rewritten(_));
-        let private = profile.into_private_address();
+        let (private, is_rewritten) = find_private_address(context, self.to).await?;
         let purpose = CodePurpose::Identity(self.to, private.as_ref());
         if !is_send {
-            return Ok(verify_code(context, *self, purpose, form)
-                .await?
-                .by_method(address_id(private.as_ref())));
+            let result = verify_code(context, *self, purpose, form).await?;
+            if result.is_passed() && private.is_some() {
+                record_use(context).await;
+            }
+            return Ok(result.by_method(address_id(private.as_ref())));
         }
         let recipient = find_recipient(context, self.to, private.clone()).await?;
         let to = recipient.as_ref().map(|(record, address)| (record, address));
@@ -143,7 +145,7 @@ impl ActivityHandler for EmailCodeAuthentication {
     }
 
     async fn obstacle(&self, context: &RunContext<'_>) -> Result<Option<&'static str>, AppError> {
-        let private = load_profile_if_needed(context, self.to).await?.into_private_address();
+        let (private, _) = find_private_address(context, self.to).await?;
         let has_address = !context.is_suspended(&address_id(private.as_ref()))
             && find_recipient(context, self.to, private).await?.is_some();
         Ok((!has_address).then_some(match self.to {
@@ -363,14 +365,29 @@ fn hash_code(
     context.app.ports.vault.keyed_hash(KeyPurpose::MailCode, &Zeroizing::new(data))
 }
 
-/// Reads the user's profile, if the code may go to their private address.
-async fn load_profile_if_needed(
+/// The user's private address, if the code may go there, and whether something else has rewritten their profile.
+async fn find_private_address(
     context: &RunContext<'_>,
     to: CodeAddress,
-) -> Result<StoredProfile, AppError> {
-    match to {
-        CodeAddress::Directory => Ok(StoredProfile::Empty),
-        CodeAddress::Private | CodeAddress::PrivateOrDirectory => load_profile(context).await,
+) -> Result<(Option<EmailAddress>, bool), AppError> {
+    if to == CodeAddress::Directory {
+        return Ok((None, false));
+    }
+    let profile = load_profile(context).await?;
+    let private = find_address(&context.app.ports, context.subject(), &profile);
+    Ok((private, matches!(profile, StoredProfile::Rewritten(_))))
+}
+
+/// Dates the use of an address that is a credential. The code is spent, so a failure must not fail the step.
+async fn record_use(context: &RunContext<'_>) {
+    let (ports, subject) = (&context.app.ports, context.subject());
+    let Some(id) = ports.consensus.local_state().private_address(subject).map(|address| address.id) else {
+        return;
+    };
+    let action = Action::UseCredential { subject, id, used: CredentialUse::Message };
+    let detail = ports.seal_detail(&context.audit_note()).ok();
+    if let Err(error) = ports.commit_with_detail(Actor::User(subject), action, detail).await {
+        tracing::warn!(failure = %error, "could not record the use of a private address");
     }
 }
 

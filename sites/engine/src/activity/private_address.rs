@@ -1,35 +1,31 @@
 //! *Register private email address*: an address that reaches users who have forgotten the password of their mailbox at
-//! work. It is stored in their sealed profile, whose questions stay unchanged. A profile may also hold only the
-//! address.
+//! work.
 //!
 //! Invariants: an address is stored only after the user has entered the code that was sent to it; a code confirms no
 //! other address. The code is spent before a command around the activity runs, so a user whom the command refuses needs
 //! a new code.
 
+mod store;
+
 use super::email_code::{self, CodePurpose};
-use super::{ActivityHandler, PreviewContext, confirm, edit_profile, hooks};
+use super::{ActivityHandler, PreviewContext, confirm, hooks};
 use crate::configuration::settings::{Setting, SettingInput, setting};
 use crate::error::AppError;
 use crate::error::field_errors::FieldErrors;
 use crate::locale::{MessageKey, Texts, text};
 use crate::methods::guard::{ChangePermit, GuardDecision};
-use crate::notify;
-use crate::profiles::profile_store::{self, RegisteredProfile, StoredProfile};
-use crate::profiles::stored_answers;
-use crate::run::{ActivityState, RunContext, StepResult, prepare_email_removal, remove_email_separately};
+use crate::profiles::profile_store;
+use crate::run::{ActivityState, RunContext, StepResult, remove_email_separately};
+use crate::users::private_address::{PrivateAddress, is_work_address};
 use crate::visitor::FormData;
 use crate::visitor::step_form::{Paragraph, StepButton, StepField, StepForm, TextInputKind};
 use passquorum_async_methods::async_methods;
-use passquorum_domain::directory::{UserRecord, UserRef};
+use passquorum_domain::directory::UserRecord;
 use passquorum_domain::email::{EmailAddress, ParseEmailAddressError};
-use passquorum_domain::policy::profile::{DirectoryProfile, RequirementsDigest};
-use passquorum_domain::policy::qa::QaProfile;
 use passquorum_domain::policy::workflow::{EmailCodeAuthentication, RegisterPrivateAddress};
-use passquorum_domain::ports::{Directory, DirectoryError};
 use passquorum_domain::state::ticket::TicketKind;
 use passquorum_domain::types::error_code::ErrorCode;
-use passquorum_domain::types::feature_level::FeatureLevel;
-use std::sync::Arc;
+use store::{AddressStore, is_guarded, remove_credential};
 
 const ADDRESS_FIELD: &str = "address";
 /// The button that continues without a change.
@@ -139,7 +135,7 @@ pub(super) async fn confirmation_page(
 }
 
 pub(super) async fn masked_address(context: &RunContext<'_>) -> Result<Option<String>, AppError> {
-    Ok(current_address(context).await?.map(|address| address.masked()))
+    Ok(current_address(context).await?.map(|private| private.address.masked()))
 }
 
 pub(super) fn input_address(input: Option<&FormData>) -> String {
@@ -195,25 +191,34 @@ async fn submit_address(
     permit: ChangePermit,
     form: &FormData,
 ) -> Result<StepResult, AppError> {
-    let profile = CurrentProfile::read(context).await?;
-    let has_address = profile.registered.profile.private_address.is_some();
-    if form.text(REMOVE_BUTTON).is_some() && has_address && !settings.required {
-        return profile.save_address(context, permit, None).await;
+    let store = AddressStore::read(context).await?;
+    if form.text(REMOVE_BUTTON).is_some() && !settings.required && current_address(context).await?.is_some() {
+        return store.save(context, permit, None).await;
     }
-    let record = profile.directory.read_user(&profile.user).await?;
+    let record = context.read_account().await?;
     let mut problems = FieldErrors::default();
     let input = form.text(ADDRESS_FIELD).unwrap_or("");
-    match problems.check(ADDRESS_FIELD, parse_private_address(context, &record, input)) {
-        Some(address) => send_code(context, &record, address).await,
-        None => Ok(StepResult::retry(problems)),
+    let Some(address) = problems.check(ADDRESS_FIELD, parse_private_address(context, input)) else {
+        return Ok(StepResult::retry(problems));
+    };
+    if is_work_address(&*context.open_directory(&record.user).await?, &record, &address).await? {
+        problems.add(ADDRESS_FIELD, text::NOT_A_PRIVATE_ADDRESS);
+        return Ok(StepResult::retry(problems));
     }
+    send_code(context, &record, address).await
 }
 
-async fn current_address(context: &RunContext<'_>) -> Result<Option<EmailAddress>, AppError> {
-    let user = context.require_user()?;
-    Ok(profile_store::read(&context.app.ports, &*context.open_directory(user).await?, user)
-        .await?
-        .into_private_address())
+async fn current_address(context: &RunContext<'_>) -> Result<Option<PrivateAddress>, AppError> {
+    let (ports, user) = (&context.app.ports, context.require_user()?);
+    let stored = profile_store::read(ports, &*context.open_directory(user).await?, user).await?;
+    Ok(PrivateAddress::find(ports, context.subject(), &stored))
+}
+
+/// Whether a code to the user's private address can be their additional method outside.
+pub(super) async fn is_second_method(context: &RunContext<'_>) -> Result<bool, AppError> {
+    let Some(private) = current_address(context).await? else { return Ok(false) };
+    let record = context.read_account().await?;
+    private.is_second_method(&*context.open_directory(&record.user).await?, &record).await
 }
 
 /// Whether the user may continue without a change.
@@ -227,8 +232,13 @@ pub(super) async fn drop_after_passcode(context: &RunContext<'_>) -> Result<(), 
     let GuardDecision::Granted(permit) = context.authorize_by_passcode().await? else {
         return Err(AppError::new(ErrorCode::Forbidden));
     };
-    let work = CurrentProfile::read(context).await?.prepare_write(context, permit, None)?;
-    remove_email_separately(context, former, TicketKind::WritePrivateAddress, work).await
+    match AddressStore::read(context).await? {
+        AddressStore::Credential => remove_credential(context, &permit).await,
+        AddressStore::Profile(profile) => {
+            let work = profile.prepare_write(context, permit, None)?;
+            remove_email_separately(context, former.address, TicketKind::WritePrivateAddress, work).await
+        }
+    }
 }
 
 /// Work that changes nothing. The script or command around the activity may still refuse the user.
@@ -238,11 +248,7 @@ async fn finish_unchanged(context: &RunContext<'_>) -> Result<StepResult, AppErr
 
 /// Parses the typed address. Refuses the organisation's own email domains: a user who has forgotten their password
 /// probably cannot read email there.
-fn parse_private_address(
-    context: &RunContext<'_>,
-    record: &UserRecord,
-    input: &str,
-) -> Result<EmailAddress, MessageKey> {
+fn parse_private_address(context: &RunContext<'_>, input: &str) -> Result<EmailAddress, MessageKey> {
     if input.trim().is_empty() {
         return Err(text::FIELD_EMPTY);
     }
@@ -250,12 +256,10 @@ fn parse_private_address(
         ParseEmailAddressError::Malformed => text::NOT_AN_ADDRESS,
         ParseEmailAddressError::InternationalDomain => text::INTERNATIONAL_DOMAIN,
     })?;
-    let work_address = notify::email_address(record);
     let sender = context.config().general.email.as_ref().map(|email| &email.sender);
     let policy_sender =
         context.config().policy(context.progress.policy).and_then(|policy| policy.email.sender.as_ref());
-    if work_address.iter().chain(sender).chain(policy_sender).any(|internal| internal.shares_domain(&address))
-    {
+    if sender.into_iter().chain(policy_sender).any(|internal| internal.shares_domain(&address)) {
         return Err(text::NOT_A_PRIVATE_ADDRESS);
     }
     Ok(address)
@@ -286,10 +290,9 @@ async fn submit_code(
     form: &FormData,
 ) -> Result<StepResult, AppError> {
     // Read the profile first, so that a failure does not cost the user a code.
-    let profile = CurrentProfile::read(context).await?;
+    let (store, current) = (AddressStore::read(context).await?, current_address(context).await?);
     if form.text(email_code::SEND_BUTTON).is_some() {
-        let record = profile.directory.read_user(&profile.user).await?;
-        return send_code(context, &record, address.clone()).await;
+        return send_code(context, &context.read_account().await?, address.clone()).await;
     }
     let code = EmailCodeAuthentication::default();
     let result = email_code::verify_code(context, code, CodePurpose::Address(address), form).await?;
@@ -297,84 +300,10 @@ async fn submit_code(
         return Ok(result);
     }
     // A repeated form: the address is stored already.
-    let current = &profile.registered.profile;
-    if current.private_address.as_ref() == Some(address)
-        && (current.is_address_guarded || !is_guarded(context))
+    if current
+        .is_some_and(|current| current.address == *address && (current.is_guarded || !is_guarded(context)))
     {
         return finish_unchanged(context).await;
     }
-    profile.save_address(context, permit, Some(address.clone())).await
-}
-
-/// Whether the guard asks this user for more than the password.
-fn is_guarded(context: &RunContext<'_>) -> bool {
-    let state = context.app.ports.consensus.local_state();
-    state.level() >= FeatureLevel::NINTH && state.ever_had_factor(context.subject())
-}
-
-/// The person's profile as the directory has it now.
-struct CurrentProfile {
-    directory: Arc<dyn Directory>,
-    user: UserRef,
-    stored: DirectoryProfile,
-    registered: RegisteredProfile,
-}
-
-impl CurrentProfile {
-    /// Reads the profile. Fails for a foreign value, or for questions that were written outside passquorum: storing an
-    /// address would either make them valid again or lose them. The user has to choose new questions first.
-    async fn read(context: &RunContext<'_>) -> Result<Self, AppError> {
-        let user = context.require_user()?.clone();
-        let directory = context.open_directory(&user).await?;
-        let stored = directory.read_profile(&user).await?;
-        let registered = match profile_store::open(&context.app.ports, &user, &stored) {
-            StoredProfile::Profile(registered) => registered,
-            StoredProfile::Rewritten(registered) if registered.has_questions() => {
-                return Err(AppError::new(ErrorCode::ProfileRewritten).with_message(text::QUESTIONS_FIRST));
-            }
-            StoredProfile::Empty | StoredProfile::Rewritten(_) => {
-                RegisteredProfile { profile: QaProfile::default(), requirements: RequirementsDigest::NONE }
-            }
-            StoredProfile::Foreign => {
-                return Err(AppError::new(ErrorCode::ForeignValue).with_message(text::QUESTIONS_FIRST));
-            }
-        };
-        Ok(Self { directory, user, stored, registered })
-    }
-
-    /// The step that replaces the profile's address with this one, or removes it.
-    async fn save_address(
-        self,
-        context: &RunContext<'_>,
-        permit: ChangePermit,
-        address: Option<EmailAddress>,
-    ) -> Result<StepResult, AppError> {
-        let former =
-            self.registered.profile.private_address.clone().filter(|former| Some(former) != address.as_ref());
-        let work = self.prepare_write(context, permit, address)?;
-        let ticketed = prepare_email_removal(context, former, TicketKind::WritePrivateAddress, work).await?;
-        hooks::execute_ticketed(context, ticketed, edit_profile::step_result).await
-    }
-
-    fn prepare_write(
-        self,
-        context: &RunContext<'_>,
-        permit: ChangePermit,
-        address: Option<EmailAddress>,
-    ) -> Result<impl Future<Output = Result<(), DirectoryError>> + use<>, AppError> {
-        let Self { directory, user, stored, registered: RegisteredProfile { profile, requirements } } = self;
-        let ports = &context.app.ports;
-        // Seal the kept answers again too. Otherwise they would stay under an older key, unnoticed inside a newly
-        // sealed profile.
-        let profile = stored_answers::reseal(&*ports.vault, user.guid, profile)?;
-        let is_address_guarded = address.is_some() && is_guarded(context);
-        let profile = QaProfile { private_address: address, is_address_guarded, ..profile };
-        let next = if profile == QaProfile::default() {
-            None
-        } else {
-            let registered = RegisteredProfile { profile, requirements };
-            Some(profile_store::seal_for(ports, &user, registered, &stored)?)
-        };
-        Ok(async move { profile_store::write(&permit, &*directory, &user, &stored, next.as_ref()).await })
-    }
+    store.save(context, permit, Some(address.clone())).await
 }

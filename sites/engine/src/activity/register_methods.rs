@@ -14,10 +14,8 @@ use crate::error::AppError;
 use crate::error::field_errors::FieldErrors;
 use crate::locale::{MessageKey, Texts};
 use crate::methods;
-use crate::methods::credential_emails::CredentialOwner;
-use crate::methods::credentials::CredentialSummary;
 use crate::methods::guard::{ChangePermit, GuardDecision};
-use crate::methods::{MethodOutcome, credential_changes, credentials};
+use crate::methods::{MethodOutcome, credentials};
 use crate::run::{ActivityState, NestedDialogue, NextStep, RunContext, StepCompletion, StepResult};
 use crate::visitor::FormData;
 use crate::visitor::step_form::{Paragraph, StepButton, StepForm};
@@ -153,13 +151,18 @@ impl ActivityHandler for RegisterMethods {
         match registration_target(context) {
             None => submit_overview(context, self, permit, form).await,
             Some(RegistrationTarget::Credential(kind)) => {
-                let outcome = enrol(context, kind, permit, form).await?;
+                let outcome = enrol(context, kind, permit.clone(), form).await?;
+                let shows_codes = matches!(outcome, MethodOutcome::Done(_))
+                    && matches!(kind, CredentialKind::App | CredentialKind::Passkey)
+                    && add_first_codes(context, self, permit).await?;
+                let codes = NestedDialogue::Register(RegistrableMethod::RecoveryCodes);
                 Ok(step_result(
                     context,
                     outcome,
                     MethodStrength::for_credential_kind(kind),
                     StepResult::after_ticket(NextStep::Stay(ActivityState {
                         credential_added: true,
+                        nested_dialogue: shows_codes.then_some(codes),
                         ..overview
                     })),
                 ))
@@ -228,6 +231,30 @@ async fn enrol(
     methods::submit(&*dialogue, &context.identity_claim(&kind), form).await
 }
 
+/// Gives recovery codes to a user who has none and could reset with them. Returns whether the next dialogue is to show them. Programs
+/// choose each step themselves.
+async fn add_first_codes(
+    context: &RunContext<'_>,
+    settings: &RegisterMethods,
+    permit: ChangePermit,
+) -> Result<bool, AppError> {
+    let is_useful = settings.offered.contains(&RegistrableMethod::RecoveryCodes)
+        && context.policy()?.closest_methods().factors().any(|factor| *factor == Factor::RecoveryCode);
+    if !is_useful || !context.is_in_browser() {
+        return Ok(false);
+    }
+    let kind = CredentialKind::RecoveryCodes;
+    let claim = context.next_identity_claim(&kind);
+    // A repeated form finds the codes that it has added.
+    let id = claim.new_credential_id()?;
+    let state = context.app.ports.current_state().await?;
+    if state.credentials(context.subject()).any(|other| other.id != id && !other.codes.is_empty()) {
+        return Ok(false);
+    }
+    let dialogue = methods::registration_dialogue(kind, &context.config().general.factors, permit)?;
+    Ok(matches!(methods::submit(&*dialogue, &claim, &FormData::default()).await?, MethodOutcome::Done(_)))
+}
+
 /// Handles a form of a user who has not confirmed. They may still finish, since that changes nothing.
 async fn submit_unconfirmed(
     context: &RunContext<'_>,
@@ -274,7 +301,7 @@ async fn submit_overview(
         }
         OverviewAction::Add(method) => stay_in(Some(NestedDialogue::Register(method))),
         OverviewAction::Remove(credential) => {
-            remove_credential(context, &permit, credential).await?;
+            context.remove_credential(&permit, credential).await?;
             stay_in(None)
         }
         OverviewAction::AlreadyRemoved => stay_in(None),
@@ -294,26 +321,6 @@ async fn finish(
     } else {
         StepResult::changed()
     })
-}
-
-async fn remove_credential(
-    context: &RunContext<'_>,
-    permit: &ChangePermit,
-    credential: &CredentialSummary,
-) -> Result<(), AppError> {
-    let policy = context.policy().ok();
-    let language = context.progress.language.as_ref();
-    let owner =
-        CredentialOwner { user: context.require_user()?, subject: context.subject(), policy, language };
-    credential_changes::remove_and_notify(
-        &context.app.ports,
-        permit,
-        &owner,
-        credential,
-        &context.audit_note(),
-    )
-    .await
-    .map(drop)
 }
 
 fn retry_with_error(message: impl Into<crate::locale::Message>) -> StepResult {

@@ -6,6 +6,7 @@ pub mod administrator;
 mod list;
 
 pub(super) use list::always_needs_approval;
+pub use list::{PASSWORD_TASKS_INSIDE, REGISTRATION_DEADLINE};
 
 use crate::ports::Ports;
 use passquorum_domain::config::factors::StaffRole;
@@ -109,12 +110,17 @@ impl SafeguardEdit {
 
 impl Safeguard {
     /// A later one may need an earlier one.
-    pub const ALL: [Self; 19] = list::SAFEGUARDS;
+    pub const ALL: [Self; 21] = list::SAFEGUARDS;
 
-    /// Whether it suits every realm. Emailed passcodes do not reach users without a suitable address, and a removal is final.
+    #[must_use]
+    pub fn find(name: &str) -> Option<Self> {
+        Self::ALL.into_iter().find(|safeguard| safeguard.name == name)
+    }
+
+    /// Whether it suits every realm.
     #[must_use]
     pub fn is_default(self) -> bool {
-        ![list::SEND_PASSCODES, list::CLEAR_LEAVERS].contains(&self.name)
+        !list::BY_CHOICE.contains(&self.name)
     }
 
     /// Checks no prerequisite. Dates and limits that are set stay.

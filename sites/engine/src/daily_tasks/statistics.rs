@@ -26,7 +26,7 @@ pub(super) async fn count_users(ports: &Ports) -> Result<UserStatistics, AppErro
             served_users().filter(|user| credentials::has_usable(&local, user.subject, kind)).count() as u64,
         )
     };
-    let with_credentials = CredentialKind::ALL
+    let with_credentials = CredentialKind::FACTORS
         .into_iter()
         .filter(|_| ports.has_level(FeatureLevel::EIGHTH))
         .map(count_with)

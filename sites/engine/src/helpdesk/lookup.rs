@@ -193,7 +193,7 @@ async fn load_status(
             was_enabled: !record.status.is_closed(),
             ..state.new_basis(subject)
         },
-        has_notice_address: !notify::notice_addresses(ports, record, stored.private_address()).is_empty()
+        has_notice_address: !notify::notice_addresses(ports, record, Some(&stored)).is_empty()
             || notify::has_suspended_address(state, subject),
         is_locked_everywhere: state.locked_until(AttemptTarget::User(subject), now).is_some(),
         caller: caller::status(

@@ -1,7 +1,9 @@
 //! What a choice of methods demands of one user. Runs enforce these rules, and verdicts and counts predict with them.
 
 use passquorum_domain::config::factors::{FactorSettings, MessageChannel};
-use passquorum_domain::policy::workflow::{AuthenticationMethod, AuthenticationMethods, Factor};
+use passquorum_domain::policy::workflow::{
+    AuthenticationMethod, AuthenticationMethods, Factor, MethodStrength,
+};
 
 pub(crate) struct ChoiceRules<'a> {
     pub(crate) choice: &'a AuthenticationMethods,
@@ -12,9 +14,10 @@ pub(crate) struct ChoiceRules<'a> {
 
 impl ChoiceRules<'_> {
     pub(crate) fn accepts(&self, method: &AuthenticationMethod) -> bool {
-        !(self.choice.questions_fade
-            && self.ever_had_factor
-            && matches!(method, AuthenticationMethod::Questions(_)))
+        match method {
+            AuthenticationMethod::Questions(_) => !(self.choice.questions_fade && self.ever_had_factor),
+            _ => !(self.is_privileged && self.choice.is_supplement(method)),
+        }
     }
 
     /// How many more methods the user needs after these accepted ones.
@@ -22,10 +25,14 @@ impl ChoiceRules<'_> {
         let privileged = self.choice.privileged.as_ref().filter(|_| self.is_privileged);
         let questions_suffice = self.choice.questions_suffice && privileged.is_none();
         let mut strengths = Vec::new();
-        let mut has_used_phone = false;
+        let (mut has_used_phone, mut has_supplement) = (false, false);
         for method in passed {
             if questions_suffice && matches!(method, AuthenticationMethod::Questions(_)) {
                 return 0;
+            }
+            if self.choice.is_supplement(method) {
+                has_supplement = true;
+                continue;
             }
             // Text messages and calls count once, since they reach the same telephone.
             let uses_phone = self.uses_phone(method);
@@ -33,6 +40,11 @@ impl ChoiceRules<'_> {
                 strengths.push(method.strength());
             }
             has_used_phone |= uses_phone;
+        }
+        if has_supplement
+            && self.choice.before_private_address.is_some_and(|own| own.missing_count(&strengths) == 0)
+        {
+            strengths.push(MethodStrength::Basic);
         }
         let needs = self.choice.needs;
         privileged.map_or(needs, |privileged| needs.combine(privileged.needs)).missing_count(&strengths)

@@ -235,6 +235,7 @@ impl<'a> IdentityClaim<'a> {
             CredentialKind::App => (failure::APP, failure::INVALID),
             CredentialKind::Passkey => (failure::PASSKEY, failure::REFUSED),
             CredentialKind::Phone => (failure::PROVIDER, failure::INVALID),
+            CredentialKind::PrivateAddress => (failure::EMAIL_CODE, failure::INVALID),
             CredentialKind::RecoveryCodes => (failure::RECOVERY_CODE, failure::INVALID),
         };
         let is_registered = state.credentials(self.subject).any(|credential| credential.kind == kind);

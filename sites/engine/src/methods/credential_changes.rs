@@ -1,17 +1,17 @@
 //! Adds and removes credentials. Each change takes a permit of the guard.
 
 use super::credential_emails::CredentialOwner;
-use super::credentials::{self, CredentialSummary};
+use super::credentials::CredentialSummary;
 use super::guard::ChangePermit;
 use super::{IdentityClaim, MethodOutcome, credential_emails, passcodes};
 use crate::error::AppError;
 use crate::locale::MessageKey;
 use crate::ports::Ports;
-use crate::users::identity;
+use crate::users::{credential_content, identity};
 use passquorum_domain::authentication::credential::{Credential, CredentialChange, CredentialKind};
 use passquorum_domain::authentication::email_code::SealedEmail;
 use passquorum_domain::authentication::method_attempt::GuessableMethod;
-use passquorum_domain::email::EmailTemplate;
+use passquorum_domain::email::{EmailAddress, EmailTemplate};
 use passquorum_domain::ports::random_uuid;
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::Action;
@@ -47,7 +47,7 @@ pub(super) async fn add<T: Serialize>(
     let ports = &claim.app.ports;
     let subject = claim.subject;
     let id = claim.new_credential_id()?;
-    let content = credentials::seal(&*ports.vault, subject, id, name, secret)?;
+    let content = credential_content::seal(&*ports.vault, subject, id, name, secret)?;
     let credential =
         Credential { id, kind, content, added: ports.now(), last_used: None, counter, drift, codes };
     let user = claim.user.ok_or_else(|| AppError::new(ErrorCode::SessionExpired))?;
@@ -68,10 +68,21 @@ pub(super) async fn add<T: Serialize>(
     let guessable = match kind {
         CredentialKind::App => GuessableMethod::App,
         CredentialKind::Phone => GuessableMethod::Provider,
+        CredentialKind::PrivateAddress => GuessableMethod::EmailCode,
         CredentialKind::Passkey | CredentialKind::RecoveryCodes => return Ok(MethodOutcome::Done(Some(id))),
     };
     claim.claimant.remember_browser(ports, claim.config, &[guessable]).await;
     Ok(MethodOutcome::Done(Some(id)))
+}
+
+/// Registers an address that the user has confirmed.
+pub(crate) async fn add_private_address(
+    claim: &IdentityClaim<'_>,
+    permit: &ChangePermit,
+    address: &EmailAddress,
+) -> Result<(), AppError> {
+    let verified = VerifiedCredential::new(CredentialKind::PrivateAddress, address.masked(), address);
+    add(claim, permit, verified).await.map(drop)
 }
 
 /// Removes a credential and queues these emails. Returns false if it is gone already.

@@ -1,50 +1,27 @@
-//! Reads a user's credentials. The sealed content of each is JSON: its name and its secret.
+//! Reads a user's credentials.
 
 use super::IdentityClaim;
-use crate::error::AppError;
 use crate::locale::{Message, MessageKey, Texts};
 use crate::ports::Ports;
+use crate::users::credential_content::open;
 use crate::visitor::FormData;
 use crate::visitor::step_form::{StepField, TextInputKind};
 use passquorum_domain::authentication::credential::{Credential, CredentialKind};
-use passquorum_domain::ports::Vault;
 use passquorum_domain::state::RealmState;
 use passquorum_domain::types::ids::{CredentialId, KeyedHash};
-use passquorum_domain::types::sealed::{KeyPurpose, Sealed};
 use passquorum_domain::types::time::Timestamp;
 use serde::de::{DeserializeOwned, IgnoredAny};
-use serde::{Deserialize, Serialize};
-use zeroize::Zeroizing;
 
 /// The field in which a user names a credential.
 pub(crate) const NAME_FIELD: &str = "name";
 const MAX_NAME_LEN: u32 = 60;
-
-#[derive(Serialize, Deserialize)]
-struct CredentialPayload<T> {
-    name: String,
-    secret: T,
-}
-
-/// The content of a new credential, from its name and its secret.
-pub fn seal<T: Serialize>(
-    vault: &dyn Vault,
-    subject: KeyedHash,
-    id: CredentialId,
-    name: String,
-    secret: T,
-) -> Result<Sealed, AppError> {
-    let plaintext =
-        Zeroizing::new(serde_json::to_vec(&CredentialPayload { name, secret }).map_err(AppError::internal)?);
-    Ok(vault.seal(KeyPurpose::Credential, &Credential::context(subject, id), &plaintext)?)
-}
 
 /// A credential as its user, the helpdesk and administrators see it.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct CredentialSummary {
     pub id: CredentialId,
     pub kind: CredentialKind,
-    /// What the user called it; for a telephone its masked number. May be empty.
+    /// What the user called it; for a telephone or an address its masked form. May be empty.
     pub name: String,
     pub added: Timestamp,
     pub last_used: Option<Timestamp>,
@@ -53,18 +30,6 @@ pub struct CredentialSummary {
     pub is_suspended: bool,
     /// Whether it is a passkey of a former domain.
     pub is_void: bool,
-}
-
-fn open<T: DeserializeOwned>(
-    ports: &Ports,
-    subject: KeyedHash,
-    credential: &Credential,
-) -> Option<CredentialPayload<T>> {
-    let context = Credential::context(subject, credential.id);
-    let plaintext = ports.vault.open(KeyPurpose::Credential, &context, &credential.content);
-    let plaintext = plaintext
-        .inspect_err(|error| tracing::warn!(%error, id = %credential.id, "cannot open a credential"));
-    serde_json::from_slice(&plaintext.ok()?).ok()
 }
 
 /// A user's credentials of one kind, with their secrets.
@@ -127,17 +92,20 @@ pub fn title(kind: CredentialKind) -> MessageKey {
         CredentialKind::Passkey => MessageKey("credential-passkey"),
         CredentialKind::Phone => MessageKey("credential-phone"),
         CredentialKind::RecoveryCodes => MessageKey("credential-recovery-codes"),
+        CredentialKind::PrivateAddress => MessageKey("private-address"),
     }
 }
 
 impl CredentialSummary {
-    /// Whether none of the user's other credentials is usable.
+    /// Whether it is a factor, and none of the user's other factors is usable.
     pub fn is_last_usable(&self, summaries: &[Self]) -> bool {
-        summaries.iter().all(|other| {
-            other.id == self.id
-                || other.is_suspended
-                || (other.kind == CredentialKind::RecoveryCodes && other.codes == 0)
-        })
+        self.kind != CredentialKind::PrivateAddress
+            && summaries.iter().all(|other| {
+                other.id == self.id
+                    || other.kind == CredentialKind::PrivateAddress
+                    || other.is_suspended
+                    || (other.kind == CredentialKind::RecoveryCodes && other.codes == 0)
+            })
     }
 
     /// Its kind, and what distinguishes it from others of that kind.

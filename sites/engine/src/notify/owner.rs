@@ -4,7 +4,9 @@ use super::language::preferred_language;
 use super::{EmailDraft, LOOKUP_TIMEOUT, email_address, seal_translated};
 use crate::error::AppError;
 use crate::ports::Ports;
-use crate::users::{self, DirectoryMatch, stored_profile};
+use crate::users::private_address::find_address;
+use crate::users::stored_profile::{self, StoredProfile};
+use crate::users::{self, DirectoryMatch};
 use futures::future::try_join;
 use passquorum_domain::authentication::grant::MethodId;
 use passquorum_domain::directory::UserRecord;
@@ -17,17 +19,17 @@ use passquorum_domain::types::sealed::Sealed;
 use tokio::time::timeout;
 
 /// The addresses that are not suspended. An impostor's new password may open the one at work, so that is not enough.
+/// Without the `profile` it is only that one.
 pub(crate) fn notice_addresses(
     ports: &Ports,
     record: &UserRecord,
-    private: Option<&EmailAddress>,
+    profile: Option<&StoredProfile>,
 ) -> Vec<EmailAddress> {
-    let state = ports.consensus.local_state();
-    let suspended = users::subject(ports, &record.user)
-        .map(|subject| state.suspended_methods(subject))
-        .unwrap_or_default();
-    let addresses =
-        [(MethodId::WorkAddress, email_address(record)), (MethodId::PrivateAddress, private.cloned())];
+    let subject = users::subject(ports, &record.user).ok();
+    let suspended =
+        subject.map(|subject| ports.consensus.local_state().suspended_methods(subject)).unwrap_or_default();
+    let private = subject.zip(profile).and_then(|(subject, profile)| find_address(ports, subject, profile));
+    let addresses = [(MethodId::WorkAddress, email_address(record)), (MethodId::PrivateAddress, private)];
     addresses
         .into_iter()
         .filter(|(method, _)| !suspended.contains(method))
@@ -62,10 +64,13 @@ impl AccountOwner {
             .await
         };
         let Ok(Ok((profile, language))) = timeout(LOOKUP_TIMEOUT, Box::pin(read)).await else {
-            tracing::warn!(user = %record.user.guid, "a notice goes to no private address: the directory did not return the profile");
-            return Self { addresses: notice_addresses(ports, record, None), language: None };
+            tracing::warn!(user = %record.user.guid, "a notice may miss a private address: the directory did not return the profile");
+            return Self {
+                addresses: notice_addresses(ports, record, Some(&StoredProfile::Empty)),
+                language: None,
+            };
         };
-        Self { addresses: notice_addresses(ports, record, profile.private_address()), language }
+        Self { addresses: notice_addresses(ports, record, Some(&profile)), language }
     }
 
     /// The visitor may be an impostor, so a notice in their language has the owner's too.

@@ -89,6 +89,7 @@ pub(crate) struct ListedAccount {
     /// The requirements under which the user has answered questions.
     pub(crate) answers: Option<RequirementsDigest>,
     pub(crate) has_private_address: bool,
+    pub(crate) is_address_guarded: bool,
     /// Places in [`Listing::objects`].
     pub(crate) member_of: Box<[usize]>,
     pub(crate) values: PackedValues,

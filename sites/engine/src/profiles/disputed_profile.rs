@@ -26,7 +26,8 @@ impl DisputedProfile {
     pub(crate) fn from_state(state: &RealmState, subject: KeyedHash) -> Self {
         Self {
             has_answers: state.is_suspended(subject, &MethodId::Answers),
-            has_address: state.is_suspended(subject, &MethodId::PrivateAddress),
+            has_address: state.is_suspended(subject, &MethodId::PrivateAddress)
+                && state.private_address(subject).is_none(),
         }
     }
 

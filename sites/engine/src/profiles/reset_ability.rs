@@ -212,8 +212,10 @@ impl ResetRules<'_> {
                 ever_had_factor: facts.factors != FactorStatus::NeverHad,
             };
             let accepted = choice.offered.iter().filter(|method| rules.accepts(method));
-            let (usable, others): (Vec<&AuthenticationMethod>, Vec<_>) =
-                accepted.partition(|method| self.can_use(method, facts));
+            let (usable, others): (Vec<&AuthenticationMethod>, Vec<_>) = accepted.partition(|method| {
+                self.can_use(method, facts)
+                    && (facts.is_address_second_method || !choice.is_supplement(method))
+            });
             let count = rules.missing_count(usable.iter().copied());
             if count > 0 {
                 let helpful = others

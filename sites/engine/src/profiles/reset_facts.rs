@@ -7,6 +7,7 @@ use crate::methods::factor_status::{self, FactorStatus};
 use crate::methods::{self, FactorOwner, credentials};
 use crate::ports::Ports;
 use crate::ports::listings::ListedAccount;
+use crate::users::private_address::PrivateAddress;
 use crate::users::{DirectoryMatch, standing};
 use crate::{notify, users};
 use futures::future::try_join;
@@ -40,6 +41,8 @@ pub(crate) struct ResetFacts<'p> {
     /// The forgotten password usually closes that mailbox.
     pub(super) reads_work_mailbox: bool,
     pub(super) has_private_address: bool,
+    /// Whether a code to it can be the additional method outside. A listing does not show aliases.
+    pub(super) is_address_second_method: bool,
     pub(super) suspended: BTreeSet<MethodId>,
     /// For each step, whether its requirement for privileged users applies.
     pub(super) privileged_steps: Vec<bool>,
@@ -76,6 +79,13 @@ impl<'p> ResetFacts<'p> {
         }
         let (may_change_password, is_delegated) =
             try_join(directory.may_change_password(user), directory.may_reset_password(user)).await?;
+        let private = PrivateAddress::find(ports, subject, stored);
+        let is_address_second_method = match &private {
+            Some(private) if rules.config.takes_private_address(rules.policy) => {
+                private.is_second_method(&**directory, record).await?
+            }
+            _ => false,
+        };
         let registered =
             if let StoredProfile::Profile(registered) = stored { Some(registered) } else { None };
         Ok(Self {
@@ -93,7 +103,8 @@ impl<'p> ResetFacts<'p> {
             profile: registered.map(|registered| &registered.profile),
             has_work_address: notify::email_address(record).is_some(),
             reads_work_mailbox: false,
-            has_private_address: stored.has_private_address(),
+            has_private_address: private.is_some(),
+            is_address_second_method,
             suspended: state.suspended_methods(subject),
             privileged_steps,
         })
@@ -108,6 +119,7 @@ impl<'p> ResetFacts<'p> {
         needs_more: impl Fn(&AuthenticationMethods) -> bool,
     ) -> Self {
         let settings = &rules.config.general.factors;
+        let has_credential_address = state.private_address(subject).is_some();
         let reaches = |factor: &Factor| factor_status::reaches_listed_user(factor, settings, account);
         Self {
             subject,
@@ -125,7 +137,8 @@ impl<'p> ResetFacts<'p> {
                 passquorum_text::strip_invisible(address).trim().parse::<EmailAddress>().is_ok()
             }),
             reads_work_mailbox: false,
-            has_private_address: account.has_private_address,
+            has_private_address: has_credential_address || account.has_private_address,
+            is_address_second_method: has_credential_address || account.is_address_guarded,
             suspended: state.suspended_methods(subject),
             privileged_steps: rules.steps().iter().map(needs_more).collect(),
         }

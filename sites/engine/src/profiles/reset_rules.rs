@@ -29,7 +29,7 @@ impl<'c> ResetRules<'c> {
             let workflow = policy
                 .workflow(WorkflowKind::ForgotPassword)
                 .filter(|workflow| policy.is_open(workflow, location))?;
-            let activities = config.expand_activities(&policy.at_location(location), workflow, now);
+            let activities = config.expand_activities(policy, workflow, location, now);
             Some(activities.into_iter().filter_map(to_choice).collect::<Vec<_>>())
         });
         Self { config, policy, inside, outside }

@@ -2,6 +2,7 @@
 
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::policy::ManagementPolicy;
+use passquorum_domain::policy::safeguards::Location;
 use passquorum_domain::policy::workflow::{Activity, PasscodeAuthentication, ResetPassword, WorkflowKind};
 use passquorum_domain::types::time::Timestamp;
 
@@ -12,7 +13,7 @@ pub(super) fn plan_steps(config: &RealmConfig, policy: &ManagementPolicy, now: T
     let reset = ResetPassword { unlock: true, must_change: false, offline: false, hooks: None };
     let register = policy
         .workflow(WorkflowKind::Register)
-        .map(|workflow| config.expand_activities(policy, workflow, now));
+        .map(|workflow| config.expand_activities(policy, workflow, Location::Inside, now));
     let is_redundant = |step: &Activity| {
         use Activity::{Captcha, ChangePassword, ResetPassword, RestartOnError};
         step.authenticates()

@@ -6,6 +6,7 @@
 use super::plan::plan_steps;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::policy::ManagementPolicy;
+use passquorum_domain::policy::safeguards::Location;
 use passquorum_domain::policy::workflow::{
     Activity, EditProfile, RegisterMethods, RegistrableMethod, RegistrationGoal, Workflow, WorkflowKind,
 };
@@ -18,10 +19,11 @@ pub(crate) fn plan_after_passcode(
     config: &RealmConfig,
     policy: &ManagementPolicy,
     workflow: &Workflow,
+    location: Location,
     level: FeatureLevel,
     now: Timestamp,
 ) -> Vec<Activity> {
-    let mut steps = plan_steps(&config.expand_activities(policy, workflow, now));
+    let mut steps = plan_steps(&config.expand_activities(policy, workflow, location, now));
     // Nodes of feature level 6 do not know the added step.
     if workflow.kind == WorkflowKind::UsePasscode && level >= FeatureLevel::SEVENTH {
         steps.extend(new_password_step(policy, &workflow.activities));

@@ -7,7 +7,7 @@ use crate::locale::MessageKey;
 use crate::methods::factor_status::FactorStatus;
 use crate::visitor::step_form::StepForm;
 use passquorum_domain::policy::safeguards::Location;
-use passquorum_domain::policy::workflow::Activity;
+use passquorum_domain::policy::workflow::{Activity, WorkflowKind};
 use passquorum_domain::state::audit::{Actor, AuditEvent, Site};
 use passquorum_domain::state::command::Action;
 
@@ -39,6 +39,20 @@ impl RunContext<'_> {
         Ok(state.allows_first_registration(&self.policy()?.safeguards, self.subject(), location, ports.now()))
     }
 
+    /// Whether the user has registered nothing, and could do so here with their password.
+    pub(crate) async fn should_register(&self) -> Result<bool, AppError> {
+        let policy = self.policy()?;
+        Ok(policy
+            .workflow(WorkflowKind::Register)
+            .is_some_and(|workflow| policy.is_open(workflow, self.location))
+            && !self.app.ports.consensus.local_state().ever_had_factor(self.subject())
+            && self.allows_first_registration(self.location)?
+            && self
+                .reset_ability()
+                .await
+                .is_some_and(|ability| !ability.is_registered && ability.lasting_obstacle().is_none()))
+    }
+
     pub(super) fn may_register_first(&self) -> Result<bool, AppError> {
         Ok(self.allows_first_registration(self.location)?
             || self.run_config.has_completed(self.progress, Activity::resists_stolen_password))
@@ -57,7 +71,10 @@ impl RunContext<'_> {
         &self,
         mut page: StepForm,
     ) -> Result<StepForm, AppError> {
-        if self.is_first_registration_refused().await? {
+        let ports = &self.app.ports;
+        // Only a passcode helps then, which the page says already.
+        let is_disputed = ports.consensus.local_state().has_open_objection(self.subject(), ports.now());
+        if !is_disputed && self.is_first_registration_refused().await? {
             let (reason, advice) = if self.allows_first_registration(Location::Inside)? {
                 (self.texts().text("registration-inside-only"), self.texts().text("registration-try-inside"))
             } else {

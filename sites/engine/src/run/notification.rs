@@ -4,6 +4,7 @@ use super::RunContext;
 use crate::error::AppError;
 use crate::notify::{self, NotifiedTask, TaskNotification};
 use crate::users::stored_profile;
+use passquorum_domain::authentication::credential::CredentialKind;
 use passquorum_domain::authentication::objection::Objection;
 use passquorum_domain::state::audit::{Actor, AuditEvent};
 use passquorum_domain::state::ticket::TicketKind;
@@ -32,7 +33,7 @@ impl RunContext<'_> {
         }
         let profile =
             stored_profile::read(ports, &*self.open_directory(&record.user).await?, &record.user).await?;
-        Ok(!notify::notice_addresses(ports, &record, profile.private_address()).is_empty())
+        Ok(!notify::notice_addresses(ports, &record, Some(&profile)).is_empty())
     }
 
     /// A passcode removes the private address, which gets a notice of that. A user with no other address must still get their password.
@@ -49,7 +50,11 @@ impl RunContext<'_> {
                 .any(|record| {
                     matches!(
                         (&record.actor, &record.event),
-                        (Actor::User(_), AuditEvent::TicketOpened(_, TicketKind::WritePrivateAddress))
+                        (
+                            Actor::User(_),
+                            AuditEvent::TicketOpened(_, TicketKind::WritePrivateAddress)
+                                | AuditEvent::CredentialRemoved(CredentialKind::PrivateAddress)
+                        )
                     )
                 })
     }

@@ -13,6 +13,7 @@ use crate::visitor::Visitor;
 use crate::visitor::step_form::StepForm;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::directory::UserRef;
+use passquorum_domain::policy::safeguards::Location;
 use passquorum_domain::policy::workflow::{Activity, Workflow};
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::{KeyedHash, PolicyId};
@@ -65,6 +66,7 @@ pub async fn simulate_run(
             &request.config,
             policy,
             request.workflow,
+            Location::Inside,
             ports.consensus.local_state().level(),
             ports.now(),
         ),

@@ -112,7 +112,10 @@ fn disputed_methods(
     methods.extend(state.profile_written_in(objection.subject, &period));
     methods.retain(|method| match method {
         MethodId::Answers => profile.is_none_or(StoredProfile::has_answers),
-        MethodId::PrivateAddress => profile.is_none_or(StoredProfile::has_private_address),
+        MethodId::PrivateAddress => {
+            state.private_address(objection.subject).is_some()
+                || profile.is_none_or(StoredProfile::has_private_address)
+        }
         _ => true,
     });
     methods

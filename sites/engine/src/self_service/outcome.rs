@@ -30,6 +30,9 @@ pub struct EndPage {
     pub systems: Vec<SystemReport>,
     #[serde(default)]
     pub retry: Option<RetryForm>,
+    /// Whether the page leads on to the registration.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub offers_registration: bool,
 }
 
 /// The form that tries the failed systems again.

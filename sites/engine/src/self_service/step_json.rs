@@ -120,7 +120,17 @@ impl From<StepForm> for StepJson {
 
 impl From<EndPage> for EndJson {
     fn from(
-        EndPage { is_certain, is_confirmed, has_warning: _, title, text, response, systems, retry }: EndPage,
+        EndPage {
+            is_certain,
+            is_confirmed,
+            has_warning: _,
+            offers_registration: _,
+            title,
+            text,
+            response,
+            systems,
+            retry,
+        }: EndPage,
     ) -> Self {
         let response = response.map(|response| response.code());
         Self {

@@ -9,7 +9,6 @@ use crate::error::AppError;
 use crate::ports::Ports;
 use crate::users::identity;
 use passquorum_domain::directory::{ObjectGuid, UserRef};
-use passquorum_domain::email::EmailAddress;
 use passquorum_domain::policy::profile::{DirectoryProfile, ProfileStamp, ProfileValue, RequirementsDigest};
 use passquorum_domain::policy::qa::QaProfile;
 use passquorum_domain::ports::{Directory, DirectoryError, DirectoryErrorKind, Vault};
@@ -74,16 +73,7 @@ impl StoredProfile {
 
     /// Whether it is a valid profile with a private email address.
     pub fn has_private_address(&self) -> bool {
-        self.private_address().is_some()
-    }
-
-    pub fn private_address(&self) -> Option<&EmailAddress> {
-        if let Self::Profile(registered) = self { registered.profile.private_address.as_ref() } else { None }
-    }
-
-    /// The private email address in the valid profile.
-    pub fn into_private_address(self) -> Option<EmailAddress> {
-        self.into_profile()?.private_address
+        matches!(self, Self::Profile(registered) if registered.profile.private_address.is_some())
     }
 }
 

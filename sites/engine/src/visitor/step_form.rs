@@ -81,7 +81,7 @@ impl StepForm {
 
     /// Whether the main button is among the fields.
     pub fn has_recommendation(&self) -> bool {
-        self.fields().any(|field| field.recommended_on().is_some())
+        self.fields().any(StepField::is_recommended)
     }
 
     /// Moves the recommended method to the top, and takes out the others that the user could add. A page folds those away.
@@ -94,7 +94,7 @@ impl StepForm {
                 group.legend.is_some() && group.fields.iter().all(|field| field.role().is_none())
             });
         self.groups = kept;
-        self.groups.sort_by_key(|group| group.fields.iter().all(|field| field.recommended_on().is_none()));
+        self.groups.sort_by_key(|group| !group.fields.iter().any(StepField::is_recommended));
         (!groups.is_empty()).then(|| Self { groups, ..Self::default() })
     }
 
@@ -298,26 +298,16 @@ impl RuleText {
 #[derive(Clone, Copy)]
 pub(crate) enum ButtonRole {
     Recommended,
-    RecommendedOnPhone,
-    RecommendedOnComputer,
     RemovesCredential,
     ReplacesCodes,
 }
 
 impl ButtonRole {
-    const ALL: [Self; 5] = [
-        Self::Recommended,
-        Self::RecommendedOnPhone,
-        Self::RecommendedOnComputer,
-        Self::RemovesCredential,
-        Self::ReplacesCodes,
-    ];
+    const ALL: [Self; 3] = [Self::Recommended, Self::RemovesCredential, Self::ReplacesCodes];
 
     fn as_str(self) -> &'static str {
         match self {
             Self::Recommended => "any",
-            Self::RecommendedOnPhone => "phone",
-            Self::RecommendedOnComputer => "computer",
             Self::RemovesCredential => "removes",
             Self::ReplacesCodes => "replaces",
         }
@@ -369,10 +359,8 @@ impl StepField {
     }
 
     /// The devices on which this button adds the best next method. The style sheet tells them apart.
-    pub fn recommended_on(&self) -> Option<&'static str> {
-        self.role()
-            .filter(|role| !matches!(role, ButtonRole::RemovesCredential | ButtonRole::ReplacesCodes))
-            .map(ButtonRole::as_str)
+    pub fn is_recommended(&self) -> bool {
+        matches!(self.role(), Some(ButtonRole::Recommended))
     }
 
     /// What the user confirms before this button destroys a credential.
@@ -380,9 +368,7 @@ impl StepField {
         match self.role()? {
             ButtonRole::RemovesCredential => Some(texts.text("methods-remove-ask")),
             ButtonRole::ReplacesCodes => Some(texts.text("new-codes-ask")),
-            ButtonRole::Recommended | ButtonRole::RecommendedOnPhone | ButtonRole::RecommendedOnComputer => {
-                None
-            }
+            ButtonRole::Recommended => None,
         }
     }
 

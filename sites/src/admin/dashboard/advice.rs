@@ -1,13 +1,14 @@
 //! What an administrator should do next. The cluster's own findings, such as a controller that does not enforce, are in the same list.
 
 use passquorum_domain::config::RealmConfig;
+use passquorum_domain::policy::safeguards::ApproverKind;
 use passquorum_domain::projections;
 use passquorum_domain::projections::findings::FindingCode;
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::bulk_task::BulkStatus;
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::time::Timestamp;
-use passquorum_sites_engine::configuration::safeguards;
+use passquorum_sites_engine::configuration::safeguards::{self, Safeguard};
 
 pub(super) struct DashboardAdvice {
     pub(super) message: String,
@@ -74,6 +75,29 @@ pub(super) fn collect(
     let off_count = safeguards::count_off(config);
     if off_count > 0 {
         add(format!("Recommended safeguards that are off: {off_count}."), "Review them", "/admin/safeguards");
+    }
+    let is_on = |name| Safeguard::find(name).is_some_and(|safeguard| safeguard.is_on(config));
+    if is_on(safeguards::PASSWORD_TASKS_INSIDE) && state.level() >= FeatureLevel::ELEVENTH {
+        add(
+            "Users cannot change an expiring password from home, and may call the helpdesk.".to_owned(),
+            "Allow it with a strong method",
+            "/admin/safeguards?was.password-tasks-inside=on&change-needs-method=on#change-needs-method",
+        );
+    }
+    let managers_approve =
+        config.policies.iter().any(|policy| policy.safeguards.approvers.contains(&ApproverKind::Manager));
+    match (is_on(safeguards::REGISTRATION_DEADLINE), managers_approve) {
+        (true, false) => add(
+            "Users who miss the registration deadline have to call the helpdesk.".to_owned(),
+            "Remove the deadline",
+            "/admin/safeguards?was.registration-deadline=on#registration-deadline",
+        ),
+        (false, true) => add(
+            "Managers approve callers, and the stolen password of a manager who never registered can still register.".to_owned(),
+            "Set a registration deadline",
+            "/admin/safeguards?registration-deadline=on#registration-deadline",
+        ),
+        _ => {}
     }
     for policy in config.idle_policies(state.statistics()) {
         add(format!("The policy {} serves nobody.", policy.name), "View the policies", "/admin/policies");

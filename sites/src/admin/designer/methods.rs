@@ -117,5 +117,6 @@ pub(super) fn read(fields: &mut FormReader, prefix: &str) -> AuthenticationMetho
         privileged: read_privileged(fields, prefix),
         questions_fade: fields.is_checked(&format!("{prefix}.{}", QUESTIONS_FADE.field)),
         questions_suffice: false,
+        before_private_address: None,
     }
 }

@@ -7,6 +7,7 @@ use crate::page_error::PageError;
 use crate::self_service::preview;
 use crate::view::PreviewBar;
 use axum::response::Response;
+use passquorum_domain::policy::safeguards::Location;
 use passquorum_domain::policy::workflow::Workflow;
 use passquorum_sites_engine::visitor::csrf;
 
@@ -17,7 +18,8 @@ pub(super) fn render_page(
     fields: &FormReader,
     number: usize,
 ) -> Result<Response, PageError> {
-    let activities = designer.config.expand_activities(&designer.policy, draft, context.app.ports.now());
+    let activities =
+        designer.config.expand_activities(&designer.policy, draft, Location::Inside, context.app.ports.now());
     let draft = &Workflow { activities, ..draft.clone() };
     let total = preview::page_count(draft);
     let number = number.min(total.saturating_sub(1));

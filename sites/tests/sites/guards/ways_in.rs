@@ -310,7 +310,10 @@ fn recommended_safeguards_stop_one_operator_and_a_password_from_outside() {
         (NeverHad, vec![Password, InsideAccess], true),
         (Registered, vec![Password, Answers, Mailbox, Operator, InsideAccess], false),
         (Registered, vec![Operator, SecondPerson], true),
+        (NeverHad, vec![Password, Mailbox], false),
+        (Registered, vec![Password, Mailbox], false),
         (Registered, vec![RecoveryCodes], false),
+        (Registered, vec![RecoveryCodes, Mailbox], true),
         (Registered, vec![RecoveryCodes, InsideAccess], true),
         (Registered, vec![RecoveryCodes, Operator], true),
     ] {

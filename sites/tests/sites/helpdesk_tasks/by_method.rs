@@ -85,7 +85,7 @@ async fn registration_recommends_a_method_until_the_user_has_one() {
     reset_by_app(&world);
     let mut browser = at_methods(&world, "alice").await;
     let page = browser.get(STEP).await.html;
-    for text in ["Google Authenticator", "Recommended on this device", "class=\"quiet\">Done<"] {
+    for text in ["Google Authenticator", "Recommended", "class=\"quiet\">Done<"] {
         assert!(page.contains(text), "{text} is missing in {page}");
     }
     let key = totp::TotpKey::parse(shown(&browser.post(STEP, &[("add-app", "on")]).await, "key")).unwrap();

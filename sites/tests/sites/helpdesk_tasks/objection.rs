@@ -85,7 +85,7 @@ async fn the_password_registers_nothing_while_an_objection_is_open() {
             .get(STEP)
             .await
             .html
-            .contains("The deadline for registering with your password has passed.")
+            .contains("You have no method that can confirm this.")
     };
     assign_passcode(&world, "1").await;
     assert!(!is_refused().await);

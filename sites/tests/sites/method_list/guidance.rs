@@ -28,7 +28,7 @@ async fn the_page_recommends_methods_until_a_reset_works_outside() {
     let mut browser = alice(&world).await;
     let page = browser.get(STEP).await;
     assert!(page.html.contains("You cannot reset your password yet"), "{}", page.html);
-    assert_eq!(buttons_after(&page, "data-recommended"), ["add-passkey", "add-app"]);
+    assert_eq!(buttons_after(&page, "data-recommended"), ["add-passkey"]);
     add_app(&world, &mut browser, 0).await;
     let page = browser.get(STEP).await;
     assert!(page.html.contains(INSIDE_ONLY), "{}", page.html);

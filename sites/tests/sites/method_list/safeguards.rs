@@ -37,7 +37,11 @@ async fn every_preset_gets_all_safeguards_once_there_is_a_mail_server() {
         assert!(names_off(&world).contains(&"objection-link"), "{preset}");
         enable_email(&world, NoticeRecipients::default());
         world.consensus.configure(plan(&world).to_change());
-        assert_eq!(names_off(&world), ["send-passcodes", "clear-leavers"], "{preset}");
+        assert_eq!(
+            names_off(&world),
+            ["registration-deadline", "password-tasks-inside", "send-passcodes", "clear-leavers"],
+            "{preset}"
+        );
         assert!(policy(&world).helpdesk.tasks.contains(&HelpdeskTask::RemoveMethod), "{preset}");
         assert!(policy(&world).helpdesk.tasks.contains(&HelpdeskTask::ResetPassword), "{preset}");
         world.clock.forward(Span::days(40));
@@ -242,7 +246,9 @@ async fn each_safeguard_turns_off_alone_and_with_a_warning() {
         for other in Safeguard::ALL {
             assert_eq!(other.is_on(&next), other.name != safeguard.name, "{}", safeguard.name);
         }
-        assert_ne!(plans::warnings(&world.ports(), &all_on, &next).await, [""; 0], "{}", safeguard.name);
+        let warnings = plans::warnings(&world.ports(), &all_on, &next).await;
+        // This one opens a way, so its warning comes when it is turned on.
+        assert_eq!(warnings.is_empty(), safeguard.name == "private-address-outside", "{}", safeguard.name);
         all_on.with_change(ConfigChange::Replace(Box::new(next))).unwrap();
     }
 }

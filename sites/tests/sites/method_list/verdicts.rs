@@ -106,9 +106,9 @@ async fn the_verdict_leaves_out_methods_that_are_locked_or_turned_off() {
 #[tokio::test]
 async fn staff_with_too_few_methods_must_register_and_the_verdict_says_what() {
     let world = world(PolicyPreset::Standard);
-    let mut admin = administrator(&world).await;
     add_app(&world, &mut alice(&world).await, 0).await;
     add_app(&world, &mut overview(&world, "root", "Rita-0ld-Secret").await.0, 0).await;
+    let mut admin = administrator(&world).await;
     let page = look_up(&mut admin, "root").await;
     assert!(verdict(&page).contains("The user needs 1 more of these: Passkey"), "{}", verdict(&page));
     let report = admin.get("/admin/reports/show?report=must-register").await;

@@ -1,4 +1,4 @@
-//! The settings that need feature level 9 or 10, in a realm of two releases.
+//! The settings that need feature level 9 or later, in a realm of two releases.
 
 use super::Site;
 use passquorum_tests::ports;
@@ -57,6 +57,12 @@ pub(super) fn write_changed(site: &Site, mut config: Value, settings: Vec<(&str,
 pub(super) async fn check_results(site: &Site, via: u64, other: u64) {
     let file = write_changed(site, export(site, via).await, settings());
     site.run_cli(&site.new, via, &["config", "import", &file]).await.unwrap();
+    for name in ["outside_private_address", "outside_change_needs_method"] {
+        let pointer = format!("/policies/0/safeguards/{name}");
+        let file = write_changed(site, export(site, via).await, vec![(&pointer, json!(true))]);
+        let refusal = site.refusal(&site.new, via, &["config", "import", &file]).await;
+        assert!(refusal.contains("upgrade finalise"), "{name}: {refusal}");
+    }
     let mail_server = format!("127.0.0.1:{}", ports::block(1).unwrap());
     for command in [
         "safeguards --apply --only token-lifetime --yes",

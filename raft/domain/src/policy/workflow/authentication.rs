@@ -163,6 +163,9 @@ pub struct AuthenticationMethods {
     /// methods sets it, while users move away from questions.
     #[serde(skip)]
     pub questions_suffice: bool,
+    /// What a user has to pass before a code to their private address counts. It is not stored: only a policy's list sets it, outside.
+    #[serde(skip)]
+    pub before_private_address: Option<ProofRequirement>,
 }
 
 /// One way to prove the user's identity.
@@ -203,6 +206,7 @@ impl AuthenticationMethods {
             privileged: None,
             questions_fade: false,
             questions_suffice: false,
+            before_private_address: None,
         }
     }
 
@@ -210,6 +214,12 @@ impl AuthenticationMethods {
     #[must_use]
     pub fn accepts_any_one(&self) -> bool {
         self.needs.is_default() && self.privileged.is_none() && !self.questions_fade
+    }
+
+    /// Whether this offered method counts only in addition to others.
+    #[must_use]
+    pub fn is_supplement(&self, method: &AuthenticationMethod) -> bool {
+        self.before_private_address.is_some() && matches!(method, AuthenticationMethod::MailCode(_))
     }
 
     /// Whether there are at least two methods and no duplicates.

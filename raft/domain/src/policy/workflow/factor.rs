@@ -125,7 +125,11 @@ impl MethodStrength {
 
     #[must_use]
     pub fn for_credential_kind(kind: CredentialKind) -> Self {
-        if kind == CredentialKind::Passkey { Self::PhishingResistant } else { Self::Strong }
+        match kind {
+            CredentialKind::Passkey => Self::PhishingResistant,
+            CredentialKind::App | CredentialKind::Phone | CredentialKind::RecoveryCodes => Self::Strong,
+            CredentialKind::PrivateAddress => Self::Basic,
+        }
     }
 }
 
@@ -260,7 +264,7 @@ pub enum RegistrableMethod {
 }
 
 impl RegistrableMethod {
-    /// Its kind of credential. `None` if it is kept in the profile.
+    /// Its kind of credential, if it is a factor.
     #[must_use]
     pub fn credential_kind(self) -> Option<CredentialKind> {
         match self {

@@ -2,6 +2,7 @@
 
 use crate::config::RealmConfig;
 use crate::policy::ManagementPolicy;
+use crate::policy::safeguards::Location;
 use crate::policy::workflow::{Activity, AuthenticationMethod, Factor, WorkflowKind};
 use crate::ports::{ClusterStatus, Consensus};
 use crate::types::feature_level::FeatureLevel;
@@ -151,6 +152,7 @@ fn find_failed_method<'f>(
             Some(config.expand_activities(
                 policy,
                 policy.workflow(WorkflowKind::ForgotPassword)?,
+                Location::Inside,
                 Timestamp(0),
             ))
         })

@@ -30,11 +30,18 @@ impl RealmState {
         self.credentials.range((subject, first)..=(subject, last)).map(|(_, credential)| &**credential)
     }
 
-    /// Those that are not used up, void or suspended.
+    /// The user's private address, unless their profile has it.
+    #[must_use]
+    pub fn private_address(&self, subject: KeyedHash) -> Option<&Credential> {
+        self.credentials(subject).find(|credential| credential.kind == CredentialKind::PrivateAddress)
+    }
+
+    /// The factors among them that are not used up, void or suspended.
     pub fn usable_credentials(&self, subject: KeyedHash) -> impl Iterator<Item = &Credential> {
         let suspended = self.suspended_methods(subject);
         self.credentials(subject).filter(move |credential| {
             credential.is_usable()
+                && credential.kind != CredentialKind::PrivateAddress
                 && !self.is_void_passkey(credential)
                 && !suspended.contains(&(*credential).into())
         })
@@ -209,7 +216,7 @@ impl ApplyContext<'_> {
         let stays_unused = match kind {
             CredentialKind::App => planted::is_active(PlantedBug::ReuseAppCode),
             CredentialKind::RecoveryCodes => planted::is_active(PlantedBug::ReuseRecoveryCode),
-            CredentialKind::Passkey | CredentialKind::Phone => false,
+            CredentialKind::Passkey | CredentialKind::Phone | CredentialKind::PrivateAddress => false,
         };
         if !stays_unused {
             self.put_credential(subject, next);

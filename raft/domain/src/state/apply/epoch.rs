@@ -97,7 +97,10 @@ impl RealmState {
         let mut losses = UserLosses::default();
         for (subject, _) in self.all_credentials().filter(|(_, credential)| !credential.codes.is_empty()) {
             losses.recovery_codes += 1;
-            if self.credentials(subject).all(|credential| credential.kind == CredentialKind::RecoveryCodes) {
+            if self
+                .usable_credentials(subject)
+                .all(|credential| credential.kind == CredentialKind::RecoveryCodes)
+            {
                 losses.only_recovery_codes += 1;
             }
         }

@@ -1,6 +1,7 @@
 //! The feature level from which each action may be proposed.
 
 use super::Action;
+use crate::authentication::credential::{CredentialChange, CredentialKind};
 use crate::authentication::exchange::ExchangeKind;
 use crate::state::daily_task::{DailyTask, TaskStep};
 use crate::state::placement::PlacementChange;
@@ -33,6 +34,12 @@ impl Action {
                 FeatureLevel::TENTH
             }
             Self::DailyTask { step: TaskStep::Remind(_) | TaskStep::Skip { .. }, .. } => FeatureLevel::NINTH,
+            Self::AddCredential { credential, .. }
+            | Self::ChangeCredential { change: CredentialChange::Add(credential), .. }
+                if credential.kind == CredentialKind::PrivateAddress =>
+            {
+                FeatureLevel::ELEVENTH
+            }
             Self::CreateApiToken(token) => {
                 token.scopes.iter().map(|scope| scope.required_level()).fold(FeatureLevel::START, Ord::max)
             }

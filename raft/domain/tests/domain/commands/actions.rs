@@ -318,7 +318,7 @@ impl Draw<'_> {
     }
 
     fn credential(&self) -> Credential {
-        let kind = one_of!(self, CredentialKind: App, Passkey, Phone, RecoveryCodes);
+        let kind = one_of!(self, CredentialKind: App, Passkey, Phone, RecoveryCodes, PrivateAddress);
         Credential {
             id: CredentialId(Uuid::from_u128(kind as u128)),
             kind,

@@ -1,7 +1,7 @@
 //! Decides what a user still has to pass in *Authentication methods*. It depends on the user's groups and on what they have
 //! registered, so only a visitor who has passed a proof may learn it.
 
-use crate::activity::handler;
+use crate::activity::{handler, private_address};
 use crate::error::AppError;
 use crate::methods::choice::ChoiceRules;
 use crate::methods::factor_status::FactorStatus;
@@ -61,7 +61,9 @@ impl<'m> RemainingMethods<'m> {
         }
         let mut usable = Vec::new();
         for (index, method) in others {
-            if handler(&method.to_activity()).obstacle(context).await?.is_none() {
+            if handler(&method.to_activity()).obstacle(context).await?.is_none()
+                && (!methods.is_supplement(method) || private_address::is_second_method(context).await?)
+            {
                 usable.push((index, method));
             }
         }

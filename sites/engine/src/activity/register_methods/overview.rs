@@ -9,6 +9,7 @@ use crate::methods::{REGISTRATION_FORM_KIND, credential_kind, credentials, passk
 use crate::profiles::profile_store;
 use crate::profiles::reset_ability::ResetAbility;
 use crate::run::{RunContext, describe_ability};
+use crate::users::private_address::PrivateAddress;
 use crate::visitor::FormData;
 use crate::visitor::step_form::{
     ButtonRole, InputKind, Legend, Paragraph, StepButton, StepField, StepFieldGroup, StepForm,
@@ -16,7 +17,6 @@ use crate::visitor::step_form::{
 use passquorum_domain::authentication::credential::CredentialKind;
 use passquorum_domain::config::factors::FactorSettings;
 use passquorum_domain::policy::methods::ListedMethod;
-use passquorum_domain::policy::qa::QaProfile;
 use passquorum_domain::policy::workflow::{
     Activity, Factor, RegisterMethods, RegistrableMethod, RegistrationGoal,
 };
@@ -24,7 +24,10 @@ use passquorum_domain::policy::workflow::{
 pub(super) struct MethodOverview<'s> {
     settings: &'s RegisterMethods,
     credentials: Vec<CredentialSummary>,
-    profile: QaProfile,
+    has_answers: bool,
+    address: Option<PrivateAddress>,
+    /// Whether the address is offered as the second method outside.
+    is_address_supplement: bool,
     accepted_passkeys: Option<StepField>,
     status: FactorStatus,
     may_have_lost_device: bool,
@@ -45,7 +48,9 @@ impl<'s> MethodOverview<'s> {
         Self {
             settings,
             credentials: Vec::new(),
-            profile: QaProfile::default(),
+            has_answers: false,
+            address: None,
+            is_address_supplement: false,
             accepted_passkeys: None,
             status: FactorStatus::NeverHad,
             may_have_lost_device: false,
@@ -67,7 +72,6 @@ impl<'s> MethodOverview<'s> {
             .then(|| passkey::accepted_passkeys_field(ports, &state, context.subject()))
             .flatten();
         let stored = profile_store::read(ports, &*context.open_directory(user).await?, user).await?;
-        let profile = stored.into_profile().unwrap_or_default();
         let status = context.factor_status(&state).await?;
         let may_have_lost_device = settings.goal == RegistrationGoal::PassListAgain
             || (context.has_passcode() && context.progress.link.is_none());
@@ -78,7 +82,10 @@ impl<'s> MethodOverview<'s> {
         Ok(Self {
             settings,
             credentials,
-            profile,
+            has_answers: stored.has_answers(),
+            address: PrivateAddress::find(ports, context.subject(), &stored),
+            is_address_supplement: settings.goal != RegistrationGoal::Count
+                && context.config().takes_private_address(context.policy()?),
             accepted_passkeys,
             status,
             may_have_lost_device,
@@ -95,8 +102,10 @@ impl<'s> MethodOverview<'s> {
 
     fn is_registered(&self, method: RegistrableMethod) -> bool {
         match method {
-            RegistrableMethod::Questions => !self.profile.entries.is_empty(),
-            RegistrableMethod::PrivateAddress => self.profile.private_address.is_some(),
+            RegistrableMethod::Questions => self.has_answers,
+            RegistrableMethod::PrivateAddress => {
+                self.address.as_ref().is_some_and(|private| private.is_guarded || !self.is_address_supplement)
+            }
             RegistrableMethod::RecoveryCodes => self
                 .credentials_for(method)
                 .any(|credential| credential.codes > 0 && !credential.is_suspended),
@@ -110,10 +119,18 @@ impl<'s> MethodOverview<'s> {
         self.credentials.iter().filter(move |credential| Some(credential.kind) == method.credential_kind())
     }
 
+    /// An address that the password alone has confirmed would be no second method.
+    fn is_offered(&self, method: RegistrableMethod) -> bool {
+        method != RegistrableMethod::PrivateAddress
+            || !self.is_address_supplement
+            || !self.status.factors().is_empty()
+    }
+
     fn has_room(&self, method: RegistrableMethod) -> bool {
-        method
-            .credential_kind()
-            .is_none_or(|kind| kind.is_single() || self.credentials_for(method).count() < kind.max_per_user())
+        self.is_offered(method)
+            && method.credential_kind().is_none_or(|kind| {
+                kind.is_single() || self.credentials_for(method).count() < kind.max_per_user()
+            })
     }
 
     /// The offered methods that bring the user nearer to a reset, or else to the required number or a first credential.
@@ -129,7 +146,10 @@ impl<'s> MethodOverview<'s> {
         if useful.iter().any(is_missing) {
             useful.retain(is_missing);
         } else if self.has_enough() {
-            useful.retain(|method| self.credentials.is_empty() && method.credential_kind().is_some());
+            useful.retain(|method| match method.credential_kind() {
+                Some(_) => self.credentials.is_empty(),
+                None => self.is_address_supplement && *method == RegistrableMethod::PrivateAddress,
+            });
         }
         useful
     }
@@ -139,22 +159,14 @@ impl<'s> MethodOverview<'s> {
         if self.credentials_for(method).any(|credential| credential.codes > 0) {
             return Some(ButtonRole::ReplacesCodes);
         }
-        // A user who is locked out of their computer cannot reach a passkey that it stores. A second method should outlast a lost phone.
-        let orders = if self.credentials.is_empty() {
-            [[Passkey, App, Phone, RecoveryCodes], [App, Passkey, Phone, RecoveryCodes]]
+        // A passkey is enough everywhere. A second method should outlast a lost phone.
+        let order = if self.credentials.is_empty() {
+            [Passkey, App, Phone, RecoveryCodes, PrivateAddress, Questions]
         } else {
-            [[RecoveryCodes, App, Passkey, Phone]; 2]
+            [RecoveryCodes, PrivateAddress, App, Passkey, Phone, Questions]
         };
-        let [on_phone, on_computer] = orders.map(|order| {
-            order.into_iter().chain([PrivateAddress, Questions]).find(|next| useful.contains(next))
-                == Some(method)
-        });
-        match (on_phone, on_computer) {
-            (true, true) => Some(ButtonRole::Recommended),
-            (true, false) => Some(ButtonRole::RecommendedOnPhone),
-            (false, true) => Some(ButtonRole::RecommendedOnComputer),
-            (false, false) => None,
-        }
+        (order.into_iter().find(|next| useful.contains(next)) == Some(method))
+            .then_some(ButtonRole::Recommended)
     }
 
     pub(super) fn parse_action(&self, form: &FormData) -> OverviewAction<'_> {
@@ -219,6 +231,7 @@ impl<'s> MethodOverview<'s> {
             self.settings
                 .offered
                 .iter()
+                .filter(|method| self.is_offered(**method))
                 .map(|method| self.method_group(*method, confirm_factors.is_none(), &useful, texts)),
         );
         match self.accepted_passkeys {
@@ -251,8 +264,8 @@ impl<'s> MethodOverview<'s> {
         };
         let mut fields: Vec<_> = self.credentials_for(method).map(row).collect();
         if fields.is_empty() {
-            let state = match (method, &self.profile.private_address) {
-                (RegistrableMethod::PrivateAddress, Some(address)) => address.masked(),
+            let state = match (method, &self.address) {
+                (RegistrableMethod::PrivateAddress, Some(private)) => private.address.masked(),
                 _ if self.is_registered(method) => texts.text("methods-registered"),
                 _ => texts.text("methods-none"),
             };

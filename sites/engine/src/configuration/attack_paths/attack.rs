@@ -1,6 +1,6 @@
 //! Plays an attacker with some assets through a policy's workflows and its helpdesk.
 //!
-//! It mirrors the guard (`methods/guard.rs`) and the choice of methods. A property test compares it with the engine. It assumes that
+//! It mirrors the guard (`methods/guard.rs`). A property test compares it with the engine. It assumes that
 //! the user has answers and an email address, and that the guard does not insist on a passkey.
 
 pub(super) mod approver;
@@ -8,6 +8,7 @@ mod helpdesk;
 
 use super::AttackAsset;
 use super::victim::Victim;
+use crate::methods::choice::ChoiceRules;
 use crate::methods::credential_kind;
 use crate::run::after_passcode;
 use passquorum_domain::config::RealmConfig;
@@ -16,8 +17,8 @@ use passquorum_domain::email::NoticeRecipients;
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::safeguards::Location;
 use passquorum_domain::policy::workflow::{
-    Activity, AuthenticationMethod, AuthenticationMethods, CodeAddress, Factor, MethodStrength,
-    ProofRequirement, RegistrableMethod, RegistrationGoal,
+    Activity, AuthenticationMethod, AuthenticationMethods, CodeAddress, Factor, RegistrableMethod,
+    RegistrationGoal,
 };
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::time::Timestamp;
@@ -103,13 +104,12 @@ pub(super) fn plan_workflows(
 ) -> Vec<PlannedWorkflow> {
     let mut planned = Vec::new();
     for location in [Location::Inside, Location::Outside] {
-        let local_policy = policy.at_location(location);
         let open =
             policy.workflows.iter().filter(|workflow| workflow.enabled && policy.is_open(workflow, location));
         planned.extend(open.map(|workflow| PlannedWorkflow {
             name: workflow.display_name().to_owned(),
             notices: workflow.notices.unwrap_or(policy.notices),
-            steps: after_passcode::plan_after_passcode(config, &local_policy, workflow, level, now),
+            steps: after_passcode::plan_after_passcode(config, policy, workflow, location, level, now),
             location,
             allows_first_registration: policy.safeguards.allows_first_registration(location, now),
         }));
@@ -223,10 +223,13 @@ impl<'c> AttackScenario<'c> {
             let passes = match activity {
                 Activity::AuthenticateWithPassword(_) => attacker.has_asset(AttackAsset::Password),
                 Activity::ChangePassword(_) => {
-                    let delivers =
-                        self.goal == AttackGoal::Deliver && attacker.has_asset(AttackAsset::Password);
+                    let changes = attacker.has_asset(AttackAsset::Password)
+                        && (!self.policy.safeguards.change_needs_method(workflow.location)
+                            || has_passcode
+                            || self.passes_guard(attacker, false));
+                    let delivers = changes && self.goal == AttackGoal::Deliver;
                     gains.extend(delivers.then_some(AttackGain::Password(self.goal)));
-                    attacker.has_asset(AttackAsset::Password)
+                    changes
                 }
                 Activity::AuthenticateWithQuestions(_) => knows_answers(attacker),
                 Activity::AuthenticateWithMailCode(code) => receives_email(attacker, code.to),
@@ -374,7 +377,11 @@ impl<'c> AttackScenario<'c> {
         let passes = |method: &AuthenticationMethod| match method {
             AuthenticationMethod::Questions(_) => knows_answers(attacker),
             AuthenticationMethod::Password(_) => attacker.has_asset(AttackAsset::Password),
-            AuthenticationMethod::MailCode(code) => receives_email(attacker, code.to),
+            AuthenticationMethod::MailCode(code) => {
+                // A phone that has the app usually has the private mailbox too.
+                receives_email(attacker, code.to)
+                    || (choice.is_supplement(method) && attacker.has_asset(AttackAsset::Device))
+            }
             AuthenticationMethod::Factor(factor) => self.passes_factor(attacker, factor),
         };
         if !choice.questions_fade {
@@ -386,12 +393,8 @@ impl<'c> AttackScenario<'c> {
             return true;
         }
         // The attacker can register after the answers, so their own factor does not fade them.
-        let answers_suffice = choice.questions_suffice
-            && self.privileged_requirement(choice).is_none()
-            && knows_answers(attacker);
         self.never_had_factor(attacker)
-            && (answers_suffice
-                || self.meets_requirement(choice, |method| method.factor().is_none() && passes(method)))
+            && self.meets_requirement(choice, |method| method.factor().is_none() && passes(method))
     }
 
     /// Whether the account has enough methods for the policy's list, whoever holds them.
@@ -404,29 +407,28 @@ impl<'c> AttackScenario<'c> {
             .is_none_or(|choice| self.meets_requirement(&choice, |method| method.factor().is_none_or(exists)))
     }
 
-    fn privileged_requirement(&self, choice: &AuthenticationMethods) -> Option<ProofRequirement> {
-        let privileged = choice.privileged.as_ref()?;
+    fn is_privileged(&self, choice: &AuthenticationMethods) -> bool {
         let traits = self.victim.traits;
-        let applies =
-            traits.is_privileged || (traits.is_in_privileged_group && !privileged.groups.is_empty());
-        applies.then(|| choice.needs.combine(privileged.needs))
+        choice.privileged.as_ref().is_some_and(|privileged| {
+            traits.is_privileged || (traits.is_in_privileged_group && !privileged.groups.is_empty())
+        })
     }
 
-    /// Whether the methods that count are enough. Text messages and calls count once.
+    /// Whether the methods that count are enough.
     fn meets_requirement(
         &self,
         choice: &AuthenticationMethods,
         counts: impl Fn(&AuthenticationMethod) -> bool,
     ) -> bool {
-        let mut passed: Vec<MethodStrength> = Vec::new();
-        let mut has_used_phone = false;
-        for method in &choice.offered {
-            let is_by_phone = method.factor().is_some_and(|factor| self.is_by_phone(factor));
-            if counts(method) && !(is_by_phone && std::mem::replace(&mut has_used_phone, true)) {
-                passed.push(method.strength());
-            }
-        }
-        self.privileged_requirement(choice).unwrap_or(choice.needs).missing_count(&passed) == 0
+        let settings = &self.config.general.factors;
+        let rules = ChoiceRules {
+            choice,
+            settings,
+            is_privileged: self.is_privileged(choice),
+            ever_had_factor: false,
+        };
+        rules.missing_count(choice.offered.iter().filter(|method| rules.accepts(method) && counts(method)))
+            == 0
     }
 }
 

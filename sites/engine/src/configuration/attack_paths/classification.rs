@@ -113,7 +113,7 @@ classify! {
     policy::safeguards::Safeguards {
         modelled: exclude_protected, protected_groups, require_notification, registration_inside_only,
             registration_until, inside_only_tasks, outside_methods, verify_by_number, approvers,
-            send_passcodes;
+            send_passcodes, outside_private_address, outside_change_needs_method;
         worst_case: registration_days, passcode_delay, objection_link, limit_links, allow_smart_card_passwords;
         guessing: separate_counters, max_failures;
     }
@@ -139,7 +139,7 @@ classify! {
         unrelated: id, name, names, description, descriptions;
     }
     workflow::AuthenticationMethods {
-        modelled: offered, needs, privileged, questions_fade, questions_suffice;
+        modelled: offered, needs, privileged, questions_fade, questions_suffice, before_private_address;
     }
     workflow::ProofRequirement { modelled: methods, strong, phishing_resistant, passkey_suffices; }
     workflow::PrivilegedRequirement { modelled: groups, needs; }

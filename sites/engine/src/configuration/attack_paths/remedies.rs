@@ -1,6 +1,6 @@
 //! Changes of the configuration that may close a way in. The analysis tries each, and names only one that does.
 
-use crate::configuration::safeguards::{NO_QUESTIONS, Safeguard};
+use crate::configuration::safeguards::{NO_QUESTIONS, REGISTRATION_DEADLINE, Safeguard};
 use crate::configuration::settings::policy::OFFERED_METHODS;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::policy::ManagementPolicy;
@@ -12,7 +12,7 @@ use passquorum_domain::types::utc::Date;
 
 /// Rules by location are not among them: they leave a way open inside.
 const SAFEGUARD_NAMES: [&str; 4] =
-    ["staff-second-factor", NO_QUESTIONS, "registration-deadline", "second-person"];
+    ["staff-second-factor", NO_QUESTIONS, REGISTRATION_DEADLINE, "second-person"];
 
 #[derive(Clone, Copy)]
 pub(super) enum Remedy {
@@ -28,9 +28,8 @@ pub(super) enum Remedy {
 impl Remedy {
     /// In the order of preference.
     pub(super) fn all() -> impl Iterator<Item = Self> {
-        let find = |name: &str| Safeguard::ALL.into_iter().find(|safeguard| safeguard.name == name);
         std::iter::once(Self::Deadline)
-            .chain(SAFEGUARD_NAMES.into_iter().filter_map(find).map(Self::Safeguard))
+            .chain(SAFEGUARD_NAMES.into_iter().filter_map(Safeguard::find).map(Self::Safeguard))
             .chain([Self::NoEmailCode, Self::OneMoreMethod, Self::NoRecoveryCodes, Self::NoOtherVerification])
     }
 

@@ -15,12 +15,17 @@ use passquorum_domain::policy::workflow::{
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::time::Span;
 
-pub(super) const SEND_PASSCODES: &str = "send-passcodes";
-pub(super) const CLEAR_LEAVERS: &str = "clear-leavers";
-pub(super) const BY_LOCATION: [&str; 3] = ["register-inside", "password-tasks-inside", "two-methods-outside"];
+pub const REGISTRATION_DEADLINE: &str = "registration-deadline";
+pub const PASSWORD_TASKS_INSIDE: &str = "password-tasks-inside";
+const CHANGE_NEEDS_METHOD: &str = "change-needs-method";
+/// A deadline bars late users, emailed passcodes do not reach those without a suitable address, and a removal is final.
+pub(super) const BY_CHOICE: [&str; 4] =
+    [REGISTRATION_DEADLINE, PASSWORD_TASKS_INSIDE, "send-passcodes", "clear-leavers"];
+pub(super) const BY_LOCATION: [&str; 4] =
+    ["register-inside", CHANGE_NEEDS_METHOD, PASSWORD_TASKS_INSIDE, "two-methods-outside"];
 const PASSWORD_TASKS: [WorkflowKind; 2] = [WorkflowKind::ManagePasswords, WorkflowKind::Notifications];
 
-pub(super) const SAFEGUARDS: [Safeguard; 19] = [
+pub(super) const SAFEGUARDS: [Safeguard; 21] = [
     Safeguard {
         name: NO_QUESTIONS,
         title: "No security questions",
@@ -72,9 +77,9 @@ pub(super) const SAFEGUARDS: [Safeguard; 19] = [
         undo: SafeguardEdit::EachPolicy(|policy, _| policy.safeguards.registration_inside_only = false),
     },
     Safeguard {
-        name: "registration-deadline",
+        name: REGISTRATION_DEADLINE,
         title: "Registration deadline",
-        effect: "For 30 days from a user's first invitation, their password is enough to register a first method. After that they need a temporary access code or a link for a first password. The period also runs for users who get no invitation.",
+        effect: "For 30 days from a user's first invitation, their password is enough to register a first method. After that they need a temporary access code or a link for a first password. Without a deadline, a stolen password can register for a user who never did.",
         prerequisites: &[Prerequisite::Factors, Prerequisite::Passcodes],
         edit: SafeguardEdit::EachPolicy(|policy, defaults| {
             if defaults.level < FeatureLevel::TENTH {
@@ -89,15 +94,34 @@ pub(super) const SAFEGUARDS: [Safeguard; 19] = [
         }),
     },
     Safeguard {
-        name: "password-tasks-inside",
+        name: CHANGE_NEEDS_METHOD,
+        title: "A strong method for password changes outside the company network",
+        effect: "Outside the company network, users change a password that they know only with one strong method, and cannot turn their notifications off.",
+        prerequisites: &[],
+        edit: SafeguardEdit::EachPolicy(|policy, _| {
+            policy.safeguards.outside_change_needs_method = true;
+            policy.safeguards.inside_only_tasks.insert(WorkflowKind::Notifications);
+        }),
+        undo: SafeguardEdit::EachPolicy(|policy, _| {
+            policy.safeguards.outside_change_needs_method = false;
+            if !policy.safeguards.inside_only_tasks.contains(&WorkflowKind::ManagePasswords) {
+                policy.safeguards.inside_only_tasks.remove(&WorkflowKind::Notifications);
+            }
+        }),
+    },
+    Safeguard {
+        name: PASSWORD_TASKS_INSIDE,
         title: "Change passwords only on the company network",
-        effect: "Elsewhere, users can neither change a password that they know nor turn their notifications off. This does not affect resets.",
+        effect: "Elsewhere, users can neither change a password that they know nor turn their notifications off. This does not affect resets. Users whose password expires at home have to reset it or call the helpdesk.",
         prerequisites: &[],
         edit: SafeguardEdit::EachPolicy(|policy, _| {
             policy.safeguards.inside_only_tasks.extend(PASSWORD_TASKS);
         }),
         undo: SafeguardEdit::EachPolicy(|policy, _| {
-            policy.safeguards.inside_only_tasks.retain(|task| !PASSWORD_TASKS.contains(task));
+            policy.safeguards.inside_only_tasks.remove(&WorkflowKind::ManagePasswords);
+            if !policy.safeguards.outside_change_needs_method {
+                policy.safeguards.inside_only_tasks.remove(&WorkflowKind::Notifications);
+            }
         }),
     },
     Safeguard {
@@ -107,6 +131,14 @@ pub(super) const SAFEGUARDS: [Safeguard; 19] = [
         prerequisites: &[Prerequisite::TwoMethods],
         edit: SafeguardEdit::EachPolicy(|policy, _| require_two_methods_outside(policy)),
         undo: SafeguardEdit::EachPolicy(|policy, _| policy.safeguards.outside_methods = None),
+    },
+    Safeguard {
+        name: "private-address-outside",
+        title: "A private address as the second method outside the company network",
+        effect: "Where a reset or unlock needs two methods, the second can be a code to the user's private address. A stolen, unlocked phone may hold both app and mailbox. It never counts for privileged users.",
+        prerequisites: &[Prerequisite::MailServer],
+        edit: SafeguardEdit::EachPolicy(|policy, _| policy.safeguards.outside_private_address = true),
+        undo: SafeguardEdit::EachPolicy(|policy, _| policy.safeguards.outside_private_address = false),
     },
     Safeguard {
         name: "verify-callers",
@@ -166,7 +198,7 @@ pub(super) const SAFEGUARDS: [Safeguard; 19] = [
         undo: SafeguardEdit::EachPolicy(|policy, _| policy.safeguards.passcode_delay = None),
     },
     Safeguard {
-        name: SEND_PASSCODES,
+        name: "send-passcodes",
         title: "Email temporary access codes",
         effect: "Operators do not see the code. It goes to a private address that the user confirmed after registering a strong method, or else to their Active Directory address if they cannot edit it. Users without such an address get no code, unless they are verified by a number.",
         prerequisites: &[Prerequisite::MailServer],
@@ -214,7 +246,7 @@ pub(super) const SAFEGUARDS: [Safeguard; 19] = [
         undo: SafeguardEdit::Realm(|general| general.factors.staff.max_token_days = None),
     },
     Safeguard {
-        name: CLEAR_LEAVERS,
+        name: "clear-leavers",
         title: "Remove leavers' methods",
         effect: "An account that has been disabled or deleted for 90 days loses its methods, private address and password hashes. If an account is no longer found, or unusually many are affected, you must first confirm the removal under Daily tasks.",
         prerequisites: &[],
@@ -229,7 +261,7 @@ pub(super) const SAFEGUARDS: [Safeguard; 19] = [
 pub(super) fn copy_values(name: &str, from: &Safeguards, to: &mut Safeguards) {
     match name {
         "guess-limits" => to.max_failures = from.max_failures,
-        "registration-deadline" => {
+        REGISTRATION_DEADLINE => {
             to.registration_days = from.registration_days;
             to.registration_until = from.registration_until;
         }

@@ -88,6 +88,18 @@ pub const LOCATION_SETTINGS: &[Setting] = &[
         SettingInput::OptionalNumber,
     ),
     setting(
+        "outside_private_address",
+        "A private address as the second method outside the company network",
+        "After a strong method, a code to the user's private address counts as the additional method. It never counts for a privileged user. It needs a mail server.",
+        SettingInput::Checkbox,
+    ),
+    setting(
+        "outside_change_needs_method",
+        "A strong method for password changes outside the company network",
+        "Users enter their password, and then pass one strong method.",
+        SettingInput::Checkbox,
+    ),
+    setting(
         "inside_only_tasks",
         "Workflows restricted to the company network",
         "",

@@ -7,8 +7,10 @@ use crate::methods::passcodes;
 use crate::notify::{self, EmailDraft};
 use crate::ports::Ports;
 use crate::profiles::profile_store;
+use crate::users::private_address::PrivateAddress;
 use crate::users::read_back;
 use passquorum_domain::authentication::email_code::SealedEmail;
+use passquorum_domain::authentication::grant::MethodId;
 use passquorum_domain::authentication::passcode::PasscodeText;
 use passquorum_domain::email::{EmailAddress, EmailParameter, EmailSettings, EmailTemplate};
 use passquorum_domain::ports::random_uuid;
@@ -21,10 +23,10 @@ pub(super) async fn find_address(ports: &Ports, user: &PersonStatus) -> Result<E
     email_settings(user)?;
     let user_ref = &user.record.user;
     let directory = ports.directories.open(user_ref.connection).await?;
-    if !user.disputed_profile().has_address
-        && let Some(profile) = profile_store::read(ports, &*directory, user_ref).await?.into_profile()
-        && profile.is_address_guarded
-        && let Some(address) = profile.private_address
+    let stored = profile_store::read(ports, &*directory, user_ref).await?;
+    if !ports.consensus.local_state().is_suspended(user.subject, &MethodId::PrivateAddress)
+        && let Some(PrivateAddress { address, is_guarded: true }) =
+            PrivateAddress::find(ports, user.subject, &stored)
     {
         return Ok(address);
     }

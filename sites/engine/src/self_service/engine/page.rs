@@ -117,6 +117,10 @@ impl Engine {
                 let context = RunContext::new(&self.0, &run_config, progress, visitor);
                 confirmation::add_account_state(&context, run_config.activities(), end).await;
                 confirmation::add_reset_ability(&context, run_config.activities(), end).await;
+                end.offers_registration = progress.kind == WorkflowKind::ManagePasswords
+                    && end.is_certain
+                    && context.is_in_browser()
+                    && context.should_register().await.unwrap_or(false);
                 if systems::add_results(&context, &state, consistency, end)? {
                     end.retry = Some(RetryForm {
                         form: systems::retry_form(&texts).into(),

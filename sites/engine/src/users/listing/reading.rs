@@ -141,6 +141,9 @@ impl AccountReader<'_> {
                 .as_ref()
                 .filter(|profile| profile.has_questions())
                 .map(|profile| profile.requirements),
+            is_address_guarded: profile
+                .as_ref()
+                .is_some_and(|registered| registered.profile.is_address_guarded),
             has_private_address: profile
                 .is_some_and(|registered| registered.profile.private_address.is_some()),
             member_of,

@@ -6,9 +6,9 @@ mod tactics;
 
 use super::configuration::{CUSTOM_REGISTRATION, CUSTOM_RESET, set_activities};
 use super::scenario::{CredentialHistory, METHODS, Person, Scenario, Tactic, asset_for};
-use super::testbed::{CredentialSecrets, Testbed, VICTIM, phone_number};
+use super::testbed::{CredentialSecrets, PRIVATE_ADDRESS, Testbed, VICTIM, phone_number};
 use crate::browser::{ANSWERS, Browser, Page, STEP, start};
-use crate::factors::{SITE, code, options, press, reset, shown};
+use crate::factors::{NEW_CODES, SITE, code, options, press, reset, shown};
 use crate::guards::{answers, by_questions};
 use crate::helpdesk_tasks::{act, find, hilda};
 use crate::identity::configure;
@@ -146,6 +146,10 @@ impl<'t> Attacker<'t> {
             "passcode" => self.passcode.is_some(),
             _ => self.stolen_methods.contains(&method) || self.registered_methods.contains(method),
         }
+    }
+
+    fn reads_private_mailbox(&self) -> bool {
+        [AttackAsset::Mailbox, AttackAsset::Device].iter().any(|asset| self.assets.contains(asset))
     }
 
     /// Tries all tasks until the target has a new password, or a round gains nothing.
@@ -288,14 +292,10 @@ impl<'t> Attacker<'t> {
             return self.testbed.add_phone(browser, OWN_NUMBER).await;
         }
         let page = press(browser, button).await;
-        Some(match method {
+        let next = match method {
             "app" => {
                 let key = self.secrets.app.insert(totp::TotpKey::parse(shown(&page)).unwrap());
                 browser.post(STEP, &[("code", &code(world, key, 0))]).await
-            }
-            "recovery-code" => {
-                self.secrets.codes = shown(&page).lines().map(str::to_owned).collect();
-                browser.post(STEP, &[]).await
             }
             "passkey" => {
                 let device = SoftwareAuthenticator { seed: [9; 32], origin: SITE.to_owned(), counter: 0 };
@@ -304,13 +304,18 @@ impl<'t> Attacker<'t> {
             }
             "email-code" => self.enter_email_code(browser, &[("address", OWN_ADDRESS)]).await?,
             _ => page,
-        })
+        };
+        if next.heading() != NEW_CODES {
+            return Some(next);
+        }
+        self.secrets.codes = shown(&next).lines().map(str::to_owned).collect();
+        Some(browser.post(STEP, &[]).await)
     }
 
     /// The next page, if the attacker passes the proof on this one.
     async fn prove(&mut self, browser: &mut Browser, page: &Page) -> Option<Page> {
         let method = requested_method(page);
-        if !self.holds(method) {
+        if !(self.holds(method) || (method == "email-code" && self.reads_private_mailbox())) {
             return None;
         }
         let services = &self.testbed.services;
@@ -372,7 +377,10 @@ impl<'t> Attacker<'t> {
         browser.post(STEP, request).await;
         let email = letters(world).into_iter().find(|email| {
             let to = email.to.as_str();
-            !before.contains(email) && (to == OWN_ADDRESS || stolen.as_deref() == Some(to))
+            !before.contains(email)
+                && (to == OWN_ADDRESS
+                    || stolen.as_deref() == Some(to)
+                    || (to == PRIVATE_ADDRESS && self.reads_private_mailbox()))
         })?;
         let code: String = email.text.chars().filter(char::is_ascii_digit).take(6).collect();
         Some(browser.post(STEP, &[("code", &code)]).await)

@@ -9,6 +9,7 @@ use crate::factors::{add_app, add_codes, add_passkey, between, overview, press};
 use crate::fakes::{FakeUser, SECOND, World};
 use crate::guards::set_steps;
 use crate::identity::{configure, connect};
+use crate::method_list::from_home::store_private_address;
 use crate::notify::enable_email;
 use crate::openid::issuer;
 use crate::services::{play, played};
@@ -34,6 +35,7 @@ use std::sync::Arc;
 
 /// The victim's account name, and their name at every outside service.
 pub(super) const VICTIM: &str = "alice";
+pub(super) const PRIVATE_ADDRESS: &str = "ann@home.example";
 const MANAGER: &str = "bob";
 
 pub(super) fn phone_number(person: Person) -> &'static str {
@@ -90,6 +92,9 @@ impl Testbed {
         let secrets = testbed.register_users(scenario).await;
         let world = &testbed.world;
         configure(world, |config| configuration::apply(scenario, config, world.clock.now()));
+        if scenario.credentials == CredentialHistory::Registered {
+            testbed.add_private_address().await;
+        }
         testbed.promote_victim(scenario.standing).await;
         world.clock.forward(Span::hours(1));
         (testbed, secrets)
@@ -195,6 +200,17 @@ impl Testbed {
             app: Some(add_app(&self.world, &mut browser, 0).await),
             codes: add_codes(&mut browser).await,
             passkey: Some(add_passkey(&mut browser, 1 + person as u8).await),
+        }
+    }
+
+    /// Only where the victim's policy takes it as the second method outside.
+    async fn add_private_address(&self) {
+        let ports = self.world.ports();
+        let config = ports.local_config().unwrap();
+        let victim = self.find(Person::Victim).await;
+        let policy = users::find_serving_policy(&config, &victim).await.unwrap();
+        if policy.is_some_and(|(policy, _)| config.takes_private_address(policy)) {
+            store_private_address(&self.world, VICTIM, PRIVATE_ADDRESS).await;
         }
     }
 

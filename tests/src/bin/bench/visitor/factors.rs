@@ -28,7 +28,9 @@ pub(crate) async fn register(visitor: &mut Visitor) -> Result<(), Failure> {
     let key = visitor.between("id=\"key\" dir=\"ltr\">", "<").ok_or("the page shows no key")?;
     let code = app_code(key)?;
     send(visitor, "code", &code).await?;
-    send(visitor, "add-recovery-codes", "on").await?;
+    if visitor.between("id=\"codes\"", ">").is_none() {
+        send(visitor, "add-recovery-codes", "on").await?;
+    }
     send(visitor, "kept", "on").await?;
     send(visitor, "add-passkey", "on").await?;
     let options = visitor.between("data-passkey=\"", "\"").ok_or("the page asks for no passkey")?;

@@ -18,7 +18,7 @@ use passquorum_domain::types::sealed::KeyPurpose;
 use passquorum_domain::types::time::{Span, Timestamp};
 use passquorum_factors::totp;
 use passquorum_raft::Cluster;
-use passquorum_sites_engine::methods::credentials;
+use passquorum_sites_engine::users::credential_content;
 use rand::rngs::SmallRng;
 use rand::seq::IndexedRandom as _;
 use rand::{RngExt as _, SeedableRng as _};
@@ -189,7 +189,7 @@ impl<'a> SampleHistory<'a> {
         secret: impl serde::Serialize,
     ) -> Result<(), CliError> {
         let id = CredentialId(random_uuid(&SystemEntropy));
-        let content = credentials::seal(self.keyring, subject, id, RECORD_DETAIL.to_owned(), secret)?;
+        let content = credential_content::seal(self.keyring, subject, id, RECORD_DETAIL.to_owned(), secret)?;
         let count = if kind == CredentialKind::RecoveryCodes { Credential::RECOVERY_CODE_COUNT } else { 0 };
         let codes = (0..count).map(|_| KeyedHash(self.rng.random())).collect();
         let credential = Credential {

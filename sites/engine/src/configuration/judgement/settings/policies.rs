@@ -171,6 +171,10 @@ declare! {
         registration_days: warn(limit_raised, LONGER_REGISTRATION);
         inside_only_tasks: counted, warn(loses, "More tasks are open outside the company network");
         outside_methods: counted, warn(lower, "Fewer methods are enough outside the company network");
+        outside_private_address:
+            counted, warn(turned_on, "A code to a private address counts outside the company network");
+        outside_change_needs_method:
+            counted, warn(turned_off, "The password alone changes a password from outside the company network");
         verify_by_number: warn(turned_off, "Operators can no longer verify a caller by a number");
         approvers:
             warn(|_, after: &BTreeSet<_>| after.is_empty(), "A caller without a method needs no approval"),

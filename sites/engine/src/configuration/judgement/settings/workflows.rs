@@ -94,6 +94,7 @@ declare! {
         privileged: counted, warn(unset, FEWER_METHODS), parts_of("privileged users");
         questions_fade: counted, warn(turned_off, FEWER_METHODS);
         questions_suffice: counted;
+        before_private_address: counted;
     }
     ProofRequirement {
         methods: warn(lower, FEWER_METHODS);
