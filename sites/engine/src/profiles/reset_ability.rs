@@ -160,7 +160,8 @@ impl ResetRules<'_> {
             needs_private_address: obstacle == Some(ResetObstacle::NoNotification)
                 && !facts.has_private_address
                 && !self.lacks_notice(true)
-                && self.code_addresses().iter().any(|to| *to != CodeAddress::Directory),
+                && (self.config.takes_private_address(self.policy)
+                    || self.code_addresses().iter().any(|to| *to != CodeAddress::Directory)),
             is_registered,
             has_other_methods,
             must_update: facts.has_outdated_answers

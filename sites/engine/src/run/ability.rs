@@ -2,8 +2,9 @@
 
 use super::RunContext;
 use crate::locale::MessageKey;
-use crate::profiles::reset_ability::{ResetAbility, ResetAccess};
+use crate::profiles::reset_ability::{MissingMethods, ResetAbility, ResetAccess};
 use crate::profiles::reset_obstacle::ResetObstacle;
+use passquorum_domain::policy::methods::ListedMethod;
 
 impl RunContext<'_> {
     /// None if it cannot be read. It is only advice, so the page then does without it.
@@ -20,7 +21,9 @@ impl RunContext<'_> {
 
 /// None if the policy has no reset.
 pub(crate) fn describe_ability(ability: &ResetAbility) -> Option<MessageKey> {
+    let lacks_factor = |missing: &MissingMethods| !missing.suitable.contains(&ListedMethod::EmailCode);
     match ability.obstacle {
+        _ if ability.needs_private_address && ability.inside.missing().is_some_and(lacks_factor) => {}
         _ if ability.needs_private_address => return Some(MessageKey("ability-needs-address")),
         Some(ResetObstacle::Disabled) => return Some(MessageKey("done-still-disabled")),
         Some(ResetObstacle::Expired) => return Some(MessageKey("done-still-expired")),

@@ -20,6 +20,7 @@ use passquorum_sites_engine::configuration::safeguards::{PlanContext, Safeguard,
 use passquorum_sites_engine::profiles::explanation::{self, PolicyExplanation};
 use passquorum_sites_engine::profiles::profile_store::{self, RegisteredProfile};
 use passquorum_sites_engine::profiles::user_count;
+use passquorum_sites_engine::profiles::user_methods::{self, CredentialSelection};
 use passquorum_sites_engine::users::{self, credential_content};
 
 const HOME: &str = "ann@home.example";
@@ -219,6 +220,39 @@ async fn the_address_is_never_a_first_method() {
         let page = enter_code(&world, &mut browser, ("send", "on")).await;
         assert_eq!((page.heading(), letters(&world).len()), (choice.heading(), 0));
     }
+}
+
+#[tokio::test]
+async fn a_user_without_a_mailbox_is_led_to_the_address_that_their_reset_needs() {
+    let world = recommended();
+    world.directory.edit("alice", |user| user.record.email = None);
+    let (mut browser, first) = overview(&world, "alice", PASSWORD).await;
+    assert!(first.html.contains("Register more methods first"), "{}", first.html);
+    let key = add_app(&world, &mut browser, 0).await;
+    assert!(browser.get(STEP).await.html.contains("Add a private email address first"));
+    add_address(&world, &mut browser).await;
+    choose(&mut by_app_and_address(&world, "forgot-password", &key).await.0, NEW).await;
+    assert_eq!(world.directory.user("alice").password, NEW);
+}
+
+#[tokio::test]
+async fn staff_are_not_advised_to_add_an_address() {
+    let world = recommended();
+    let (mut browser, _) = overview(&world, "root", "Rita-0ld-Secret").await;
+    add_passkey(&mut browser, 1).await;
+    assert!(!browser.get(STEP).await.html.contains("data-recommended"));
+}
+
+#[tokio::test]
+async fn the_removal_of_all_methods_takes_the_address_and_the_password_cannot_put_one_back() {
+    let world = recommended();
+    let mut browser = alice(&world).await;
+    add_app(&world, &mut browser, 0).await;
+    add_address(&world, &mut browser).await;
+    let name = LoginName::parse("alice").unwrap();
+    user_methods::remove(&world.ports(), &Actor::Realm, &name, CredentialSelection::All).await.unwrap();
+    add_address(&world, &mut alice(&world).await).await;
+    assert!(!has_address(&world));
 }
 
 #[tokio::test]

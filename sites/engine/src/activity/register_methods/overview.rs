@@ -28,6 +28,7 @@ pub(super) struct MethodOverview<'s> {
     address: Option<PrivateAddress>,
     /// Whether the address is offered as the second method outside.
     is_address_supplement: bool,
+    is_privileged: bool,
     accepted_passkeys: Option<StepField>,
     status: FactorStatus,
     may_have_lost_device: bool,
@@ -51,6 +52,7 @@ impl<'s> MethodOverview<'s> {
             has_answers: false,
             address: None,
             is_address_supplement: false,
+            is_privileged: false,
             accepted_passkeys: None,
             status: FactorStatus::NeverHad,
             may_have_lost_device: false,
@@ -86,6 +88,7 @@ impl<'s> MethodOverview<'s> {
             address: PrivateAddress::find(ports, context.subject(), &stored),
             is_address_supplement: settings.goal != RegistrationGoal::Count
                 && context.config().takes_private_address(context.policy()?),
+            is_privileged: context.standing().await?.is_privileged(),
             accepted_passkeys,
             status,
             may_have_lost_device,
@@ -148,7 +151,11 @@ impl<'s> MethodOverview<'s> {
         } else if self.has_enough() {
             useful.retain(|method| match method.credential_kind() {
                 Some(_) => self.credentials.is_empty(),
-                None => self.is_address_supplement && *method == RegistrableMethod::PrivateAddress,
+                None => {
+                    self.is_address_supplement
+                        && !self.is_privileged
+                        && *method == RegistrableMethod::PrivateAddress
+                }
             });
         }
         useful
