@@ -250,6 +250,9 @@ pub const ROUTES: &[StaffRoute] = &[
     StaffRoute::get(safeguards::PAGE_PATH, || routing::get(safeguards::show_list))
         .require_permission(Permission::ViewSettings)
         .require_fresh_proof(),
+    StaffRoute::get("/admin/safeguards/switch/{name}", || routing::get(safeguards::show_switched))
+        .require_permission(Permission::ViewSettings)
+        .require_fresh_proof(),
     StaffRoute::post(safeguards::PAGE_PATH, || routing::post(safeguards::submit_form))
         .require_permission(Permission::Administer),
     StaffRoute::get("/admin/safeguards/{id}", || routing::get(safeguards::policy_values::show_form))

@@ -9,15 +9,15 @@ use crate::extract::CsrfCheckedForm;
 use crate::page_error::PageError;
 use crate::view::{PageLayout, render_with_status};
 use askama::Template;
-use axum::extract::RawQuery;
+use axum::extract::Path;
 use axum::response::Response;
 use http::StatusCode;
 use passquorum_domain::config::RealmConfig;
 use passquorum_sites_engine::configuration::lost_resets::LostResets;
 use passquorum_sites_engine::configuration::safeguards::{
-    CHANGE_NOTE, PlanContext, Safeguard, SafeguardPlan, SafeguardStatus, administrator,
+    CHANGE_NEEDS_METHOD, CHANGE_NOTE, PASSWORD_TASKS_INSIDE, PlanContext, Safeguard, SafeguardPlan,
+    SafeguardStatus, administrator,
 };
-use passquorum_sites_engine::visitor::FormData;
 
 pub(super) const PAGE_PATH: &str = "/admin/safeguards";
 const EMPTY_MESSAGE: &str = "Nothing was saved, because no safeguard would change.";
@@ -101,20 +101,22 @@ fn render_page(
     )
 }
 
-/// The dashboard's advice moves switches by the query, as a form does.
-pub(super) async fn show_list(
+pub(super) async fn show_list(context: AdminContext) -> Result<Response, PageError> {
+    let config = context.config().await?;
+    render_page(&context, &config, None, StatusCode::OK, PageNotice::after_save(context.saved_revision))
+}
+
+/// The list with this safeguard's switch moved, as the dashboard advises.
+pub(super) async fn show_switched(
     context: AdminContext,
-    RawQuery(query): RawQuery,
+    Path(name): Path<String>,
 ) -> Result<Response, PageError> {
     let config = context.config().await?;
-    let fields = FormReader::new(FormData::parse(query.unwrap_or_default().as_bytes()).unwrap_or_default());
-    render_page(
-        &context,
-        &config,
-        Some(&fields),
-        StatusCode::OK,
-        PageNotice::after_save(context.saved_revision),
-    )
+    let is_on = Safeguard::find(&name).is_some_and(|safeguard| safeguard.is_on(&config));
+    let successor = (name == PASSWORD_TASKS_INSIDE).then(|| CHANGE_NEEDS_METHOD.to_owned());
+    let fields = successor.into_iter().chain([if is_on { format!("was.{name}") } else { name }]);
+    let fields = FormReader::new(fields.map(|field| (field, "on".to_owned())).collect::<Vec<_>>().into());
+    render_page(&context, &config, Some(&fields), StatusCode::OK, PageNotice::Unsaved)
 }
 
 /// Says why a switch that was moved has no effect.

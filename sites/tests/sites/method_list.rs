@@ -91,6 +91,9 @@ async fn choose(browser: &mut Browser, new: &str) -> Page {
 async fn a_user_of_the_standard_preset_registers_and_resets_and_never_reads_of_questions() {
     let world = world(PolicyPreset::Standard);
     enable_email(&world, NoticeRecipients::default());
+    crate::identity::configure(&world, |config| {
+        config.general.organisation = "Example Works Europe Ltd".into()
+    });
     let (mut browser, registration) = overview(&world, "alice", "Alice-0ld-Secret").await;
     let too_early = browser.post(STEP, &[]).await;
     assert!(too_early.html.contains(ADD_MORE), "{}", too_early.html);
@@ -101,8 +104,14 @@ async fn a_user_of_the_standard_preset_registers_and_resets_and_never_reads_of_q
     let (mut browser, choice) = forgot(&world, "alice").await;
     let rules = by(&mut browser, APP, &[("code", &code(&world, &key, 0))]).await;
     assert_eq!(rules.heading(), NEW_PASSWORD);
-    for common in ["Password123!", "Example2027!!", "ExampleWorks2027", "Example Works 1!", "WORKS-2027-0815"]
-    {
+    for common in [
+        "Password123!",
+        "Example2027!!",
+        "ExampleWorks2027",
+        "Example Works 1!",
+        "Works-Europe-2027",
+        "WORKS-2027-0815",
+    ] {
         assert!(choose(&mut browser, common).await.html.contains("too common"), "{common}");
     }
     assert!(choose(&mut browser, "Tide-lamp-7").await.html.contains("12 characters"));

@@ -43,6 +43,7 @@ pub(crate) fn concrete(path: &str) -> String {
         .replace("{workflow}", &Uuid::nil().to_string())
         .replace("{template}", "test")
         .replace("{language}", "en")
+        .replace("{name}", "second-person")
         .replace("{key}", "save")
         .replace("{picture}", "diagram-concepts.svg")
 }

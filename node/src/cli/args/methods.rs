@@ -62,7 +62,7 @@ pub struct RemoveMethodsArgs {
     /// The id of the method, as `methods list` shows it.
     #[arg(required_unless_present = "all", conflicts_with = "all")]
     pub id: Option<Uuid>,
-    /// Remove all of the user's methods. Security questions and the private email address stay, unless they are suspended.
+    /// Remove all of the user's methods. What their profile holds, such as security questions, stays unless it is suspended.
     #[arg(long)]
     pub all: bool,
 }

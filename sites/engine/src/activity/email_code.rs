@@ -2,7 +2,7 @@
 //! private one. It works once, and only in the run that requested it.
 //!
 //! Users without such an address and unknown names get the same page, and their code is generated but not sent. The
-//! page shows the directory's address masked. It shows nothing of a private one, since that would reveal who has one.
+//! page shows the directory's address masked. It shows a private one only after a proof, since that would reveal who has one.
 //! This module sends and checks every emailed code, so the limits per user and per source hold across all purposes and
 //! addresses.
 
@@ -194,6 +194,11 @@ impl CodePurpose<'_> {
 
 /// The masked address, or a description of it.
 pub(super) async fn describe_address(context: &RunContext<'_>, to: CodeAddress) -> Result<Message, AppError> {
+    if !context.is_anonymous()
+        && let (Some(private), _) = find_private_address(context, to).await?
+    {
+        return Ok(private.masked().into());
+    }
     Ok(match (private_address_label(to), context.language()) {
         (Some(label), Some(language)) => label.localize(&context.app.texts_in(Some(language))),
         (Some(label), None) => label,
@@ -307,7 +312,10 @@ pub(super) async fn send_code(
                 servers,
                 recipient,
                 purpose.template(),
-                context.task_name(language),
+                &context
+                    .app
+                    .texts_in(language.or(Some(&servers.language)))
+                    .translate_default(context.task_name(language)),
                 &code,
             )?)
         }

@@ -6,7 +6,7 @@ pub mod administrator;
 mod list;
 
 pub(super) use list::always_needs_approval;
-pub use list::{PASSWORD_TASKS_INSIDE, REGISTRATION_DEADLINE};
+pub use list::{CHANGE_NEEDS_METHOD, PASSWORD_TASKS_INSIDE, REGISTRATION_DEADLINE};
 
 use crate::ports::Ports;
 use passquorum_domain::config::factors::StaffRole;

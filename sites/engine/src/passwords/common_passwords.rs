@@ -11,7 +11,7 @@ use zeroize::Zeroizing;
 static COMMON_PASSWORDS: LazyLock<HashSet<&'static str>> =
     LazyLock::new(|| include_str!("../../../static/zxcvbn-ts/passwords.txt").lines().collect());
 
-/// The names that a stranger would try first: the organisation's, whole and word by word, and those of its domains.
+/// The names that a stranger would try first: any words that follow each other in the name of the organisation or of a domain.
 pub(super) fn local_names(config: &RealmConfig) -> Vec<String> {
     let domains = config
         .connections
@@ -21,7 +21,7 @@ pub(super) fn local_names(config: &RealmConfig) -> Vec<String> {
     for name in domains.flatten().chain([config.general.organisation.clone()]) {
         let name = fold_accents(&name);
         let words: Vec<_> = name.split(|c: char| !c.is_alphanumeric()).collect();
-        names.extend(words.iter().map(|word| (*word).to_owned()).chain([words.concat(), name.clone()]));
+        names.extend((1..=words.len()).flat_map(|count| words.windows(count)).map(<[_]>::concat));
     }
     names.retain(|name| !name.is_empty());
     names
@@ -40,7 +40,12 @@ pub fn is_listed(text: &str, local_names: &[String]) -> bool {
         0 => text.len().div_ceil(2),
         stem_len => stem_len,
     };
-    (min_len..=text.len())
-        .filter_map(|end| text.get(..end))
-        .any(|prefix| COMMON_PASSWORDS.contains(prefix) || local_names.iter().any(|name| name == prefix))
+    (min_len..=text.len()).filter_map(|end| text.get(..end)).any(|prefix| {
+        COMMON_PASSWORDS.contains(prefix) || local_names.iter().any(|name| spells(prefix, name))
+    })
+}
+
+/// Whether the text is this name, however its words are joined.
+fn spells(text: &str, name: &str) -> bool {
+    text.chars().filter(|c| c.is_alphanumeric()).eq(name.chars())
 }

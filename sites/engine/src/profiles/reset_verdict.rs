@@ -215,12 +215,16 @@ fn append_missing(
     key.with("verdict", verdict).with("count", missing.count).with("methods", list)
 }
 
-/// The methods that are enough alone inside, but not outside.
+/// The methods that are enough alone inside but not outside, and the private address if it can follow them.
 fn find_enough_only_inside(
     rules: &ResetRules<'_>,
     facts: &mut ResetFacts<'_>,
     methods: &[ListedMethod],
 ) -> Vec<ListedMethod> {
+    let is_supplement = facts.is_address_second_method
+        && matches!(rules.access(Location::Outside, facts), ResetAccess::Ready(usable) if usable.contains(&ListedMethod::EmailCode));
+    let supplement = is_supplement.then_some(ListedMethod::EmailCode);
+    facts.blocked.extend(supplement.clone());
     let blocked_count = facts.blocked.len();
     let mut found = Vec::new();
     for method in methods {
@@ -232,6 +236,7 @@ fn find_enough_only_inside(
         }
         facts.blocked.truncate(blocked_count);
     }
+    found.extend(supplement.filter(|_| !found.is_empty()));
     found
 }
 

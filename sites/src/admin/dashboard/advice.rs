@@ -81,7 +81,7 @@ pub(super) fn collect(
         add(
             "Users cannot change an expiring password from home, and may call the helpdesk.".to_owned(),
             "Allow it with a strong method",
-            "/admin/safeguards?was.password-tasks-inside=on&change-needs-method=on#change-needs-method",
+            "/admin/safeguards/switch/password-tasks-inside#change-needs-method",
         );
     }
     let managers_approve =
@@ -90,12 +90,12 @@ pub(super) fn collect(
         (true, false) => add(
             "Users who miss the registration deadline have to call the helpdesk.".to_owned(),
             "Remove the deadline",
-            "/admin/safeguards?was.registration-deadline=on#registration-deadline",
+            "/admin/safeguards/switch/registration-deadline#registration-deadline",
         ),
         (false, true) => add(
             "Managers approve callers, and the stolen password of a manager who never registered can still register.".to_owned(),
             "Set a registration deadline",
-            "/admin/safeguards?registration-deadline=on#registration-deadline",
+            "/admin/safeguards/switch/registration-deadline#registration-deadline",
         ),
         _ => {}
     }

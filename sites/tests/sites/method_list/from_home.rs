@@ -191,6 +191,12 @@ async fn the_address_counts_only_as_the_added_method_of_an_ordinary_user_and_the
             matches!(explained, PolicyExplanation::One { verdict, .. } if verdict.can_reset_outside == counts),
             "{case}"
         );
+        let page = find(&mut hilda(&world).await, "alice").await.html;
+        assert_eq!(
+            page.contains("in combination: Authenticator app, Private email address"),
+            counts,
+            "{case}: {page}"
+        );
         let (census, _) = user_count::take_census(&world.ports(), &config(&world)).await.unwrap();
         let anywhere: u64 = census.policies.iter().map(|policy| policy.can_reset - policy.inside_only).sum();
         assert_eq!(anywhere, u64::from(counts || address == NowAnAlias), "a listing has no aliases: {case}");
@@ -291,7 +297,9 @@ async fn a_first_app_brings_recovery_codes_and_then_the_offer_of_an_address() {
 
     let overview = browser.post(STEP, &[]).await;
     assert!(between(&overview, "data-recommended", "</button>").contains("add-private-address"));
-    assert!(!add_address(&world, &mut browser).await.html.contains("data-recommended"));
+    assert!(!overview.html.contains("You have enough"));
+    let complete = add_address(&world, &mut browser).await.html;
+    assert!(complete.contains("You have enough") && !complete.contains("data-recommended"));
     let device = passquorum_factors::passkey::SoftwareAuthenticator {
         seed: [1; 32],
         origin: crate::factors::SITE.into(),
@@ -431,9 +439,8 @@ async fn only_the_review_of_the_dashboards_advice_lifts_a_stored_restriction() {
     world.consensus.configure(ConfigChange::Replace(Box::new(earlier)));
     let mut root = administrator(&world).await;
     for name in ["password-tasks-inside", "registration-deadline"] {
-        let dashboard = root.get("/admin/").await;
-        let query = between(&dashboard, &format!("/admin/safeguards?was.{name}"), "\"").replace("&#38;", "&");
-        let path = format!("/admin/safeguards?was.{name}{}", query.split_once('#').unwrap().0);
+        let path = format!("/admin/safeguards/switch/{name}");
+        assert!(root.get("/admin/").await.html.contains(&path));
         let fields = fields_of(&root.get(&path).await);
         let before = policy(&world);
         let pairs: Vec<_> = fields.iter().map(|(name, value)| (name.as_str(), value.as_str())).collect();
@@ -442,7 +449,7 @@ async fn only_the_review_of_the_dashboards_advice_lifts_a_stored_restriction() {
         send(&mut root, "/admin/safeguards", &fields).await;
     }
     assert_eq!(policy(&world).safeguards, expected);
-    assert!(!root.get("/admin/").await.html.contains("/admin/safeguards?"));
+    assert!(!root.get("/admin/").await.html.contains("/admin/safeguards/switch"));
     edit_policy(&world, |policy| policy.safeguards.approvers = [ApproverKind::Manager].into());
-    assert!(root.get("/admin/").await.html.contains("/admin/safeguards?registration-deadline=on"));
+    assert!(root.get("/admin/").await.html.contains("/admin/safeguards/switch/registration-deadline"));
 }

@@ -221,10 +221,11 @@ impl<'s> MethodOverview<'s> {
             ability = ability.filter(|key| key.0 != "ability-ready");
             form.text.push(Paragraph::with_emphasis(String::new(), texts.text("methods-replace-lost")));
         }
-        if let Some(MessageKey(key)) = ability {
+        let useful = self.useful_methods(factors);
+        // "Enough methods" would speak against the recommendation below it.
+        if let Some(MessageKey(key)) = ability.filter(|key| key.0 != "ability-ready" || useful.is_empty()) {
             form.text.push(Paragraph::with_emphasis(String::new(), texts.text(key)));
         }
-        let useful = self.useful_methods(factors);
         if confirm_factors.is_none() && self.status == FactorStatus::Lost {
             form.text.push(texts.text("methods-none-left").into());
         }

@@ -17,7 +17,7 @@ use passquorum_domain::types::time::Span;
 
 pub const REGISTRATION_DEADLINE: &str = "registration-deadline";
 pub const PASSWORD_TASKS_INSIDE: &str = "password-tasks-inside";
-const CHANGE_NEEDS_METHOD: &str = "change-needs-method";
+pub const CHANGE_NEEDS_METHOD: &str = "change-needs-method";
 /// A deadline bars late users, emailed passcodes do not reach those without a suitable address, and a removal is final.
 pub(super) const BY_CHOICE: [&str; 4] =
     [REGISTRATION_DEADLINE, PASSWORD_TASKS_INSIDE, "send-passcodes", "clear-leavers"];
