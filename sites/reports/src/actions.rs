@@ -1,6 +1,7 @@
 //! Reports with one row for each thing that happened, latest first.
 
 use crate::action_filter::ActionFilter;
+use crate::daily::ResetCount;
 use crate::scan::{scan_all, scan_completed};
 use crate::table::{ReportCell, ReportData};
 use crate::user_list::UserList;
@@ -53,20 +54,18 @@ pub(crate) async fn summarize_resets(
     history: &dyn History,
     users: &UserList<'_>,
 ) -> Result<String, HistoryError> {
-    let mut by_users = 0_u64;
-    let mut by_helpdesk = 0_u64;
+    let mut count = ResetCount::default();
     let visit = |entry: &HistoryEntry| {
-        if entry.outcome == EventOutcome::Success
-            && users.selected_subject(entry).is_some()
-            && users.query.words.matches(entry.note.as_deref())
-        {
-            by_users += u64::from(matches!(entry.actor, Actor::User(_)));
-            by_helpdesk += u64::from(matches!(entry.actor, Actor::Helpdesk(_)));
+        if users.selected_subject(entry).is_some() && users.query.words.matches(entry.note.as_deref()) {
+            count.add(entry);
         }
         ControlFlow::Continue(())
     };
     scan_all(history, &users.history_filter(ActionFilter::RESET.events), visit).await?;
-    Ok(format!("Successful resets: {by_users} by users themselves, {by_helpdesk} by the helpdesk."))
+    Ok(format!(
+        "Successful resets: {} by users alone, {} with the helpdesk.",
+        count.alone, count.with_helpdesk
+    ))
 }
 
 /// Every record, also those about no user. The hashes let a reader check a file against the chain.

@@ -18,12 +18,34 @@ const COUNTED_EVENTS: [&str; 7] = [
     "mail.send",
 ];
 
+/// Successful resets, by whether they needed an operator. A first password by link is no forgotten one, and counts as neither.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+pub struct ResetCount {
+    pub alone: u64,
+    pub with_helpdesk: u64,
+}
+
+impl ResetCount {
+    pub(crate) fn add(&mut self, entry: &HistoryEntry) {
+        let has_proof = |proof| entry.text.ends_with(proof);
+        if entry.event != "password.reset" || entry.outcome != Success || has_proof(HistoryEntry::LINK_PROOF)
+        {
+            return;
+        }
+        let needed_operator = has_proof(HistoryEntry::PASSCODE_PROOF) || has_proof(HistoryEntry::CALL_PROOF);
+        if needed_operator || !matches!(entry.actor, Actor::User(_)) {
+            self.with_helpdesk += 1;
+        } else {
+            self.alone += 1;
+        }
+    }
+}
+
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct DayCount {
     /// Passwords that were reset or changed.
     pub passwords: u64,
-    /// Whether a user reset their own password.
-    pub has_user_reset: bool,
+    pub resets: ResetCount,
     pub unlocks: u64,
     /// Wrong attempts, and changes that the directory refused or did not confirm.
     pub failures: u64,
@@ -35,8 +57,7 @@ impl DayCount {
         match (entry.event.as_str(), entry.outcome) {
             ("password.reset" | "password.change", Success) => {
                 self.passwords += 1;
-                self.has_user_reset |=
-                    entry.event == "password.reset" && matches!(entry.actor, Actor::User(_));
+                self.resets.add(entry);
             }
             // A bulk task would dwarf what users and operators do.
             _ if matches!(entry.actor, Actor::Administrator(_)) => {}

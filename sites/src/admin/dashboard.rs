@@ -75,6 +75,15 @@ impl UsageStats {
         self.charts.iter().all(|chart| chart.total() == 0)
     }
 
+    fn reset_count(&self) -> u64 {
+        self.days.values().map(|day| day.resets.alone + day.resets.with_helpdesk).sum()
+    }
+
+    fn resets_alone(&self) -> UserShare {
+        let alone = self.days.values().map(|day| day.resets.alone).sum();
+        UserShare::new("Without the helpdesk", alone, self.reset_count())
+    }
+
     fn password_count(&self) -> u64 {
         self.days.values().map(|day| day.passwords).sum()
     }
@@ -122,8 +131,7 @@ pub(super) async fn show_dashboard(context: AdminContext) -> Result<Response, Pa
         });
     }
     let checklist = stats.as_ref().filter(|_| context.rights.is_full()).map(|stats| {
-        let has_user_reset =
-            stats.usage.as_ref().is_ok_and(|usage| usage.days.values().any(|day| day.has_user_reset));
+        let has_user_reset = stats.usage.as_ref().is_ok_and(|usage| usage.resets_alone().users > 0);
         let is_rolled_out = stats.users.as_ref().is_some_and(|users| users.registered.percent > 50);
         RolloutChecklist::new(&context.app, &state, config, has_user_reset, is_rolled_out)
     });

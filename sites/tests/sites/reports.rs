@@ -49,10 +49,16 @@ async fn totals_count_the_successful_resets_of_all_pages() {
     let operator = world.vault.keyed_hash(KeyPurpose::Subject, &[2; 16]).unwrap();
     let mut entries = vec![own.clone(); 201];
     entries.push(HistoryEntry { outcome: EventOutcome::Failure, ..own.clone() });
+    for proof in ["app", "passcode", "app and passcode", "first-password link"] {
+        entries.push(HistoryEntry { text: format!("{}; verified by {proof}", own.text), ..own.clone() });
+    }
     entries.push(HistoryEntry { actor: Actor::Helpdesk(operator), ..own });
     *world.history.older.lock().unwrap() = entries;
-    let html = administrator(&world).await.get(&format!("{SHOW}?report=resets")).await.html;
-    assert!(html.contains("resets: 201 by users themselves, 1 by the helpdesk."), "{html}");
+    let mut root = administrator(&world).await;
+    let html = root.get(&format!("{SHOW}?report=resets")).await.html;
+    assert!(html.contains("resets: 202 by users alone, 3 with the helpdesk."), "{html}");
+    let html = root.get("/admin/").await.html;
+    assert!(html.contains(">98%</strong> 202 of 205 resets"), "{html}");
 }
 
 #[tokio::test]
@@ -108,7 +114,7 @@ pub(crate) fn reset_at(world: &World, at: Timestamp, note: &str) -> HistoryEntry
 }
 
 /// The cells of a report's rows.
-fn rows(page: &Page) -> Vec<Vec<String>> {
+pub(crate) fn rows(page: &Page) -> Vec<Vec<String>> {
     assert_eq!(page.status, StatusCode::OK, "{}", page.html);
     let cell = |rest: &str| rest.split_once('>').unwrap().1.split("</td>").next().unwrap().to_owned();
     let cells = |row: &str| row.replace("<wbr>", "").split("<td").skip(1).map(cell).collect::<Vec<_>>();

@@ -28,6 +28,11 @@ pub struct HistoryEntry {
 }
 
 impl HistoryEntry {
+    /// The proofs that are no method of the user. The text of a reset ends with such a proof, if it had one.
+    pub const PASSCODE_PROOF: &str = "passcode";
+    pub const CALL_PROOF: &str = "call to the helpdesk";
+    pub const LINK_PROOF: &str = "first-password link";
+
     /// Whether the actor is the user's manager, who has decided a request for approval.
     #[must_use]
     pub fn is_by_manager(&self) -> bool {

@@ -1,6 +1,6 @@
 //! Makes one change in the directory, or runs one command, under a ticket: commit the intent, do the work, commit the outcome.
 
-use super::progress::TicketPurpose;
+use super::progress::{ConsentPurpose, TicketPurpose};
 use super::{RunContext, StepResult};
 use crate::audit::note::{describe_methods, seal_with_facts};
 use crate::error::AppError;
@@ -16,6 +16,7 @@ use passquorum_domain::authentication::grant::MethodId;
 use passquorum_domain::authentication::session::SessionId;
 use passquorum_domain::directory::UserRef;
 use passquorum_domain::email::EmailAddress;
+use passquorum_domain::ports::history::HistoryEntry;
 use passquorum_domain::ports::{DirectoryError, ExtensionError, RetrySafety, random_uuid};
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::Action;
@@ -204,8 +205,13 @@ async fn change_for_run(
         // After a space, so that a receiver that takes the word after "from" still gets the address.
         TicketKind::Reset => {
             let note = format!("{} in {}", context.audit_note(), context.task_name(None));
-            let grant = if context.progress.link.is_some() { "first-password link" } else { "passcode" };
-            (note, describe_methods(&context.progress.methods, context.has_passcode().then_some(grant)))
+            let grant = match (context.has_passcode(), &context.progress.link) {
+                (true, Some(_)) => Some(HistoryEntry::LINK_PROOF),
+                (true, None) => Some(HistoryEntry::PASSCODE_PROOF),
+                (false, _) => (context.progress.consent == Some(ConsentPurpose::Call))
+                    .then_some(HistoryEntry::CALL_PROOF),
+            };
+            (note, describe_methods(&context.progress.methods, grant))
         }
         _ => (context.audit_note(), None),
     };

@@ -102,6 +102,9 @@ async fn only_the_confirming_browser_sets_the_password() {
     let page = caller.post(STEP, &NEW_PASSWORD).await;
     assert_eq!(world.directory.user("alice").password, PASSWORD, "{}", page.html);
     assert_eq!(act(&mut operator, "/helpdesk/reset", &alice, &[]).await.status, StatusCode::FORBIDDEN);
+    let report =
+        crate::staff::administrator(&world).await.get("/admin/reports/show?report=resets").await.html;
+    assert!(report.contains("0 by users alone, 1 with the helpdesk"), "{report}");
 }
 
 #[tokio::test]
