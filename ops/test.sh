@@ -242,7 +242,7 @@ suite_rig() { run_tests --test rig --; }
 suite_laptop() { run_tests --test laptop --; }
 suite_window() { run_tests --test window --; }
 suite_full-size() { PASSQUORUM_FULL_SIZE=yes PROPTEST_CASES=256 run_tests --; }
-suite_year() { PASSQUORUM_EMPLOYEES=200 run_tests --test sites -- --show-output company_year::; }
+suite_year() { PASSQUORUM_FULL_YEAR=clients PASSQUORUM_EMPLOYEES=200 run_tests --test sites -- --show-output company_year::; }
 suite_features() { await features || failed+=("$current"); }
 suite_seeds() { await seeds || failed+=("$current"); }
 

@@ -6,6 +6,7 @@ mod calendar;
 mod company;
 mod employee;
 mod mail_server;
+mod reluctant;
 mod turnover;
 mod verdicts;
 mod visit;
@@ -13,6 +14,7 @@ mod visit;
 use calendar::{Event, Random};
 use company::Company;
 use employee::{Employee, RegistrationPlan};
+use mail_server::{asks_for_passcode, is_invitation};
 use passquorum_domain::policy::safeguards::Location;
 use visit::{Refusal, Task};
 
@@ -20,32 +22,13 @@ const DAYS: u64 = 365;
 /// How long a need may last without an invitation. A new need can take two daily runs to be found.
 const INVITATION_DAYS: u64 = 3;
 
-#[derive(Default)]
-struct ResetShare {
-    forgotten: usize,
-    without_helpdesk: usize,
-}
-
-impl ResetShare {
-    fn record(&mut self, is_reset: bool) {
-        self.forgotten += 1;
-        self.without_helpdesk += usize::from(is_reset);
-    }
-
-    fn describe(&self) -> String {
-        let percent = 100 * self.without_helpdesk / self.forgotten.max(1);
-        format!("{} of {} ({percent}%)", self.without_helpdesk, self.forgotten)
-    }
-}
-
 struct Year {
     company: Company,
     employees: Vec<Employee>,
     day: u64,
     violations: Vec<String>,
-    overall: ResetShare,
-    with_methods: ResetShare,
-    office_trips: usize,
+    forgotten: usize,
+    forgotten_with_methods: usize,
 }
 
 impl Year {
@@ -55,9 +38,8 @@ impl Year {
             employees,
             day: 0,
             violations: Vec::new(),
-            overall: ResetShare::default(),
-            with_methods: ResetShare::default(),
-            office_trips: 0,
+            forgotten: 0,
+            forgotten_with_methods: 0,
         }
     }
 
@@ -103,16 +85,13 @@ impl Year {
             && result.as_ref().is_err_and(Refusal::names_office)
         {
             result = self.visit(number, Task::Reset, Location::Inside).await;
-            self.office_trips += usize::from(result.is_ok());
         }
         let employee = &self.employees[number];
         let has_methods = employee.has_registered() && !employee.is_phone_lost;
         let has_new_need = employee.uninvited_since.is_some()
             || employee.closed_locations(self.company.offers_email_codes) > employee.known_closed_locations;
-        self.overall.record(result.is_ok());
-        if has_methods {
-            self.with_methods.record(result.is_ok());
-        }
+        self.forgotten += 1;
+        self.forgotten_with_methods += usize::from(has_methods);
         let Err(refusal) = result else { return };
         if has_methods && !has_new_need {
             self.report(number, &format!("followed all advice, but cannot reset: {refusal}"));
@@ -153,11 +132,10 @@ impl Year {
             employee.update_need(self.day, self.company.offers_email_codes);
         }
         for email in self.company.mail.delivered.drain(..) {
-            let needs_passcode = email.text.contains("choose \"I have a temporary access code\"");
-            if (needs_passcode || email.text.contains("choose \"Set up password recovery\""))
+            if is_invitation(&email)
                 && let Some(reader) = self.employees.iter_mut().find(|employee| employee.receives(&email))
             {
-                reader.invite(self.day, needs_passcode);
+                reader.invite(self.day, asks_for_passcode(&email));
             }
         }
     }
@@ -225,12 +203,6 @@ async fn every_employee_who_follows_the_advice_can_reset() {
     );
     eprintln!("{}", year.violations.join("\n"));
     eprintln!("{size} employees, seed {seed}: {} violations", year.violations.len());
-    eprintln!("reset without the helpdesk: {}", year.overall.describe());
-    eprintln!("of users who still have their methods: {}", year.with_methods.describe());
-    eprintln!(
-        "reset only back in the office: {}; codes by email: {}",
-        year.office_trips, mail.received_codes
-    );
     assert!(year.violations.is_empty(), "the first violation: {}", year.violations[0]);
-    assert!(year.with_methods.forgotten > 0 && mail.received_codes > 0, "too little happened in this year");
+    assert!(year.forgotten_with_methods > 0 && mail.received_codes > 0, "too little happened in this year");
 }

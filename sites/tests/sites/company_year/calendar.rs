@@ -29,12 +29,16 @@ pub(super) enum Event {
 pub(super) struct Random(pub(super) u64);
 
 impl Random {
-    fn below(&mut self, limit: u64) -> u64 {
+    pub(super) fn below(&mut self, limit: u64) -> u64 {
         self.0 = self.0.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
         (self.0 >> 33) % limit
     }
 
-    fn day_after(&mut self, day: u64) -> u64 {
+    pub(super) fn chance(&mut self, percent: u64) -> bool {
+        self.below(100) < percent
+    }
+
+    pub(super) fn day_after(&mut self, day: u64) -> u64 {
         day + 1 + self.below(DAYS - day - 1)
     }
 }

@@ -8,20 +8,24 @@ use crate::factors::between;
 use crate::fakes::{self, World};
 use crate::helpdesk_tasks::{act, find, named};
 use crate::notify::enable_email;
+use crate::services;
 use crate::setup::{admitted, fill};
 use crate::staff::sign_in;
 use axum::{Extension, Router};
 use passquorum_domain::config::{ConfigChange, RealmConfig};
 use passquorum_domain::directory::{DistinguishedName, ObjectGuid};
 use passquorum_domain::email::NoticeRecipients;
+use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::enforcement::ReminderRule;
 use passquorum_domain::policy::methods::ListedMethod;
 use passquorum_domain::policy::safeguards::Location;
-use passquorum_domain::policy::workflow::ProofRequirement;
+use passquorum_domain::policy::workflow::{Factor, ProofRequirement};
 use passquorum_domain::ports::{Clock as _, Leadership};
+use passquorum_domain::projections::points::desired_points;
 use passquorum_domain::types::ids::{PolicyId, WorkflowId};
 use passquorum_domain::types::time::{Span, Timestamp};
 use passquorum_sites::{DailyTasks, PeerAddress};
+use passquorum_sites_engine::configuration::safeguards::{PlanContext, Safeguard, SafeguardPlan};
 use passquorum_sites_engine::configuration::setup::SETUP_PATH;
 use passquorum_sites_engine::configuration::tracking;
 use std::collections::BTreeMap;
@@ -30,6 +34,8 @@ use uuid::Uuid;
 
 const STAFF: &str = "CN=Staff,DC=example,DC=com";
 const FINANCE: &str = "CN=Finance,DC=example,DC=com";
+const NO_MAILBOX: &str = "CN=No Mailbox,DC=example,DC=com";
+const TOKEN_HOLDERS: &str = "CN=Token Holders,DC=example,DC=com";
 const OFFICE: [u8; 4] = [10, 1, 2, 3];
 const HOME: [u8; 4] = [203, 0, 113, 9];
 const MAX_TASK_STEPS: usize = 100;
@@ -38,6 +44,8 @@ pub(super) struct Company {
     pub(super) world: World,
     pub(super) mail: MailServer,
     pub(super) offers_email_codes: bool,
+    /// The path that clients open.
+    pub(super) published_path: String,
     first_day: Timestamp,
     office: Router,
     home: Router,
@@ -53,7 +61,7 @@ fn dn(text: &str) -> DistinguishedName {
     DistinguishedName::parse(text).unwrap()
 }
 
-fn strip_tags(html: &str) -> String {
+pub(super) fn strip_tags(html: &str) -> String {
     let texts = html.split('<').map(|part| part.split_once('>').map_or(part, |(_, text)| text));
     texts.flat_map(str::split_whitespace).collect::<Vec<_>>().join(" ")
 }
@@ -68,6 +76,13 @@ pub(super) fn configure(world: &World, change: impl FnOnce(&mut RealmConfig)) {
     let mut config = RealmConfig::clone(world.consensus.state().config().unwrap());
     change(&mut config);
     world.consensus.configure(ConfigChange::Replace(Box::new(config)));
+}
+
+fn copy_policy(original: &ManagementPolicy, name: &str, group: &str) -> ManagementPolicy {
+    let mut policy = ManagementPolicy { id: PolicyId(Uuid::new_v4()), name: name.into(), ..original.clone() };
+    policy.scope[0].allowed_groups = vec![dn(group)];
+    policy.workflows.iter_mut().for_each(|workflow| workflow.id = WorkflowId(Uuid::new_v4()));
+    policy
 }
 
 /// Accepts the set-up's defaults, and adds networks, a helpdesk, a mail server and invitations.
@@ -100,7 +115,9 @@ impl Company {
     /// All accounts are older than the realm. A wave adds them to a policy's group.
     pub(super) async fn set_up(employees: &[Employee]) -> Self {
         let world = set_up_realm().await;
+        // A group exists only while it has a member.
         world.directory.edit("bob", |user| user.groups = vec![dn(FINANCE)]);
+        let url: http::Uri = desired_points(&world.consensus.state())[0].url.parse().unwrap();
         let [office, home] =
             [OFFICE, HOME].map(|address| world.node("n1").layer(Extension(PeerAddress(address.into()))));
         let (tasks, leadership) = leader(&world, 1);
@@ -109,6 +126,7 @@ impl Company {
             world,
             mail: MailServer::default(),
             offers_email_codes: false,
+            published_path: url.path().to_owned(),
             office,
             home,
             tasks,
@@ -161,7 +179,12 @@ impl Company {
             user.record.dn = dn(&format!("CN={name},OU=Users,DC=example,DC=com"));
             user.record.upn = Some(format!("{name}@example.com"));
             user.record.email = employee.has_mailbox.then(|| format!("{name}@corp.example"));
-            user.groups = Vec::from_iter(employee.has_joined.then_some(group));
+            let groups = [
+                Some(group),
+                (!employee.has_mailbox).then(|| dn(NO_MAILBOX)),
+                employee.has_token.then(|| dn(TOKEN_HOLDERS)),
+            ];
+            user.groups = groups.into_iter().flatten().filter(|_| employee.has_joined).collect();
         });
     }
 
@@ -173,15 +196,44 @@ impl Company {
         }
     }
 
+    pub(super) fn set_disabled(&self, employee: &Employee, is_disabled: bool) {
+        self.world.directory.edit(&employee.account, |user| user.record.status.disabled = is_disabled);
+    }
+
+    /// Turns on all recommended safeguards, and adds the policies that the rollout guide advises. They serve only the employees.
+    pub(super) fn follow_rollout_guide(&self, has_tokens: bool) {
+        let world = &self.world;
+        for account in ["alice", "root"] {
+            world.directory.edit(account, |user| user.groups.retain(|group| *group != dn(STAFF)));
+        }
+        world.directory.edit("bob", |user| {
+            user.groups = [STAFF, NO_MAILBOX, TOKEN_HOLDERS].map(dn).into();
+            user.record.status.disabled = true;
+        });
+        if has_tokens {
+            services::play(world);
+        }
+        let level = world.consensus.state().level();
+        let context = PlanContext { level, now: world.clock.now(), keeps_administrator: false };
+        configure(world, |config| {
+            *config = SafeguardPlan::new(config, context, Safeguard::is_default).next;
+            config.general.factors.staff = Default::default();
+            let mut no_mailbox = copy_policy(&config.policies[0], "No mailbox", NO_MAILBOX);
+            no_mailbox.safeguards.require_notification = false;
+            if has_tokens {
+                let mut holders = copy_policy(&config.policies[0], "Token holders", TOKEN_HOLDERS);
+                holders.methods.as_mut().unwrap().offered.push(ListedMethod::Factor(Factor::Radius));
+                config.policies.insert(0, holders);
+            }
+            config.policies.insert(0, no_mailbox);
+        });
+    }
+
     /// Its users need a passkey or two methods in the office too.
     pub(super) fn add_finance_policy(&self) {
         configure(&self.world, |config| {
-            let mut policy = config.policies[0].clone();
-            policy.id = PolicyId(Uuid::new_v4());
-            policy.name = "Finance".into();
-            policy.scope[0].allowed_groups = vec![dn(&self.finance_group)];
+            let mut policy = copy_policy(&config.policies[0], "Finance", &self.finance_group);
             policy.methods.as_mut().unwrap().needs = ProofRequirement::PASSKEY_OR_TWO;
-            policy.workflows.iter_mut().for_each(|workflow| workflow.id = WorkflowId(Uuid::new_v4()));
             config.policies.push(policy);
         });
     }
@@ -194,7 +246,7 @@ impl Company {
         self.offers_email_codes = true;
     }
 
-    async fn signed_in(&self, site: &str, account: &str) -> Browser {
+    pub(super) async fn signed_in(&self, site: &str, account: &str) -> Browser {
         let mut browser = self.browser(Location::Inside);
         let page = sign_in(&mut browser, site, account, &self.world.directory.user(account).password).await;
         assert!(page.status.is_redirection(), "{account} cannot sign in: {}", page_text(&page));
@@ -242,6 +294,8 @@ impl Company {
         if !page.html.contains("class=\"passcode\">") {
             return Err(format!("{} > {}", page_text(&decided), page_text(&page)));
         }
+        let delay = self.world.consensus.state().config().unwrap().policies[0].safeguards.passcode_delay;
+        self.world.clock.forward(delay.unwrap_or(Span(0)));
         Ok(between(&page, "class=\"passcode\">", "<").to_owned())
     }
 }

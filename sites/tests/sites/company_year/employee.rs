@@ -10,6 +10,16 @@ pub(super) struct RegistrationPlan {
     pub(super) needs_passcode: bool,
 }
 
+/// What an employee picks when a page leaves the choice to them.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Preference {
+    Recommended,
+    Passkey,
+    AppAndCodes,
+    App,
+    Codes,
+}
+
 #[derive(Clone)]
 pub(super) struct Employee {
     pub(super) number: usize,
@@ -22,11 +32,17 @@ pub(super) struct Employee {
     pub(super) device: &'static str,
     /// How long they put off their first registration.
     delay_days: u64,
+    pub(super) preference: Preference,
+    pub(super) accepts_private_address: bool,
+    /// A token of the company's RADIUS server.
+    pub(super) has_token: bool,
     pub(super) has_joined: bool,
     pub(super) is_in_finance: bool,
     pub(super) app_key: Option<String>,
     pub(super) passkey: Option<SoftwareAuthenticator>,
     pub(super) recovery_codes: Vec<String>,
+    pub(super) finds_codes: bool,
+    pub(super) has_private_address: bool,
     /// The app and the passkey are still registered, but out of reach.
     pub(super) is_phone_lost: bool,
     pub(super) known_closed_locations: usize,
@@ -47,11 +63,16 @@ impl Employee {
             has_mailbox: number % 7 != 3,
             device: if has_phone && number % 4 == 1 { "phone" } else { "computer" },
             delay_days: [0, 1, 0, 2, 0, 9, 40, 3, 0, 1, 5, 0, 22][number % 13],
+            preference: Preference::Recommended,
+            accepts_private_address: false,
+            has_token: false,
             has_joined: false,
             is_in_finance: false,
             app_key: None,
             passkey: None,
             recovery_codes: Vec::new(),
+            finds_codes: true,
+            has_private_address: false,
             is_phone_lost: false,
             known_closed_locations: 0,
             uninvited_since: None,
@@ -112,6 +133,8 @@ impl Employee {
             (self.app_key.is_some(), "app"),
             (self.passkey.is_some(), "passkey"),
             (!self.recovery_codes.is_empty(), "recovery codes"),
+            (self.has_private_address, "private address"),
+            (self.has_token, "token"),
             (self.is_phone_lost, "phone lost"),
         ];
         let names: Vec<_> =

@@ -26,6 +26,14 @@ pub(super) struct MailServer {
     pub(super) expired_codes: Vec<String>,
 }
 
+pub(super) fn asks_for_passcode(email: &EmailMessage) -> bool {
+    email.text.contains("choose \"I have a temporary access code\"")
+}
+
+pub(super) fn is_invitation(email: &EmailMessage) -> bool {
+    asks_for_passcode(email) || email.text.contains("choose \"Set up password recovery\"")
+}
+
 fn commit(world: &World, action: Action) {
     let at = world.clock.now();
     let request = RequestId::internal(at, Uuid::new_v4());

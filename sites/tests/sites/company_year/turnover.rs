@@ -25,10 +25,7 @@ impl Year {
     }
 
     fn set_disabled(&self, number: usize, is_disabled: bool) {
-        self.company
-            .world
-            .directory
-            .edit(&self.employees[number].account, |user| user.record.status.disabled = is_disabled);
+        self.company.set_disabled(&self.employees[number], is_disabled);
     }
 
     async fn start_work(&mut self, number: usize) {
@@ -113,7 +110,7 @@ async fn the_state_stops_growing_while_a_fifth_of_the_staff_is_replaced_each_yea
     }
     eprintln!("{size} employees: cells at the end of each year: {cells:?}");
     assert!(year.violations.is_empty(), "{}", year.violations.join("\n"));
-    assert_eq!(year.with_methods.forgotten, year.overall.forgotten, "somebody could not register");
+    assert_eq!(year.forgotten_with_methods, year.forgotten, "somebody could not register");
     // One cell left behind by each leaver would add twice this margin.
     assert!(cells[YEARS - 1] <= cells[0] + 2 * fifth, "the state grows: {cells:?}");
 }

@@ -1,8 +1,8 @@
 //! An employee at the Self-Service site, who reads each page and does what it says.
 
 use super::company::{Company, page_text};
-use super::employee::Employee;
-use crate::browser::{Browser, Page, STEP, start};
+use super::employee::{Employee, Preference};
+use crate::browser::{Browser, Page};
 use crate::factors::{code, options, shown};
 use passquorum_domain::policy::safeguards::Location;
 use passquorum_domain::ports::Clock as _;
@@ -13,12 +13,14 @@ use std::fmt;
 
 const SITE: &str = "https://node-1.example.com";
 const DEVICE_NAME: &str = "Pocket device";
-const MAX_STEPS: usize = 15;
+const PRIVATE_DOMAIN: &str = "home.example";
+const MAX_STEPS: usize = 20;
 
 #[derive(Clone, Copy)]
 pub(super) enum Task<'p> {
     Register,
     Reset,
+    Change,
     UsePasscode(&'p str),
 }
 
@@ -28,7 +30,7 @@ pub(super) struct Refusal {
     headings: Vec<String>,
     text: String,
     /// Correct input was rejected, or the pages went in circles. No advice makes up for that.
-    is_malfunction: bool,
+    pub(super) is_malfunction: bool,
 }
 
 impl Refusal {
@@ -58,8 +60,10 @@ impl fmt::Display for Refusal {
 #[derive(Clone, Copy)]
 enum Method {
     Passkey,
+    Token,
     EmailCode,
     App,
+    PrivateAddress,
     RecoveryCode,
 }
 
@@ -80,16 +84,22 @@ pub(super) async fn run(
     // An app has a new code by then, and another one may be sent by email.
     company.world.clock.forward(Span::minutes(1));
     let mut browser = company.browser(location);
+    // A logon screen has no passkeys, so their users go to a browser.
+    let is_at_logon_screen = matches!(task, Task::Reset | Task::UsePasscode(_))
+        && !matches!(employee.preference, Preference::Passkey | Preference::Recommended);
+    let page = browser.get(if is_at_logon_screen { &company.published_path } else { "/self-service/" }).await;
     let slug = match task {
         Task::Register => "register",
         Task::Reset => "forgot-password",
+        Task::Change => "change-password",
         Task::UsePasscode(_) => "use-passcode",
     };
-    let page = start(&mut browser, slug, &employee.account).await;
     let mut visit = Visit { company, employee, browser, page, headings: Vec::new() };
     let mut steps = 0;
-    while steps < MAX_STEPS && Box::pin(visit.take_step(task)).await.is_some() {
-        steps += 1;
+    if Box::pin(visit.start(slug)).await.is_some() {
+        while steps < MAX_STEPS && Box::pin(visit.take_step(task)).await.is_some() {
+            steps += 1;
+        }
     }
     let is_finished = visit.page.status.is_success() && visit.shows("class=\"outcome\"");
     let is_malfunction = steps == MAX_STEPS || visit.shows("There is a problem");
@@ -97,7 +107,7 @@ pub(super) async fn run(
     let stored_password = company.world.directory.user(&employee.account).password;
     let has_password = match task {
         Task::Register => true,
-        Task::Reset | Task::UsePasscode(_) => stored_password != employee.password,
+        Task::Reset | Task::Change | Task::UsePasscode(_) => stored_password != employee.password,
     };
     employee.password = stored_password;
     if is_finished && has_password {
@@ -121,7 +131,8 @@ impl Visit<'_> {
 
     async fn post(&mut self, fields: &[(&str, &str)]) -> Option<()> {
         self.headings.push(self.page.heading().to_owned());
-        self.page = self.browser.post(STEP, fields).await;
+        let action = self.attribute_before(" name=\"csrf\"", "action")?;
+        self.page = self.browser.post(&action, fields).await;
         (self.page.status.is_success() || self.demands_method()).then_some(())
     }
 
@@ -129,43 +140,67 @@ impl Visit<'_> {
         self.post(&[(field, value)]).await
     }
 
+    async fn start(&mut self, slug: &str) -> Option<()> {
+        let link = self.page.html.split('"').find(|value| value.contains(&format!("/start/{slug}")))?;
+        self.page = self.browser.get(link).await;
+        let account = self.employee.account.clone();
+        self.enter("name", &account).await
+    }
+
     async fn take_step(&mut self, task: Task<'_>) -> Option<()> {
-        if self.shows(" name=\"new\"") {
-            let password = format!("Tide lamp {} cork", self.company.world.clock.now().0);
-            self.post(&[("new", password.as_str()), ("confirm", password.as_str())]).await
-        } else if self.shows(" name=\"password\"") && matches!(task, Task::Register) {
-            let password = self.employee.password.clone();
-            self.enter("password", &password).await
+        let knows_password = matches!(task, Task::Register | Task::Change);
+        let current = self.employee.password.clone();
+        if self.shows("class=\"outcome\"") {
+            None
+        } else if self.shows(" name=\"new\"") {
+            let new = format!("Tide lamp {} cork", self.company.world.clock.now().0);
+            let mut fields = vec![("new", new.as_str()), ("confirm", new.as_str())];
+            fields.extend(knows_password.then_some(("current", current.as_str())));
+            self.post(&fields).await
+        } else if self.shows(" name=\"password\"") && knows_password {
+            self.enter("password", &current).await
         } else if self.shows(" name=\"passcode\"") {
             let Task::UsePasscode(passcode) = task else { return None };
             self.enter("passcode", passcode).await
         } else if self.shows(" name=\"method\"") {
-            let (method, value) = self.choose_method("value")?;
+            let (method, value) = self.choose_method(task, "value")?;
             self.enter("method", &value).await?;
             self.prove(method).await
         } else if self.shows(" name=\"confirm-") {
-            let (method, button) = self.choose_method("name")?;
+            let (method, button) = self.choose_method(task, "name")?;
             self.enter(&button, "on").await?;
             self.prove(method).await
         } else if self.shows(" name=\"add-") {
             self.edit_methods().await
+        } else if self.shows("<pre class=\"shown\"") {
+            self.employee.recovery_codes = shown(&self.page).lines().map(str::to_owned).collect();
+            self.post(&[]).await
         } else {
             None
         }
     }
 
     /// The first offered method that is at hand, with an attribute of its control.
-    fn choose_method(&self, attribute: &str) -> Option<(Method, String)> {
+    fn choose_method(&self, task: Task<'_>, attribute: &str) -> Option<(Method, String)> {
         let employee = &*self.employee;
+        let has_codes =
+            !employee.recovery_codes.is_empty() && employee.finds_codes && !matches!(task, Task::Change);
         [
             (Method::Passkey, "Use my passkey", employee.passkey.is_some() && !employee.is_phone_lost),
-            (Method::EmailCode, "Get a code by email", employee.has_mailbox && employee.has_joined),
+            (Method::Token, " Token<", employee.has_token),
+            (Method::Token, ">Token<", employee.has_token),
+            (
+                Method::EmailCode,
+                "Get a code by email",
+                employee.has_mailbox && self.company.offers_email_codes && employee.has_joined,
+            ),
             (
                 Method::App,
                 "Type a code from my authenticator app",
                 employee.app_key.is_some() && !employee.is_phone_lost,
             ),
-            (Method::RecoveryCode, "Type one of my recovery codes", !employee.recovery_codes.is_empty()),
+            (Method::PrivateAddress, "code to my private", employee.has_private_address),
+            (Method::RecoveryCode, "Type one of my recovery codes", has_codes),
         ]
         .into_iter()
         .filter(|(_, _, is_at_hand)| *is_at_hand)
@@ -181,8 +216,11 @@ impl Visit<'_> {
             Method::Passkey => ("passkey", self.employee.passkey.as_ref()?.get(&options(&self.page))?),
             Method::App => ("code", self.app_code(self.employee.app_key.as_ref()?)),
             Method::RecoveryCode => ("code", self.employee.recovery_codes.pop()?),
-            Method::EmailCode => {
-                self.enter("send", "on").await?;
+            Method::Token => ("passcode", "at-once".to_owned()),
+            Method::EmailCode | Method::PrivateAddress => {
+                if !self.shows(" name=\"code\"") {
+                    self.enter("send", "on").await?;
+                }
                 ("code", self.company.mail.wait_for_code(&self.company.world, self.employee)?)
             }
         };
@@ -200,8 +238,27 @@ impl Visit<'_> {
         })
     }
 
-    /// An employee without a phone prints codes, and gets a security key only if the page says that they need more at their workplace.
     fn method_to_add(&self) -> Option<&str> {
+        let employee = &*self.employee;
+        let takes_app = matches!(employee.preference, Preference::App | Preference::AppAndCodes);
+        let takes_codes = matches!(employee.preference, Preference::Codes | Preference::AppAndCodes);
+        if employee.preference == Preference::Recommended {
+            return self.advised_method();
+        }
+        [
+            ("add-passkey", employee.preference == Preference::Passkey && employee.passkey.is_none()),
+            ("add-app", takes_app && employee.app_key.is_none()),
+            ("add-recovery-codes", takes_codes && employee.recovery_codes.is_empty()),
+            ("add-private-address", employee.accepts_private_address && !employee.has_private_address),
+        ]
+        .into_iter()
+        .find_map(|(button, is_wanted)| {
+            (is_wanted && self.shows(&format!(" name=\"{button}\""))).then_some(button)
+        })
+    }
+
+    /// An employee without a phone prints codes, and gets a security key only if the page says that they need more at their workplace.
+    fn advised_method(&self) -> Option<&str> {
         let is_needed = self.demands_method()
             || (self.employee.workplace == Location::Outside
                 && self.shows("To reset your password from home"));
@@ -217,6 +274,8 @@ impl Visit<'_> {
         if self.employee.is_phone_lost {
             self.remove_lost_phone().await?;
         }
+        // A temporary access code removes the address. The page shows it masked.
+        self.employee.has_private_address &= self.shows(&format!("@{}", &PRIVATE_DOMAIN[..1]));
         let Some(button) = self.method_to_add().map(str::to_owned) else {
             // The page has told them all that an invitation would.
             self.employee.known_closed_locations =
@@ -241,10 +300,12 @@ impl Visit<'_> {
                 self.post(&[("passkey", response.as_str()), ("name", DEVICE_NAME)]).await?;
                 self.employee.passkey = Some(device);
             }
-            "add-recovery-codes" => {
-                self.employee.recovery_codes = shown(&self.page).lines().map(str::to_owned).collect();
-                self.post(&[]).await?;
+            "add-private-address" => {
+                self.enter("address", &format!("{}@{PRIVATE_DOMAIN}", self.employee.id())).await?;
+                self.prove(Method::PrivateAddress).await?;
+                self.employee.has_private_address = true;
             }
+            "add-recovery-codes" => {}
             _ => return None,
         }
         Some(())
