@@ -254,7 +254,7 @@ async fn build_report(
                 retention: place.retention().to_owned(),
                 count,
                 items,
-                is_erasable: person.removal.places().any(|reached| reached == place)
+                is_erasable: person.removal.places(state.level()).any(|reached| reached == place)
                     && (ports.has_level(FeatureLevel::TENTH) || ERASABLE_BEFORE_TENTH.contains(&place)),
             });
         }

@@ -1,6 +1,6 @@
 //! The record of a user who has had to register: whether they were invited, and when their registration period began.
 //!
-//! Invariant: once an invitation was due, only an administrator moves the period. So the record outlasts the need for it.
+//! Invariant: once an invitation was due, only an administrator restarts the period. So the record outlasts the need for it.
 
 use crate::policy::safeguards::Safeguards;
 use crate::types::time::{Span, Timestamp};
@@ -37,6 +37,24 @@ pub enum InvitationStatus {
 impl Invitation {
     /// The start of a period that waits for the first invitation. Older programs read it as a day in the year 9000.
     const NOT_STARTED: Timestamp = Timestamp(221_845_392_000_000);
+
+    /// Stops a period of this length, unless it has ended. Its start then lies as far after `NOT_STARTED` as it has run.
+    #[must_use]
+    pub fn pause(self, days: u16, now: Timestamp) -> Self {
+        let used = now.since(self.period_start).max(Span(1));
+        if self.period_start >= Self::NOT_STARTED || used >= Span::days(days.into()) {
+            return self;
+        }
+        Self { period_start: Self::NOT_STARTED.plus(used), ..self }
+    }
+
+    #[must_use]
+    pub fn resume(self, now: Timestamp) -> Self {
+        if self.period_start <= Self::NOT_STARTED {
+            return self;
+        }
+        Self { period_start: now.minus(self.period_start.since(Self::NOT_STARTED)), ..self }
+    }
 
     /// The record of a user whose period starts only when they are invited, unless they were invited before.
     #[must_use]
@@ -81,7 +99,7 @@ impl Invitation {
     #[must_use]
     pub fn deadline(stored: Option<Self>, safeguards: &Safeguards) -> Option<Date> {
         let period_end = stored
-            .filter(|stored| stored.period_start != Self::NOT_STARTED)
+            .filter(|stored| stored.period_start < Self::NOT_STARTED)
             .zip(safeguards.registration_days)
             .map(|(stored, days)| Date::from_timestamp(stored.period_start.plus(Span::days(days.into()))));
         period_end.into_iter().chain(safeguards.registration_until).min_by_key(|day| day.start())

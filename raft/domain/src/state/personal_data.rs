@@ -4,6 +4,7 @@ mod cells;
 
 use crate::authentication::email_code::SealedEmail;
 use crate::directory::ObjectGuid;
+use crate::types::feature_level::FeatureLevel;
 use crate::types::ids::{ConnectionId, KeyedHash};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
@@ -76,8 +77,8 @@ places! {
         "Hashes of earlier passwords", "until newer passwords replace them";
     Notifications: Reach::From(Removal::Leaver),
         "Choice of notifications", "until it is removed";
-    Invitation: Reach::From(Removal::Leaver),
-        "Invitation and registration period", "until they are removed";
+    Invitation: Reach::OnceDeleted,
+        "Invitation and registration period", "while the account exists; erase again after its deletion";
     Absence: Reach::From(Removal::Erasure),
         "Since when the account is disabled or missing", "until it is cleared or returns";
     Emails: Reach::From(Removal::Erasure),
@@ -149,8 +150,12 @@ impl PersonRemoval {
         }
     }
 
-    pub fn places(&self) -> impl Iterator<Item = Place> {
+    pub fn places(&self, level: FeatureLevel) -> impl Iterator<Item = Place> {
         Place::ALL.iter().copied().filter(move |place| match place.reach() {
+            // Older programs apply the same removal.
+            _ if *place == Place::Invitation && level < FeatureLevel::ELEVENTH => {
+                self.removal >= Removal::Leaver
+            }
             Reach::From(narrowest) => self.removal >= narrowest,
             Reach::OnceDeleted => self.is_deleted,
             Reach::Never => false,

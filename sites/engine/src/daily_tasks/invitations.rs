@@ -7,6 +7,7 @@ use crate::profiles::survey::{SurveyedReset, SurveyedUser, UserSurvey};
 use crate::users::listing::Freshness;
 use passquorum_domain::state::daily_task::{Invitee, TaskRun};
 use passquorum_domain::state::invitation::{Invitation, InvitationStatus};
+use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::ConnectionId;
 use passquorum_domain::types::time::Timestamp;
 
@@ -21,23 +22,35 @@ pub(super) async fn list_candidates(
     let (state, now) = (ports.consensus.local_state(), ports.now());
     let mut candidates = Vec::new();
     let mut too_new = 0;
+    let shortest_period =
+        config.policies.iter().filter_map(|policy| policy.safeguards.registration_days).min();
     let on_user = |SurveyedUser { listing, account, subject, memberships, reset, .. }: SurveyedUser<'_>| {
         if listing.connection.id != connection {
             return;
         }
-        let stored = state.invitation(subject);
-        let is_open = !account.status.is_closed();
-        let pending = reset.as_ref().filter(|reset| is_open && reset.ability.lasting_obstacle().is_none());
-        let Some((SurveyedReset { rules, ability, .. }, gap)) =
-            pending.and_then(|reset| Some((reset, reset.ability.gap()?)))
-        else {
-            if (reset.is_some() || !is_open)
-                && stored.is_some_and(|stored| stored.status != InvitationStatus::Closed)
-            {
-                candidates
-                    .push(UserWork::Record(subject, Invitation::next(stored, InvitationStatus::Closed, now)));
-            }
+        let before = state.invitation(subject);
+        let mut record = |next: Option<Invitation>| {
+            candidates.extend(next.filter(|_| next != before).map(|next| UserWork::Record(subject, next)));
+        };
+        // A disabled account is often moved out of its policy.
+        let period_days = reset
+            .as_ref()
+            .map_or(shortest_period, |reset| reset.rules.policy.safeguards.registration_days)
+            .filter(|_| state.level() >= FeatureLevel::ELEVENTH && !state.ever_had_factor(subject));
+        let close = |stored| Invitation::next(stored, InvitationStatus::Closed, now);
+        if account.status.is_closed() {
+            let paused = before.map(|stored| period_days.map_or(stored, |days| stored.pause(days, now)));
+            return record(paused.map(|stored| close(Some(stored))));
+        }
+        let stored = before.map(|stored| stored.resume(now));
+        let Some(SurveyedReset { rules, ability, .. }) = &reset else { return record(stored) };
+        let has_first_password = account.status.must_change_password && account.password_set.is_none();
+        if period_days.is_some() && has_first_password && (before.is_none() || stored != before) {
             return;
+        }
+        let Some(gap) = ability.gap().filter(|_| ability.lasting_obstacle().is_none()) else {
+            // A user who needs no invitation could otherwise register with their password for ever.
+            return record((stored.is_some() || period_days.is_some()).then(|| close(stored)));
         };
         // An account without a creation date counts as old.
         let created = account.created.unwrap_or_default();
@@ -68,7 +81,7 @@ pub(super) async fn list_candidates(
         } else {
             let changed = record_without_email(run, invitee, may_email, now)
                 .or_else(|| stored?.after_census(ability.is_registered && ability.missing().is_some()));
-            candidates.extend(changed.map(|invitation| UserWork::Record(subject, invitation)));
+            record(changed.or(stored));
         }
     };
     survey.for_each(ports, on_user).await?;

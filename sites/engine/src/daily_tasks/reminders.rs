@@ -165,7 +165,7 @@ pub(super) async fn check_user(
     match users::share_reads(prepare_reminder(ports, task, connection, run, &candidate)).await {
         // Without a record, every run would look the user up again.
         Ok(ReminderOutcome::NotDue) if run.records_invitations() => {
-            let stored = ports.consensus.local_state().invitation(candidate.subject);
+            let stored = resumed_invitation(ports, candidate.subject);
             Ok(ReminderOutcome::Skipped(Some(Invitation::next(
                 stored,
                 InvitationStatus::NotNeeded,
@@ -179,6 +179,11 @@ pub(super) async fn check_user(
         }
         Err(ReminderError::Fatal(error)) => Err(error),
     }
+}
+
+/// Only an enabled account is looked up, so its period runs.
+fn resumed_invitation(ports: &Ports, subject: KeyedHash) -> Option<Invitation> {
+    ports.consensus.local_state().invitation(subject).map(|stored| stored.resume(ports.now()))
 }
 
 /// Why a user could not be checked.
@@ -260,7 +265,7 @@ async fn prepare_reminder(
             .await
             .map_err(ReminderError::User)?;
         let Some(need) = need else { return Ok(ReminderOutcome::NotDue) };
-        let stored = ports.consensus.local_state().invitation(subject);
+        let stored = resumed_invitation(ports, subject);
         let invitee = Invitee {
             subject,
             policy,

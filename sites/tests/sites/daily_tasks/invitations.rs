@@ -2,19 +2,22 @@
 
 use super::{DAY, enforce, finish, hire, inviting, leader, send_all, world};
 use crate::browser::{Browser, STEP, register, start};
+use crate::dashboard::is_ticked;
 use crate::fakes::World;
 use crate::helpdesk_tasks::by_method::{edit_policy, subject};
 use crate::helpdesk_tasks::levels::raise_to;
 use crate::notify::{configure_email, letters};
-use crate::staff::administrator;
+use crate::staff::{administrator, save};
 use passquorum_domain::email::{EmailResult, NoticeRecipients};
 use passquorum_domain::policy::enforcement::EnforcementRules;
 use passquorum_domain::policy::methods::{ListedMethod, MethodList};
+use passquorum_domain::policy::safeguards::Location;
 use passquorum_domain::policy::workflow::Workflow;
 use passquorum_domain::ports::Clock as _;
 use passquorum_domain::projections::findings::FindingCode;
 use passquorum_domain::state::command::Action;
 use passquorum_domain::state::invitation::InvitationStatus;
+use passquorum_domain::state::personal_data::{PersonRemoval, Removal};
 use passquorum_domain::types::ids::WorkflowId;
 use passquorum_domain::types::time::Span;
 use passquorum_domain::types::utc::Date;
@@ -167,6 +170,84 @@ async fn the_period_counts_from_the_first_invitation_and_only_an_administrator_r
 
     assert!(invite_with(&world, "restart_period").await.concat().contains("Register by "));
     assert!(!is_too_late(&world).await);
+}
+
+#[tokio::test]
+async fn the_period_pauses_while_the_account_is_disabled() {
+    for rules in [EnforcementRules::default(), inviting(&[])] {
+        let world = world(rules);
+        set_period(&world, 5);
+        pass_days(&world, 2).await;
+        world.directory.edit("alice", |user| user.record.status.disabled = true);
+        pass_days(&world, 10).await;
+        world.directory.edit("alice", |user| user.record.status.disabled = false);
+        pass_days(&world, 4).await;
+        assert!(!is_too_late(&world).await);
+        pass_days(&world, 1).await;
+        assert!(is_too_late(&world).await, "the days before still count");
+    }
+}
+
+#[tokio::test]
+async fn the_period_and_its_invitation_wait_for_the_change_of_the_first_password() {
+    let world = world(inviting(&[]));
+    set_period(&world, 2);
+    let require_change = |is_required| {
+        world.directory.edit("alice", |user| user.record.status.must_change_password = is_required)
+    };
+    require_change(true);
+    assert_eq!(pass_days(&world, 5).await, [0; 5]);
+    require_change(false);
+    assert_eq!(pass_days(&world, 1).await, [1]);
+    assert!(!is_too_late(&world).await);
+    require_change(true);
+    pass_days(&world, 3).await;
+    require_change(false);
+    assert!(is_too_late(&world).await, "a later forced change gives no time");
+}
+
+#[tokio::test]
+async fn a_user_who_needs_no_invitation_has_a_deadline_too() {
+    let world = world(inviting(&[]));
+    register(&world.node("n1"), "alice", PASSWORD).await;
+    send_all(&world);
+    set_period(&world, 2);
+    assert_eq!(pass_days(&world, 4).await, [0; 4]);
+    let state = world.consensus.state();
+    let safeguards = &state.config().unwrap().policies[0].safeguards;
+    let alice = subject(&world, "alice");
+    assert!(!state.allows_first_registration(safeguards, alice, Location::Inside, world.clock.now()));
+}
+
+#[tokio::test]
+async fn a_deadline_stays_until_the_account_is_deleted() {
+    for removal in [Removal::Leaver, Removal::Erasure] {
+        let world = world(inviting(&[]));
+        set_period(&world, 2);
+        pass_days(&world, 4).await;
+        let person = PersonRemoval::new(subject(&world, "alice"), removal);
+        let remove = |person| world.consensus.apply(Action::RemovePersonalData(Box::new(person))).unwrap();
+        remove(person.clone());
+        pass_days(&world, 1).await;
+        assert!(is_too_late(&world).await);
+        remove(PersonRemoval { is_deleted: true, ..person.clone() });
+        assert_eq!(world.consensus.state().invitation(person.subject), None);
+    }
+}
+
+#[tokio::test]
+async fn one_action_invites_now_and_from_then_on() {
+    let world = world(EnforcementRules::default());
+    pass_days(&world, 1).await;
+    let mut root = administrator(&world).await;
+    let dashboard = root.get("/admin/").await.html;
+    assert!(!is_ticked(&dashboard, "Invitations") && dashboard.contains("action=\"/admin/tasks/invite\""));
+    let revision = world.consensus.state().config().unwrap().revision.0.to_string();
+    save(&mut root, "/admin/tasks/invite", &[("revision", &revision)]).await;
+    assert_eq!(run_tasks(&world).await.len(), 1);
+    assert!(is_ticked(&root.get("/admin/").await.html, "Invitations"));
+    hire(&world, ["new".to_owned()]);
+    assert_eq!(pass_days(&world, 1).await, [1]);
 }
 
 #[tokio::test]

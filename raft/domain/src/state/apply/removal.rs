@@ -8,7 +8,7 @@ use std::sync::Arc;
 impl ApplyContext<'_> {
     pub(super) fn remove_personal_data(&mut self, person: PersonRemoval) {
         self.revoke_proofs(person.subject, None);
-        for place in person.places() {
+        for place in person.places(self.state.level()) {
             for key in self.state.cells_at(place, &person).unwrap_or_default() {
                 self.remove_from_cell(&key, &person);
             }

@@ -13,7 +13,9 @@ impl RealmState {
     #[must_use]
     pub fn has_personal_data(&self, subject: KeyedHash, removal: Removal) -> bool {
         let person = PersonRemoval::new(subject, removal);
-        person.places().any(|place| self.cells_at(place, &person).is_some_and(|cells| !cells.is_empty()))
+        person
+            .places(self.level)
+            .any(|place| self.cells_at(place, &person).is_some_and(|cells| !cells.is_empty()))
     }
 
     /// The cells with data about a person. `None` if the state cannot list that place.
