@@ -395,6 +395,8 @@ pub const ROUTES: &[StaffRoute] = &[
         .require_permission(Permission::ViewSettings),
     StaffRoute::post("/admin/tasks/run", || routing::post(tasks::submit_run))
         .require_permission(Permission::Administer),
+    StaffRoute::post(tasks::INVITE_PATH, || routing::post(tasks::start_inviting))
+        .require_permission(Permission::Administer),
     StaffRoute::post(tasks::LEAVERS_PATH, || routing::post(tasks::confirm_leavers))
         .require_permission(Permission::Administer),
     StaffRoute::get(approvals::PAGE_PATH, || routing::get(approvals::show_list))

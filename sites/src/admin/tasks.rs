@@ -2,7 +2,9 @@
 //! shows the same. An administrator can start a task at once from any node.
 
 use super::context::AdminContext;
-use super::form::edit::PageNotice;
+use super::form::edit::{EditRoute, PageNotice, SubmittedEdit};
+use super::form::fields::FormReader;
+use super::policy::enforcement_form::DEFAULT_DAYS_AFTER_INVITATION;
 use crate::extract::CsrfCheckedForm;
 use crate::page_error::PageError;
 use crate::view::{PageLayout, render};
@@ -10,12 +12,16 @@ use askama::Template;
 use axum::extract::Query;
 use axum::response::{IntoResponse, Redirect, Response};
 use passquorum_domain::config::schedule::TaskKind;
+use passquorum_domain::config::{ConfigChange, RealmConfig};
+use passquorum_domain::policy::enforcement::ReminderRule;
 use passquorum_domain::types::time::Timestamp;
 use passquorum_sites_engine::daily_tasks::{self, LeaverList, ListedLeaver, TaskOverview};
+use passquorum_sites_engine::error::AppError;
 use serde::Deserialize;
 
 const PAGE_PATH: &str = "/admin/tasks";
 pub(super) const LEAVERS_PATH: &str = "/admin/tasks/leavers";
+pub(super) const INVITE_PATH: &str = "/admin/tasks/invite";
 const MAX_SHOWN_LEAVERS: usize = 500;
 
 #[derive(Template)]
@@ -108,6 +114,33 @@ pub(super) async fn submit_run(
     let task = form.text("task").unwrap_or("");
     daily_tasks::request_run(&context.app.ports, &context.staff.actor(), task, domain).await?;
     Ok(Redirect::to(&format!("{PAGE_PATH}?asked=yes")).into_response())
+}
+
+/// Turns invitations on in every policy, after a review, and starts the task that sends them.
+pub(super) async fn start_inviting(
+    context: AdminContext,
+    CsrfCheckedForm(form): CsrfCheckedForm,
+) -> Result<Response, PageError> {
+    let mut next = RealmConfig::clone(&*context.config().await?);
+    for policy in &mut next.policies {
+        policy.enforcement.registration.get_or_insert(ReminderRule::for_days(DEFAULT_DAYS_AFTER_INVITATION));
+    }
+    let mut fields = FormReader::new(form);
+    let edit = SubmittedEdit::new(&mut fields, ConfigChange::Replace(Box::new(next)))?;
+    let note = "Invite users now and from now on";
+    let route = EditRoute { menu_path: PAGE_PATH, action: INVITE_PATH, saved_path: PAGE_PATH, note };
+    match context.save(&edit, route, fields.to_pairs()).await? {
+        Ok(review) if !review.status().is_redirection() => Ok(review),
+        Ok(_) => {
+            daily_tasks::request_run(&context.app.ports, &context.staff.actor(), "registration", None)
+                .await?;
+            Ok(Redirect::to(&format!("{PAGE_PATH}?asked=yes")).into_response())
+        }
+        Err(unsaved) => match unsaved.notice("saved") {
+            PageNotice::Error(message) => Err(AppError::bad_input(message).into()),
+            _ => Ok(Redirect::to("/admin/").into_response()),
+        },
+    }
 }
 
 pub(super) async fn confirm_leavers(

@@ -138,11 +138,11 @@ pub(super) fn collect(
         _ => {}
     }
     let stats = state.statistics().into_iter().flat_map(|stats| &stats.policies);
-    let lagging = stats.filter(|stats| stats.ready_users().saturating_mul(2) < stats.users);
+    let lagging = stats.filter(|stats| stats.ready_users() < stats.users);
     for policy in lagging.filter_map(|stats| config.policy(stats.policy)) {
-        if policy.enforcement.registration.is_none() {
+        if policy.enforcement.registration.is_none() && config.general.email.is_some() {
             let message = format!(
-                "Most users of the policy {} have not registered, and it does not invite them.",
+                "Some users of the policy {} have not registered, and it does not invite them.",
                 policy.name
             );
             add(message, "Turn on invitations in the policy", "/admin/policies");

@@ -7,7 +7,7 @@ use passquorum_domain::email::{EmailResult, EmailState};
 use passquorum_domain::projections::factors::passkey_url_finding;
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::{AuditEvent, Site};
-use passquorum_domain::state::daily_task::DailyTask;
+use passquorum_domain::types::ids::Revision;
 use passquorum_sites_engine::app::App;
 use std::collections::BTreeSet;
 use std::net::IpAddr;
@@ -27,11 +27,13 @@ pub(super) struct RolloutStep {
     pub(super) text: String,
     /// The label and URL of each link.
     pub(super) links: Vec<(&'static str, String)>,
+    /// The revision on which the button that turns invitations on is based.
+    pub(super) invites_at: Option<Revision>,
 }
 
 impl RolloutStep {
     fn new(title: &'static str, is_done: bool, text: impl Into<String>) -> Self {
-        Self { title, is_done, is_manual: false, text: text.into(), links: Vec::new() }
+        Self { title, is_done, is_manual: false, text: text.into(), links: Vec::new(), invites_at: None }
     }
 
     fn with_link(mut self, label: &'static str, url: impl Into<String>) -> Self {
@@ -152,14 +154,15 @@ fn has_dns_name(url: &str) -> bool {
 }
 
 fn invitations_step(state: &RealmState, config: &RealmConfig) -> RolloutStep {
-    let has_invited = state.audit().any(|record| {
-        matches!(record.event, AuditEvent::PeopleReminded { task: DailyTask::Registration(_), .. })
-    });
-    let policy_url = match config.policies.as_slice() {
-        [policy] => format!("/admin/policies/{}#f-enforcement-registration", policy.id),
-        _ => "/admin/policies".to_owned(),
-    };
-    RolloutStep::new("Invitations", has_invited && has_sent_email(state), "Ask users by email to register.")
-        .with_link("Invite users now", "/admin/reports/show?report=must-register")
-        .with_link("Invite them automatically", policy_url)
+    let has_server = config.general.email.is_some();
+    let is_off = config.policies.iter().any(|policy| policy.enforcement.registration.is_none());
+    let is_done = !is_off && has_sent_email(state);
+    RolloutStep {
+        invites_at: (has_server && is_off).then_some(config.revision),
+        ..RolloutStep::new(
+            "Invitations",
+            is_done,
+            "Ask users by email to register, also those who join later.",
+        )
+    }
 }

@@ -15,7 +15,7 @@ const PASSWORD_EXPIRY_PREFIX: &str = "enforcement.password_expiry";
 const SENDING_NOTE: &str =
     "Requires a mail server. A daily task sends these emails to the addresses in the directory.";
 /// The form's defaults, in days.
-const DEFAULT_DAYS_AFTER_INVITATION: [u16; 2] = [7, 30];
+pub(crate) const DEFAULT_DAYS_AFTER_INVITATION: [u16; 2] = [7, 21];
 const DEFAULT_DAYS_BEFORE_EXPIRY: [u16; 3] = [1, 3, 14];
 
 pub(super) fn invitation_section(rules: &EnforcementRules, config: &RealmConfig) -> FormSection {
@@ -28,7 +28,7 @@ pub(super) fn invitation_section(rules: &EnforcementRules, config: &RealmConfig)
         days_input(
             REGISTRATION_PREFIX,
             "Registration reminders, in days",
-            "Days after the invitation, such as 7, 30. Leave empty to send no reminders.",
+            "Days after the invitation, such as 7, 21. Leave empty to send no reminders.",
             rules.registration.as_ref(),
             &DEFAULT_DAYS_AFTER_INVITATION,
         ),
