@@ -199,7 +199,7 @@ impl Visit<'_> {
                 "Type a code from my authenticator app",
                 employee.app_key.is_some() && !employee.is_phone_lost,
             ),
-            (Method::PrivateAddress, "code to my private", employee.has_private_address),
+            (Method::PrivateAddress, "Get a code by email", employee.has_private_address),
             (Method::RecoveryCode, "Type one of my recovery codes", has_codes),
         ]
         .into_iter()

@@ -30,6 +30,15 @@ pub(super) async fn compare(
     let passkeys = count(|employee| employee.passkey.is_some());
     let apps = count(|employee| employee.app_key.is_some());
     let codes = count(|employee| !employee.recovery_codes.is_empty());
+    let inside_only = count(|employee| {
+        let methods = [
+            employee.app_key.is_some(),
+            !employee.recovery_codes.is_empty(),
+            employee.has_token,
+            employee.has_private_address,
+        ];
+        employee.passkey.is_none() && methods.into_iter().filter(|has| *has).count() == 1
+    });
     let resets = alone + calls;
 
     let mut differences = Vec::new();
@@ -45,6 +54,7 @@ pub(super) async fn compare(
         expected.push(format!("Resets and changes {} ", resets + changes));
         expected.extend(["Unlocks 0 ", "Failed emails 0 "].map(str::to_owned));
     }
+    expected.extend((inside_only > 0).then(|| format!("to reset from home: {inside_only}.")));
     for (method, holders) in [("Passkey", passkeys), ("Authenticator app", apps), ("Recovery codes", codes)] {
         expected.extend((holders > 0).then(|| format!("{method} {holders} ")));
     }
