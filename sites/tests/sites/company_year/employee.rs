@@ -28,8 +28,8 @@ pub(super) struct Employee {
     pub(super) workplace: Location,
     pub(super) has_phone: bool,
     pub(super) has_mailbox: bool,
-    /// Where they open the site: "phone" or "computer".
-    pub(super) device: &'static str,
+    /// Whether they take an app where the page recommends a passkey.
+    pub(super) avoids_passkeys: bool,
     /// How long they put off their first registration.
     delay_days: u64,
     pub(super) preference: Preference,
@@ -61,7 +61,7 @@ impl Employee {
             workplace: if number % 3 == 1 { Location::Outside } else { Location::Inside },
             has_phone,
             has_mailbox: number % 7 != 3,
-            device: if has_phone && number % 4 == 1 { "phone" } else { "computer" },
+            avoids_passkeys: number % 4 != 1,
             delay_days: [0, 1, 0, 2, 0, 9, 40, 3, 0, 1, 5, 0, 22][number % 13],
             preference: Preference::Recommended,
             accepts_private_address: false,

@@ -232,10 +232,10 @@ impl Visit<'_> {
     }
 
     fn recommended_button(&self) -> Option<&str> {
-        ["any", self.employee.device].into_iter().find_map(|device| {
-            let (_, rest) = self.page.html.split_once(&format!("data-recommended=\"{device}\""))?;
-            rest.split_once(" name=\"")?.1.split('"').next()
-        })
+        let (_, rest) = self.page.html.split_once(" data-recommended")?;
+        let button = rest.split_once(" name=\"")?.1.split('"').next()?;
+        let takes_app = self.employee.avoids_passkeys && self.employee.app_key.is_none();
+        Some(if button == "add-passkey" && takes_app { "add-app" } else { button })
     }
 
     fn method_to_add(&self) -> Option<&str> {
