@@ -11,13 +11,11 @@ use crate::connection::{LdapConnectError, LdapConnection, LdapEntry, tls};
 use crate::error::{self, LdapRequestError};
 use ldap3::Scope;
 use passquorum_client::connection_point::{self, DiscoveredPoint};
-use passquorum_client::directory::{self, ClientDirectory, ClientDirectoryError, ClientSearch};
-use passquorum_client::reminder::{self, RegistrationStatus};
+use passquorum_client::directory::{self, ClientSearch};
 use passquorum_domain::directory::{AddressError, ServerEntry};
 use rustls::ClientConfig;
 use secrecy::{ExposeSecret as _, SecretString};
 use std::sync::Arc;
-use tokio::runtime::Handle;
 
 /// The account that reads the domain, and the CAs that may sign a controller's certificate.
 pub struct BindSettings {
@@ -200,24 +198,6 @@ impl BoundConnection {
         points.sort_by(|one, other| one.name.cmp(&other.name));
         Ok(points)
     }
-
-    /// What a client would report to the user of this account.
-    ///
-    /// # Errors
-    /// When the domain controller does not answer or refuses.
-    pub async fn read_registration(
-        &self,
-        account: &str,
-        realm: Option<&str>,
-    ) -> Result<RegistrationStatus, ClientDirectoryError> {
-        let mut directory = BlockingConnection { connection: self.0.clone(), runtime: Handle::current() };
-        let account = account.to_owned();
-        let realm = realm.map(str::to_owned);
-        let read_status = move || reminder::read_registration(&mut directory, &account, realm.as_deref());
-        tokio::task::spawn_blocking(read_status)
-            .await
-            .map_err(|error| ClientDirectoryError(error.to_string()))?
-    }
 }
 
 async fn search(
@@ -237,30 +217,4 @@ async fn search(
         directory::ClientEntry::new(entry.dn().to_owned(), attributes.iter().map(values))
     };
     Ok(connection.search(base, scope, filter, attributes, limit).await?.iter().map(convert).collect())
-}
-
-/// A connection for the client's own code, which is synchronous. It only reads.
-struct BlockingConnection {
-    connection: LdapConnection,
-    runtime: Handle,
-}
-
-impl ClientDirectory for BlockingConnection {
-    fn search(
-        &mut self,
-        request: ClientSearch<'_>,
-    ) -> Result<Vec<directory::ClientEntry>, ClientDirectoryError> {
-        match self.runtime.block_on(search(&self.connection, request)) {
-            Err(LdapRequestError::Refused(result)) if directory::NOT_FOUND_CODES.contains(&result.rc) => {
-                Ok(Vec::new())
-            }
-            found => found.map_err(|error| {
-                ClientDirectoryError(ReadPointsError::from_request_error(error).to_string())
-            }),
-        }
-    }
-
-    fn write_keywords(&mut self, dn: &str, _: &str, _: &[String]) -> Result<(), ClientDirectoryError> {
-        Err(ClientDirectoryError(format!("a diagnosis does not write {dn}")))
-    }
 }

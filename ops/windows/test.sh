@@ -36,6 +36,7 @@ finish() {
     fi
     if [[ -d $WINEPREFIX ]]; then shut_down; fi
     if [[ -n ${relay:-} ]]; then kill "$relay" || true; wait "$relay" || true; fi
+    if [[ -n ${user_relay:-} ]]; then kill "$user_relay" || true; wait "$user_relay" || true; fi
     if [[ -n ${site_server:-} ]]; then kill "$site_server" || true; wait "$site_server" || true; fi
     if [[ -n ${screen:-} ]]; then kill "$screen" || true; wait "$screen" || true; fi
     if [[ -d $work/dc ]]; then "$top/ops/rig/samba.sh" down "$work/dc"; fi

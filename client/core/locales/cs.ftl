@@ -3,7 +3,6 @@ offline-reset = Resetovat heslo offline
 shortcut = Samoobsluha hesel
 no-site = Tento počítač nezná adresu webu pro hesla. Připojte ho k firemní síti, nebo zavolejte na helpdesk.
 must-register = Zaregistrujte se nyní, abyste si mohli sami resetovat heslo, když ho zapomenete.
-must-update = Aktualizujte si profil, abyste si i nadále mohli sami resetovat heslo.
 open-site = Otevřít
 later = Později
 continue = Pokračovat

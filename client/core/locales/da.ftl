@@ -3,7 +3,6 @@ offline-reset = Nulstil min adgangskode offline
 shortcut = Selvbetjening for adgangskoder
 no-site = Denne computer kender ikke adressen på adgangskodewebstedet. Slut den til virksomhedens netværk, eller ring til helpdesk.
 must-register = Registrer dig nu, så du selv kan nulstille din adgangskode, hvis du glemmer den.
-must-update = Opdater din profil, så du fortsat selv kan nulstille din adgangskode.
 open-site = Åbn
 later = Senere
 continue = Fortsæt

@@ -3,7 +3,6 @@ offline-reset = Kennwort offline zurücksetzen
 shortcut = Kennwort-Self-Service
 no-site = Dieser Computer kennt die Adresse der Kennwort-Website nicht. Verbinden Sie ihn mit dem Firmennetz, oder rufen Sie den Helpdesk an.
 must-register = Registrieren Sie sich jetzt, damit Sie Ihr Kennwort selbst zurücksetzen können, falls Sie es vergessen.
-must-update = Aktualisieren Sie Ihr Profil, damit Sie Ihr Kennwort weiterhin selbst zurücksetzen können.
 open-site = Öffnen
 later = Später
 continue = Weiter

@@ -5,7 +5,6 @@ offline-reset = Reset my password offline
 shortcut = Password self-service
 no-site = This computer does not know the address of the password site. Connect it to the company network, or call the helpdesk.
 must-register = Register now, so that you can reset your password yourself if you forget it.
-must-update = Update your profile, so that you can still reset your password yourself.
 open-site = Open
 later = Later
 continue = Continue

@@ -3,7 +3,6 @@ offline-reset = Restablecer mi contraseña sin conexión
 shortcut = Autoservicio de contraseñas
 no-site = Este equipo no conoce la dirección del sitio de contraseñas. Conéctelo a la red de la empresa o llame al soporte técnico.
 must-register = Regístrese ahora para poder restablecer su contraseña sin ayuda si la olvida.
-must-update = Actualice su perfil para poder seguir restableciendo su contraseña sin ayuda.
 open-site = Abrir
 later = Más tarde
 continue = Continuar

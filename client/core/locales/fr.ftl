@@ -3,7 +3,6 @@ offline-reset = Réinitialiser mon mot de passe hors connexion
 shortcut = Mot de passe en libre-service
 no-site = Cet ordinateur ne connaît pas l’adresse du site des mots de passe. Connectez-le au réseau de l’entreprise ou appelez l’assistance.
 must-register = Inscrivez-vous maintenant pour pouvoir réinitialiser vous-même votre mot de passe si vous l’oubliez.
-must-update = Mettez à jour votre profil pour pouvoir continuer à réinitialiser vous-même votre mot de passe.
 open-site = Ouvrir
 later = Plus tard
 continue = Continuer

@@ -3,7 +3,6 @@ offline-reset = Reimposta la password offline
 shortcut = Self-service password
 no-site = Questo computer non conosce l’indirizzo del sito delle password. Lo connetta alla rete aziendale o chiami l’help desk.
 must-register = Si registri ora, per poter reimpostare la password in autonomia se la dimentica.
-must-update = Aggiorni il suo profilo, per poter continuare a reimpostare la password in autonomia.
 open-site = Apri
 later = Più tardi
 continue = Continua

@@ -3,7 +3,6 @@ offline-reset = 오프라인으로 암호 재설정
 shortcut = 암호 셀프 서비스
 no-site = 이 컴퓨터에 암호 사이트의 주소 정보가 없습니다. 컴퓨터를 회사 네트워크에 연결하거나 헬프데스크에 전화하세요.
 must-register = 암호를 잊었을 때 직접 재설정할 수 있도록 지금 등록하세요.
-must-update = 앞으로도 암호를 직접 재설정할 수 있도록 프로필을 업데이트하세요.
 open-site = 열기
 later = 나중에
 continue = 계속

@@ -3,7 +3,6 @@ offline-reset = Wachtwoord offline opnieuw instellen
 shortcut = Selfservice voor wachtwoorden
 no-site = Deze computer kent het adres van de wachtwoordsite niet. Verbind de computer met het bedrijfsnetwerk of bel de helpdesk.
 must-register = Registreer u nu, zodat u uw wachtwoord zelf opnieuw kunt instellen als u het vergeet.
-must-update = Werk uw profiel bij, zodat u uw wachtwoord zelf opnieuw kunt blijven instellen.
 open-site = Openen
 # As in English
 later = Later

@@ -3,7 +3,6 @@ offline-reset = Zresetuj hasło offline
 shortcut = Samoobsługa haseł
 no-site = Ten komputer nie zna adresu witryny haseł. Połącz go z siecią firmową lub zadzwoń do pomocy technicznej.
 must-register = Zarejestruj się teraz, aby móc samodzielnie zresetować hasło, jeśli go zapomnisz.
-must-update = Zaktualizuj swój profil, aby nadal móc samodzielnie zresetować hasło.
 open-site = Otwórz
 later = Później
 continue = Kontynuuj

@@ -3,7 +3,6 @@ offline-reset = Redefinir minha senha offline
 shortcut = Autoatendimento de senha
 no-site = Este computador não conhece o endereço do site de senhas. Conecte-o à rede da empresa ou ligue para o suporte técnico.
 must-register = Cadastre-se agora para poder redefinir sua senha por conta própria se esquecê-la.
-must-update = Atualize seu perfil para continuar podendo redefinir sua senha por conta própria.
 open-site = Abrir
 later = Mais tarde
 continue = Continuar

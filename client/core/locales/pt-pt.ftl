@@ -3,7 +3,6 @@ offline-reset = Repor a palavra-passe offline
 shortcut = Self-service de palavras-passe
 no-site = Este computador não conhece o endereço do site de palavras-passe. Ligue-o à rede da empresa ou telefone para o suporte técnico.
 must-register = Registe-se agora para poder repor autonomamente a palavra-passe, caso se esqueça dela.
-must-update = Atualize o seu perfil para continuar a poder repor autonomamente a palavra-passe.
 open-site = Abrir
 later = Mais tarde
 continue = Continuar

@@ -3,7 +3,6 @@ offline-reset = Återställ mitt lösenord offline
 shortcut = Självbetjäning för lösenord
 no-site = Den här datorn känner inte till adressen till lösenordswebbplatsen. Anslut den till företagets nätverk eller ring supporten.
 must-register = Registrera dig nu så att du själv kan återställa ditt lösenord om du glömmer det.
-must-update = Uppdatera din profil så att du även i fortsättningen kan återställa ditt lösenord själv.
 open-site = Öppna
 later = Senare
 continue = Fortsätt

@@ -3,7 +3,6 @@ offline-reset = 脱机重置密码
 shortcut = 密码自助服务
 no-site = 此计算机不知道密码站点的地址。请将其连接到公司网络，或致电服务台。
 must-register = 请立即注册，以便在忘记密码时自行重置。
-must-update = 请更新您的个人资料，以便仍能自行重置密码。
 open-site = 打开
 later = 稍后
 continue = 继续

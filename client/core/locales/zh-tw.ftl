@@ -3,7 +3,6 @@ offline-reset = 離線重設密碼
 shortcut = 密碼自助服務
 no-site = 這部電腦不知道密碼網站的網址。請將電腦連上公司網路，或致電服務台。
 must-register = 請立即註冊，以便在忘記密碼時自行重設。
-must-update = 請更新您的設定檔，以便仍能自行重設密碼。
 open-site = 開啟
 later = 稍後
 continue = 繼續

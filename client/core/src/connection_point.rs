@@ -7,6 +7,8 @@ use passquorum_offline::record::OfflineOffer;
 pub const CONTAINER_RDN: &str = "CN=One Identity,CN=System";
 pub const SEARCH_FILTER: &str = "(objectClass=serviceConnectionPoint)";
 pub const SEARCH_ATTRIBUTES: &[&str] = &["cn", "keywords"];
+/// The keyword of a marker, which lists users who must [register](crate::reminder) and names no site.
+pub const MARKER_KEYWORD: &str = "passquorum.reminder";
 
 /// The points directly in [`CONTAINER_RDN`]. Any computer can create points elsewhere.
 pub(crate) fn read_all(
@@ -40,6 +42,7 @@ pub struct DiscoveredPoint {
     pub node: Option<String>,
     /// What the realm offers for offline reset.
     pub offer: Option<OfflineOffer>,
+    pub is_marker: bool,
 }
 
 impl DiscoveredPoint {
@@ -54,7 +57,8 @@ impl DiscoveredPoint {
     #[must_use]
     pub fn from_keywords<'k>(keywords: impl Iterator<Item = &'k str>) -> Self {
         let keywords: Vec<String> = keywords.map(str::to_owned).collect();
-        let mut point = Self { offer: OfflineOffer::from_keywords(&keywords), ..Self::default() };
+        let is_marker = keywords.iter().any(|keyword| keyword == MARKER_KEYWORD);
+        let mut point = Self { offer: OfflineOffer::from_keywords(&keywords), is_marker, ..Self::default() };
         for keyword in &keywords {
             let Some((name, value)) = keyword.split_once(['=', ':']) else { continue };
             let name = name.trim().to_ascii_lowercase();

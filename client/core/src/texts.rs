@@ -50,7 +50,6 @@ texts! {
     Shortcut: "shortcut",
     NoSite: "no-site",
     MustRegister: "must-register",
-    MustUpdate: "must-update",
     OpenSite: "open-site",
     Later: "later",
     Continue: "continue",

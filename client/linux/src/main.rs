@@ -23,7 +23,7 @@ const USAGE: &str = "usage: passquorum-client COMMAND
   status [--json]     show the site, the enrolment and the last sync (root)
   url                 print the site's URL
   link                print the login screen's link as JSON
-  remind [--desktop]  remind the calling user to register or update, if needed
+  remind [--desktop]  remind the calling user to register, if needed
   pam SCREEN          the dialogue of offline reset, for pam_passquorum.so
   --version";
 

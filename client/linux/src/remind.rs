@@ -1,4 +1,4 @@
-//! `remind`: asks the directory, with the user's own ticket, whether the user must register or update the profile.
+//! `remind`: asks the directory, with the user's own ticket, whether the user must register.
 
 use crate::computer::{LinuxComputer, locale};
 use crate::ldap::{KerberosTickets, SRV_PLACEHOLDER};
@@ -7,6 +7,7 @@ use passquorum_client::language::UserLanguage;
 use passquorum_client::reminder;
 use passquorum_client::texts::Text;
 use std::process::{Command, Stdio};
+use std::time::SystemTime;
 
 /// After so many failures in a row the session has probably ended, or has no ticket.
 const MAX_FAILURES: u32 = 12;
@@ -27,7 +28,8 @@ fn due_reminder(
     // Only root can read SSSD's list of servers.
     let mut directory = tickets.connect(&[SRV_PLACEHOLDER.to_owned()])?;
     let realm = computer.settings.affinity.clone().or(computer.store.load_site_cache()?.realm);
-    let registration = reminder::read_registration(&mut directory, &tickets.account, realm.as_deref())?;
+    let now = SystemTime::UNIX_EPOCH.elapsed().unwrap_or_default();
+    let registration = reminder::read_registration(&mut directory, realm.as_deref(), now)?;
     let Some(text) = registration.reminder_text(language) else { return Ok(None) };
     let url = reminder::registration_url(&site::choose_url(computer)?);
     Ok(Some(DesktopReminder { text, url }))

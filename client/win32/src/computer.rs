@@ -1,7 +1,6 @@
 //! Facts about this computer and session: names, domain, language and random bytes.
 
 use passquorum_windows::calls::{check_bool, check_code, from_wide, from_wide_ptr, to_wide};
-use passquorum_windows::security::{WindowsToken, lookup_account};
 use std::io;
 use std::path::PathBuf;
 use std::ptr::{null, null_mut};
@@ -50,11 +49,6 @@ pub fn name() -> io::Result<String> {
     // SAFETY: the buffer has the length that the call is given.
     let read = unsafe { GetComputerNameExW(ComputerNameNetBIOS, name.as_mut_ptr(), &mut 64) };
     check_bool("reading the computer's name", read).map(|()| from_wide(&name))
-}
-
-/// The name of the account of this process, without its domain.
-pub fn user_name() -> io::Result<String> {
-    Ok(lookup_account(&WindowsToken::for_current_process()?.user_sid()?)?.1)
 }
 
 /// The display language, such as `de-AT`. For SYSTEM it is that of the logon screen.

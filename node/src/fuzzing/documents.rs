@@ -6,9 +6,7 @@ use crate::cli::spe;
 use crate::config_tree::ConfigTree;
 use crate::keys::keyring::Keyring;
 use passquorum_client::connection_point::DiscoveredPoint;
-use passquorum_client::directory::{ClientDirectory, ClientDirectoryError, ClientEntry, ClientSearch};
 use passquorum_client::proxy::ProxyScript;
-use passquorum_client::reminder::{self, RegistrationStatus};
 use passquorum_client::settings::ClientSettings;
 use passquorum_client::site_selection::{self, PointFilter};
 use passquorum_client::target_url::TargetUrl;
@@ -19,7 +17,6 @@ use passquorum_history::{EmbeddedStore, HistoryKeys, HistoryStore as _, peer, ve
 use passquorum_rules::breaches::BreachedPasswords;
 use passquorum_rules::controller::published::PublishedRules;
 use passquorum_text::chunks;
-use std::collections::VecDeque;
 use std::convert::Infallible;
 use std::io::Cursor;
 use std::sync::Arc;
@@ -86,10 +83,8 @@ pub fn breach_lists(data: &[u8]) {
     drop((list.contains("password"), list.contains_prefix(0), list.contains_prefix(u64::MAX)));
 }
 
-/// Reads what a computer's client reads: its settings, a proxy script, a service connection point, a URL, a redirect, a proxy's answer,
-/// and the entries by which it reminds its user.
+/// Reads what a computer's client reads: its settings, a proxy script, a service connection point, a URL, a redirect and a proxy's answer.
 pub fn client_settings(data: &[u8]) {
-    drop(registration(data));
     drop(futures::executor::block_on(crate::http::proxy_protocol::read_client_address(&mut &*data)));
     drop(spe::parse_proxy_refusal(&String::from_utf8_lossy(data), "proxy:3128", "pw.example.com:443"));
     if let Some(proxy) = ClientSettings::from_bytes(data).ok().and_then(|settings| settings.proxy) {
@@ -101,31 +96,6 @@ pub fn client_settings(data: &[u8]) {
     drop(site_selection::unique_urls(&rule.select_usable(&[DiscoveredPoint::from_keywords(text.lines())])));
     for target in text.lines().filter_map(TargetUrl::parse) {
         assert!(TargetUrl::parse(&target.origin()).is_some_and(|origin| origin.is_same_origin(&target)));
-    }
-}
-
-fn registration(data: &[u8]) -> Result<RegistrationStatus, ClientDirectoryError> {
-    reminder::read_registration(
-        &mut ReplayController(data.split(|byte| *byte == 0).collect()),
-        "alice@example.com",
-        None,
-    )
-}
-
-/// A controller that answers each search with the next of these entries: a DN, then a line `NAME=VALUE` for each attribute.
-struct ReplayController<'a>(VecDeque<&'a [u8]>);
-
-impl ClientDirectory for ReplayController<'_> {
-    fn search(&mut self, _: ClientSearch<'_>) -> Result<Vec<ClientEntry>, ClientDirectoryError> {
-        let Some(entry) = self.0.pop_front().filter(|entry| !entry.is_empty()) else { return Ok(Vec::new()) };
-        let entry = String::from_utf8_lossy(entry);
-        let attributes = entry.lines().skip(1).filter_map(|line| line.split_once('='));
-        let attributes = attributes.map(|(name, value)| (name.to_owned(), vec![value.into()]));
-        Ok(vec![ClientEntry::new(entry.lines().next().unwrap_or_default().to_owned(), attributes)])
-    }
-
-    fn write_keywords(&mut self, _: &str, _: &str, _: &[String]) -> Result<(), ClientDirectoryError> {
-        Err(ClientDirectoryError("this controller only answers searches".to_owned()))
     }
 }
 
@@ -163,31 +133,7 @@ mod tests {
 
     #[test]
     fn every_input_of_client_settings_passes() {
-        let mirror = r#"{"realm":"r","policies":[{"requirements":"d","scope":[{"allowed_groups":["CN=G,DC=x"],"allowed_ous":[],
-            "denied_groups":[],"denied_ous":[],"profile_attributes":["info"]}]}]}"#;
-        let entries = [
-            "\ndefaultNamingContext=DC=x",
-            "CN=M,CN=System,DC=x",
-            "CN=System,DC=x\nobjectClass=container",
-            &format!("CN=M\nserviceBindingInformation={}", mirror.replace('\n', "")),
-            "CN=A\\, B,DC=x\nobjectSid=sid-1234\nprimaryGroupID=513",
-            "CN=G,DC=x\nobjectSid=sid-9999",
-            "",
-            "",
-            "CN=Primary,DC=x",
-            "CN=A\ninfo=pq2:d:sealed",
-        ];
-        let entries = entries.join("\0").into_bytes();
-        assert_eq!(
-            registration(&entries),
-            Ok(RegistrationStatus::UpToDate),
-            "the seed leads through each step"
-        );
         let refused = "HTTP/1.1 407 Who\r\nProxy-Authenticate: Negotiate\r\n\r\n";
-        replay(
-            "client_settings",
-            client_settings,
-            vec![("reminder", entries), ("proxy-answer", refused.into())],
-        );
+        replay("client_settings", client_settings, vec![("proxy-answer", refused.into())]);
     }
 }

@@ -341,17 +341,33 @@ END
 # Without a taskbar, wine shows icons in a window of its own.
 has_balloon() { xdotool search --onlyvisible --class explorer.exe; }
 
-a_user_without_a_profile_is_reminded() {
-    local reminder log=$drive/users/$(id -un)/AppData/Local/passquorum-client/reminders.log
-    local scope='{"allowed_groups":[],"allowed_ous":["CN=Users,'$base'"],"denied_groups":[],"denied_ous":[],"profile_attributes":["comment"]}'
-    printf '%s\n' "dn: CN=wine,CN=Users,$base" 'objectClass: user' "sAMAccountName: $(id -un)" '' \
-        "dn: CN=_QPMStorageContainer,CN=System,$base" 'objectClass: serviceConnectionPoint' \
-        'serviceBindingInformation: {"realm":"'$clients_realm'","policies":[{"requirements":"1","scope":['"$scope]}]}" |
-        directory add >/dev/null
-    USERDNSDOMAIN=corp.example.test wine "$unbound" remind $relay_address 2>>"$events" &
+has_logged() { [[ -f $1 ]] && grep --quiet "$2" "$1"; }
+
+# reminder_logs USER TEXT: starts the reminder over a connection of this user. Sets `reminder`.
+reminder_logs() {
+    local address=127.0.0.74 log=$drive/users/$(id -un)/AppData/Local/passquorum-client/reminders.log
+    rm -f "$log"
+    python3 "$top/ops/windows/relay.py" $address "$RIG_DC_IP" "$work/dc/tls/ca.crt" "$1@corp.example.test" "Start-Passw0rd-${1}1" &
+    user_relay=$!
+    wait_until 60 'the relay answers' ldapsearch -x -H ldap://$address -s base -b ''
+    USERDNSDOMAIN=corp.example.test wine "$unbound" remind $address 2>>"$events" &
     reminder=$!
+    wait_until 60 "the reminder logs: $2" has_logged "$log" "$2"
+    kill "$user_relay"
+    wait "$user_relay" || true
+    user_relay=''
+}
+
+only_a_user_whom_a_marker_lists_is_reminded() {
+    local reminder
+    printf '%s\n' "dn: CN=marker,CN=One Identity,CN=System,$base" 'objectClass: serviceConnectionPoint' \
+        'keywords: passquorum.reminder' "keywords: passquorum.realm=$clients_realm" \
+        "nTSecurityDescriptor: D:P(A;;RP;;;$(attribute "CN=alice,OU=People,$base" objectSid))" | directory add >/dev/null
+    reminder_logs bob 'no current marker lists the user'
+    if has_balloon; then fail 'a registered user is reminded'; fi
+    kill "$reminder"
+    reminder_logs alice 'the user must register'
     wait_until 60 'the reminder is shown' has_balloon
-    has "$(<"$log")" 'the user must register'
     kill "$reminder"
 }
 
@@ -367,6 +383,6 @@ readonly client_tests=(
     the_window_tries_each_url_and_way_and_stays_at_the_site
     the_window_keeps_the_logon_screen_awake_and_is_owned_by_it
     only_a_user_whose_logon_is_cached_gets_a_challenge_also_by_a_upn
-    a_user_without_a_profile_is_reminded
+    only_a_user_whom_a_marker_lists_is_reminded
     the_self_test_names_each_fault_with_its_fix
 )

@@ -56,16 +56,9 @@ impl Memory {
         conditions[1..conditions.len() - 1].split(")(").all(|condition| {
             match condition.split_once('=').unwrap() {
                 ("objectClass", "*") => true,
-                ("memberOf:1.2.840.113556.1.4.1941:", group) => self.is_in_chain(dn, group),
                 (attribute, expected) => self.entry(dn).values(attribute).any(|value| same(value, expected)),
             }
         })
-    }
-
-    fn is_in_chain(&self, dn: &str, expected: &str) -> bool {
-        self.texts(dn, "memberOf")
-            .iter()
-            .any(|group| same(group.as_bytes(), expected) || self.is_in_chain(group, expected))
     }
 }
 

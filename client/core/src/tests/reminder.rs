@@ -1,139 +1,57 @@
 //! Whether a user must register, and when the reminder is due.
 
-use super::{ACCOUNT, DOMAIN, Memory};
-use crate::reminder::{RegistrationStatus, read_registration};
+use super::{ACCOUNT, DAY, Memory, POINTS};
+use crate::reminder::RegistrationStatus::{self, MustRegister, NotListed};
+use crate::reminder::read_registration;
 use crate::settings::ClientSettings;
-use serde_json::{Value, json};
 use std::time::Duration;
 
-const SYSTEM: &str = "CN=System,DC=corp,DC=example";
-const STAFF: &str = "OU=Staff,DC=corp,DC=example";
-const ALICE: &str = r"CN=Doe\, Alice,OU=Staff,DC=corp,DC=example";
-const TEAM: &str = "CN=Team (EU),DC=corp,DC=example";
-const ALL: &str = "CN=All,DC=corp,DC=example";
-const PRIMARY: &str = "CN=Domain Users,DC=corp,DC=example";
-
-fn mirror(directory: &mut Memory, parent: &str, realm: &str, scope: &Value) {
-    let mut served = json!({"allowed_groups": [], "allowed_ous": [], "denied_groups": [], "denied_ous": [],
-        "profile_attributes": ["comment", "info"]});
-    served.as_object_mut().unwrap().extend(scope.as_object().unwrap().clone());
-    let document =
-        json!({"realm": realm, "policies": [{"scope": [served], "requirements": "0123456789abcdef"}]});
-    let dn = format!("CN=_QPMStorageContainer,{parent}");
-    directory.set(&dn, "objectClass", &["serviceConnectionPoint"]);
-    directory.set(&dn, "cn", &["_QPMStorageContainer"]);
-    let values = passquorum_text::chunks::split(document.to_string().as_bytes(), 1).unwrap();
-    directory.set(&dn, "serviceBindingInformation", &values);
+fn add(directory: &mut Memory, dn: &str, keywords: &[&str]) {
+    directory.set(dn, "objectClass", &["serviceConnectionPoint"]);
+    directory.set(dn, "keywords", keywords);
 }
 
+/// The realms `r` and `s` have written their points at the beginning of 1970.
 fn domain() -> Memory {
     let mut directory = Memory::new();
-    directory.set(SYSTEM, "objectClass", &["container"]);
-    directory.set(STAFF, "objectClass", &["organizationalUnit"]);
-    for (attribute, value) in [
-        ("sAMAccountType", "805306368"),
-        ("sAMAccountName", "alice"),
-        ("userPrincipalName", "a.doe@example.com"),
-        ("objectSid", "sid-\x50\x04\0\0"),
-        ("primaryGroupID", "513"),
-        ("memberOf", TEAM),
-    ] {
-        directory.set(ALICE, attribute, &[value]);
+    for realm in ["r", "s"] {
+        let keywords = [
+            "CONFIGURATION.SERVER_URLS=https://pw.example/",
+            "CONFIGURATION.TIME_STAMP=1970-01-01T00:00:00Z",
+            &format!("passquorum.realm={realm}"),
+        ];
+        add(&mut directory, &format!("CN={realm},{POINTS}"), &keywords);
     }
-    directory.set(TEAM, "memberOf", &[ALL]);
-    directory.set(ALL, "objectClass", &["group"]);
-    directory.set(PRIMARY, "objectSid", &["sid-\x01\x02\0\0"]);
     directory
 }
 
-fn served() -> Memory {
+fn with_marker(parent: &str) -> Memory {
     let mut directory = domain();
-    mirror(&mut directory, SYSTEM, "r", &json!({"allowed_ous": [STAFF]}));
+    add(&mut directory, &format!("CN=marker,{parent}"), &["passquorum.reminder", "passquorum.realm=r"]);
     directory
 }
 
-fn of_alice(directory: &mut Memory) -> RegistrationStatus {
-    read_registration(directory, "alice", None).unwrap()
+fn status(mut directory: Memory, realm: Option<&str>, seconds: u64) -> RegistrationStatus {
+    read_registration(&mut directory, realm, Duration::from_secs(seconds)).unwrap()
 }
 
 #[test]
-fn the_digest_beside_the_profile_decides() {
-    let mut directory = served();
-    assert_eq!(of_alice(&mut directory), RegistrationStatus::MustRegister);
-    directory.set(ALICE, "info", &["pq2:0123456789abcdef:AP8="]);
-    assert_eq!(of_alice(&mut directory), RegistrationStatus::UpToDate, "by the former attribute");
-    directory.set(ALICE, "comment", &["pq2:0000000000000000:AP8="]);
-    assert_eq!(of_alice(&mut directory), RegistrationStatus::MustUpdate);
-    for unknown in ["pq1:AP8=", "a note"] {
-        directory.set(ALICE, "comment", &[unknown]);
-        assert!(matches!(of_alice(&mut directory), RegistrationStatus::Unknown(_)), "{unknown}");
-    }
+fn a_user_who_can_read_a_marker_must_register() {
+    assert_eq!(status(with_marker(POINTS), None, 0), MustRegister);
+    assert_eq!(status(with_marker(POINTS), Some("R"), DAY), MustRegister);
 }
 
 #[test]
-fn a_user_is_found_by_each_form_of_the_name_and_by_no_pattern() {
-    let mut directory = served();
-    for name in ["ALICE", r"CORP\alice", "alice@corp.example", "a.doe@example.com"] {
-        assert_eq!(
-            read_registration(&mut directory, name, None),
-            Ok(RegistrationStatus::MustRegister),
-            "{name}"
-        );
-    }
-    for name in ["", "*", "alice@other.example", "x)(sAMAccountName=alice", "@", "\\"] {
-        assert!(
-            matches!(read_registration(&mut directory, name, None), Ok(RegistrationStatus::Unknown(_))),
-            "{name}"
-        );
-    }
+fn a_realm_without_markers_and_a_domain_without_a_realm_remind_nobody() {
+    assert_eq!(status(domain(), None, 0), NotListed);
+    assert_eq!(status(Memory::new(), None, 0), NotListed);
 }
 
 #[test]
-fn groups_and_ous_allow_and_deny_as_at_the_realm() {
-    let is_served = |directory: &mut Memory, scope| {
-        mirror(directory, SYSTEM, "r", &scope);
-        of_alice(directory) != RegistrationStatus::NotServed
-    };
-    let other = "CN=Other,DC=corp,DC=example";
-    let mut directory = domain();
-    directory.set(other, "objectClass", &["group"]);
-    for (scope, expected) in [
-        (json!({}), false),
-        (json!({"allowed_groups": [other]}), false),
-        (json!({"allowed_groups": [other, ALL]}), true),
-        (json!({"allowed_groups": [PRIMARY]}), true),
-        (json!({"allowed_ous": [STAFF.to_lowercase()], "denied_groups": [other]}), true),
-        (json!({"allowed_ous": [STAFF], "denied_groups": [TEAM]}), false),
-        (json!({"allowed_groups": [TEAM], "denied_ous": [STAFF]}), false),
-        (json!({"allowed_ous": [STAFF], "denied_groups": [format!("CN=Gone,{DOMAIN}")]}), false),
-        (json!({"allowed_ous": [STAFF], "denied_ous": ["OU=Gone, dc=corp; DC = example"]}), false),
-        (json!({"allowed_ous": [STAFF], "denied_groups": ["CN=Far,DC=other"]}), true),
-    ] {
-        assert_eq!(is_served(&mut directory, scope.clone()), expected, "{scope}");
-    }
-    directory.set(PRIMARY, "memberOf", &[other]);
-    assert!(is_served(&mut directory, json!({"allowed_groups": [other]})), "through the primary group");
-    directory.set(ALICE, "memberOf", &[""; 0]);
-    directory.set(TEAM, "member", &[ALICE]);
-    assert!(is_served(&mut directory, json!({"allowed_groups": [TEAM]})), "where memberOf is hidden");
-}
-
-#[test]
-fn a_mirror_below_an_account_or_of_another_realm_is_ignored() {
-    let mut directory = domain();
-    let everybody = json!({"allowed_ous": [STAFF]});
-    let deeper = format!("CN=x,{ACCOUNT}");
-    directory.set("CN=Computers,DC=corp,DC=example", "objectClass", &["container"]);
-    directory.set(&deeper, "objectClass", &["serviceConnectionPoint"]);
-    mirror(&mut directory, ACCOUNT, "r", &everybody);
-    mirror(&mut directory, &deeper, "r", &everybody);
-    assert!(matches!(of_alice(&mut directory), RegistrationStatus::Unknown(_)), "the account is hidden");
-    directory.set(ACCOUNT, "objectClass", &["user", "computer"]);
-    assert!(matches!(of_alice(&mut directory), RegistrationStatus::Unknown(_)));
-    mirror(&mut directory, DOMAIN, "s", &everybody);
-    mirror(&mut directory, SYSTEM, "r", &json!({}));
-    assert_eq!(read_registration(&mut directory, "alice", Some("R")), Ok(RegistrationStatus::NotServed));
-    assert_eq!(read_registration(&mut directory, "alice", Some("s")), Ok(RegistrationStatus::MustRegister));
+fn a_marker_below_an_account_of_another_realm_or_of_a_silent_realm_is_ignored() {
+    assert_eq!(status(with_marker(ACCOUNT), None, 0), NotListed);
+    assert_eq!(status(with_marker(POINTS), Some("s"), 0), NotListed);
+    assert_eq!(status(with_marker(POINTS), None, DAY + 1), NotListed);
 }
 
 #[test]

@@ -1,6 +1,6 @@
 //! What the laptop does while the controller is in reach.
 
-use crate::realm::{self, ORIGIN, Realm};
+use crate::realm::{ORIGIN, Realm};
 use crate::shows;
 use passquorum_offline::keys::SecretKey;
 use passquorum_tests::rig::laptop::Laptop;
@@ -119,35 +119,22 @@ pub(crate) async fn every_user_can_request_the_link(laptop: &Laptop) {
 }
 
 pub(crate) async fn users_are_reminded(laptop: &Laptop, samba: &Samba) {
-    let scope = json!({
-        "allowed_groups": [format!("CN=SSPR-Users,OU=People,{BASE}")],
-        "allowed_ous": [], "denied_groups": [], "denied_ous": [], "profile_attributes": ["comment"],
-    });
-    let mirror = json!({ "realm": realm::NAME, "policies": [{ "scope": [scope], "requirements": "now" }] });
-    let add =
-        format!("changetype: add\nobjectClass: serviceConnectionPoint\nserviceBindingInformation: {mirror}");
-    samba.modify(&format!("dn: CN=_QPMStorageContainer,CN=System,{BASE}\n{add}\n")).await.unwrap();
-    let profile = async |value: &str| {
-        let change = format!(
-            "dn: CN=alice,OU=People,{BASE}\nchangetype: modify\nreplace: comment\ncomment: {value}\n"
-        );
-        samba.modify(&change).await.unwrap();
-    };
     let remind = format!("{AS_ALICE} passquorum-client remind");
+    assert_eq!(laptop.run(&remind).await.unwrap(), "", "a realm of 0.4.0 has no markers");
+    Realm::remind(samba, "bob").await;
+    assert_eq!(laptop.run(&format!("{remind} --desktop; {remind}")).await.unwrap(), "");
+    Realm::remind(samba, "alice").await;
     shows(&laptop.run(&remind).await.unwrap(), "Register now");
 
     // Scripts stand for the desktop: the user clicks the notification, and the browser ends the session.
-    profile("pq2:before:sealed").await;
     let desktop = r#"mkdir /run/desktop; cd /run/desktop; mkfifo -m 666 shown opened
         printf '#!/bin/sh\necho "$*" >shown; echo default' >notify-send
         printf '#!/bin/sh\necho "$*" >opened; kill $PPID' >xdg-open
         chmod 755 notify-send xdg-open; PATH=$PWD:$PATH"#;
     let seen = laptop.run(&format!("{desktop}\n{remind} --desktop & cat shown opened; wait")).await.unwrap();
-    shows(&seen, "Update your profile");
+    shows(&seen, "Register now");
     shows(&seen, &format!("\n{ORIGIN}/self-service/\n"));
 
-    profile("pq2:now:sealed").await;
-    assert_eq!(laptop.run(&format!("{remind} --desktop; {remind}")).await.unwrap(), "");
     shows(
         &fails(laptop, &format!("{AS_UNPRIVILEGED_USER} passquorum-client remind")).await,
         "no Kerberos ticket",

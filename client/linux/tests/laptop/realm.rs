@@ -1,4 +1,4 @@
-//! The realm's part of the protocol: its point, and the responses.
+//! The realm's part of the protocol: its point, a marker, and the responses.
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
@@ -12,7 +12,7 @@ use time::OffsetDateTime;
 use time::format_description::well_known::Rfc3339;
 
 pub(crate) const ORIGIN: &str = "https://pw.corp.example.test";
-pub(crate) const NAME: &str = "the-realm";
+const NAME: &str = "the-realm";
 
 /// What the realm knows while it has one key.
 pub(crate) struct Realm {
@@ -41,6 +41,19 @@ impl Realm {
         let keywords = keywords.join("\nkeywords: ");
         let dn = format!("CN=node1,CN=One Identity,CN=System,{BASE}");
         samba.modify(&format!("dn: {dn}\nchangetype: {change}\nkeywords: {keywords}\n")).await.unwrap();
+    }
+
+    /// Writes a marker whose protected access list lets only this user read it.
+    pub(crate) async fn remind(samba: &Samba, user: &str) {
+        const HEADER: [u8; 20] = [1, 0, 0x04, 0x90, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 20, 0, 0, 0];
+        const LIST_WITH_READ_ENTRY: [u8; 16] = [4, 0, 44, 0, 1, 0, 0, 0, 0, 0, 36, 0, 0x10, 0, 0, 0];
+        let sid = STANDARD.decode(&samba.attribute(user, "objectSid").await.unwrap()[0]).unwrap();
+        let descriptor = STANDARD.encode([&HEADER[..], &LIST_WITH_READ_ENTRY, &sid].concat());
+        let marker = format!(
+            "dn: CN=marker-{user},CN=One Identity,CN=System,{BASE}\nchangetype: add\nobjectClass: serviceConnectionPoint\n\
+             keywords: passquorum.reminder\nkeywords: passquorum.realm={NAME}\nnTSecurityDescriptor:: {descriptor}\n"
+        );
+        samba.modify(&marker).await.unwrap();
     }
 
     pub(crate) async fn read(samba: &Samba, key: SecretKey) -> Self {

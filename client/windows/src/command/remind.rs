@@ -1,4 +1,4 @@
-//! In a user's session: reminds the user to register or to update the profile.
+//! In a user's session: reminds the user to register.
 
 use super::directory::WinLdapDirectory;
 use super::platform;
@@ -6,9 +6,9 @@ use passquorum_client::log::ClientLog;
 use passquorum_client::reminder;
 use passquorum_client::settings::ClientSettings;
 use passquorum_client::texts::Text;
-use passquorum_win32::{computer, policy, shell};
+use passquorum_win32::{policy, shell};
 use std::io;
-use std::time::{Duration, Instant};
+use std::time::{Duration, Instant, SystemTime};
 
 /// After any other answer than a reminder. So thousands of sessions do not ask the controllers every few minutes.
 const IDLE_POLL_INTERVAL: Duration = Duration::from_hours(1);
@@ -49,11 +49,11 @@ fn remind_if_due(
     let realm = settings.affinity.as_deref().or(site_cache.realm.as_deref());
     let registration = reminder::read_registration(
         &mut WinLdapDirectory::open(controller, Some(domain))?,
-        &computer::user_name()?,
         realm,
+        SystemTime::UNIX_EPOCH.elapsed().unwrap_or_default(),
     );
     let registration = registration.map_err(io::Error::other)?;
-    log.info(&registration);
+    log.info(registration);
     let Some(text) = registration.reminder_text(&language) else { return Ok(false) };
     let urls = site_cache.urls(settings);
     let url = urls.first().ok_or_else(|| io::Error::other("the site is not known; run `status`"))?;

@@ -7,6 +7,7 @@ use super::{choice, site};
 use passquorum_ad_sync::DnsResolver;
 use passquorum_ad_sync::client_view::{self, BindSettings, BoundConnection, OpenControllerError};
 use passquorum_client::connection_point::{self, DiscoveredPoint};
+use passquorum_client::reminder::RegistrationStatus;
 use passquorum_client::settings::ClientSettings;
 use passquorum_client::site_selection::{MAX_AGE, PointFilter, UrlSource};
 use passquorum_client::target_url::TargetUrl;
@@ -54,22 +55,17 @@ pub async fn diagnose(input: DiagnosisInput) -> Result<DiagnosisReport, Diagnosi
     let mut report = DiagnosisReport::default();
     report.pass(DiagnosisStage::Settings, None, summarize_settings(&settings));
     let affinity = settings.affinity.as_deref();
+    let max_age = max_age.map_or(MAX_AGE, |span| Duration::from_millis(span.0));
+    let filter = PointFilter { affinity, now: Duration::from_millis(now.0), max_age };
     let points = match &domain {
-        Some(domain) => inspect_points(domain, &ca_pem, affinity, &mut report).await?,
+        Some(domain) => inspect_points(domain, &ca_pem, filter, &mut report).await?,
         None => {
             report.skip(DiagnosisStage::Points, "skipped because no domain controller was given");
             None
         }
     };
     let usable = match &points {
-        Some(points) => {
-            let max_age = max_age.map_or(MAX_AGE, |span| Duration::from_millis(span.0));
-            choice::choose_points(
-                points,
-                PointFilter { affinity, now: Duration::from_millis(now.0), max_age },
-                &mut report,
-            )
-        }
+        Some(points) => choice::choose_points(points, filter, &mut report),
         None => Vec::new(),
     };
     let urls = candidate_urls(&settings, &usable, &mut report);
@@ -101,7 +97,7 @@ fn summarize_settings(settings: &ClientSettings) -> String {
 async fn inspect_points(
     domain: &DomainAccess,
     ca_pem: &str,
-    affinity: Option<&str>,
+    filter: PointFilter<'_>,
     report: &mut DiagnosisReport,
 ) -> Result<Option<Vec<DiscoveredPoint>>, DiagnosisCaError> {
     let resolver = match domain.name_servers.as_slice() {
@@ -112,14 +108,11 @@ async fn inspect_points(
     let bind = BindSettings::new(Arc::clone(&resolver), ca_pem, &domain.account, domain.password.clone())
         .map_err(|error| DiagnosisCaError(error.to_string()))?;
     let Some(connection) = sign_in(domain, &resolver, &bind, report).await else { return Ok(None) };
-    match connection.read_registration(&domain.account, affinity).await {
-        Ok(registration) => {
-            report.pass(DiagnosisStage::Registration, Some(&domain.account), registration.to_string())
-        }
-        Err(error) => report.skip(DiagnosisStage::Registration, error.to_string()),
-    }
     match connection.read_points().await {
-        Ok(points) => {
+        Ok(mut points) => {
+            let registration = RegistrationStatus::from_points(&points, filter);
+            report.pass(DiagnosisStage::Registration, Some(&domain.account), registration.to_string());
+            points.retain(|point| !point.is_marker);
             let detail =
                 format!("{} below {},{}", points.len(), connection_point::CONTAINER_RDN, connection.domain());
             report.pass(DiagnosisStage::Points, None, detail);
