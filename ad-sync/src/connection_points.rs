@@ -27,7 +27,8 @@ use passquorum_domain::types::ids::{ConnectionId, RealmId};
 use passquorum_domain::types::time::Timestamp;
 use std::sync::Arc;
 
-pub(crate) const SCP_FILTER: &str = "(objectClass=serviceConnectionPoint)";
+/// Without the [markers](crate::markers).
+pub(crate) const SCP_FILTER: &str = "(&(objectClass=serviceConnectionPoint)(!(cn=passquorum-reminder-*)))";
 pub(crate) const KEYWORDS_ATTR: &str = "keywords";
 pub(crate) const BINDING_ATTR: &str = "serviceBindingInformation";
 const SERVICE_CLASS_ATTR: &str = "serviceClassName";
@@ -54,7 +55,7 @@ pub fn open(
     Ok(Arc::new(LdapsConnectionPoints { realm, pool }))
 }
 
-fn container_dn(connection: &LdapConnection) -> String {
+pub(crate) fn container_dn(connection: &LdapConnection) -> String {
     format!("{CONTAINER_RDN},{}", connection.domain())
 }
 

@@ -9,7 +9,7 @@ mod modify;
 mod probe;
 mod push;
 mod rights;
-mod service_account;
+pub(crate) mod service_account;
 mod setup;
 mod user_pages;
 

@@ -2,7 +2,8 @@
 //!
 //! [`ldaps::open`] returns the domain's `Directory` port for real domain controllers, [`memory`]
 //! implements it for the [`demo`] and for tests. Both must pass the test suite [`conformance`], which [`selftest`] runs in a customer's
-//! domain. [`mirror`] keeps the storage [`container`] and the service connection [`connection_points`] up to date. [`client_view`] reads the domain as a legacy client
+//! domain. [`mirror`] keeps the storage [`container`] and the service connection [`connection_points`] up to date, and [`markers`] say whom clients remind.
+//! [`client_view`] reads the domain as a legacy client
 //! does.
 //!
 //! Reading order: `ldaps` (the entry point of each task), `pool` and `connection` (how a request reaches a controller,
@@ -34,6 +35,7 @@ mod error;
 pub mod fuzzing;
 mod kinds;
 pub mod ldaps;
+pub mod markers;
 pub mod memory;
 pub mod metering;
 pub mod mirror;

@@ -2,6 +2,7 @@
 
 use super::LdapsDirectory;
 use super::clock::read_clock_offset;
+use super::service_account::read_service_account;
 use crate::connection::{LdapConnection, LdapEntry, UnboundConnection, filter};
 use crate::error::{self, LdapRequestError};
 use crate::pool::{BindPurpose, FAILOVER_TIMEOUT, PooledController, log_request, to_failure};
@@ -174,6 +175,6 @@ impl LdapsDirectory {
         if !attributes.contains(&"accountExpires") {
             attributes.push("accountExpires");
         }
-        self.read_service_account(connection, &attributes).await.ok()?
+        read_service_account(&self.pool, connection, &attributes).await.ok()?
     }
 }

@@ -6,7 +6,7 @@
 use super::LdapsDirectory;
 use crate::connection::{AttributeChange, LdapConnection, LdapEntry, filter};
 use crate::error::LdapRequestError;
-use crate::pool::ControllerPreference;
+use crate::pool::{ControllerPreference, LdapPool};
 use ldap3::Scope;
 use passquorum_async_methods::async_methods;
 use passquorum_domain::directory::{DistinguishedName, LoginName};
@@ -15,26 +15,26 @@ use passquorum_domain::ports::{DirectoryError, DirectoryErrorKind};
 
 const WRITABLE_ATTR: &str = "allowedAttributesEffective";
 
-impl LdapsDirectory {
-    pub(super) async fn read_service_account(
-        &self,
-        connection: &LdapConnection,
-        attributes: &[&str],
-    ) -> Result<Option<LdapEntry>, LdapRequestError> {
-        let name = self.pool.account_name();
-        if name.contains('=') {
-            return connection.read(name, filter::ANY_OBJECT, attributes).await;
-        }
-        // The account usually lies outside the search base.
-        let (Ok(domain), Ok(name)) = (DistinguishedName::parse(connection.domain()), LoginName::parse(name))
-        else {
-            return Ok(None);
-        };
-        let filter = filter::user_by_name(connection.schema(), &name, domain.dns_domain().as_deref());
-        let mut found = connection.search(domain.as_str(), Scope::Subtree, &filter, attributes, 2).await?;
-        Ok(found.pop().filter(|_| found.is_empty()))
+pub(crate) async fn read_service_account(
+    pool: &LdapPool,
+    connection: &LdapConnection,
+    attributes: &[&str],
+) -> Result<Option<LdapEntry>, LdapRequestError> {
+    let name = pool.account_name();
+    if name.contains('=') {
+        return connection.read(name, filter::ANY_OBJECT, attributes).await;
     }
+    // The account usually lies outside the search base.
+    let (Ok(domain), Ok(name)) = (DistinguishedName::parse(connection.domain()), LoginName::parse(name))
+    else {
+        return Ok(None);
+    };
+    let filter = filter::user_by_name(connection.schema(), &name, domain.dns_domain().as_deref());
+    let mut found = connection.search(domain.as_str(), Scope::Subtree, &filter, attributes, 2).await?;
+    Ok(found.pop().filter(|_| found.is_empty()))
+}
 
+impl LdapsDirectory {
     fn mark_attribute(&self) -> &'static str {
         if self.dialect.schema().is_microsoft() { "url" } else { "description" }
     }
@@ -42,7 +42,7 @@ impl LdapsDirectory {
     async fn read_own_values(&self, attribute: &'static str) -> Result<Vec<String>, DirectoryError> {
         self.pool
             .run("read epoch marks", ControllerPreference::First, |lease| async move {
-                let account = self.read_service_account(&lease.connection, &[attribute]).await?;
+                let account = read_service_account(&self.pool, &lease.connection, &[attribute]).await?;
                 Ok(account.map(|account| account.texts(attribute).to_vec()).unwrap_or_default())
             })
             .await
@@ -52,7 +52,7 @@ impl LdapsDirectory {
         self.pool
             .run("write epoch mark", ControllerPreference::First, |lease| async move {
                 let attribute = self.mark_attribute();
-                let account = self.read_service_account(&lease.connection, &[attribute]).await?;
+                let account = read_service_account(&self.pool, &lease.connection, &[attribute]).await?;
                 let account = account.ok_or(LdapRequestError::Reason(DirectoryErrorKind::NotFound))?;
                 let value = mark.as_bytes().to_vec();
                 let change = if is_added {

@@ -266,6 +266,7 @@ impl<P: StoredPassword> MemoryDomain<P> {
             status: if filter.with_details { record.status } else { Default::default() },
             is_protected: user.is_protected && filter.with_details,
             profile: user.profile.clone().filter(|_| filter.with_details),
+            relative_id: record.user.guid.0.first_chunk().copied().map(u32::from_le_bytes),
             values: values.collect(),
             groups: filter
                 .groups

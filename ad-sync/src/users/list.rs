@@ -201,6 +201,12 @@ impl UserCursor {
             status: state.status,
             is_protected: self.dialect.is_protected(entry) || self.protected.contains(entry, hash),
             profile: self.profiles.find_in(entry),
+            relative_id: entry
+                .values("objectSid")
+                .pop()
+                .and_then(<[u8]>::last_chunk)
+                .copied()
+                .map(u32::from_le_bytes),
             values: self.values.iter().filter_map(|name| Some((*name, value(entry, name)?))).collect(),
             groups: groups.map(|(name, _)| name.clone()).collect(),
         })

@@ -170,7 +170,12 @@ impl DomainController {
         self.folder.path().join("dc")
     }
 
-    async fn ldap(&self, tool: &str, (user, password): (&str, &str), arguments: &[&str]) -> Output {
+    pub(crate) async fn ldap(
+        &self,
+        tool: &str,
+        (user, password): (&str, &str),
+        arguments: &[&str],
+    ) -> Output {
         let mut command = Command::new(tool);
         // The password goes through standard input, so that no process list shows it.
         command.args(["-x", "-o", "nettimeout=10", "-y", "/dev/stdin", "-H", &self.url()]);

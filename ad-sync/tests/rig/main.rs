@@ -16,6 +16,7 @@ mod domain_controller;
 mod events;
 mod ldap_server;
 mod logons;
+mod markers;
 mod privileges;
 mod relay;
 mod results;

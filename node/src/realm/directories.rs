@@ -7,6 +7,7 @@
 use super::bind_pause::BindPauses;
 use passquorum_ad_sync::demo::{DemoContainer, DemoDirectory};
 use passquorum_ad_sync::ldaps::controllers::LdapsControllers;
+use passquorum_ad_sync::markers::LdapsMarkers;
 use passquorum_ad_sync::mirror::ContainerProvider;
 use passquorum_ad_sync::selftest::TestedDomain;
 use passquorum_ad_sync::{BindPassword, DnsResolver, ProfileAttributes, connection_points, container, ldaps};
@@ -28,7 +29,7 @@ use passquorum_domain::types::ids::{ConnectionId, RealmId};
 use passquorum_domain::types::sealed::KeyPurpose;
 use passquorum_rules::controller::published::breaches_container;
 use secrecy::SecretString;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 use std::sync::{Arc, Mutex, PoisonError};
 
@@ -396,6 +397,22 @@ impl DirectoryProvider for RealmDirectories {
             return Ok(None);
         }
         self.connect_points(realm.id, connection)
+    }
+
+    async fn publish_markers(
+        &self,
+        id: ConnectionId,
+        markers: &[BTreeSet<u32>],
+    ) -> Result<bool, DirectoryError> {
+        let state = self.consensus.local_state();
+        let connection =
+            state.config().and_then(|config| config.windows_domains().find(|domain| domain.id == id));
+        let (Some(realm), Some(connection)) = (state.realm(), connection) else { return Ok(true) };
+        let Some(settings) = connection.ldaps() else { return Ok(true) };
+        let password = self.monitored_password(connection, settings)?;
+        LdapsMarkers::open(realm.id, id, settings, Arc::clone(&self.resolver), password)?
+            .publish(markers)
+            .await
     }
 
     async fn selftest(

@@ -197,6 +197,14 @@ impl DirectoryProvider for InstrumentedDirectories {
         self.inner.connection_points(connection).await
     }
 
+    async fn publish_markers(
+        &self,
+        id: ConnectionId,
+        markers: &[BTreeSet<u32>],
+    ) -> Result<bool, DirectoryError> {
+        self.inner.publish_markers(id, markers).await
+    }
+
     async fn selftest(
         &self,
         connection: ConnectionId,

@@ -11,6 +11,7 @@ mod guidance;
 mod harmful_changes;
 mod locations;
 mod lost_factors;
+mod markers;
 mod migration;
 mod rehearsal;
 mod reviews;

@@ -1,12 +1,16 @@
-//! What a legacy client shows about a user's profile, based on what that user can read in the domain.
+//! Whether a client reminds its user, based on what that user can read in the domain.
 
 use crate::World;
+use crate::journey::ANSWERS;
 use crate::legacy_client::Machine;
 use crate::mirror::{LONG, mirror};
-use passquorum_tests::rig::realm::{QUESTIONS, write_secret};
+use crate::visitor::Visitor;
+use passquorum_tests::rig::realm::write_secret;
 use passquorum_tests::rig::samba::seeded_password;
 use passquorum_tests::wait;
-use serde_json::json;
+use serde_json::Value;
+
+const NO_REMINDER: &str = "no current marker lists the user, so clients show no reminder";
 
 impl World {
     fn machine_of(&self, account: &'static str) -> Machine {
@@ -24,36 +28,22 @@ impl Machine {
         step.unwrap()["saw"].as_str().unwrap().to_owned()
     }
 
-    /// The container follows the realm within seconds.
     async fn comes_to_tell(&self, what: &str) {
-        wait::until(what, LONG, || async { (self.tells().await == what).then_some(()) }).await.unwrap();
+        wait::until(what, 3 * LONG, || async { (self.tells().await == what).then_some(()) }).await.unwrap();
     }
 }
 
 #[tokio::test]
-async fn client_hint_follows_the_registration_status() {
+async fn only_an_unregistered_user_is_reminded_and_only_while_the_mirror_is_on() {
     let world = World::start().await;
-    let alice = world.machine_of("alice");
-    let hugo = world.machine_of("hugo");
-    let hint = alice.tells().await;
-    assert!(hint.ends_with("the domain holds no mirror that this account may read"), "{hint}");
+    let [alice, bob, hugo] = ["alice", "bob", "hugo"].map(|account| world.machine_of(account));
+    assert_eq!(alice.tells().await, NO_REMINDER);
+    Visitor::new().register(&world.base(1), "bob", &seeded_password("bob"), ANSWERS).await;
     world.reconfigure(1, mirror).await;
     alice.comes_to_tell("the user must register").await;
-    assert_eq!(hugo.tells().await, "no policy serves this user");
-
-    let file = world.dir.path().join("answers.csv");
-    let [first, second] = QUESTIONS;
-    let answers =
-        format!("user,question,answer\nalice,\"{first}\",Northside\nalice,\"{second}\",Rex the dog\n");
-    std::fs::write(&file, answers).unwrap();
-    let import = ["profiles", "import", file.to_str().unwrap()];
-    world.realm.passquorum(1, &import).await.unwrap();
-    assert_eq!(alice.tells().await, "the user's profile is up to date");
-
-    let longer = |config: &mut serde_json::Value| config["policies"][0]["qa"]["min_answer_length"] = json!(4);
-    world.reconfigure(2, longer).await;
-    alice.comes_to_tell("the user must update the profile").await;
-    world.realm.passquorum(1, &[&import[..], &["--replace"]].concat()).await.unwrap();
-    assert_eq!(alice.tells().await, "the user's profile is up to date");
+    assert_eq!(bob.tells().await, NO_REMINDER);
+    assert_eq!(hugo.tells().await, NO_REMINDER, "no policy serves him");
+    world.reconfigure(2, |config| config["general"]["mirror"] = Value::Null).await;
+    alice.comes_to_tell(NO_REMINDER).await;
     world.stop().await;
 }

@@ -1,6 +1,8 @@
 //! What three nodes ask of a Samba domain with 20,000 users, ten policies and 22 groups. It asserts the numbers of requests and
 //! entries, and prints times beside those of `ldapsearch`.
 
+mod markers;
+
 use crate::World;
 use crate::journey::ANSWERS;
 use crate::visitor::Visitor;
@@ -168,10 +170,8 @@ impl Company {
     }
 }
 
-async fn set_up() -> Company {
-    let world = World::start_with_own_domain().await;
-    world.domain.crowd(USERS).await.unwrap();
-    world.domain.modify(&groups_ldif()).await.unwrap();
+/// Connects the realm to the whole domain, through the meter.
+async fn connect(world: World) -> Company {
     let meter = LdapMeter::start(&world.domain).await.unwrap();
     let (authority, account) =
         (world.domain.ca_file().display().to_string(), format!("{SERVICE_ACCOUNT}@{DOMAIN}"));
@@ -190,7 +190,14 @@ async fn set_up() -> Company {
         &account,
     ];
     world.realm.passquorum_with_input(1, &connection, SERVICE_PASSWORD).await.unwrap();
-    let company = Company { world, meter };
+    Company { world, meter }
+}
+
+async fn set_up() -> Company {
+    let world = World::start_with_own_domain().await;
+    world.domain.crowd(USERS).await.unwrap();
+    world.domain.modify(&groups_ldif()).await.unwrap();
+    let company = connect(world).await;
     // A plan waits for the first listing, and `reconfigure` has a deadline for small domains.
     company.run(1, &["policy", "users"]).await;
     company.world.reconfigure(1, |config| set_policies(config, 1)).await;

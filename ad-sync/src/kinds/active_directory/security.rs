@@ -1,4 +1,4 @@
-//! Reads security descriptors in self-relative form (MS-DTYP 2.4.6) and decides whether they grant a right to a token.
+//! Reads and builds security descriptors in self-relative form (MS-DTYP 2.4.6) and decides whether they grant a right to a token.
 //! It reads only the owner and the discretionary list, with object entries and the flags of inheritance.
 
 use ldap3::controls::RawControl;
@@ -52,13 +52,28 @@ pub(crate) fn with_first_entry(descriptor: &[u8], entry: &[u8]) -> Option<Vec<u8
     )
 }
 
+/// A descriptor whose list inherits nothing, and grants each of these masks to its SID. `None` if they do not fit.
+pub(crate) fn build_protected<'s>(grants: impl Iterator<Item = (u32, &'s [u8])>) -> Option<Vec<u8>> {
+    /// Revision 1, self-relative, with a protected list right behind these 20 bytes.
+    const DESCRIPTOR_HEADER: [u8; 20] = [1, 0, 0x04, 0x90, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 20, 0, 0, 0];
+    let length = |count: usize| u16::try_from(count).ok().map(u16::to_le_bytes);
+    let entry = |(mask, sid): (u32, &[u8])| {
+        Some([&[0, 0][..], &length(8 + sid.len())?, &mask.to_le_bytes(), sid].concat())
+    };
+    let entries = grants.map(entry).collect::<Option<Vec<_>>>()?;
+    let (count, entries) = (length(entries.len())?, entries.concat());
+    Some([&DESCRIPTOR_HEADER[..], &[4, 0], &length(8 + entries.len())?, &count, &[0, 0], &entries].concat())
+}
+
 /// Access mask bits (MS-ADTS 5.1.3.2).
 pub(crate) const DELETE_CHILD: u32 = 0x2;
 pub(crate) const LIST_CHILDREN: u32 = 0x4;
 pub(crate) const READ_PROPERTY: u32 = 0x10;
 pub(crate) const CONTROL_ACCESS: u32 = 0x100;
 pub(super) const WRITE_PROPERTY: u32 = 0x20;
-pub(super) const WRITE_DAC: u32 = 0x4_0000;
+pub(crate) const DELETE: u32 = 0x1_0000;
+pub(crate) const READ_CONTROL: u32 = 0x2_0000;
+pub(crate) const WRITE_DAC: u32 = 0x4_0000;
 pub(super) const WRITE_OWNER: u32 = 0x8_0000;
 const GENERIC_ALL: u32 = 0x1000_0000;
 
@@ -114,6 +129,12 @@ impl SecurityDescriptor {
             rest = rest.get(size..)?;
         }
         Some(Self(Some(entries)))
+    }
+
+    /// Those who are granted a right, but not the right to change this list. `None` without a list.
+    pub(crate) fn ordinary_grantees(self) -> Option<BTreeSet<Sid>> {
+        let entries = self.0?.into_iter().filter(|entry| entry.allows && entry.mask & WRITE_DAC == 0);
+        Some(entries.map(|entry| entry.sid).collect())
     }
 
     /// Whether the token has the right `mask` on an object of the class, for one of `objects`: for instance an

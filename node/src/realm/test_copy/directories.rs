@@ -87,6 +87,10 @@ impl DirectoryProvider for ReadOnlyDirectories {
         Err(refusal("open the connection points"))
     }
 
+    async fn publish_markers(&self, _: ConnectionId, _: &[BTreeSet<u32>]) -> Result<bool> {
+        Err(refusal("write the markers"))
+    }
+
     async fn selftest(
         &self,
         _: ConnectionId,

@@ -16,6 +16,7 @@ use crate::host::shutdown::ShutdownSignal;
 use passquorum_sites::DailyTasks;
 use passquorum_sites_engine::configuration::{notices, tracking};
 use passquorum_sites_engine::ports::Ports;
+use passquorum_sites_engine::profiles::markers::MarkerPublisher;
 use passquorum_sites_engine::self_service::rehearsal::Rehearser;
 use std::sync::Arc;
 use tokio::task::JoinSet;
@@ -63,6 +64,8 @@ impl LeaderTasks {
         tasks.spawn(named_task("the backups", run_until_stopped(backup_scheduler.run(), stop.clone())));
         let objects = tracking::keep_updated(notice_ports.clone());
         tasks.spawn(named_task("the groups and OUs", run_until_stopped(objects, stop.clone())));
+        let markers = MarkerPublisher::new(notice_ports.clone()).run();
+        tasks.spawn(named_task("the markers", run_until_stopped(markers, stop.clone())));
         let notices = notices::keep_updated(notice_ports);
         tasks.spawn(named_task("the notices", run_until_stopped(notices, stop.clone())));
         tasks.spawn(named_task("the rehearsals", run_until_stopped(rehearsal::run(rehearser), stop.clone())));

@@ -10,6 +10,7 @@ use crate::directory::ControllerAddress;
 use crate::types::finding::Finding;
 use crate::types::ids::ConnectionId;
 use passquorum_async_methods::async_methods;
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 /// The directories of the realm's domain connections.
@@ -55,6 +56,12 @@ pub trait DirectoryProvider: Send + Sync {
         _: ConnectionId,
     ) -> Result<Option<Arc<dyn ConnectionPoints>>, DirectoryError> {
         Ok(None)
+    }
+
+    /// Makes these the realm's markers in a connection's domain, if it can have any. Each is readable only for the users with its
+    /// relative ids. Returns false if a marker has to wait, because it was written less than five minutes ago.
+    async fn publish_markers(&self, _: ConnectionId, _: &[BTreeSet<u32>]) -> Result<bool, DirectoryError> {
+        Ok(true)
     }
 
     /// Tests the connection's controllers one after the other. Only a connection to real controllers has any.

@@ -28,6 +28,8 @@ pub struct ListedUser {
     /// Whether Active Directory protects the account.
     pub is_protected: bool,
     pub profile: Option<ProfileValue>,
+    /// The last part of its SID, a detail that only Microsoft's directories have.
+    pub relative_id: Option<u32>,
     /// The requested attributes that are set.
     pub values: BTreeMap<&'static str, String>,
     /// The requested groups that the user is in: directly, through nested groups, or as the primary group.
@@ -46,6 +48,7 @@ impl From<UserRecord> for ListedUser {
             status: AccountStatus::default(),
             is_protected: false,
             profile: None,
+            relative_id: None,
             values: BTreeMap::new(),
             groups: Vec::new(),
         }

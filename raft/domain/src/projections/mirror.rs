@@ -100,7 +100,7 @@ impl MirrorDocument {
                 .iter()
                 .map(|scope| domain(state.known_objects(scope.connection).present_scope(scope)))
                 .collect(),
-            // Clients see only profiles, and would keep reminding users who have registered other methods.
+            // Clients before 0.5.0 see only profiles, and would keep reminding users who have registered other methods.
             requirements: policy
                 .methods
                 .as_ref()

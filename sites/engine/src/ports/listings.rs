@@ -77,6 +77,7 @@ impl Listing {
 #[derive(PartialEq, Eq)]
 pub(crate) struct ListedAccount {
     pub(crate) guid: ObjectGuid,
+    pub(crate) relative_id: Option<u32>,
     pub(crate) dn: DistinguishedName,
     pub(crate) created: Option<Timestamp>,
     pub(crate) password_expires: Option<Timestamp>,

@@ -9,7 +9,7 @@ use crate::ports::listings::{ListedAccount, Listing};
 use crate::users;
 use crate::users::listing::{self, Freshness};
 use crate::users::objects::ListedMemberships;
-use crate::users::standing::{PolicyDecision, StandingFacts};
+use crate::users::standing::{PolicyDecision, StandingFacts, UserStanding};
 use futures::future::join_all;
 use passquorum_domain::config::{DomainConnection, RealmConfig};
 use passquorum_domain::policy::ManagementPolicy;
@@ -34,6 +34,7 @@ pub(crate) struct SurveyedUser<'s> {
     pub(crate) account: &'s ListedAccount,
     pub(crate) subject: KeyedHash,
     pub(crate) memberships: &'s ScopeMemberships,
+    pub(crate) standing: UserStanding,
     /// None if no policy serves the user.
     pub(crate) reset: Option<SurveyedReset<'s>>,
     /// Whether that is because the policy excludes protected accounts.
@@ -181,6 +182,7 @@ impl<'c> UserSurvey<'c> {
                             account,
                             subject,
                             memberships,
+                            standing,
                             reset,
                             is_excluded,
                             memberships_in,

@@ -7,6 +7,7 @@ use passquorum_domain::directory::{ControllerAddress, DirectoryKind, Distinguish
 use passquorum_domain::ports::discovery::{DiscoveredController, DiscoveredDomain};
 use passquorum_domain::ports::*;
 use passquorum_domain::types::ids::ConnectionId;
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 /// One domain, reached through two connections.
@@ -69,6 +70,15 @@ impl DirectoryProvider for OneDomain {
     ) -> Result<Option<Arc<dyn ConnectionPoints>>, DirectoryError> {
         self.open(connection).await?.check_connection().await?;
         Ok(Some(Arc::clone(&self.0.legacy) as _))
+    }
+
+    async fn publish_markers(
+        &self,
+        _: ConnectionId,
+        markers: &[BTreeSet<u32>],
+    ) -> Result<bool, DirectoryError> {
+        lock(&self.0.legacy.markers).push(markers.to_vec());
+        lock(&self.0.legacy.markers_answer).clone().unwrap_or(Ok(true))
     }
 
     async fn mirror_container(&self) -> Result<Option<Arc<dyn StorageContainer>>, ContainerError> {

@@ -9,6 +9,7 @@ use passquorum_domain::ports::connection_point::{ConnectionPoint, ExistingPoint}
 use passquorum_domain::ports::*;
 use passquorum_domain::types::blob::Blob;
 use passquorum_domain::types::time::Timestamp;
+use std::collections::BTreeSet;
 use std::sync::Mutex;
 
 /// Service connection points, and the container that the realm is mirrored in.
@@ -17,6 +18,10 @@ pub(crate) struct Legacy {
     pub(crate) points: Mutex<Vec<ExistingPoint>>,
     pub(crate) held: Mutex<Option<ContainerContent>>,
     pub(crate) is_mirrored: Mutex<bool>,
+    /// The markers of each request to publish them.
+    pub(crate) markers: Mutex<Vec<Vec<BTreeSet<u32>>>>,
+    /// The answer to such a request, unless it succeeds.
+    pub(crate) markers_answer: Mutex<Option<Result<bool, DirectoryError>>>,
 }
 
 impl Legacy {

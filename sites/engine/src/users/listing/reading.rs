@@ -130,6 +130,7 @@ impl AccountReader<'_> {
                 .iter()
                 .any(|connection| connection.is_access_account(&record)),
             guid: record.user.guid,
+            relative_id: listed.relative_id,
             dn: record.dn,
             created: listed.created,
             password_expires: listed.password_expires,
