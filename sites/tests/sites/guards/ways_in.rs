@@ -23,7 +23,9 @@ use passquorum_domain::planted::{self, PlantedBug};
 use passquorum_domain::policy::helpdesk::HelpdeskTask;
 use passquorum_domain::policy::preset::PolicyPreset;
 use passquorum_domain::ports::Clock as _;
-use passquorum_sites_engine::configuration::attack_paths::{AttackAsset, AttackPathAnalysis, PolicyAudit};
+use passquorum_sites_engine::configuration::attack_paths::{
+    AccountKind, AttackAsset, AttackPathAnalysis, PolicyAudit,
+};
 
 fn config(world: &World) -> RealmConfig {
     RealmConfig::clone(world.consensus.state().config().unwrap())
@@ -335,6 +337,15 @@ async fn the_audit_says_what_the_recommended_safeguards_achieve() {
     let text = audit(&world).notes().join("\n");
     assert!(text.contains(TWO_PEOPLE) && text.contains(NOT_OUTSIDE), "{text}");
     assert!(!audit(&world).has_weak_path(), "{text}");
+    let opens_by_device = |config: &RealmConfig| {
+        AttackPathAnalysis::new(config, world.consensus.state().level(), world.clock.now())
+            .paths(&config.policies[0], AccountKind { staff: false, has_factor: true })
+            .iter()
+            .any(|path| path.needs == [AttackAsset::Device].into())
+    };
+    let mut without_address = recommended.clone();
+    without_address.policies[0].safeguards.outside_private_address = false;
+    assert_eq!([&recommended, &without_address].map(opens_by_device), [true, false]);
 
     edit_policy(&world, |policy| {
         policy.safeguards.approvers.clear();
