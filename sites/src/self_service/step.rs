@@ -229,6 +229,9 @@ fn render_step(
                     .ports
                     .local_config()
                     .is_some_and(|config| config.general.personal_data == PersonalData::Shown);
+            if page.is_logon_screen() {
+                form.recommend_app();
+            }
             let alternatives = form.split_off_alternatives();
             let status = view::form_status(&problems);
             view::render_with_status(

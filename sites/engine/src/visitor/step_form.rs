@@ -84,6 +84,20 @@ impl StepForm {
         self.fields().any(StepField::is_recommended)
     }
 
+    /// Recommends an app in place of a passkey, for a window in which none can be created.
+    pub fn recommend_app(&mut self) {
+        if !self.fields().any(|field| field.name == "add-passkey" && field.is_recommended()) {
+            return;
+        }
+        for field in self.groups.iter_mut().flat_map(|group| &mut group.fields) {
+            match field.name.as_str() {
+                "add-passkey" => field.value.clear(),
+                "add-app" => ButtonRole::Recommended.as_str().clone_into(&mut field.value),
+                _ => {}
+            }
+        }
+    }
+
     /// Moves the recommended method to the top, and takes out the others that the user could add. A page folds those away.
     pub fn split_off_alternatives(&mut self) -> Option<Self> {
         if !self.has_recommendation() {
@@ -358,7 +372,7 @@ impl StepField {
         ButtonRole::ALL.into_iter().find(|role| is_button && role.as_str() == self.value)
     }
 
-    /// The devices on which this button adds the best next method. The style sheet tells them apart.
+    /// Whether this button adds the best next method.
     pub fn is_recommended(&self) -> bool {
         matches!(self.role(), Some(ButtonRole::Recommended))
     }

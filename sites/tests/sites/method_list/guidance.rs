@@ -29,6 +29,8 @@ async fn the_page_recommends_methods_until_a_reset_works_outside() {
     let page = browser.get(STEP).await;
     assert!(page.html.contains("You cannot reset your password yet"), "{}", page.html);
     assert_eq!(buttons_after(&page, "data-recommended"), ["add-passkey"]);
+    let at_logon = browser.get(&STEP.replace("self-service", "logon")).await;
+    assert_eq!(buttons_after(&at_logon, "data-recommended"), ["add-app"]);
     add_app(&world, &mut browser, 0).await;
     let page = browser.get(STEP).await;
     assert!(page.html.contains(INSIDE_ONLY), "{}", page.html);
