@@ -195,6 +195,7 @@ impl CodePurpose<'_> {
 /// The masked address, or a description of it.
 pub(super) async fn describe_address(context: &RunContext<'_>, to: CodeAddress) -> Result<Message, AppError> {
     if !context.is_anonymous()
+        && context.config().takes_private_address(context.policy()?)
         && let (Some(private), _) = find_private_address(context, to).await?
     {
         return Ok(private.masked().into());
