@@ -3,6 +3,7 @@
 use crate::scan::scan_completed;
 use crate::table::{ReportCell, ReportData};
 use crate::user_list::UserList;
+use passquorum_domain::authentication::call::CallEvent;
 use passquorum_domain::ports::history::{History, HistoryEntry, HistoryError};
 use passquorum_domain::state::audit::{Actor, EventOutcome};
 use passquorum_domain::types::ids::KeyedHash;
@@ -16,6 +17,9 @@ type RankingResult = Result<(), HistoryError>;
 /// A column of numbers: its name, and the events that it counts.
 type CountColumn = (&'static str, &'static [&'static str]);
 
+/// The operator has let a caller choose a password. A passcode in the caller's browser has the same event, and is counted already.
+const ALLOWED_PASSWORD: &str = "caller.grant";
+
 const HELPDESK_EVENTS: &[&str] = &[
     "password.reset",
     "account.unlock",
@@ -25,11 +29,12 @@ const HELPDESK_EVENTS: &[&str] = &[
     "password.expire",
     "profile.outdate",
     "method.remove",
+    ALLOWED_PASSWORD,
 ];
 
 const HELPDESK_COLUMNS: [CountColumn; 4] = [
     ("All tasks", HELPDESK_EVENTS),
-    ("Password resets", &["password.reset"]),
+    ("Password resets", &["password.reset", ALLOWED_PASSWORD]),
     ("Unlocks", &["account.unlock", "attempt.unlock"]),
     ("Passcodes", &["passcode.assign"]),
 ];
@@ -40,6 +45,7 @@ const LOCKOUT_COLUMNS: [CountColumn; 2] =
 /// The operator, if the entry is a task of the helpdesk that succeeded.
 fn helpdesk_operator(entry: &HistoryEntry) -> Option<KeyedHash> {
     match (&entry.actor, entry.outcome) {
+        _ if entry.text.starts_with(CallEvent::PasscodeShown.description()) => None,
         (Actor::Helpdesk(operator), EventOutcome::Success) => Some(*operator),
         _ => None,
     }

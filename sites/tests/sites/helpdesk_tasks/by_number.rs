@@ -105,6 +105,13 @@ async fn only_the_confirming_browser_sets_the_password() {
     let report =
         crate::staff::administrator(&world).await.get("/admin/reports/show?report=resets").await.html;
     assert!(report.contains("0 by users alone, 1 with the helpdesk"), "{report}");
+    for name in ["operators", "most-helped"] {
+        let page = crate::staff::administrator(&world)
+            .await
+            .get(&format!("/admin/reports/show?report={name}"))
+            .await;
+        assert_eq!(crate::reports::rows(&page)[0][1..3], ["1", "1"], "{name}");
+    }
 }
 
 #[tokio::test]
