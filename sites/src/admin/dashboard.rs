@@ -135,6 +135,9 @@ pub(super) async fn show_dashboard(context: AdminContext) -> Result<Response, Pa
         let is_rolled_out = stats.users.as_ref().is_some_and(|users| users.registered.percent > 50);
         RolloutChecklist::new(&context.app, &state, config, has_user_reset, is_rolled_out)
     });
+    if checklist.iter().flat_map(|list| &list.pending).any(|step| step.invites_at.is_some()) {
+        advice.retain(|advice| advice.remedy != advice::TURN_ON_INVITATIONS);
+    }
     render(&DashboardPage {
         page,
         menu_path: "/admin/",

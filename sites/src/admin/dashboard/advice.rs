@@ -10,6 +10,8 @@ use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::time::Timestamp;
 use passquorum_sites_engine::configuration::safeguards::{self, Safeguard};
 
+pub(super) const TURN_ON_INVITATIONS: &str = "Turn on invitations in the policy";
+
 pub(super) struct DashboardAdvice {
     pub(super) message: String,
     /// What to do, as the text of the link.
@@ -145,7 +147,7 @@ pub(super) fn collect(
                 "Some users of the policy {} have not registered, and it does not invite them.",
                 policy.name
             );
-            add(message, "Turn on invitations in the policy", "/admin/policies");
+            add(message, TURN_ON_INVITATIONS, "/admin/policies");
         }
     }
     advice
