@@ -11,7 +11,8 @@ use crate::connection_points::{KEYWORDS_ATTR, container_dn};
 use crate::container::{ENTRY_ALREADY_EXISTS, OBJECT_CLASS, ignore_not_found, open_pinned_pool};
 use crate::error::LdapRequestError;
 use crate::kinds::active_directory::security::{
-    self, DELETE, DESCRIPTOR_ATTR, READ_CONTROL, READ_PROPERTY, SecurityDescriptor, Sid, WRITE_DAC,
+    self, DELETE, DELETE_TREE, DESCRIPTOR_ATTR, READ_CONTROL, READ_PROPERTY, SecurityDescriptor, Sid,
+    WRITE_DAC,
 };
 use crate::ldaps::service_account::read_service_account;
 use crate::pool::{BindPassword, ControllerPreference, LdapPool};
@@ -29,7 +30,7 @@ use std::sync::Arc;
 const MIN_WRITE_INTERVAL: Span = Span::minutes(5);
 const CHANGED_ATTR: &str = "whenChanged";
 /// Without the right to read, or every administrator would be reminded.
-const MANAGE: u32 = DELETE | READ_CONTROL | WRITE_DAC;
+const MANAGE: u32 = DELETE | DELETE_TREE | READ_CONTROL | WRITE_DAC;
 /// S-1-5-32-544.
 const ADMINISTRATORS: &[u8] = &[1, 2, 0, 0, 0, 0, 0, 5, 32, 0, 0, 0, 32, 2, 0, 0];
 /// S-1-3-0, which the controller replaces by the object's owner.

@@ -89,7 +89,7 @@ async fn only_its_members_read_a_marker_and_none_is_written_twice_in_five_minute
     assert_eq!(read(&samba, service, ANY).await, written);
 
     let last = format!("CN=passquorum-reminder-{REALM}-1,CN=One Identity,CN=System,{BASE}");
-    samba.modify(&format!("dn: {last}\nchangetype: delete\n")).await;
+    samba.modify(&format!("dn: {last}\ncontrol: 1.2.840.113556.1.4.805\nchangetype: delete\n")).await;
     assert_eq!(markers.publish(&[]).await, Ok(true));
     assert_eq!(read(&samba, service, ANY).await, "");
     samba.stop().await;

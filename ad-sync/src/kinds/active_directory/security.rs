@@ -69,6 +69,7 @@ pub(crate) fn build_protected<'s>(grants: impl Iterator<Item = (u32, &'s [u8])>)
 pub(crate) const DELETE_CHILD: u32 = 0x2;
 pub(crate) const LIST_CHILDREN: u32 = 0x4;
 pub(crate) const READ_PROPERTY: u32 = 0x10;
+pub(crate) const DELETE_TREE: u32 = 0x40;
 pub(crate) const CONTROL_ACCESS: u32 = 0x100;
 pub(super) const WRITE_PROPERTY: u32 = 0x20;
 pub(crate) const DELETE: u32 = 0x1_0000;
