@@ -20,12 +20,10 @@ mod search_page;
 mod step;
 
 use crate::extract::RequestContext;
-use crate::extract::cookies;
 use crate::extract::entry_point::EntryPoint;
 use crate::extract::tab::BrowserTab;
 use crate::page_error::PageError;
 use crate::routing::{get, post};
-use crate::view;
 use axum::Router;
 use axum::extract::State;
 use axum::middleware::from_fn_with_state;
@@ -126,12 +124,19 @@ impl SiteContext {
         request_context: &RequestContext,
         run: SealedRun,
     ) -> Result<Response, PageError> {
-        let tab = BrowserTab::new(request_context.request_id);
-        let mut response = view::see_other(
-            &tab.append_to(self.entry_point.step_path().to_owned()),
-            Some(cookies::set_run(run)?),
-        );
-        response.headers_mut().append(header::SET_COOKIE, tab.cookie());
+        self.respond_in_new_tab(request_context, SubmitResponse::Continue(run))
+    }
+
+    /// Answers the form that began a run, and makes that run the task of the browser's window.
+    fn respond_in_new_tab(
+        &self,
+        request_context: &RequestContext,
+        response: SubmitResponse,
+    ) -> Result<Response, PageError> {
+        let request =
+            RequestContext { tab: BrowserTab::new(request_context.request_id), ..request_context.clone() };
+        let mut response = step::respond(self, &request, response)?;
+        response.headers_mut().append(header::SET_COOKIE, request.tab.cookie());
         Ok(response)
     }
 

@@ -403,6 +403,8 @@ struct FailurePage<'p> {
     message: String,
     remedy: Option<String>,
     code: &'p str,
+    /// Whether the visitor has no use for the code and the id.
+    is_ordinary: bool,
     request_id: String,
     until: Option<String>,
     retry_url: Option<String>,
@@ -436,6 +438,16 @@ pub(crate) fn render_error_page(app: &App, request: &RequestContext, error: &App
         message,
         remedy: (!has_own_remedy && !is_explained).then(|| page.remedy(error)),
         code: error.code.as_str(),
+        is_ordinary: matches!(
+            error.code,
+            ErrorCode::Forbidden
+                | ErrorCode::Locked
+                | ErrorCode::TooManyRequests
+                | ErrorCode::SessionExpired
+                | ErrorCode::TicketUsed
+                | ErrorCode::NotFound
+                | ErrorCode::Csrf
+        ),
         request_id: request.request_id.to_string(),
         until: error.until.map(until),
         retry_url: error.retry_path.map(|path| request.tab.append_to(path.to_owned())),

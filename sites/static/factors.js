@@ -23,7 +23,8 @@ for (const input of document.querySelectorAll("input[data-passkey]")) {
   const address = document.getElementById(`${input.name}-address`) ?? refusal;
   // It runs before the page's own listener, which keeps a form from being sent twice.
   input.form.addEventListener("submit", async (event) => {
-    if (input.value || event.submitter?.name) return;
+    const trigger = input.form.elements["use-passkey"]?.name ?? "";
+    if (input.value || (event.submitter?.name ?? "") !== trigger) return;
     event.preventDefault();
     event.stopImmediatePropagation();
     refusal.hidden = known.hidden = address.hidden = true;

@@ -101,7 +101,7 @@ function watchTimeLeft(warning) {
 for (const warning of document.querySelectorAll("#time-left")) watchTimeLeft(warning);
 
 // All steps have one address, so Back to the choice of methods would show the chosen method again.
-if (document.querySelector("input[type=radio][name=method]")) {
+if (document.querySelector("main.narrow [name=method]:not([type=hidden])")) {
   history.replaceState("choice", "");
 } else if (history.state === "choice" && performance.getEntriesByType("navigation")[0]?.toJSON().type === "back_forward") {
   document.querySelector("button[name=other]")?.click();

@@ -22,7 +22,7 @@ use std::sync::Arc;
 use std::time::Duration;
 use tokio::time::sleep;
 
-const ACCEPTED_HEADING: &str = "Unlock your account";
+const ACCEPTED_HEADING: &str = "Enable your account";
 /// How often a user looks for a message, a tenth of a second apart.
 const MAX_MESSAGE_POLLS: u32 = 10;
 

@@ -19,7 +19,6 @@ const PROFILE_HEADING: &str = "Choose your security questions";
 const QUESTIONS_HEADING: &str = "Answer your security questions";
 const PASSWORD_HEADING: &str = "Enter your password";
 const NEW_PASSWORD_HEADING: &str = "Choose a new password";
-const UNLOCK_HEADING: &str = "Unlock your account";
 const DONE_HEADINGS: [&str; 3] = [
     "Your password has been changed",
     "Your account has been unlocked",
@@ -55,6 +54,8 @@ pub(super) struct WorkflowDriver {
     pub(super) run: RunNumber,
     /// The number of the user's codes that arrived before this run requested one.
     old_codes: usize,
+    /// An unlock has no page of its own, so the proof requests it.
+    is_unlock: bool,
     /// The last form that requested a change.
     pub(super) kept: Option<RecordedForm>,
 }
@@ -69,12 +70,22 @@ impl WorkflowDriver {
     ) -> Self {
         let run = people.next_run();
         browser.run = run;
-        Self { people: Arc::clone(people), browser, person, manner, run, old_codes: 0, kept: None }
+        Self {
+            people: Arc::clone(people),
+            browser,
+            person,
+            manner,
+            run,
+            old_codes: 0,
+            is_unlock: false,
+            kept: None,
+        }
     }
 
     /// Goes through a task, but sends at most this many forms.
     pub(super) async fn through(&mut self, task: &str, max_steps: u32) {
         self.log(|walk| format!("{task} as {} {:?}", walk.person.account, walk.manner));
+        self.is_unlock = task == "unlock-account";
         let start = format!("/self-service/start/{task}");
         let Some(mut page) = self.browser.get(&start).await.map(|reply| reply.page) else { return };
         for _ in 0..max_steps {
@@ -127,7 +138,7 @@ impl WorkflowDriver {
             PROFILE_HEADING => Some(self.fill_profile(form)),
             QUESTIONS_HEADING => {
                 self.fill_answers(form);
-                None
+                self.is_unlock.then_some(RequestedChange::Unlock)
             }
             PASSWORD_HEADING => {
                 let password = self.present_password();
@@ -141,7 +152,6 @@ impl WorkflowDriver {
                 }
                 Some(self.choose_password(form))
             }
-            UNLOCK_HEADING => Some(RequestedChange::Unlock),
             _ => None,
         }
     }

@@ -11,6 +11,7 @@ mod check_factor;
 mod check_passcode;
 pub(crate) mod check_password;
 mod choose_method;
+mod code_page;
 mod confirm;
 pub mod custom;
 mod edit_profile;
@@ -31,17 +32,18 @@ mod subscribe;
 mod unlock_account;
 
 pub use captcha::CaptchaCheck;
-pub(crate) use choose_method::used_recovery_code;
 pub use kinds::{from_key, kinds};
 pub use step_view::{StepView, build_form};
 
 use crate::configuration::settings::Setting;
 use crate::error::AppError;
 use crate::locale::{MessageKey, Texts};
-use crate::run::{RunContext, RunValues, StepResult, update};
+use crate::run::{ActivityState, RunContext, RunValues, StepResult, update};
 use crate::visitor::FormData;
 use crate::visitor::step_form::StepForm;
 use passquorum_async_methods::async_methods;
+use passquorum_domain::authentication::credential::CredentialKind;
+use passquorum_domain::authentication::grant::MethodId;
 use passquorum_domain::config::factors::FactorSettings;
 use passquorum_domain::directory::UserRecord;
 use passquorum_domain::policy::ManagementPolicy;
@@ -90,6 +92,11 @@ pub(crate) trait ActivityHandler: Sync {
     /// Handles the submitted form. An activity that may have a script or command does its work through [`hooks::execute`].
     async fn submit(&self, context: &RunContext<'_>, form: &FormData) -> Result<StepResult, AppError>;
 
+    /// The only form that its page could send. A browser does not get such a page.
+    fn automatic_form(&self, _: &ActivityState) -> Option<FormData> {
+        None
+    }
+
     /// Why the user cannot complete it now, whatever they enter. Nothing is counted and nothing is changed.
     async fn obstacle(&self, _: &RunContext<'_>) -> Result<Option<&'static str>, AppError> {
         Ok(None)
@@ -132,19 +139,15 @@ fn no_page_error() -> AppError {
 }
 
 /// Whether the user skips an activity. If that cannot be found out they do not, and the step reports the reason.
-pub(crate) async fn should_skip(
-    context: &RunContext<'_>,
-    activity: &Activity,
-    used_recovery_code: bool,
-) -> bool {
+pub(crate) async fn should_skip(context: &RunContext<'_>, activity: &Activity) -> bool {
     match activity {
         Activity::EditProfile(EditProfile { only_when_out_of_date: true, .. }) => {
             update::profile_meets_policy(context).await
         }
         Activity::RegisterMethods(RegisterMethods { goal: RegistrationGoal::PassListAgain, .. }) => {
             // A user who may not change their methods here must still get their password.
-            let may_have_lost_device = used_recovery_code && context.authorize_method_change().await.is_ok();
-            !may_have_lost_device && choose_method::can_pass_list(context).await.unwrap_or(false)
+            let must_check = may_have_lost_device(context) && context.authorize_method_change().await.is_ok();
+            !must_check && choose_method::can_pass_list(context).await.unwrap_or(false)
         }
         // The exception: an outage must not open this step for a user who has a factor.
         Activity::RegisterMethods(RegisterMethods { goal: RegistrationGoal::MissingFactor, .. }) => {
@@ -153,6 +156,42 @@ pub(crate) async fn should_skip(
         }
         _ => false,
     }
+}
+
+/// Whether the user has shown a recovery code, and no app or passkey. Programs expect the list after every recovery code.
+fn may_have_lost_device(context: &RunContext<'_>) -> bool {
+    let has_shown = |kind| {
+        let mut methods = context.progress.methods.iter();
+        methods.any(|method| matches!(method, MethodId::Credential(shown, _) if *shown == kind))
+    };
+    let has_device = has_shown(CredentialKind::App) || has_shown(CredentialKind::Passkey);
+    has_shown(CredentialKind::RecoveryCodes) && !(has_device && context.is_in_browser())
+}
+
+/// Fails if the run's new password will be refused whatever the user enters on the pages before it.
+pub(crate) async fn check_password_step_ahead(context: &RunContext<'_>) -> Result<(), AppError> {
+    let is_method_check = |step: &Activity| {
+        matches!(
+            step,
+            Activity::RegisterMethods(RegisterMethods { goal: RegistrationGoal::PassListAgain, .. })
+        )
+    };
+    let only_leads_on = |step: &&Activity| is_method_check(step) || !step.needs_proof();
+    let Some(current) = context.activity().filter(only_leads_on) else { return Ok(()) };
+    match context.remaining_activities().iter().find(|step| !only_leads_on(step)) {
+        // An address that the user adds to their methods can get the notice.
+        Some(Activity::ResetPassword(_)) if !is_method_check(current) => {
+            reset_password::check_allowed(context).await
+        }
+        Some(Activity::ResetPassword(_) | Activity::ChangePassword(_)) => {
+            new_password::check_may_change(context).await
+        }
+        _ => Ok(()),
+    }
+}
+
+pub(crate) fn automatic_form(activity: &Activity, state: &ActivityState) -> Option<FormData> {
+    handler(activity).automatic_form(state)
 }
 
 /// The data for the preview of a page.

@@ -69,6 +69,7 @@ use passquorum_domain::ports::PasswordOwner;
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::outcome::Rejection;
 use passquorum_domain::types::error_code::ErrorCode;
+use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::KeyedHash;
 use passquorum_domain::types::language::Language;
 use passquorum_domain::types::time::Timestamp;
@@ -332,6 +333,17 @@ impl<'a> RunContext<'a> {
         }
     }
 
+    /// The same request at another place within the present activity.
+    pub(crate) fn with_progress<'p>(&'p self, progress: &'p RunProgress) -> RunContext<'p> {
+        RunContext {
+            progress,
+            password_owner: OnceCell::new(),
+            standing: OnceCell::new(),
+            connected_accounts: OnceCell::new(),
+            ..*self
+        }
+    }
+
     /// The present activity. None at the end of the run.
     pub fn activity(&self) -> Option<&Activity> {
         self.run_config.current_activity(self.progress)
@@ -400,6 +412,11 @@ impl<'a> RunContext<'a> {
     /// Whether the visitor reads our pages, and not those of a program.
     pub(crate) fn is_in_browser(&self) -> bool {
         self.browser.is_some()
+    }
+
+    /// Whether a page may have the fields of several steps. Its form can reach any node, and older ones take one step at a time.
+    pub(crate) fn merges_pages(&self) -> bool {
+        self.is_in_browser() && self.app.ports.has_level(FeatureLevel::ELEVENTH)
     }
 
     /// The texts in the language of the page.

@@ -35,7 +35,7 @@ request = Anfrage
 ## Die Startseite und der Benutzername
 
 home-title = Was möchten Sie tun?
-home-lead = Verwalten Sie Ihr Kennwort und Ihr Konto selbst. Das dauert ein bis zwei Minuten.
+home-lead = -
 maintenance-notice = -
 home-reset = Kennwort vergessen
 home-change = Mein Kennwort ändern
@@ -43,7 +43,7 @@ home-methods = Wiederherstellung des Kennworts einrichten
 home-others = Weitere Optionen
 home-nothing = Es sind noch keine Aufgaben verfügbar. Zuerst muss ein Administrator diesen Dienst einrichten.
 your-user-name = Ihr Benutzername
-your-user-name-hint = Der Name, mit dem Sie sich anmelden, zum Beispiel jdoe oder CORP\jdoe, oder Ihre E‑Mail-Adresse.
+your-user-name-hint = Der Name, mit dem Sie sich anmelden, oder Ihre E‑Mail-Adresse.
 same-name-hint = Gibt es denselben Benutzernamen in einer anderen Domäne, müssen Sie Ihre Domäne voranstellen.
 your-domain = Ihre Domäne
 search-instead = Nach meinem Namen suchen
@@ -73,6 +73,7 @@ part-mail-code = Code
 part-notifications = Benachrichtigungen
 part-private-address = Private Adresse
 part-custom = Angaben
+details = Angaben
 part-done = Fertig
 
 ## Die Schritte
@@ -260,10 +261,9 @@ done-title-not-locked = Ihr Konto war nicht gesperrt
 done-title-notifications = Ihre Auswahl wurde gespeichert
 done-title-custom = Fertig
 done-questions = Sie können die Fragen ab jetzt verwenden, wenn Sie Ihr Kennwort vergessen haben oder Ihr Konto gesperrt ist.
-done-password = Verwenden Sie ab jetzt das neue Kennwort. Geräte, die das alte gespeichert haben, etwa Ihr Telefon, werden nach dem neuen fragen. An manchen Stellen kann das alte Kennwort noch bis zu einer Stunde lang gelten.
-done-unlock = Sie können sich mit Ihrem aktuellen Kennwort wieder anmelden.
+done-password = Verwenden Sie ab jetzt das neue Kennwort. Ein Telefon oder anderes Gerät mit einem alten Kennwort kann Ihr Konto sperren. Aktualisieren Sie es dort.
+done-unlock = Sie können sich mit Ihrem aktuellen Kennwort wieder anmelden. Ein Telefon oder anderes Gerät mit einem alten Kennwort kann Ihr Konto sperren. Aktualisieren Sie es dort.
 done-not-locked = Versuchen Sie, sich mit Ihrem Kennwort anzumelden. Wird es nicht akzeptiert, setzen Sie es über die Startseite zurück.
-done-password-ldap = Verwenden Sie ab jetzt das neue Kennwort. Geräte, die das alte gespeichert haben, etwa Ihr Telefon, werden nach dem neuen fragen.
 done-title-barred = Sie können sich noch nicht anmelden
 done-title-unconfirmed = Das Ergebnis ist nicht bestätigt
 unix-password-expired = Unix-Computer behandeln das Kennwort möglicherweise weiter als abgelaufen (shadowLastChange).
@@ -302,7 +302,7 @@ attempts-left = { $wrong } { $count ->
     [one] Sie haben noch einen Versuch.
    *[other] Sie haben noch { $count } Versuche.
 }
-wrong-answers = Wir konnten Ihre Identität mit diesen Antworten nicht bestätigen.
+wrong-answers = Wir konnten Ihre Identität mit diesen Antworten nicht bestätigen. Prüfen Sie auch den Benutzernamen.
 wrong-answer = Diese Antwort ist nicht richtig.
 wrong-passcode = Dieser Zugriffscode ist nicht richtig, wurde schon verwendet oder ist abgelaufen.
 check-over = Diese Prüfung ist abgelaufen. Hier ist eine neue.
@@ -313,6 +313,7 @@ too-early = { $count ->
    *[other] Das war schneller, als ein Mensch tippt. Senden Sie die Antwort in { $count } Sekunden noch einmal.
 }
 wrong-code = Dieser Code ist nicht richtig, wurde schon verwendet oder ist abgelaufen.
+wrong-name-or-code = Der Benutzername oder der Code ist nicht richtig, oder der Code wurde schon verwendet oder ist abgelaufen.
 no-code-sent = Es wurde noch kein Code gesendet. Fordern Sie zuerst einen an.
 too-many-codes = Gerade wurde ein Code gesendet, oder es wurden in der letzten Stunde mehrere gesendet. In { $span } können Sie einen neuen anfordern.
 international-domain = Umlaute und andere internationale Zeichen nach dem @ werden nicht unterstützt. Verwenden Sie eine andere Adresse.
@@ -849,6 +850,7 @@ app-title = Geben Sie den Code aus Ihrer App ein
 app-lead = Öffnen Sie die Authenticator-App, die Sie registriert haben. Jeder Code gilt nur einmal.
 app-two-codes = Wird ein richtiger Code abgelehnt, geht die Uhr Ihres Geräts vielleicht falsch. Geben Sie den aktuellen Code ein, warten Sie auf den nächsten und geben Sie ihn in dasselbe Feld ein.
 app-code = Code aus der App
+app-or-recovery-code = Code aus der App oder Wiederherstellungscode
 new-app-title = Authenticator-App hinzufügen
 new-app-lead = Scannen Sie diesen QR-Code mit einer Authenticator-App oder geben Sie dort den Schlüssel ein. Geben Sie dann den Code ein, den die App anzeigt.
 new-app-picture = QR-Code für die App. Auf einem Telefon öffnet er die App.
@@ -870,7 +872,7 @@ passkey-use = Passkey verwenden
 passkey-none = Ihr Browser hat keinen Passkey bereitgestellt. Versuchen Sie es erneut oder verwenden Sie eine andere Methode.
 passkey-needs-script = Passkeys erfordern JavaScript.
 passkey-wrong-address = Passkeys funktionieren unter dieser Adresse nicht. Öffnen Sie die übliche Adresse oder verwenden Sie eine andere Methode.
-passkey-wrong = Dieser Passkey wurde für dieses Konto nicht akzeptiert.
+passkey-wrong = Dieser Passkey wurde für dieses Konto nicht akzeptiert. Prüfen Sie auch den Benutzernamen.
 new-passkey-title = Passkey hinzufügen
 new-passkey-lead = Wählen Sie einen Speicherort, den Sie auch erreichen, wenn Sie sich an diesem Computer nicht anmelden können, etwa Ihr Telefon oder einen Sicherheitsschlüssel.
 new-passkey-create = Passkey erstellen
@@ -891,7 +893,6 @@ credentials-full = Sie haben die Höchstzahl erreicht. Entfernen Sie zuerst eine
 methods-own-title = Ihre Methoden
 methods-own-lead = Mit diesen Methoden bestätigen Sie Ihre Identität, wenn Sie Ihr Kennwort vergessen haben. Änderungen gelten sofort.
 methods-added = Die Methode wurde hinzugefügt.
-methods-check-lead = Prüfen Sie Ihre Methoden, bevor Sie fortfahren. Fügen Sie eine hinzu, wenn Sie keine mehr haben, und entfernen Sie jedes Gerät, das Sie verloren haben.
 methods-replace-lost = Wenn Sie ein Gerät aus dieser Liste verloren haben, entfernen Sie es und fügen Sie eine andere Methode hinzu. Bis es entfernt ist, könnte ein Finder es verwenden.
 methods-password-follows = Nach dieser Seite legen Sie ein neues Kennwort fest.
 methods-last = Wenn Sie diese Methode entfernen und keinen Ersatz haben, brauchen Sie einen Zugriffscode, um sich erneut zu registrieren.
@@ -904,7 +905,7 @@ methods-least = Fügen Sie eine weitere Methode hinzu, bevor Sie abschließen. S
 methods-add-more = Fügen Sie eine Methode hinzu. Sie haben noch nicht genug, um Ihr Kennwort zurückzusetzen.
 methods-questions = Sicherheitsfragen
 methods-registered = Registriert
-methods-none = Noch keine
+methods-add-another = Weitere Methode hinzufügen
 methods-recommended = Empfohlen
 methods-about-passkey = Bestätigen Sie mit Fingerabdruck, Gesicht oder PIN auf Ihrem Smartphone oder einem Sicherheitsschlüssel.
 methods-about-app = Eine App auf Ihrem Smartphone zeigt einen Code. Verwenden Sie zum Beispiel Microsoft Authenticator oder Google Authenticator.
@@ -1106,7 +1107,6 @@ lost-method-remains = Der Code entfernt kein verlorenes Gerät. Bitten Sie die a
 ## Offline reset
 
 offline-task = Zurücksetzen für einen Computer außerhalb des Netzwerks
-offline-task-about = Ihr Computer zeigt auf dem Anmeldebildschirm einen Anfragecode. Legen Sie ein neues Kennwort fest, um den Antwortcode zu erhalten.
 offline-legend = Was Ihr Computer anzeigt
 offline-computer = Computername
 offline-challenge = Anfragecode

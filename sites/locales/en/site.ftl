@@ -34,7 +34,8 @@ request = Request
 ## The start page, and the user name
 
 home-title = What would you like to do?
-home-lead = Manage your own password and account. It takes a minute or two.
+# A sentence below the heading of the start page. A dash means none.
+home-lead = -
 # A notice on the start page, such as planned maintenance. A dash means none. Languages without their own show the English one.
 maintenance-notice = -
 home-reset = Forgot my password
@@ -43,7 +44,7 @@ home-methods = Set up password recovery
 home-others = Other options
 home-nothing = No tasks are available yet. An administrator must set up this service first.
 your-user-name = Your user name
-your-user-name-hint = The name that you sign in with, such as jdoe or CORP\jdoe, or your email address.
+your-user-name-hint = The name that you sign in with, or your email address.
 same-name-hint = If another domain has the same user name, yours works only with the domain in front.
 your-domain = Your domain
 search-instead = Find me by my name
@@ -72,6 +73,7 @@ part-mail-code = Code
 part-notifications = Notifications
 part-private-address = Private address
 part-custom = Details
+details = Details
 part-done = Done
 
 ## The steps
@@ -252,10 +254,9 @@ done-title-not-locked = Your account was not locked
 done-title-notifications = Your choices have been saved
 done-title-custom = Done
 done-questions = From now on you can use them if you forget your password or if your account is locked.
-done-password = Use the new password from now on. Devices that store the old one, such as your phone, will ask for the new one. In some places the old password may still work for up to an hour.
-done-unlock = You can sign in again with your current password.
+done-password = Use the new password from now on. Update any phone or other device that has an old password, or it may lock your account.
+done-unlock = You can sign in again. Update any phone or other device that has an old password, or it may lock your account.
 done-not-locked = Try to sign in with your password. If your password is not accepted, reset it from the start page.
-done-password-ldap = Use the new password from now on. Devices that store the old one, such as your phone, will ask for the new one.
 done-title-barred = You cannot sign in yet
 done-title-unconfirmed = The result is not confirmed
 unix-password-expired = Unix computers may still treat the password as expired (shadowLastChange).
@@ -297,7 +298,7 @@ attempts-left = { $wrong } { $count ->
     [one] You have 1 attempt left.
    *[other] You have { $count } attempts left.
 }
-wrong-answers = We could not verify you with these answers.
+wrong-answers = We could not verify you with these answers. Check the user name too.
 wrong-answer = This answer is incorrect.
 wrong-passcode = This temporary access code is incorrect, was already used, or has expired.
 check-over = This check has expired. Here is a new one.
@@ -308,6 +309,7 @@ too-early = { $count ->
    *[other] That was quicker than a person types. Send it again in { $count } seconds.
 }
 wrong-code = This code is incorrect, was already used, or has expired.
+wrong-name-or-code = The user name or the code is incorrect, or the code was already used or has expired.
 no-code-sent = No code was sent yet. Request one first.
 too-many-codes = A code was sent a moment ago, or several codes within the last hour. You can request another one in { $span }.
 international-domain = International characters after the @ are not supported. Use another address.
@@ -833,6 +835,7 @@ app-title = Enter the code from your app
 app-lead = Open the authenticator app that you have registered. Each code works once.
 app-two-codes = If a correct code is refused, your device's clock may be off. Type the current code, wait for the next one, and type it into the same field.
 app-code = Code from the app
+app-or-recovery-code = Code from your app, or a recovery code
 new-app-title = Add an authenticator app
 new-app-lead = Scan this QR code with an authenticator app, or enter the key in it. Then enter the code that the app shows.
 new-app-picture = QR code for the app. On a phone, it opens the app.
@@ -854,7 +857,7 @@ passkey-use = Use the passkey
 passkey-none = Your browser did not provide a passkey. Try again, or use another method.
 passkey-needs-script = Passkeys need JavaScript.
 passkey-wrong-address = Passkeys do not work at this address. Open the site at its usual address, or use another method.
-passkey-wrong = This passkey was not accepted for this account.
+passkey-wrong = This passkey was not accepted for this account. Check the user name too.
 new-passkey-title = Add a passkey
 new-passkey-lead = Choose a place that you can reach when you are locked out of this computer, such as your phone or a security key.
 new-passkey-create = Create the passkey
@@ -873,7 +876,6 @@ credentials-full = You have reached the limit. Remove one first.
 methods-own-title = Your methods
 methods-own-lead = Use these to verify your identity if you forget your password. Changes apply immediately.
 methods-added = The method has been added.
-methods-check-lead = Check your methods before you continue. Add one if you have none left, and remove any device that you have lost.
 methods-replace-lost = If a device in this list is lost, remove it and add another method. Until it is removed, whoever finds it may be able to use it.
 methods-password-follows = After this page, you set a new password.
 methods-last = If you remove this and have nothing in its place, you will need a temporary access code to register again.
@@ -886,7 +888,7 @@ methods-least = Add another method before you finish. You need at least { $count
 methods-add-more = Add a method. You do not have enough yet to reset your password.
 methods-questions = Security questions
 methods-registered = Registered
-methods-none = None yet
+methods-add-another = Add another method
 methods-recommended = Recommended
 methods-about-passkey = Confirm with your fingerprint, face or PIN, on your phone or a security key.
 methods-about-app = An app on your phone shows a code. For example, use Microsoft Authenticator or Google Authenticator.
@@ -1087,7 +1089,6 @@ lost-method-remains = The code does not remove a lost device. Tell the caller to
 ## Offline reset
 
 offline-task = Reset for a computer away from the network
-offline-task-about = Your computer shows a challenge at its logon screen. Set a new password and get the response.
 offline-legend = What your computer shows
 offline-computer = Computer name
 offline-challenge = Challenge

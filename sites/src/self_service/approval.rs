@@ -53,6 +53,7 @@ async fn build_page(context: &SiteContext, request: &RequestContext) -> Result<I
     fields.can_search = false;
     Ok(IdentifyPage {
         open_task_path: None,
+        asks_for_password: false,
         page: PageLayout::with_token(&context.app, request, Site::SelfService, MessageKey("approvals"), csrf),
         progress: Vec::new(),
         description: String::new(),

@@ -37,7 +37,8 @@ struct TaskLink {
 struct HomePage {
     page: PageLayout,
     tiles: Vec<(Icon, TaskLink)>,
-    other_tasks: Vec<TaskLink>,
+    /// The address and the name of each.
+    other_tasks: Vec<(String, String)>,
     /// The tasks that nobody can use from where the visitor is.
     closed_tasks: Vec<String>,
 }
@@ -111,7 +112,8 @@ pub(super) async fn show_home(
             && policies().all(|policy| steps(policy, workflow.kind) == steps(policy, WorkflowKind::Register))
     };
     let other_tasks = built_in.into_iter().filter(|(workflow, _)| !is_duplicate(workflow));
-    let mut other_tasks: Vec<_> = other_tasks.map(|(workflow, slug)| link(workflow, slug)).collect();
+    let mut other_tasks: Vec<_> =
+        other_tasks.map(|(workflow, slug)| link(workflow, slug)).map(|task| (task.url, task.name)).collect();
 
     let custom = policies().flat_map(|policy| &policy.workflows);
     let (custom, closed_custom): (Vec<_>, Vec<_>) = custom
@@ -128,18 +130,14 @@ pub(super) async fn show_home(
 
     if call::require_offer(&context).is_ok() && is_open(RequestedTask::Kind(WorkflowKind::ForgotPassword)) {
         let url = format!("{}call", page.home_path());
-        other_tasks.push(TaskLink { url, name: page.t("call-title"), description: page.t("call-lead") });
+        other_tasks.push((url, page.t("call-title")));
     }
 
     let is_offline_enabled = config.as_ref().is_some_and(|config| config.general.offline_domain().is_some());
     if is_offline_enabled && !page.is_logon_screen() && policies().any(ManagementPolicy::allows_offline_reset)
     {
         let url = passquorum_offline::record::PAGE_PATH.to_owned();
-        other_tasks.push(TaskLink {
-            url,
-            name: page.t(MessageKey("offline-task").0),
-            description: page.t(MessageKey("offline-task-about").0),
-        });
+        other_tasks.push((url, page.t(MessageKey("offline-task").0)));
     }
     view::render(&HomePage { page, tiles, other_tasks, closed_tasks })
 }

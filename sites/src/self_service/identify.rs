@@ -1,4 +1,4 @@
-//! The page that asks for the user name. Unknown names continue like any other, so that a visitor cannot tell them apart.
+//! The page that asks for the user name, and for the password if the task begins with it. Unknown names continue like any other, so that a visitor cannot tell them apart.
 
 use super::SiteContext;
 use crate::extract::computer::ComputerParams;
@@ -13,19 +13,24 @@ use http::StatusCode;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::directory::LoginName;
 use passquorum_domain::policy::safeguards::Location;
+use passquorum_domain::policy::workflow::{Activity, Workflow};
 use passquorum_domain::state::audit::Site;
 use passquorum_domain::state::outcome::Rejection;
 use passquorum_domain::types::error_code::ErrorCode;
+use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_sites_engine::error::AppError;
 use passquorum_sites_engine::error::field_errors::{FieldErrors, RejectedForm};
 use passquorum_sites_engine::locale::{MessageKey, text};
 use passquorum_sites_engine::offline::{CHALLENGE_FIELD, OfflineChallenge};
-use passquorum_sites_engine::run::plan_steps;
+use passquorum_sites_engine::run::{first_step_from, plan_steps};
+use passquorum_sites_engine::self_service::SubmitResponse;
 use passquorum_sites_engine::self_service::run_page::{PageContent, ProgressSegment, progress_bar};
 use passquorum_sites_engine::self_service::tasks::{
     DOMAIN_FIELD, PERSON_FIELD, RequestedTask, find_offering_policy,
 };
-use passquorum_sites_engine::visitor::FormData;
+use passquorum_sites_engine::visitor::{FormData, csrf};
+
+const PASSWORD_FIELD: &str = "password";
 
 #[derive(Template)]
 #[template(path = "self_service/identify.html")]
@@ -37,6 +42,7 @@ pub(super) struct IdentifyPage {
     pub(super) problems: FieldErrors,
     pub(super) name: String,
     pub(super) fields: IdentifyFields,
+    pub(super) asks_for_password: bool,
     pub(super) computer: ComputerParams,
     /// Where the task continues that this form would end.
     pub(super) open_task_path: Option<&'static str>,
@@ -74,6 +80,16 @@ pub(super) fn resolve_task(slug: &str) -> Result<RequestedTask, AppError> {
     RequestedTask::from_slug(slug).ok_or_else(|| AppError::new(ErrorCode::NotFound))
 }
 
+/// Below feature level 10 a change has no page for the current password alone.
+pub(super) fn begins_with_password(workflow: &Workflow, level: FeatureLevel) -> bool {
+    let steps = plan_steps(&workflow.activities);
+    match steps.get(first_step_from(&steps, 0)) {
+        Some(Activity::AuthenticateWithPassword(_)) => true,
+        Some(Activity::ChangePassword(_)) => level >= FeatureLevel::TENTH,
+        _ => false,
+    }
+}
+
 /// What the visitor has entered.
 struct NameInput<'a> {
     name: &'a str,
@@ -92,6 +108,11 @@ async fn build_page(
     let config = context.app.ports.local_config().ok_or(Rejection::NoRealm)?;
     let (policy, workflow) = find_offering_policy(&config, task)?;
     let fields = IdentifyFields::from_config(&config, input.domain);
+    let level = context.app.ports.consensus.local_state().level();
+    // The page is the same for every name, so the policies have to agree.
+    let serving = config.policies.iter().filter(|policy| policy.has_allowed_scope());
+    let mut workflows = serving.filter_map(|policy| task.find_workflow(policy)).chain([workflow]);
+    let asks_for_password = workflows.all(|workflow| begins_with_password(workflow, level));
     let csrf = context.fetch_csrf_token(request).await?;
     let title = request.task_title(request.localize(&workflow.name, &workflow.names));
     Ok(IdentifyPage {
@@ -111,6 +132,7 @@ async fn build_page(
         problems,
         name: input.name.to_owned(),
         fields,
+        asks_for_password,
         computer,
         open_task_path: Box::pin(find_open_task(context, request)).await,
     })
@@ -192,9 +214,34 @@ pub(super) async fn submit_form(
                 .await?;
         return view::render_with_status(StatusCode::UNPROCESSABLE_ENTITY, &page);
     }
-    let run = context
-        .start_run(&request, task, form)
-        .await
-        .map_err(|error| error.with_retry_path(context.entry_point.home_path()))?;
-    context.redirect_to_first_step(&request, run)
+    let response = Box::pin(start_run(&context, &request, task, form)).await;
+    context.respond_in_new_tab(
+        &request,
+        response.map_err(|error| error.with_retry_path(context.entry_point.home_path()))?,
+    )
+}
+
+/// Starts the run, and hands a password that came with the name to its first step.
+async fn start_run(
+    context: &SiteContext,
+    request: &RequestContext,
+    task: RequestedTask,
+    form: FormData,
+) -> Result<SubmitResponse, AppError> {
+    let copy = |name| form.text(name).filter(|value| !value.is_empty()).map(str::to_owned);
+    let step_form = FormData::default()
+        .with_field(PASSWORD_FIELD, copy(PASSWORD_FIELD))
+        .with_field(csrf::TOKEN_FIELD, copy(csrf::TOKEN_FIELD));
+    let run = context.start_run(request, task, form.with_field(PASSWORD_FIELD, None)).await?;
+    if step_form.text(PASSWORD_FIELD).is_none() {
+        return Ok(SubmitResponse::Continue(run));
+    }
+    let step = context.fetch_step(request, run.clone()).await?;
+    let marker = step.run.marker.clone();
+    match step.into_page(&request.locale.texts)?.content {
+        PageContent::Step { form, .. } if form.kind == "AuthenticateWithPassword" => {
+            context.submit_step(request, run, step_form.with_field("step", Some(marker))).await
+        }
+        _ => Ok(SubmitResponse::Continue(run)),
+    }
 }

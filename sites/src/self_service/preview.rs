@@ -1,7 +1,7 @@
 //! Previews the pages of a workflow for administrators. It uses the real templates with example data, without a directory or a run,
 //! and the forms cannot be sent.
 
-use super::identify::{IdentifyFields, IdentifyPage};
+use super::identify::{IdentifyFields, IdentifyPage, begins_with_password};
 use super::step::{FallbackOptions, FinishedPage, StepPage};
 use crate::extract::RequestContext;
 use crate::extract::computer::ComputerParams;
@@ -54,6 +54,7 @@ pub(crate) fn render_page(
             problems: FieldErrors::default(),
             name: String::new(),
             fields,
+            asks_for_password: begins_with_password(workflow, app.ports.consensus.local_state().level()),
             computer: ComputerParams::default(),
             open_task_path: None,
         });
@@ -93,6 +94,8 @@ pub(crate) fn render_page(
             fallbacks: proof.map(|proof| FallbackOptions::new(app, request, workflow.kind, proof, &form)),
             alternatives: form.split_off_alternatives(),
             form,
+            method_links: Vec::new(),
+            success: None,
             problems: FieldErrors::default(),
         }),
         None => {

@@ -25,7 +25,7 @@ use passquorum_sites_engine::self_service::run_page::{
 use passquorum_sites_engine::self_service::{CurrentStep, SubmitResponse};
 use passquorum_sites_engine::visitor::FormData;
 use passquorum_sites_engine::visitor::session::SealedRun;
-use passquorum_sites_engine::visitor::step_form::{InputKind, StepField, StepForm};
+use passquorum_sites_engine::visitor::step_form::{InputKind, StepChoice, StepField, StepForm};
 
 #[derive(Template)]
 #[template(path = "self_service/step.html")]
@@ -44,6 +44,10 @@ pub(super) struct StepPage {
     pub(super) form: StepForm,
     /// The methods that the user can register instead of the recommended one.
     pub(super) alternatives: Option<StepForm>,
+    /// The methods of proof that have pages of their own.
+    pub(super) method_links: Vec<StepChoice>,
+    /// What the last form has achieved.
+    pub(super) success: Option<String>,
     pub(super) problems: FieldErrors,
     pub(super) fallbacks: Option<FallbackOptions>,
 }
@@ -149,13 +153,18 @@ pub(super) async fn submit_step(
     request: RequestContext,
     CsrfUnchecked(form): CsrfUnchecked<FormData>,
 ) -> Result<Response, PageError> {
-    match context
-        .submit_step(&request, current_run(&request)?, form)
-        .await
-        .map_err(|error| with_retry_link(context.entry_point, error))?
-    {
-        SubmitResponse::Stale => redirect_to_step(&context, &request, None),
-        SubmitResponse::Continue(run) => redirect_to_step(&context, &request, Some(run)),
+    let response = context.submit_step(&request, current_run(&request)?, form).await;
+    respond(&context, &request, response.map_err(|error| with_retry_link(context.entry_point, error))?)
+}
+
+pub(super) fn respond(
+    context: &SiteContext,
+    request: &RequestContext,
+    response: SubmitResponse,
+) -> Result<Response, PageError> {
+    match response {
+        SubmitResponse::Stale => redirect_to_step(context, request, None),
+        SubmitResponse::Continue(run) => redirect_to_step(context, request, Some(run)),
         SubmitResponse::Retry { run, problems, step } => {
             let step = match step {
                 Ok(step) => step,
@@ -166,7 +175,7 @@ pub(super) async fn submit_step(
                     ));
                 }
             };
-            Ok(with_cookie(render_step(&context, &request, *step, problems)?, cookies::set_run(run)?))
+            Ok(with_cookie(render_step(context, request, *step, problems)?, cookies::set_run(run)?))
         }
         SubmitResponse::Failed { run, error } => Ok(with_cookie(
             PageError(error.with_retry_path(context.entry_point.step_path())).into_response(),
@@ -232,6 +241,13 @@ fn render_step(
             if page.is_logon_screen() {
                 form.recommend_app();
             }
+            let success =
+                form.take_field(|field| field.name == StepForm::SUCCESS_NOTE).map(|note| note.label);
+            let links = form.take_field(|field| field.name == StepForm::METHOD_FIELD && !field.is_required);
+            let method_links = match links.map(|field| field.input) {
+                Some(InputKind::Choice { options, .. }) => options,
+                _ => Vec::new(),
+            };
             let alternatives = form.split_off_alternatives();
             let status = view::form_status(&problems);
             view::render_with_status(
@@ -246,6 +262,8 @@ fn render_step(
                     marker,
                     form,
                     alternatives,
+                    method_links,
+                    success,
                     problems,
                     fallbacks,
                 },

@@ -118,7 +118,7 @@ async fn a_form_is_shown_filled_in_and_given_to_script_and_command() {
     );
     assert!(command.contains("Pin-Planted") && next.contains(r#""ticket":"T-7""#), "{command} {next}");
     assert_eq!(commands(&world), [TicketResult::Done]);
-    assert_eq!(browser.post(STEP, &[]).await.heading(), "Unlock your account");
+    assert_eq!(browser.post(STEP, &[]).await.heading(), "Your account was not locked");
 }
 
 #[tokio::test]

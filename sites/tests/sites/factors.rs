@@ -333,8 +333,11 @@ async fn two_consecutive_codes_resynchronise_a_drifted_app() {
     let (world, mut alice) = asking(Factor::App).await;
     let key = add_app(&world, &mut alice, 0).await;
     let pair = |first, second| format!("{} {}", code(&world, &key, first), code(&world, &key, second));
-    let page = forgot(&world, "alice").await.0.post(STEP, &[("code", &code(&world, &key, 3))]).await;
-    assert!(page.html.contains("wait for the next one"), "{}", page.html);
+    let (mut browser, _) = forgot(&world, "alice").await;
+    for (typed, is_second_try) in [("1".to_owned(), false), (code(&world, &key, 3), true)] {
+        let page = browser.post(STEP, &[("code", &typed)]).await;
+        assert_eq!(page.has_message("app-two-codes"), is_second_try);
+    }
     assert!(!lets_in(&world, &pair(3, 5)).await);
     assert!(!lets_in(&world, &pair(10, 11)).await);
     assert!(lets_in(&world, &pair(3, 4)).await);

@@ -421,7 +421,7 @@ async fn a_person_who_must_update_the_profile_does_so_before_the_task_goes_on_an
     // Unlocking may need a weaker proof than a new password, so it does not ask for new questions.
     let mut alice = Browser::new(world.node("n1"));
     start(&mut alice, "unlock-account", "alice").await;
-    assert_eq!(alice.post(STEP, &ANSWERS).await.heading(), "Unlock your account");
+    assert_eq!(alice.post(STEP, &ANSWERS).await.heading(), "Your account was not locked");
 
     let new = [("new", "Correct-Horse-7"), ("confirm", "Correct-Horse-7")];
     for must_update in [true, false] {

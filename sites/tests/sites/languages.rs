@@ -137,7 +137,7 @@ async fn messages_errors_and_email_use_the_page_language() {
         let page = browser.post(STEP, &wrong).await;
         assert!(
             page.html
-                .contains("Wir konnten Ihre Identität mit diesen Antworten nicht bestätigen. Sie haben noch")
+                .contains("Wir konnten Ihre Identität mit diesen Antworten nicht bestätigen. Prüfen Sie auch den Benutzernamen. Sie haben noch")
         );
         browser.post(STEP, &ANSWERS).await;
         // The present language applies, not the one in which the task began.

@@ -151,12 +151,12 @@ async fn code_is_bound_to_its_run_and_expires() {
     let both = codes(&world);
     let newest = both.iter().find(|one| **one != code).unwrap();
     let page = first.post(STEP, &[("code", newest)]).await;
-    assert!(page.html.contains("This code is incorrect"), "of another run: {}", page.html);
+    assert!(page.has_message("wrong-name-or-code"), "of another run: {}", page.html);
     let page = first.post(STEP, &[("code", &code)]).await;
-    assert!(page.html.contains("This code is incorrect"), "replaced: {}", page.html);
+    assert!(page.has_message("wrong-name-or-code"), "replaced: {}", page.html);
     world.clock.forward(Span::minutes(10));
     let page = second.post(STEP, &[("code", newest)]).await;
-    assert!(page.html.contains("This code is incorrect"), "out of date: {}", page.html);
+    assert!(page.has_message("wrong-name-or-code"), "out of date: {}", page.html);
 }
 
 #[tokio::test]

@@ -42,6 +42,7 @@ mod looks;
 mod mail_code;
 mod mail_texts;
 mod manual;
+mod messages;
 mod method_list;
 mod note_search;
 mod notify;

@@ -339,7 +339,7 @@ async fn a_code_proves_nothing_once_its_address_was_taken_away() {
     let page = managing(&world, "alice", PASSWORD).await.0.post(STEP, &[("remove", "on")]).await;
     assert_eq!(page.heading(), "Done");
     let page = thief.post(STEP, &[("code", &code)]).await;
-    assert!(page.html.contains("This code is incorrect"), "{}", page.html);
+    assert!(page.has_message("wrong-name-or-code"), "{}", page.html);
 }
 
 #[tokio::test]

@@ -283,7 +283,7 @@ async fn a_passcode_of_the_helpdesk_lets_its_owner_choose_new_questions_once() {
     start(&mut thief, "use-passcode", "alice").await;
     for left in ["3 attempts", "2 attempts"] {
         let page = thief.post(STEP, &[("passcode", &typed)]).await;
-        assert!(page.html.contains("incorrect, was already used"), "in another run: {}", page.html);
+        assert!(page.has_message("wrong-name-or-code"), "in another run: {}", page.html);
         assert!(page.html.contains(left), "a wrong one counts each time: {}", page.html);
     }
     let fields = [

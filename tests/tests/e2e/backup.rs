@@ -1,7 +1,7 @@
 //! Everything is lost except a backup. The realm is restored from it on new nodes.
 
 use crate::World;
-use crate::factors::{CHOICE, OVERVIEW, app_code, choose, reset_to};
+use crate::factors::{ADDED, CODE_PAGE, OVERVIEW, app_code, reset_to, use_passkey};
 use crate::journey::{ANSWERS, choose_password, give_answers, screenshots, start_task};
 use crate::recovery::{balance_as_shipped, serve_behind};
 use crate::visitor::Visitor;
@@ -227,18 +227,17 @@ async fn a_scheduled_backup_brings_apps_passkeys_answers_and_the_history_to_new_
     join_new_voters(&mut world).await;
 
     start_reset(&browser, &site, "alice").await;
-    choose(&browser, "0", "Enter the code from your app").await;
-    browser.fill("Code from the app", &app_code(&app_key, 30)).await.unwrap();
+    browser.fill("code", &app_code(&app_key, 30)).await.unwrap();
     browser.submit().await.unwrap();
     reset_to(&browser, &world, "By-the-App-2741").await;
 
     start_reset(&browser, &site, "alice").await;
-    choose(&browser, "1", "Your browser will ask for").await;
-    browser.submit().await.unwrap();
+    use_passkey(&browser, "Choose a new password").await;
     reset_to(&browser, &world, "By-the-Key-5830").await;
 
     start_reset(&browser, &site, "bob").await;
-    choose(&browser, "2", QUESTIONS[0]).await;
+    browser.press("Answer my security questions").await.unwrap();
+    browser.wait_for_text(QUESTIONS[0]).await.unwrap();
     give_answers(&browser).await;
     choose_password(&browser, NEW).await;
     browser.submit().await.unwrap();
@@ -287,11 +286,11 @@ async fn register_app_and_passkey(browser: &Browser, site: &str) -> String {
     let key = browser.texts("#key").await.unwrap().remove(0);
     browser.fill("Code from the app", &app_code(&key, 0)).await.unwrap();
     browser.submit().await.unwrap();
-    browser.wait_for_text(OVERVIEW).await.unwrap();
+    browser.wait_for_text(ADDED).await.unwrap();
     browser.press("Add a passkey").await.unwrap();
     browser.wait_for_text("Choose a place that you can reach").await.unwrap();
     browser.submit().await.unwrap();
-    browser.wait_for_text(OVERVIEW).await.unwrap();
+    browser.wait_for_text(ADDED).await.unwrap();
     browser.press("Done").await.unwrap();
     browser.wait_for_text("Your methods have been saved").await.unwrap();
     key
@@ -299,7 +298,7 @@ async fn register_app_and_passkey(browser: &Browser, site: &str) -> String {
 
 async fn start_reset(browser: &Browser, site: &str, user: &str) {
     start_task(browser, site, "forgot-password", user).await;
-    browser.wait_for_text(CHOICE).await.unwrap();
+    browser.wait_for_text(CODE_PAGE).await.unwrap();
 }
 
 /// Writes 10,000 audit records, so that only the history has the earlier ones.

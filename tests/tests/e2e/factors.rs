@@ -9,8 +9,9 @@ use passquorum_tests::wait;
 use serde_json::{Value, json};
 use std::time::Duration;
 
-pub(crate) const CHOICE: &str = "How do you want to prove who you are?";
+pub(crate) const CODE_PAGE: &str = "Confirm that it is you";
 pub(crate) const OVERVIEW: &str = "Changes apply immediately.";
+pub(crate) const ADDED: &str = "The method has been added.";
 
 /// The code that OATH Toolkit computes for an app whose clock is ahead by this many seconds.
 pub(crate) fn app_code(key: &str, ahead: u32) -> String {
@@ -45,10 +46,10 @@ async fn configure(world: &World, site: &str) {
         .await;
 }
 
-pub(crate) async fn choose(browser: &Browser, method: &str, title: &str) {
-    browser.click(&format!("input[name=method][value='{method}']")).await.unwrap();
-    browser.submit().await.unwrap();
-    browser.wait_for_text(title).await.unwrap();
+pub(crate) async fn use_passkey(browser: &Browser, then: &str) {
+    browser.wait_for_text("Use my passkey").await.unwrap();
+    browser.press("Use my passkey").await.unwrap();
+    browser.wait_for_text(then).await.unwrap();
 }
 
 /// Registers an app, recovery codes and a passkey. Returns the app's key and the codes.
@@ -85,12 +86,12 @@ async fn register(
     );
     let codes = browser.texts("#codes").await.unwrap().remove(0).lines().map(str::to_owned).collect();
     browser.submit().await.unwrap();
-    browser.wait_for_text(OVERVIEW).await.unwrap();
+    browser.wait_for_text(ADDED).await.unwrap();
     browser.press("Add a passkey").await.unwrap();
     browser.wait_for_text("Choose a place that you can reach").await.unwrap();
     browser.fill("Name (optional)", "Key ring").await.unwrap();
     browser.submit().await.unwrap();
-    browser.wait_for_text(OVERVIEW).await.unwrap();
+    browser.wait_for_text(ADDED).await.unwrap();
     assert!(browser.text().await.unwrap().contains("Key ring"));
     look(browser, "42-methods").await;
     browser.press("Done").await.unwrap();
@@ -130,47 +131,40 @@ async fn a_person_resets_by_app_passkey_and_recovery_code_and_combines_two_while
     .unwrap();
 
     start_task(&browser, &site, "forgot-password", "alice").await;
-    browser.wait_for_text(CHOICE).await.unwrap();
-    choose(&browser, "0", "Enter the code from your app").await;
+    browser.wait_for_text(CODE_PAGE).await.unwrap();
     next_death(&mut world, &mut dead).await;
-    browser.fill("Code from the app", &app_code(&key, 30)).await.unwrap();
+    browser.fill("code", &app_code(&key, 30)).await.unwrap();
     browser.submit().await.unwrap();
     reset_to(&browser, &world, "By-the-App-2741").await;
 
     start_task(&browser, &site, "forgot-password", "alice").await;
-    browser.wait_for_text(CHOICE).await.unwrap();
-    choose(&browser, "1", "Your browser will ask for").await;
+    browser.wait_for_text(CODE_PAGE).await.unwrap();
     browser.verify_user(&authenticator, false).await.unwrap();
-    browser.submit().await.unwrap();
-    browser.wait_for_text("Your browser did not provide a passkey.").await.unwrap();
+    use_passkey(&browser, "Your browser did not provide a passkey.").await;
     look(&browser, "43-passkey").await;
     next_death(&mut world, &mut dead).await;
     browser.verify_user(&authenticator, true).await.unwrap();
-    browser.submit().await.unwrap();
+    use_passkey(&browser, "Choose a new password").await;
     reset_to(&browser, &world, "By-the-Key-5830").await;
 
     start_task(&browser, &site, "forgot-password", "alice").await;
-    browser.wait_for_text(CHOICE).await.unwrap();
-    choose(&browser, "2", "Enter a recovery code").await;
+    browser.wait_for_text(CODE_PAGE).await.unwrap();
     next_death(&mut world, &mut dead).await;
-    browser.fill("Recovery code", &codes[0]).await.unwrap();
+    browser.fill("code", &codes[0]).await.unwrap();
     browser.submit().await.unwrap();
     reset_to(&browser, &world, "By-the-List-9162").await;
 
     start_task(&browser, &site, "unlock-account", "alice").await;
     browser.wait_for_text("You need 2 different methods").await.unwrap();
-    choose(&browser, "1", "Your browser will ask for").await;
-    browser.submit().await.unwrap();
-    browser.wait_for_text("This task needs one more of your methods").await.unwrap();
+    use_passkey(&browser, "This task needs one more of your methods").await;
     look(&browser, "44-another-method").await;
     next_death(&mut world, &mut dead).await;
-    choose(&browser, "2", "Enter a recovery code").await;
-    browser.fill("Recovery code", &codes[0]).await.unwrap();
+    browser.fill("code", &codes[0]).await.unwrap();
     browser.submit().await.unwrap();
     browser.wait_for_text("was already used").await.unwrap();
-    browser.fill("Recovery code", &codes[1]).await.unwrap();
+    browser.fill("code", &codes[1]).await.unwrap();
     browser.submit().await.unwrap();
-    browser.wait_for_text("Unlock your account").await.unwrap();
+    browser.wait_for_text("Your account was not locked").await.unwrap();
 
     browser.stop().await.unwrap();
     balancer.stop().await.unwrap();

@@ -2,6 +2,7 @@
 //! neither the passkey nor the account. The leader dies between the steps.
 
 use crate::World;
+use crate::factors::{CODE_PAGE, use_passkey};
 use crate::helpdesk::{SEARCH, next_death};
 use crate::journey::{FORGOTTEN, balance, choose_password, look, screenshots, start_task};
 use crate::visitor::Visitor;
@@ -150,17 +151,11 @@ async fn a_new_employee_gets_a_password_by_a_link_and_strangers_lock_nothing_whi
         "twelve guesses, and the domain locks at five"
     );
     start_task(&browser, &site, "forgot-password", NAME).await;
-    browser.wait_for_text("I have none of these").await.unwrap();
-    browser.click("#method-1").await.unwrap();
-    browser.submit().await.unwrap();
-    browser.wait_for_text("Enter the code from your app").await.unwrap();
+    browser.wait_for_text(CODE_PAGE).await.unwrap();
     browser.keys("#code", "000000\n").await.unwrap();
     browser.wait_for_text(LOCKED).await.unwrap();
     look(&browser, "method-locked").await;
-    send(&browser, &[], "Choose another method", "How do you want to prove who you are?").await;
-    browser.submit().await.unwrap();
-    browser.wait_for_text("Your browser will ask for").await.unwrap();
-    browser.submit().await.unwrap();
+    use_passkey(&browser, "Choose a new password").await;
     choose_password(&browser, FORGOTTEN).await;
     browser.submit().await.unwrap();
     browser.wait_for_text("Your password has been changed").await.unwrap();

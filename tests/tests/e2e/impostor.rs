@@ -4,7 +4,7 @@
 mod install;
 
 use crate::World;
-use crate::factors::{CHOICE, OVERVIEW, app_code, choose, reset_to};
+use crate::factors::{ADDED, CODE_PAGE, OVERVIEW, app_code, reset_to, use_passkey};
 use crate::helpdesk::{SEARCH, next_death};
 use crate::helpdesk_methods::begin_registration;
 use crate::journey::{FORGOTTEN, balance, look, screenshots, start_task};
@@ -54,10 +54,9 @@ async fn first_sign_in(browser: &Browser, url: &str, name: &str, passcode: &str)
 }
 
 async fn pass_passkey(browser: &Browser, then: &str) {
-    browser.wait_for_text(CHOICE).await.unwrap();
-    choose(browser, "0", "Your browser will ask for").await;
+    browser.wait_for_text(CODE_PAGE).await.unwrap();
     assert!(!browser.text().await.unwrap().contains("Hugo Test"), "the operator is named before the method");
-    send(browser, &[], then).await;
+    use_passkey(browser, then).await;
 }
 
 /// Runs axe-core again if the page reloads itself during the check.
@@ -85,7 +84,7 @@ impl Scenario {
         browser.add_authenticator().await.unwrap();
         press(browser, "Add a passkey", "Choose a place that you can reach").await;
         send(browser, &[], "Save your recovery codes").await;
-        send(browser, &[], OVERVIEW).await;
+        send(browser, &[], ADDED).await;
         press(browser, "Done", "Your methods have been saved").await;
     }
 
@@ -156,7 +155,7 @@ impl Scenario {
         self.request_approval("bob").await;
         look(&self.operator, "approval-pending").await;
         self.browser.open(&format!("{}/self-service/start/approve", self.site)).await.unwrap();
-        send(&self.browser, &[("Your user name", "alice")], CHOICE).await;
+        send(&self.browser, &[("Your user name", "alice")], CODE_PAGE).await;
         pass_passkey(&self.browser, "No request waits for you").await;
         look(&self.browser, "approval-none-for-manager").await;
     }
@@ -171,7 +170,7 @@ impl Scenario {
     }
 
     async fn enter_number(&self, number: &str) {
-        send(&self.browser, &[("Your user name", "alice"), ("Confirmation number", number)], CHOICE).await;
+        send(&self.browser, &[("Your user name", "alice"), ("Confirmation number", number)], CODE_PAGE).await;
         pass_passkey(&self.browser, "Hugo Test").await;
     }
 
@@ -226,7 +225,7 @@ impl Scenario {
         self.kill_leader().await;
         press(&self.browser, "Block password resets for my account", "Your self-service is locked").await;
         look(&self.browser, "objection-done").await;
-        self.enter_passcode(&passcode, "This temporary access code is incorrect").await;
+        self.enter_passcode(&passcode, "The user name or the code is incorrect").await;
         start_task(&self.browser, &self.site, "forgot-password", "alice").await;
         pass_passkey(&self.browser, "This method is suspended").await;
         assert!(self.binds("alice", FORGOTTEN).await);

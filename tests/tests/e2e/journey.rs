@@ -134,10 +134,8 @@ async fn a_person_registers_forgets_resets_changes_and_unlocks_while_the_leader_
     assert_eq!(world.domain.bind("alice", CHANGED).await.unwrap(), Bind::Refused("775".to_owned()));
     start_task(&browser, &site, "unlock-account", "alice").await;
     give_answers(&browser).await;
-    browser.wait_for_text("Unlock your account").await.unwrap();
-    picture(&browser, "14-unlock").await;
-    browser.submit().await.unwrap();
     browser.wait_for_text("Your account has been unlocked").await.unwrap();
+    picture(&browser, "14-unlock").await;
     assert!(world.domain.bind_works("alice", CHANGED).await.unwrap());
 
     browser.stop().await.unwrap();

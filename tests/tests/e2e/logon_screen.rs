@@ -60,8 +60,6 @@ async fn a_person_at_the_logon_screen_registers_and_resets_without_a_way_out_of_
     browser.click("a[href='/logon/start/register']").await.unwrap();
     browser.wait_for_text("Your user name").await.unwrap();
     browser.fill("Your user name", "alice").await.unwrap();
-    browser.submit().await.unwrap();
-    browser.wait_for_text("Enter your password").await.unwrap();
     look(&browser, "2-password").await;
     assert!(shows_its_button(&browser).await);
     browser.fill("Password", &seeded_password("alice")).await.unwrap();

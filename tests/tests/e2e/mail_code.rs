@@ -85,13 +85,10 @@ async fn reset_by_email_code_survives_a_node_failure() {
     browser.press("Choose another method").await.unwrap();
     browser.wait_for_text(CHOICE).await.unwrap();
     browser.click("#method-1").await.unwrap();
-    browser.submit().await.unwrap();
-    browser.wait_for_text("Get a code by email").await.unwrap();
-    assert!(browser.text().await.unwrap().contains("a***@c***.test"));
-    look(&browser, "32-mail-code").await;
     next_death(&mut world, &mut dead).await;
     browser.submit().await.unwrap();
     browser.wait_for_text("Enter the code from your email").await.unwrap();
+    assert!(browser.text().await.unwrap().contains("a***@c***.test"));
     look(&browser, "33-code").await;
     let code = code(&server, 0).await;
     next_death(&mut world, &mut dead).await;

@@ -78,7 +78,7 @@ async fn an_administrator_signs_in_and_out_and_a_user_resets_by_an_outside_ident
 
     // The provider's session is alice's now, and she has no role.
     browser.open(&format!("{site}/admin/sign-in/openid/outside")).await.unwrap();
-    browser.wait_for_text("PQ-FORBIDDEN").await.unwrap();
+    browser.wait_for_text("Not allowed").await.unwrap();
 
     browser.stop().await.unwrap();
     provider.stop().await.unwrap();

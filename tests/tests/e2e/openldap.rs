@@ -2,7 +2,7 @@
 
 mod staff;
 
-use crate::factors::app_code;
+use crate::factors::{app_code, use_passkey};
 use crate::journey::{FORGOTTEN, choose_password, look, screenshots, start_task};
 use crate::setup::{register_and_reset, send};
 use crate::turn::Turn;
@@ -17,9 +17,7 @@ const TIMEOUT: Duration = Duration::from_secs(60);
 
 async fn prove(browser: &Browser, site: &str) {
     start_task(browser, site, "forgot-password", "alice").await;
-    browser.wait_for_text("I have none of these").await.unwrap();
-    send(browser, &[], "Your browser will ask for").await;
-    send(browser, &[], "Choose a new password").await;
+    use_passkey(browser, "Choose a new password").await;
 }
 
 #[tokio::test]
@@ -105,7 +103,7 @@ async fn the_set_up_detects_openldap_and_a_user_resets_there_though_the_leader_d
     let disable = "changetype: modify\nreplace: pwdAccountLockedTime\npwdAccountLockedTime: 000001010000Z";
     server.modify(&format!("dn: uid=alice,ou=People,{}\n{disable}\n", ldap::BASE)).await.unwrap();
     choose_password(&browser, "Planted-While-Disabled-3").await;
-    send(&browser, &[], "PQ-SESSION-EXPIRED").await;
+    send(&browser, &[], "Your account is disabled").await;
     for password in ["Planted-While-Disabled-3", "Planted-After-The-Kill-2"] {
         assert!(!server.bind_works("alice", password).await.unwrap());
     }

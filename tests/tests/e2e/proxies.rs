@@ -95,7 +95,7 @@ async fn staff_sign_in_and_a_user_registers_and_resets_by_passkey_while_the_lead
     browser.press("Add a passkey").await.unwrap();
     browser.wait_for_text("Choose a place that you can reach").await.unwrap();
     browser.submit().await.unwrap();
-    browser.wait_for_text("Changes apply immediately.").await.unwrap();
+    browser.wait_for_text("The method has been added.").await.unwrap();
 
     start_task(&browser, &site, "forgot-password", "bob").await;
     browser.wait_for_text("Your browser will ask for").await.unwrap();

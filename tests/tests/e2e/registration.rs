@@ -1,7 +1,7 @@
 //! An employee with a phone, in Chromium on a real domain: they are invited, register what the pages recommend, and reset from home.
 
 use crate::World;
-use crate::factors::{CHOICE, app_code, choose, reset_to};
+use crate::factors::{CODE_PAGE, app_code, reset_to};
 use crate::journey::{FORGOTTEN, look, screenshots, start_task};
 use passquorum_tests::rig::browser::{Browser, Scripts, Viewport};
 use passquorum_tests::rig::https::{self, Trust};
@@ -85,7 +85,8 @@ async fn register(browser: &Browser, link: &str) -> (String, String) {
     browser.open(link).await.unwrap();
     browser.click("a[href$='start/register']").await.unwrap();
     browser.wait_for_text("Your user name").await.unwrap();
-    enter(browser, "name", "alice", "Enter your password").await;
+    check_page(browser, "Your user name", "registration-name").await;
+    browser.fill("name", "alice").await.unwrap();
     enter(browser, "password", &seeded_password("alice"), "Your methods").await;
     check_page(browser, "You cannot reset your password yet", "registration-first").await;
     browser.click("details:has([name=add-app]) summary").await.unwrap();
@@ -123,15 +124,9 @@ async fn an_invited_employee_registers_and_resets_from_outside() {
 
     world.reconfigure(1, |config| config["general"]["inside_networks"] = json!(["10.0.0.0/8"])).await;
     start_task(&browser, &site, "forgot-password", "alice").await;
-    check_page(&browser, "I have none of these", "registration-choice").await;
-    choose(&browser, "0", "Your browser will ask for").await;
-    browser.back().await.unwrap();
-    browser.wait_for_text(CHOICE).await.unwrap();
-    choose(&browser, "1", "Enter the code from your app").await;
+    check_page(&browser, CODE_PAGE, "registration-choice").await;
     enter(&browser, "code", &app_code(&key, 30), "This task needs one more").await;
-    choose(&browser, "2", "Enter a recovery code").await;
-    enter(&browser, "code", &recovery_code, "Check your methods before you continue").await;
-    browser.press("Continue").await.unwrap();
+    enter(&browser, "code", &recovery_code, "Choose a new password").await;
     reset_to(&browser, &world, FORGOTTEN).await;
 
     browser.stop().await.unwrap();

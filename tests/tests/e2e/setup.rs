@@ -1,7 +1,7 @@
 //! The first day in Chromium: from the link of `init` to the first reset by passkey in a real domain, and on to the dashboard and a report. The
 //! leader dies on the way.
 
-use crate::factors::app_code;
+use crate::factors::{CODE_PAGE, app_code, use_passkey};
 use crate::journey::{FORGOTTEN, choose_password, look, save_screenshot, screenshots, start_task};
 use crate::own_address;
 use crate::turn::Turn;
@@ -60,10 +60,9 @@ pub(crate) async fn register_and_reset(browser: &Browser, site: &str) {
     browser.press("Done").await.unwrap();
     browser.wait_for_text("Your methods have been saved").await.unwrap();
     start_task(browser, site, "forgot-password", "alice").await;
-    browser.wait_for_text("I have none of these").await.unwrap();
+    browser.wait_for_text(CODE_PAGE).await.unwrap();
     look(browser, "setup-choice").await;
-    send(browser, &[], "Your browser will ask for").await;
-    send(browser, &[], "Choose a new password").await;
+    use_passkey(browser, "Choose a new password").await;
     choose_password(browser, FORGOTTEN).await;
     send(browser, &[], "Your password has been changed").await;
 }

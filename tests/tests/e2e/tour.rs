@@ -1,5 +1,6 @@
 //! The tour in Chromium, with a passkey, an objection, and the leader killed by its button.
 
+use crate::factors::{CODE_PAGE, use_passkey};
 use crate::journey::{choose_password, look, screenshots, start_task};
 use crate::turn::Turn;
 use passquorum_tests::rig::browser::{Browser, Scripts, Viewport};
@@ -87,10 +88,8 @@ async fn a_visitor_takes_the_tour_with_an_app_a_passkey_and_a_killed_leader() {
     look(browser, "tour-start-page").await;
     let code = visitor.guide_shows(".app-code").await;
     start_task(browser, site, "forgot-password", "alice").await;
-    browser.wait_for_text("I have none of these").await.unwrap();
-    browser.click("input[name=method][value='1']").await.unwrap();
-    visitor.send(&[], "Enter the code from your app").await;
-    visitor.send(&[("Code from the app", &code)], "Choose a new password").await;
+    browser.wait_for_text(CODE_PAGE).await.unwrap();
+    visitor.send(&[("code", &code)], "Choose a new password").await;
     visitor.set_password("Tour-Passphrase-77").await;
     assert!(browser.texts(".systems li").await.unwrap()[0].contains("It accepted the new password."));
     assert!(visitor.guide_shows(".wiki-change").await.contains("alice"));
@@ -108,9 +107,7 @@ async fn a_visitor_takes_the_tour_with_an_app_a_passkey_and_a_killed_leader() {
     browser.wait_for_text("Your methods have been saved").await.unwrap();
 
     start_task(browser, site, "forgot-password", "bob").await;
-    browser.wait_for_text("I have none of these").await.unwrap();
-    visitor.send(&[], "Your browser will ask for").await;
-    visitor.send(&[], "Choose a new password").await;
+    use_passkey(browser, "Choose a new password").await;
     let reset = browser.url().await.unwrap();
     let leader = visitor.guide_shows(".nodes li:has(.good) strong").await;
     // The list may be refreshed between finding its button and pressing it, so a script does both at once.

@@ -4,6 +4,7 @@
 //! `ops/previous-release.sh` builds the previous release. Without it these tests fail.
 
 mod audit_facts;
+mod browser_runs;
 mod commands;
 mod directories;
 mod epoch_marks;

@@ -14,7 +14,7 @@ use std::str::FromStr;
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct MethodList {
-    /// In display order; the first is preselected.
+    /// In display order.
     pub offered: Vec<ListedMethod>,
     #[serde(default, skip_serializing_if = "ProofRequirement::is_default")]
     pub needs: ProofRequirement,

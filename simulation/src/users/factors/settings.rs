@@ -4,8 +4,8 @@ use crate::keys::SimulatedKeys;
 use crate::users::{realm, services};
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::policy::workflow::{
-    Activity, Factor, FactorAuthentication, PasswordAuthentication, RegisterMethods, RegistrableMethod,
-    UnlockAccount, WorkflowKind,
+    Activity, EnableAccount, Factor, FactorAuthentication, PasswordAuthentication, RegisterMethods,
+    RegistrableMethod, WorkflowKind,
 };
 use passquorum_domain::types::ids::WorkflowId;
 use serde_json::json;
@@ -51,7 +51,7 @@ pub(in crate::users) fn add_to(config: &mut RealmConfig, keys: &SimulatedKeys) -
     for (id, factor) in tasks() {
         let name = factor.to_string();
         let proof = Activity::AuthenticateWithFactor(FactorAuthentication { factor });
-        let activities = vec![proof, Activity::UnlockAccount(UnlockAccount::default())];
+        let activities = vec![proof, Activity::EnableAccount(EnableAccount::default())];
         workflows.push(realm::task(id, WorkflowKind::Custom, &name, activities));
     }
     Some(())

@@ -13,7 +13,7 @@ use crate::locale::{MessageKey, Texts, text};
 use crate::passwords::UserRules;
 use crate::run::{ActivityState, NextStep, RunContext, StepResult, prepare_change, proof_basis};
 use crate::visitor::FormData;
-use crate::visitor::step_form::StepForm;
+use crate::visitor::step_form::{Paragraph, StepForm};
 use passquorum_async_methods::async_methods;
 use passquorum_domain::directory::UserRecord;
 use passquorum_domain::policy::workflow::{ChangePassword, PasswordAuthentication};
@@ -54,10 +54,18 @@ impl ActivityHandler for ChangePassword {
         if verifies_first(context)? {
             return Ok(check_password::build_form(texts));
         }
-        if let Some(factors) = context.factors_for_change().await? {
-            return confirm::show(context, &factors).await;
+        let mut page = match context.factors_for_change().await? {
+            Some(factors) => confirm::show(context, &factors).await?,
+            None => new_password::show(context, true, &rules, texts).await?,
+        };
+        // A warning and no refusal, since the directory's clock decides.
+        if let Some(user) = context.user().filter(|_| !context.is_anonymous())
+            && let Some(too_young) =
+                rules.min_age_refusal(&context.app.ports, &*context.open_directory(user).await?).await
+        {
+            page.text.insert(0, Paragraph::with_emphasis(String::new(), context.texts().format(&too_young)));
         }
-        new_password::show(context, true, &rules, texts).await
+        Ok(page)
     }
 
     fn example(&self, context: &PreviewContext<'_>) -> Option<StepForm> {

@@ -5,19 +5,19 @@
 
 mod remaining;
 
-use super::{ActivityHandler, PreviewContext, handler};
+use super::{ActivityHandler, PreviewContext, code_page, email_code, handler};
 use crate::attempt::failure;
 use crate::error::AppError;
 use crate::error::field_errors::FieldErrors;
 use crate::locale::{MessageKey, Texts, text};
 use crate::methods;
 use crate::methods::factor_status::FactorStatus;
-use crate::run::{ActivityState, RunContext, StepResult};
+use crate::run::{ActivityState, RunContext, RunProgress, StepResult};
 use crate::visitor::FormData;
 use crate::visitor::step_form::{InputKind, Paragraph, StepButton, StepChoice, StepField, StepForm};
 use passquorum_async_methods::async_methods;
 use passquorum_domain::config::factors::FactorSettings;
-use passquorum_domain::policy::workflow::{Activity, AuthenticationMethod, AuthenticationMethods, Factor};
+use passquorum_domain::policy::workflow::{AuthenticationMethod, AuthenticationMethods, Factor};
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::feature_level::FeatureLevel;
 use remaining::{OfferedMethod, RemainingMethods};
@@ -49,20 +49,32 @@ impl ActivityHandler for AuthenticationMethods {
         input: Option<&FormData>,
         texts: &Texts,
     ) -> Result<StepForm, AppError> {
+        let has_passed = context.progress.activity_state.passed_methods != 0;
         if let Some((_, method)) = selected_method(context, self) {
-            let page = handler(&method.to_activity()).show(context, input, texts).await?;
-            return Ok(with_back_button(page, texts));
+            let mut page = handler(&method.to_activity()).show(context, input, texts).await?;
+            if !context.merges_pages()
+                || available_methods(context, self).await.is_ok_and(|all| all.len() > 1)
+            {
+                return Ok(with_back_button(page, texts));
+            }
+            page.text.splice(..0, has_passed.then(|| texts.text("methods-another-lead").into()));
+            return Ok(page);
         }
         if needs_legacy_form(context) {
             return Ok(build_legacy_form(&self.offered, texts));
         }
         let texts = context.texts();
-        let has_passed = context.progress.activity_state.passed_methods != 0;
-        let mut form =
-            build_form(&available_methods(context, self).await?, &context.config().general.factors, &texts);
+        let offers = available_methods(context, self).await?;
+        let mut form = match build_code_page(context, &offers).await? {
+            Some(page) => page,
+            None if has_passed => {
+                let choice = build_form(&offers, &context.config().general.factors, &texts);
+                StepForm { title: texts.text("methods-another-title"), text: Vec::new(), ..choice }
+            }
+            None => build_form(&offers, &context.config().general.factors, &texts),
+        };
         if has_passed {
-            form.title = texts.text("methods-another-title");
-            form.text = vec![Paragraph::muted([texts.text("methods-another-lead")])];
+            form.text.insert(0, texts.text("methods-another-lead").into());
         } else if self.needs.missing_count(&[]) > 1 {
             let has_passkey = self.offered.contains(&AuthenticationMethod::Factor(Factor::Passkey));
             let needed = match self.needs.passkey_suffices && has_passkey {
@@ -80,7 +92,10 @@ impl ActivityHandler for AuthenticationMethods {
 
     async fn submit(&self, context: &RunContext<'_>, form: &FormData) -> Result<StepResult, AppError> {
         let Some((index, method)) = selected_method(context, self) else {
-            return select_method(context, self, form).await;
+            let Some(index) = implied_method(context, self, form) else {
+                return select_method(context, self, form).await;
+            };
+            return self.submit(&context.with_progress(&with_selection(context, Some(index))), form).await;
         };
         if form.text(OTHER_METHOD_BUTTON).is_some() {
             // The run still remembers that a code was sent by email.
@@ -97,6 +112,12 @@ impl ActivityHandler for AuthenticationMethods {
             method: result.method,
             ..complete_method(context, self, index).await?
         })
+    }
+
+    fn automatic_form(&self, state: &ActivityState) -> Option<FormData> {
+        let selected = self.offered.get(usize::from(state.method?))?;
+        (matches!(selected, AuthenticationMethod::MailCode(_)) && !state.code_sent)
+            .then(|| FormData::default().with_field(email_code::SEND_BUTTON, Some("on".to_owned())))
     }
 
     async fn obstacle(&self, context: &RunContext<'_>) -> Result<Option<&'static str>, AppError> {
@@ -116,22 +137,6 @@ pub(super) async fn can_pass_list(context: &RunContext<'_>) -> Result<bool, AppE
     Ok(!matches!(RemainingMethods::for_user(context, &choice, 0).await?, RemainingMethods::TooFew))
 }
 
-/// Whether a recovery code is among the methods by which the user has just passed the present step.
-pub(crate) fn used_recovery_code(context: &RunContext<'_>) -> bool {
-    match context.activity() {
-        Some(Activity::AuthenticationMethods(methods)) => {
-            let state = &context.progress.activity_state;
-            let used = state.passed_methods | state.method.map_or(0, remaining::method_bit);
-            let mut offered = remaining::with_indices(&methods.offered).into_iter();
-            offered.any(|(index, method)| {
-                used & remaining::method_bit(index) != 0 && method.factor() == Some(&Factor::RecoveryCode)
-            })
-        }
-        Some(other) => other.factors().any(|factor| *factor == Factor::RecoveryCode),
-        None => false,
-    }
-}
-
 /// Whether nodes of the first release may draw the choice. They know it only as the list of all methods.
 fn needs_legacy_form(context: &RunContext<'_>) -> bool {
     context.app.ports.consensus.local_state().level() < FeatureLevel::SEVENTH
@@ -143,6 +148,55 @@ pub(super) fn selected_method<'m>(
 ) -> Option<OfferedMethod<'m>> {
     let index = context.progress.activity_state.method?;
     Some((index, methods.offered.get(usize::from(index))?))
+}
+
+fn with_selection(context: &RunContext<'_>, method: Option<u8>) -> RunProgress {
+    let mut progress = context.progress.clone();
+    progress.activity_state.method = method;
+    progress
+}
+
+/// A choice of one is no page.
+fn only_method(context: &RunContext<'_>, offers: &[OfferedMethod<'_>]) -> Option<u8> {
+    let [(index, method)] = offers else { return None };
+    (context.merges_pages() && !method.factor().is_some_and(code_page::takes)).then_some(*index)
+}
+
+/// The method whose own fields a form has in place of a choice. It is looked up among all methods that are not passed yet, since a repeated
+/// form may have used up the last recovery code.
+fn implied_method(context: &RunContext<'_>, methods: &AuthenticationMethods, form: &FormData) -> Option<u8> {
+    if !context.merges_pages() || form.text(StepForm::METHOD_FIELD).is_some() {
+        return None;
+    }
+    let mut open = remaining::with_indices(&methods.offered);
+    open.retain(|(index, _)| {
+        context.progress.activity_state.passed_methods & remaining::method_bit(*index) == 0
+    });
+    let factor = code_page::submitted_factor(form, |factor| index_of(&open, factor).is_some());
+    factor.and_then(|factor| index_of(&open, &factor))
+}
+
+fn index_of(offers: &[OfferedMethod<'_>], factor: &Factor) -> Option<u8> {
+    offers.iter().find(|(_, method)| method.factor() == Some(factor)).map(|(index, _)| *index)
+}
+
+/// The page for a code or a passkey, with an optional choice among the other methods.
+async fn build_code_page(
+    context: &RunContext<'_>,
+    offers: &[OfferedMethod<'_>],
+) -> Result<Option<StepForm>, AppError> {
+    if !context.merges_pages() {
+        return Ok(None);
+    }
+    let (on_page, others): (Vec<OfferedMethod<'_>>, Vec<_>) =
+        offers.iter().partition(|(_, method)| method.factor().is_some_and(code_page::takes));
+    let factors: Vec<_> = on_page.iter().filter_map(|(_, method)| method.factor()).collect();
+    // A passkey's challenge depends on the selection.
+    let progress = with_selection(context, index_of(offers, &Factor::Passkey));
+    let page = code_page::build(&context.with_progress(&progress), &factors).await?;
+    let choice = choice_field(&others, &context.config().general.factors, &context.texts());
+    let links = (!others.is_empty()).then_some(StepField { is_required: false, ..choice });
+    Ok(page.map(|page| page.with_fields(links)))
 }
 
 /// The methods that the visitor can choose from now.
@@ -169,7 +223,7 @@ async fn select_method(
     methods: &AuthenticationMethods,
     form: &FormData,
 ) -> Result<StepResult, AppError> {
-    let selected = form.text("method").and_then(|index| index.parse::<u8>().ok());
+    let selected = form.text(StepForm::METHOD_FIELD).and_then(|index| index.parse::<u8>().ok());
     if available_methods(context, methods).await?.iter().any(|(index, _)| Some(*index) == selected) {
         return Ok(StepResult::stay(ActivityState {
             method: selected,
@@ -177,7 +231,7 @@ async fn select_method(
         }));
     }
     let mut problems = FieldErrors::default();
-    problems.add("method", text::CHOOSE_METHOD);
+    problems.add(StepForm::METHOD_FIELD, text::CHOOSE_METHOD);
     Ok(StepResult::retry(problems))
 }
 
@@ -199,8 +253,9 @@ async fn complete_method(
             context.audit_refusal(&causes).await?;
             Err(too_few_error(context).await?)
         }
-        RemainingMethods::OneOf(_) => Ok(StepResult::stay(ActivityState {
+        RemainingMethods::OneOf(offers) => Ok(StepResult::stay(ActivityState {
             passed_methods,
+            method: only_method(context, &offers),
             ..context.progress.activity_state.restarted()
         })),
     }
@@ -232,6 +287,12 @@ pub(super) fn build_legacy_form(offered: &[AuthenticationMethod], texts: &Texts)
 }
 
 fn build_form(offers: &[OfferedMethod<'_>], factors: &FactorSettings, texts: &Texts) -> StepForm {
+    StepForm::new("AuthenticationMethods", texts.text("methods-title"), texts)
+        .with_text(Paragraph::muted([texts.text("methods-lead")]))
+        .with_fields([choice_field(offers, factors, texts)])
+}
+
+fn choice_field(offers: &[OfferedMethod<'_>], factors: &FactorSettings, texts: &Texts) -> StepField {
     let option = |(index, method): &OfferedMethod<'_>| {
         let label = match method {
             AuthenticationMethod::Questions(_) => texts.text("method-questions"),
@@ -243,11 +304,8 @@ fn build_form(offers: &[OfferedMethod<'_>], factors: &FactorSettings, texts: &Te
     };
     let options: Vec<_> = offers.iter().filter_map(option).collect();
     let value = options.first().map(|first| first.value.clone()).unwrap_or_default();
-    let method =
-        StepField::new("method", texts.text("methods"), InputKind::Choice { options, is_open: true });
-    StepForm::new("AuthenticationMethods", texts.text("methods-title"), texts)
-        .with_text(Paragraph::muted([texts.text("methods-lead")]))
-        .with_fields([StepField { value, ..method }])
+    let input = InputKind::Choice { options, is_open: true };
+    StepField { value, ..StepField::new(StepForm::METHOD_FIELD, texts.text("methods"), input) }
 }
 
 /// Adds the button that leads back to the choice of methods.

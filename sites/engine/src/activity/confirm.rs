@@ -2,14 +2,17 @@
 //!
 //! [`guard`]: crate::methods::guard
 
-use super::check_factor;
+use super::{check_factor, code_page};
 use crate::error::AppError;
 use crate::locale::Texts;
-use crate::methods;
 use crate::methods::guard::{ChangePermit, GuardDecision};
+use crate::methods::{self, credentials};
 use crate::run::{ActivityState, NestedDialogue, NextStep, RunContext, StepResult};
 use crate::visitor::FormData;
-use crate::visitor::step_form::{InputKind, Legend, StepButton, StepField, StepFieldGroup, StepForm};
+use crate::visitor::step_form::{
+    InputKind, Legend, Paragraph, StepButton, StepField, StepFieldGroup, StepForm,
+};
+use passquorum_domain::authentication::credential::CredentialKind;
 use passquorum_domain::config::factors::FactorSettings;
 use passquorum_domain::policy::workflow::Factor;
 
@@ -32,10 +35,50 @@ pub(super) async fn show(context: &RunContext<'_>, factors: &[Factor]) -> Result
         page.buttons.push(StepButton::new(BACK_BUTTON, texts.text("choose-another-way")));
         return Ok(page);
     }
+    let direct = match only_factor(context, factors) {
+        Some(factor) => code_page::build(context, &[factor]).await?,
+        None => show_code_page(context, factors).await?,
+    };
+    if let Some(page) = direct {
+        return Ok(page.with_note(Paragraph::muted([texts.text("methods-confirm-other")])));
+    }
     let mut page =
         StepForm::new(methods::AUTH_FORM_KIND, texts.text("confirm-title"), &texts).with_buttons([]);
     page.groups.push(factor_buttons(factors, &context.config().general.factors, &texts));
     Ok(page)
+}
+
+/// The page for a code or a passkey, with a button for each other factor.
+pub(super) async fn show_code_page(
+    context: &RunContext<'_>,
+    factors: &[Factor],
+) -> Result<Option<StepForm>, AppError> {
+    let (on_page, others): (Vec<_>, Vec<_>) =
+        factors.iter().partition(|factor| context.merges_pages() && code_page::takes(factor));
+    let Some(mut page) = code_page::build(context, &on_page).await? else { return Ok(None) };
+    let settings = &context.config().general.factors;
+    page.buttons.extend(others.into_iter().filter_map(|factor| button(factor, settings, &context.texts())));
+    Ok(Some(page))
+}
+
+fn only_factor<'f>(context: &RunContext<'_>, factors: &'f [Factor]) -> Option<&'f Factor> {
+    factors.first().filter(|_| factors.len() == 1 && context.merges_pages())
+}
+
+/// The factor whose code or passkey a form has.
+pub(super) fn submitted_factor(
+    context: &RunContext<'_>,
+    factors: &[Factor],
+    form: &FormData,
+) -> Option<Factor> {
+    let state = context.app.ports.consensus.local_state();
+    // A repeated form may have used up the last recovery code.
+    let is_spent = !credentials::has_usable(&state, context.subject(), CredentialKind::RecoveryCodes);
+    let has_code_page = factors.is_empty() || factors.iter().any(code_page::takes);
+    code_page::submitted_factor(form, |factor| {
+        context.merges_pages()
+            && (factors.contains(factor) || (has_code_page && is_spent && *factor == Factor::RecoveryCode))
+    })
 }
 
 /// The permit for the activity. Without one the form belongs to [`show_if_needed`], and this returns its result.
@@ -51,14 +94,9 @@ pub(super) async fn obtain_permit(
 
 /// A button for each way to confirm, and what to do without any.
 pub(super) fn factor_buttons(factors: &[Factor], settings: &FactorSettings, texts: &Texts) -> StepFieldGroup {
-    let to_button = |factor: &Factor| {
-        Some(StepField::button(
-            button_name(factor),
-            methods::method_for(factor, settings).ok()?.label(texts),
-            String::new(),
-        ))
-    };
-    let mut fields: Vec<_> = factors.iter().filter_map(to_button).collect();
+    let buttons = factors.iter().filter_map(|factor| button(factor, settings, texts));
+    let mut fields: Vec<_> =
+        buttons.map(|button| StepField::button(button.name, button.label, String::new())).collect();
     let advice = if fields.is_empty() {
         StepField::new(StepForm::NEEDS_PASSCODE, texts.text("confirm-no-way"), InputKind::Note)
     } else {
@@ -101,10 +139,16 @@ pub(super) async fn submit(
             ..first_page
         }));
     }
-    let Some(factor) = selected_factor(context).filter(|_| form.text(BACK_BUTTON).is_none()) else {
+    let submitted = submitted_factor(context, factors, form);
+    let factor = selected_factor(context).or(submitted.as_ref()).or_else(|| only_factor(context, factors));
+    let Some(factor) = factor.filter(|_| form.text(BACK_BUTTON).is_none()) else {
         return Ok(StepResult::stay(first_page));
     };
     check_factor::prove(context, factor, form, StepResult::after_ticket(NextStep::Stay(first_page))).await
+}
+
+fn button(factor: &Factor, settings: &FactorSettings, texts: &Texts) -> Option<StepButton> {
+    Some(StepButton::new(&button_name(factor), methods::method_for(factor, settings).ok()?.label(texts)))
 }
 
 fn button_name(factor: &Factor) -> String {

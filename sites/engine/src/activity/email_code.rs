@@ -39,6 +39,7 @@ use zeroize::Zeroizing;
 
 /// The button that requests a code.
 pub(super) const SEND_BUTTON: &str = "send";
+pub(super) const MAYBE_SENT_TO: MessageKey = MessageKey("mail-code-sent-to");
 
 const ADDRESS_OPTIONS: &[SettingOption] = &[
     option("directory", "The address in the directory"),
@@ -102,18 +103,15 @@ impl ActivityHandler for EmailCodeAuthentication {
         texts: &Texts,
     ) -> Result<StepForm, AppError> {
         let to = describe_address(context, self.to).await?;
-        Ok(build_form(
-            &to,
-            context.progress.activity_state.code_sent,
-            self.digits,
-            lifetime_minutes(*self),
-            texts,
-        ))
+        let state = &context.progress.activity_state;
+        // A second method is offered only to users who have it.
+        let sent_to = if state.passed_methods == 0 { MAYBE_SENT_TO } else { MessageKey("private-sent-to") };
+        Ok(build_form(&to, state.code_sent.then_some(sent_to), self.digits, lifetime_minutes(*self), texts))
     }
 
     fn example(&self, context: &PreviewContext<'_>) -> Option<StepForm> {
         let to = private_address_label(self.to).unwrap_or_else(|| "j***@example.com".into());
-        Some(build_form(&to, false, self.digits, lifetime_minutes(*self), context.texts))
+        Some(build_form(&to, None, self.digits, lifetime_minutes(*self), context.texts))
     }
 
     async fn submit(&self, context: &RunContext<'_>, form: &FormData) -> Result<StepResult, AppError> {
@@ -211,20 +209,18 @@ pub(super) fn lifetime_minutes(settings: EmailCodeAuthentication) -> u64 {
     settings.life.0.div_ceil(60_000)
 }
 
-pub(super) fn build_form(to: &Message, sent: bool, digits: u8, minutes: u64, texts: &Texts) -> StepForm {
+pub(super) fn build_form(
+    to: &Message,
+    sent_to: Option<MessageKey>,
+    digits: u8,
+    minutes: u64,
+    texts: &Texts,
+) -> StepForm {
     const FORM_KIND: &str = "AuthenticateWithMailCode";
     let to = texts.format(to);
-    if sent {
+    if let Some(sent_to) = sent_to {
         let another = StepButton::new(SEND_BUTTON, texts.text("send-another-code"));
-        return build_code_form(
-            FORM_KIND,
-            MessageKey("mail-code-sent-to"),
-            to,
-            digits,
-            minutes,
-            texts,
-            [another],
-        );
+        return build_code_form(FORM_KIND, sent_to, to, digits, minutes, texts, [another]);
     }
     StepForm::new(FORM_KIND, texts.text("mail-code-title"), texts)
         .with_text(Paragraph::with_emphasis(texts.text("mail-code-to"), to))

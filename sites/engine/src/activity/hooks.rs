@@ -53,11 +53,14 @@ pub(super) fn with_script_texts(script_texts: Vec<String>, mut page: StepForm) -
     page
 }
 
+pub(super) fn has_script(hooks: Option<&ActivityHooks>) -> bool {
+    hooks.is_some_and(|hooks| !hooks.script.trim().is_empty())
+}
+
 /// Adds a placeholder for the script's texts to a preview.
 pub(super) fn with_placeholder(activity: &Activity, page: StepForm) -> StepForm {
-    let has_script = activity.hooks().is_some_and(|hooks| !hooks.script.trim().is_empty());
-    let placeholder =
-        has_script.then(|| "The text that the script of this activity shows appears here.".to_owned());
+    let placeholder = has_script(activity.hooks())
+        .then(|| "The text that the script of this activity shows appears here.".to_owned());
     with_script_texts(placeholder.into_iter().collect(), page)
 }
 

@@ -59,7 +59,8 @@ pub(super) async fn spend_code(
     }
     decided?;
     let mut problems = FieldErrors::default();
-    problems.add(field, attempt.attempts_left_message(error_message, policy, ports)?);
+    let message = context.identity_claim(&"").wrong_code_message(error_message);
+    problems.add(field, attempt.attempts_left_message(message, policy, ports)?);
     Ok(StepResult::retry(problems))
 }
 

@@ -27,7 +27,7 @@ use passquorum_domain::state::ticket::TicketKind;
 use passquorum_domain::types::error_code::ErrorCode;
 use store::{AddressStore, is_guarded, remove_credential};
 
-const ADDRESS_FIELD: &str = "address";
+pub(super) const ADDRESS_FIELD: &str = "address";
 /// The button that continues without a change.
 const KEEP_BUTTON: &str = "keep";
 /// The button that removes the address.
@@ -144,14 +144,16 @@ pub(super) fn input_address(input: Option<&FormData>) -> String {
 
 const FORM_KIND: &str = "RegisterPrivateAddress";
 
+pub(super) fn address_field(texts: &Texts) -> StepField {
+    StepField::text_input(ADDRESS_FIELD, texts.text("private-address"), TextInputKind::MailAddress)
+        .with_length(None, 254)
+}
+
 /// The form that asks for the address.
 pub(super) fn build_form(current: Option<String>, input: String, optional: bool, texts: &Texts) -> StepForm {
-    let address =
-        StepField::text_input(ADDRESS_FIELD, texts.text("private-address"), TextInputKind::MailAddress)
-            .with_length(None, 254);
     let mut form = StepForm::new(FORM_KIND, texts.text("private-title"), texts)
         .with_text(Paragraph::muted([texts.text("private-lead")]))
-        .with_fields([StepField { value: input, ..address }])
+        .with_fields([StepField { value: input, ..address_field(texts) }])
         .with_buttons([StepButton::new("", texts.text("send-code"))]);
     let mut add_button =
         |name, MessageKey(label)| form.buttons.push(StepButton::new(name, texts.text(label)));

@@ -18,7 +18,7 @@ use crate::methods::guard::{ChangePermit, GuardDecision};
 use crate::methods::{MethodOutcome, credentials};
 use crate::run::{ActivityState, NestedDialogue, NextStep, RunContext, StepCompletion, StepResult};
 use crate::visitor::FormData;
-use crate::visitor::step_form::{Paragraph, StepButton, StepForm};
+use crate::visitor::step_form::{Legend, StepButton, StepFieldGroup, StepForm};
 use futures::future::{OptionFuture, join};
 use overview::{MethodOverview, OverviewAction};
 use passquorum_async_methods::async_methods;
@@ -28,6 +28,9 @@ use passquorum_domain::policy::workflow::{
     Activity, EditProfile, Factor, MethodStrength, RegisterMethods, RegisterPrivateAddress,
     RegistrableMethod, RegistrationGoal,
 };
+
+/// Ends the activity from a page whose main button confirms.
+const DONE_BUTTON: &str = "done";
 
 const METHOD_OPTIONS: &[SettingOption] = &[
     option_with_hint(
@@ -114,9 +117,9 @@ impl ActivityHandler for RegisterMethods {
             let is_blocked = confirm_factors.is_some()
                 && context.is_first_registration_refused().await?
                 && matches!(finish(context, &overview, self).await?.next, NextStep::Retry(_));
-            let mut page = overview.into_form(confirm_factors.as_deref(), factors, &texts);
-            if context.progress.activity_state.credential_added {
-                page.text.insert(0, Paragraph::with_emphasis(String::new(), texts.text("methods-added")));
+            let mut page = overview.into_form(confirm_factors.is_none(), &texts, factors).prefill(form);
+            if let Some(confirm_factors) = &confirm_factors {
+                add_confirmation(context, confirm_factors, &mut page).await?;
             }
             if is_blocked {
                 // Only the first group helps: it leads to a passcode.
@@ -130,7 +133,7 @@ impl ActivityHandler for RegisterMethods {
     }
 
     fn example(&self, context: &PreviewContext<'_>) -> Option<StepForm> {
-        self.part().map(|_| MethodOverview::empty(self).into_form(None, context.factors, context.texts))
+        self.part().map(|_| MethodOverview::empty(self).into_form(true, context.texts, context.factors))
     }
 
     async fn submit(&self, context: &RunContext<'_>, form: &FormData) -> Result<StepResult, AppError> {
@@ -169,17 +172,7 @@ impl ActivityHandler for RegisterMethods {
             }
             Some(RegistrationTarget::Activity(activity)) => {
                 let nested = context.progress.activity_state.nested_dialogue.clone();
-                let mut result = handler(&activity).submit(context, form).await?;
-                result.next = match result.next {
-                    NextStep::Advance(StepCompletion::Changed | StepCompletion::Unchanged) => {
-                        NextStep::Stay(overview)
-                    }
-                    NextStep::Stay(state) if !result.ticket_used => {
-                        NextStep::Stay(ActivityState { nested_dialogue: nested, ..state })
-                    }
-                    other => other,
-                };
-                Ok(result)
+                submit_nested(context, self, &activity, nested, form).await
             }
         }
     }
@@ -187,6 +180,55 @@ impl ActivityHandler for RegisterMethods {
     fn retains_input(&self, field: &str) -> bool {
         [credentials::NAME_FIELD, "number", "address"].contains(&field) || field.starts_with("question-")
     }
+}
+
+/// Adds to the overview what the user has to show before they change anything.
+async fn add_confirmation(
+    context: &RunContext<'_>,
+    factors: &[Factor],
+    page: &mut StepForm,
+) -> Result<(), AppError> {
+    let texts = context.texts();
+    let Some(code_page) = confirm::show_code_page(context, factors).await? else {
+        page.groups.insert(0, confirm::factor_buttons(factors, &context.config().general.factors, &texts));
+        return Ok(());
+    };
+    let fields = code_page.groups.into_iter().flat_map(|group| group.fields).collect();
+    page.groups.push(StepFieldGroup { legend: Some(Legend::Heading(texts.text("methods-confirm"))), fields });
+    page.notes = code_page.notes;
+    page.buttons = code_page.buttons;
+    page.buttons.push(StepButton::new(DONE_BUTTON, texts.text("methods-done")));
+    Ok(())
+}
+
+/// Hands a form to the activity that registers a part of the profile.
+async fn submit_nested(
+    context: &RunContext<'_>,
+    settings: &RegisterMethods,
+    activity: &Activity,
+    nested_dialogue: Option<NestedDialogue>,
+    form: &FormData,
+) -> Result<StepResult, AppError> {
+    let current = &context.progress.activity_state;
+    // Only the overview after a first app or passkey has the field for an address. That is all that a new user needs.
+    let ends_registration = current.credential_added;
+    let mut result = handler(activity).submit(context, form).await?;
+    result.next = match result.next {
+        NextStep::Advance(StepCompletion::Changed | StepCompletion::Unchanged) if ends_registration => {
+            match finish(context, &MethodOverview::load(context, settings).await?, settings).await?.next {
+                NextStep::Retry(_) => NextStep::Stay(current.restarted()),
+                finished => finished,
+            }
+        }
+        NextStep::Advance(StepCompletion::Changed | StepCompletion::Unchanged) => {
+            NextStep::Stay(current.restarted())
+        }
+        NextStep::Stay(state) if !result.ticket_used => {
+            NextStep::Stay(ActivityState { nested_dialogue, credential_added: ends_registration, ..state })
+        }
+        other => other,
+    };
+    Ok(result)
 }
 
 /// What the user is registering.
@@ -262,7 +304,9 @@ async fn submit_unconfirmed(
     confirm_factors: &[Factor],
     form: &FormData,
 ) -> Result<StepResult, AppError> {
-    if context.progress.activity_state.nested_dialogue.is_some() || overview::has_button(form) {
+    let has_proof = form.text(DONE_BUTTON).is_none()
+        && confirm::submitted_factor(context, confirm_factors, form).is_some();
+    if context.progress.activity_state.nested_dialogue.is_some() || overview::has_button(form) || has_proof {
         return confirm::submit(context, confirm_factors, form).await;
     }
     let overview = MethodOverview::load(context, settings).await?;
@@ -298,6 +342,11 @@ async fn submit_overview(
                 MethodStrength::Strong,
                 stay_in(Some(NestedDialogue::Register(method))),
             )
+        }
+        OverviewAction::SendCodeToAddress => {
+            let activity = Activity::RegisterPrivateAddress(RegisterPrivateAddress::default());
+            let nested = NestedDialogue::Register(RegistrableMethod::PrivateAddress);
+            submit_nested(context, settings, &activity, Some(nested), form).await?
         }
         OverviewAction::Add(method) => stay_in(Some(NestedDialogue::Register(method))),
         OverviewAction::Remove(credential) => {

@@ -261,7 +261,7 @@ fn with_offline_fields(
     form
 }
 
-async fn check_allowed(context: &RunContext<'_>) -> Result<(), AppError> {
+pub(super) async fn check_allowed(context: &RunContext<'_>) -> Result<(), AppError> {
     context.require_notification().await?;
     new_password::check_may_change(context).await
 }

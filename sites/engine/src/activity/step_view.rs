@@ -279,7 +279,7 @@ pub fn build_form(view: StepView, texts: &Texts) -> StepForm {
         StepView::Methods { offered } => choose_method::build_legacy_form(&offered, texts),
         StepView::Chosen(view) => choose_method::with_back_button(build_form(*view, texts), texts),
         StepView::MailCode { to, sent, digits, minutes } => {
-            email_code::build_form(&to, sent, digits, minutes, texts)
+            email_code::build_form(&to, sent.then_some(email_code::MAYBE_SENT_TO), digits, minutes, texts)
         }
         StepView::Notifications { offered, always } => subscribe::build_form(&offered, &always, texts),
         StepView::Custom { title, paragraphs, fields } => custom::build_form(

@@ -1,10 +1,12 @@
 //! *Unlock account*: clears the domain's lock. The password stays. If the account was not locked, the page says so,
-//! since something else keeps the user out.
+//! since something else keeps the user out. Browsers get a page only for what a script has to say.
 
 use super::{ActivityHandler, PreviewContext, hooks};
 use crate::error::AppError;
 use crate::locale::{MessageKey, Texts};
-use crate::run::{NextStep, RunContext, StepCompletion, StepResult, TicketedOutcome, prepare_change};
+use crate::run::{
+    ActivityState, NextStep, RunContext, StepCompletion, StepResult, TicketedOutcome, prepare_change,
+};
 use crate::visitor::FormData;
 use crate::visitor::step_form::{StepButton, StepForm};
 use passquorum_async_methods::async_methods;
@@ -29,7 +31,11 @@ impl ActivityHandler for UnlockAccount {
     }
 
     fn part(&self) -> Option<MessageKey> {
-        Some(MessageKey("part-unlock"))
+        hooks::has_script(self.hooks.as_deref()).then_some(MessageKey("part-unlock"))
+    }
+
+    fn automatic_form(&self, _: &ActivityState) -> Option<FormData> {
+        self.part().is_none().then(FormData::default)
     }
 
     fn effect(&self, record: &UserRecord) -> Option<String> {
@@ -47,7 +53,7 @@ impl ActivityHandler for UnlockAccount {
     }
 
     fn example(&self, context: &PreviewContext<'_>) -> Option<StepForm> {
-        Some(build_form(context.texts))
+        self.part().map(|_| build_form(context.texts))
     }
 
     async fn submit(&self, context: &RunContext<'_>, _: &FormData) -> Result<StepResult, AppError> {

@@ -28,7 +28,14 @@ pub(super) static KNOWN_KEYS: LazyLock<ParametersByKey> = LazyLock::new(|| {
 });
 
 /// Texts of earlier releases that no page shows any more. Operators' catalogues and trees may still have them.
-const RETIRED_KEYS: [&str; 2] = ["methods-not-for-staff", "reset-not-for-staff"];
+const RETIRED_KEYS: &[&str] = &[
+    "done-password-ldap",
+    "methods-check-lead",
+    "methods-none",
+    "methods-not-for-staff",
+    "offline-task-about",
+    "reset-not-for-staff",
+];
 
 /// An error in a file.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]

@@ -42,8 +42,8 @@ impl FactorMethod for AppMethod {
 impl MethodDialogue for AppMethod {
     async fn build_form(&self, claim: &IdentityClaim<'_>) -> Result<StepForm, AppError> {
         let mut form = self.preview(&claim.texts);
-        // Programs of feature level 9 take only one code.
-        if claim.position.tries > 0 && claim.app.ports.has_level(FeatureLevel::TENTH) {
+        // One wrong code is more likely a typing error. Programs of feature level 9 take no pair of codes.
+        if claim.position.tries > 1 && claim.app.ports.has_level(FeatureLevel::TENTH) {
             form.notes.push(Paragraph::muted([claim.texts.text("app-two-codes")]));
         }
         Ok(form)
@@ -75,7 +75,7 @@ impl MethodDialogue for AppMethod {
             .consume_credential(
                 CredentialKind::App,
                 CODE_FIELD,
-                text::WRONG_CODE,
+                claim.wrong_code_message(text::WRONG_CODE),
                 code.expose(),
                 &time_step,
                 find,

@@ -183,6 +183,15 @@ impl<'a> IdentityClaim<'a> {
         !self.is_unverified && self.claimant.guess_rules(self.config).separate_counters
     }
 
+    /// The message for a wrong code. Before a proof, an unknown name gets it too.
+    pub(crate) fn wrong_code_message(&self, after_proof: MessageKey) -> MessageKey {
+        if self.is_unverified && self.operator.is_none() {
+            MessageKey("wrong-name-or-code")
+        } else {
+            after_proof
+        }
+    }
+
     /// Commits that an attempt was right.
     pub async fn record_success(&self, attempt: &CountedAttempt) -> MethodOutcome {
         // The proof is used up, so the user could not try again. An attempt that stays counted does no harm.

@@ -77,7 +77,7 @@ impl MethodDialogue for RecoveryCodeMethod {
             .consume_credential(
                 CredentialKind::RecoveryCodes,
                 CODE_FIELD,
-                MessageKey("wrong-recovery-code"),
+                claim.wrong_code_message(MessageKey("wrong-recovery-code")),
                 input.expose(),
                 "",
                 find,

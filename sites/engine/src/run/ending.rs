@@ -113,8 +113,12 @@ pub(crate) fn find_finished_run(
         if state.stored_outcome(progress.finish_request_id(&app.ports, form, outcome)?).is_some() {
             let mut finished = RunProgress { outcome: Some(outcome), ..progress.clone() };
             if outcome != RunOutcome::Unknown {
-                finished.position = RunConfig::from_state(app, state, &finished, None)?.activities().len();
-                finished.skipped.extend(progress.position.saturating_add(1)..finished.position);
+                let activities = RunConfig::from_state(app, state, &finished, None)?.activities;
+                finished.position = activities.len();
+                // The same form has taken an unlock, which has no page.
+                let later = activities.iter().enumerate().skip(progress.position.saturating_add(1));
+                let skipped = later.filter(|(_, step)| !matches!(step, Activity::UnlockAccount(_)));
+                finished.skipped.extend(skipped.map(|(index, _)| index));
             }
             return Ok(Some(finished));
         }

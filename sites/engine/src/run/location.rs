@@ -39,12 +39,17 @@ impl RunContext<'_> {
         Ok(state.allows_first_registration(&self.policy()?.safeguards, self.subject(), location, ports.now()))
     }
 
+    pub(crate) fn can_start_registration(&self) -> bool {
+        self.policy().is_ok_and(|policy| {
+            policy
+                .workflow(WorkflowKind::Register)
+                .is_some_and(|workflow| policy.is_open(workflow, self.location))
+        })
+    }
+
     /// Whether the user has registered nothing, and could do so here with their password.
     pub(crate) async fn should_register(&self) -> Result<bool, AppError> {
-        let policy = self.policy()?;
-        Ok(policy
-            .workflow(WorkflowKind::Register)
-            .is_some_and(|workflow| policy.is_open(workflow, self.location))
+        Ok(self.can_start_registration()
             && !self.app.ports.consensus.local_state().ever_had_factor(self.subject())
             && self.allows_first_registration(self.location)?
             && self

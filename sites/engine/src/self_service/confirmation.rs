@@ -36,11 +36,7 @@ pub(super) async fn add_account_state(context: &RunContext<'_>, activities: &[Ac
     let texts = context.texts();
     page.is_confirmed = Some(is_confirmed);
     page.has_warning = is_barred || !is_confirmed;
-    if expected.new_password {
-        if !read_back::is_in_microsoft_directory(context.config(), user) {
-            page.text = vec![texts.text("done-password-ldap")];
-        }
-    } else if page.has_warning {
+    if !expected.new_password && page.has_warning {
         let title =
             if is_barred { MessageKey("done-title-barred") } else { MessageKey("done-title-unconfirmed") };
         page.title = texts.text(title.0);

@@ -92,7 +92,7 @@ pub async fn simulate_run(
     let mut reached = request.can_start;
     while let Some(activity) = run_config.current_activity(&progress).cloned() {
         let context = RunContext::new(app, &run_config, &progress, &request.visitor);
-        if activity::should_skip(&context, &activity, false).await {
+        if activity::should_skip(&context, &activity).await {
             let view = None;
             let blocker = None;
             let script_runs = Vec::new();

@@ -264,7 +264,10 @@ impl Engine {
             return Ok(SubmitResponse::Continue(self.seal_run(visitor, None, &finished).await?));
         }
         let run_config = RunConfig::from_state(&self.0, &state, progress, language.clone())?;
-        let submission = steps::submit(&self.0, &run_config, progress, visitor, form);
+        let submission = Box::pin(async {
+            let result = steps::submit(&self.0, &run_config, progress, visitor, form).await?;
+            Ok(steps::take_automatic_steps(&self.0, &state, visitor, language.as_ref(), result).await)
+        });
         let submitted = self.with_timing_guard(&run_config, progress, submission).await;
         log_activity(run_config.current_activity(progress), submitted.as_ref().map(|(_, next)| next));
         self.record_outcome(&run_config, progress, submitted.as_ref().map(|(_, next)| next));

@@ -33,6 +33,9 @@ pub struct EndPage {
     /// Whether the page leads on to the registration.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub offers_registration: bool,
+    /// Whether it links to the list of methods, which the run has skipped.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub links_to_methods: bool,
 }
 
 /// The form that tries the failed systems again.

@@ -75,8 +75,13 @@ pub struct ProgressSegment {
 /// The progress bar for these activities. `current` is 0 at the page that asks for the name.
 pub fn progress_bar(activities: &[Activity], current: usize, texts: &Texts) -> Vec<ProgressSegment> {
     let fixed_label = |MessageKey(key)| std::iter::once(Some(texts.text(key)));
-    let steps =
-        activities.iter().map(|activity| activity::progress_label(activity).map(|key| texts.text(key.0)));
+    // A password that comes first is on the page of the name.
+    let begins_with_password = matches!(activities.first(), Some(Activity::AuthenticateWithPassword(_)));
+    let current = if begins_with_password && current == 1 { 0 } else { current };
+    let steps = activities.iter().enumerate().map(|(index, activity)| {
+        let label = activity::progress_label(activity).filter(|_| index > 0 || !begins_with_password);
+        label.map(|key| texts.text(key.0))
+    });
     let segment = |(position, label): (usize, Option<String>)| {
         Some(ProgressSegment { label: label?, is_done: position < current, is_current: position == current })
     };

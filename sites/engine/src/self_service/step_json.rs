@@ -125,6 +125,7 @@ impl From<EndPage> for EndJson {
             is_confirmed,
             has_warning: _,
             offers_registration: _,
+            links_to_methods: _,
             title,
             text,
             response,

@@ -9,13 +9,17 @@ use crate::error::AppError;
 use crate::error::field_errors::FieldErrors;
 use crate::locale::{MessageKey, Texts, text};
 use crate::methods::suspension::METHOD_SUSPENDED;
+use crate::ports::request_state;
 use crate::run::{
     NextStep, RunConfig, RunContext, RunOutcome, RunProgress, StepCompletion, StepResult, proof_basis, update,
 };
+use crate::users;
 use crate::visitor::{FormData, Visitor};
 use passquorum_domain::authentication::method_attempt::GuessableMethod;
 use passquorum_domain::policy::workflow::Activity;
+use passquorum_domain::state::RealmState;
 use passquorum_domain::types::error_code::ErrorCode;
+use passquorum_domain::types::language::Language;
 
 /// The page of the present step. `form` is the last input, if the step is shown again.
 pub(crate) async fn show(
@@ -31,6 +35,9 @@ pub(crate) async fn show(
     proof_basis::verify(&context).await?;
     if let Some(purpose) = progress.pending_consent() {
         return consent::show(&context, purpose).await.map(StepView::Form);
+    }
+    if context.is_in_browser() && !context.is_anonymous() {
+        activity::check_password_step_ahead(&context).await?;
     }
     StepView::for_step(&context, require_activity(run_config, progress)?, form, texts).await
 }
@@ -93,6 +100,34 @@ pub(crate) async fn submit(
     Ok((updated, result.next))
 }
 
+/// Takes the steps that follow and ask for nothing. One that fails keeps its page, from which the user can try again.
+pub(crate) async fn take_automatic_steps(
+    app: &App,
+    state: &RealmState,
+    visitor: &Visitor,
+    language: Option<&Language>,
+    (mut progress, mut next): (RunProgress, NextStep),
+) -> (RunProgress, NextStep) {
+    let find_form = |progress: &RunProgress| {
+        let run_config = RunConfig::from_state(app, state, progress, None).ok()?;
+        activity::automatic_form(run_config.current_activity(progress)?, &progress.activity_state)
+    };
+    while matches!(next, NextStep::Advance(_) | NextStep::Stay(_))
+        && !visitor.is_program()
+        && let Some(form) = find_form(&progress)
+    {
+        let step = Box::pin(async {
+            let run_config = RunConfig::load(app, &progress, language.cloned()).await?;
+            submit(app, &run_config, &progress, visitor, &form).await
+        });
+        match request_state::scope(users::share_reads(step)).await {
+            Ok(result) => (progress, next) = result,
+            Err(error) => next = NextStep::Fail(error),
+        }
+    }
+    (progress, next)
+}
+
 /// The run's progress after a step with this result.
 async fn apply_result(
     context: &RunContext<'_>,
@@ -149,10 +184,9 @@ async fn advance(
     visitor: &Visitor,
 ) -> RunProgress {
     let mut next = run_config.advance(progress);
-    let used_recovery_code = activity::used_recovery_code(previous);
     while let Some(current) = run_config.current_activity(&next) {
         let context = RunContext::new(previous.app, run_config, &next, visitor);
-        if !activity::should_skip(&context, current, used_recovery_code).await {
+        if !activity::should_skip(&context, current).await {
             if let Err(error) = context.audit_refused_registration().await {
                 tracing::warn!(failure = %error, "cannot audit whether a first registration is refused");
             }

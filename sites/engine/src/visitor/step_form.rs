@@ -24,6 +24,12 @@ pub struct StepForm {
 impl StepForm {
     /// The name of a note which says that only a passcode helps. A page adds the link, since that depends on its entry point.
     pub const NEEDS_PASSCODE: &'static str = "needs-passcode";
+    /// The name of a note which says that the last form has succeeded.
+    pub const SUCCESS_NOTE: &'static str = "success";
+    /// The name of a note which explains a method that the user does not have.
+    pub const UNUSED_METHOD: &'static str = "unused";
+    /// The choice of a method. If it is not required, a page shows its options as links.
+    pub const METHOD_FIELD: &'static str = "method";
 
     /// A form with this heading and the button *Continue*.
     pub fn new(kind: &str, title: String, texts: &Texts) -> Self {
@@ -100,16 +106,21 @@ impl StepForm {
 
     /// Moves the recommended method to the top, and takes out the others that the user could add. A page folds those away.
     pub fn split_off_alternatives(&mut self) -> Option<Self> {
-        if !self.has_recommendation() {
+        let is_recommended = |group: &StepFieldGroup| group.fields.iter().any(StepField::is_recommended);
+        let is_alternative = |group: &mut StepFieldGroup| group.is_unused_method() && !is_recommended(group);
+        if !self.has_recommendation()
+            && self.groups.iter().all(|group| group.legend.is_none() || group.is_unused_method())
+        {
             return None;
         }
-        let (groups, kept): (Vec<_>, Vec<_>) =
-            std::mem::take(&mut self.groups).into_iter().partition(|group| {
-                group.legend.is_some() && group.fields.iter().all(|field| field.role().is_none())
-            });
-        self.groups = kept;
-        self.groups.sort_by_key(|group| !group.fields.iter().any(StepField::is_recommended));
+        let groups: Vec<_> = self.groups.extract_if(.., is_alternative).collect();
+        self.groups.sort_by_key(|group| !is_recommended(group));
         (!groups.is_empty()).then(|| Self { groups, ..Self::default() })
+    }
+
+    /// Takes out a field that a page shows apart from the others.
+    pub fn take_field(&mut self, is_wanted: impl Fn(&StepField) -> bool) -> Option<StepField> {
+        self.groups.iter_mut().find_map(|group| group.fields.extract_if(.., |field| is_wanted(field)).next())
     }
 
     pub fn is_method_choice(&self) -> bool {
@@ -182,6 +193,16 @@ impl From<String> for Paragraph {
 pub struct StepFieldGroup {
     pub legend: Option<Legend>,
     pub fields: Vec<StepField>,
+}
+
+impl StepFieldGroup {
+    pub fn has_heading(&self, text: &str) -> bool {
+        self.legend.as_ref().is_some_and(|legend| legend.text() == text)
+    }
+
+    pub(crate) fn is_unused_method(&self) -> bool {
+        self.fields.iter().any(|field| field.name == StepForm::UNUSED_METHOD)
+    }
 }
 
 /// The heading of a group.

@@ -78,6 +78,15 @@ impl Pair {
         answer.turn()
     }
 
+    /// The program takes one more step, for which the browser gets no page.
+    async fn take_with_automatic_step(&mut self, fields: &[(&str, &str)], automatic: &[(&str, &str)]) {
+        let page = self.browser.post(STEP, fields).await;
+        let turn = self.portal.take(fields).await.turn();
+        self.seen.insert(turn["step"]["kind"].as_str().unwrap().to_owned());
+        let answer = self.portal.take(automatic).await;
+        self.compare(&page, &answer);
+    }
+
     fn compare(&mut self, page: &Page, answer: &Answer) {
         let turn = answer.turn();
         let shown = words(&page.html);
@@ -197,11 +206,10 @@ async fn each_step_response_matches_its_page() {
     ]);
     let profile: Vec<_> = profile.collect();
     let new = [("new", "Correct-Horse-7"), ("confirm", "Correct-Horse-7")];
-    let taken: [&[(&str, &str)]; 17] = [
-        &[],
-        &[("accept", "on")],
-        &[("method", "0")],
-        &[("send", "on")],
+    pair.take(&[]).await;
+    pair.take(&[("accept", "on")]).await;
+    pair.take_with_automatic_step(&[("method", "0")], &[("send", "on")]).await;
+    let taken: [&[(&str, &str)]; 9] = [
         &[("other", "on")],
         &[("method", "2")],
         &password,
@@ -211,14 +219,13 @@ async fn each_step_response_matches_its_page() {
         &[("own-badge", "123456"), ("own-colour", "Red")],
         &[("tell-password", "on")],
         &[("question-3", "Short?")],
-        &profile,
-        &[],
-        &[],
-        &[("new", "x"), ("confirm", "y")],
     ];
     for fields in taken {
         pair.take(fields).await;
     }
+    pair.take_with_automatic_step(&profile, &[]).await;
+    pair.take(&[]).await;
+    pair.take(&[("new", "x"), ("confirm", "y")]).await;
     assert_eq!(pair.take(&new).await["end"]["outcome"], "done");
 
     // Only browsers get a page before this step.

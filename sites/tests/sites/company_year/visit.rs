@@ -162,13 +162,7 @@ impl Visit<'_> {
         } else if self.shows(" name=\"passcode\"") {
             let Task::UsePasscode(passcode) = task else { return None };
             self.enter("passcode", passcode).await
-        } else if self.shows(" name=\"method\"") {
-            let (method, value) = self.choose_method(task, "value")?;
-            self.enter("method", &value).await?;
-            self.prove(method).await
-        } else if self.shows(" name=\"confirm-") {
-            let (method, button) = self.choose_method(task, "name")?;
-            self.enter(&button, "on").await?;
+        } else if let Some(method) = self.choose_method(task) {
             self.prove(method).await
         } else if self.shows(" name=\"add-") {
             self.edit_methods().await
@@ -180,31 +174,50 @@ impl Visit<'_> {
         }
     }
 
-    /// The first offered method that is at hand, with an attribute of its control.
-    fn choose_method(&self, task: Task<'_>, attribute: &str) -> Option<(Method, String)> {
+    /// The first offered method that is at hand.
+    fn choose_method(&self, task: Task<'_>) -> Option<Method> {
         let employee = &*self.employee;
         let has_codes =
             !employee.recovery_codes.is_empty() && employee.finds_codes && !matches!(task, Task::Change);
         [
-            (Method::Passkey, "Use my passkey", employee.passkey.is_some() && !employee.is_phone_lost),
-            (Method::Token, " Token<", employee.has_token),
-            (Method::Token, ">Token<", employee.has_token),
+            (Method::Passkey, employee.passkey.is_some() && !employee.is_phone_lost),
+            (Method::Token, employee.has_token),
             (
                 Method::EmailCode,
-                "Get a code by email",
                 employee.has_mailbox && self.company.offers_email_codes && employee.has_joined,
             ),
-            (
-                Method::App,
-                "Type a code from my authenticator app",
-                employee.app_key.is_some() && !employee.is_phone_lost,
-            ),
-            (Method::PrivateAddress, "Get a code by email", employee.has_private_address),
-            (Method::RecoveryCode, "Type one of my recovery codes", has_codes),
+            (Method::App, employee.app_key.is_some() && !employee.is_phone_lost),
+            (Method::PrivateAddress, employee.has_private_address),
+            (Method::RecoveryCode, has_codes),
         ]
         .into_iter()
-        .filter(|(_, _, is_at_hand)| *is_at_hand)
-        .find_map(|(method, label, _)| Some((method, self.attribute_before(label, attribute)?)))
+        .find(|(method, is_at_hand)| {
+            *is_at_hand && (self.has_field_for(*method) || self.control_for(*method).is_some())
+        })
+        .map(|(method, _)| method)
+    }
+
+    fn has_field_for(&self, method: Method) -> bool {
+        match method {
+            Method::Passkey => self.page.takes("passkey"),
+            Method::App => self.page.takes("app"),
+            Method::RecoveryCode => self.page.takes("recovery-code"),
+            Method::Token => self.page.heading() == "Token",
+            Method::EmailCode | Method::PrivateAddress => self.page.has_message("mail-code-sent-title"),
+        }
+    }
+
+    /// The name and the value of the link or button that leads to a method's own page.
+    fn control_for(&self, method: Method) -> Option<(String, String)> {
+        let label = match method {
+            Method::Token => "Token<",
+            Method::EmailCode | Method::PrivateAddress => "Get a code by email<",
+            Method::Passkey | Method::App | Method::RecoveryCode => return None,
+        };
+        let name = self
+            .attribute_before(label, "name")
+            .filter(|name| name == "method" || name.starts_with("confirm-"))?;
+        Some((name, self.attribute_before(label, "value")?))
     }
 
     fn app_code(&self, key: &str) -> String {
@@ -212,6 +225,9 @@ impl Visit<'_> {
     }
 
     async fn prove(&mut self, method: Method) -> Option<()> {
+        if let Some((name, value)) = self.control_for(method).filter(|_| !self.has_field_for(method)) {
+            self.enter(&name, &value).await?;
+        }
         let (field, value) = match method {
             Method::Passkey => ("passkey", self.employee.passkey.as_ref()?.get(&options(&self.page))?),
             Method::App => ("code", self.app_code(self.employee.app_key.as_ref()?)),
@@ -277,14 +293,12 @@ impl Visit<'_> {
         // A temporary access code removes the address. The page shows it masked.
         self.employee.has_private_address &= self.shows(&format!("@{}", &PRIVATE_DOMAIN[..1]));
         let Some(button) = self.method_to_add().map(str::to_owned) else {
-            // The page has told them all that an invitation would.
-            self.employee.known_closed_locations =
-                self.employee.closed_locations(self.company.offers_email_codes);
-            self.employee.uninvited_since = None;
-            self.employee.plan = None;
+            self.note_registration();
             return self.post(&[]).await;
         };
-        self.enter(&button, "on").await?;
+        if button != "add-private-address" || !self.shows(" name=\"address\"") {
+            self.enter(&button, "on").await?;
+        }
         match button.as_str() {
             "add-app" => {
                 let key = shown(&self.page).to_owned();
@@ -304,11 +318,22 @@ impl Visit<'_> {
                 self.enter("address", &format!("{}@{PRIVATE_DOMAIN}", self.employee.id())).await?;
                 self.prove(Method::PrivateAddress).await?;
                 self.employee.has_private_address = true;
+                if !self.shows(" name=\"add-") {
+                    self.note_registration();
+                }
             }
             "add-recovery-codes" => {}
             _ => return None,
         }
         Some(())
+    }
+
+    /// The pages have told them all that an invitation would.
+    fn note_registration(&mut self) {
+        self.employee.known_closed_locations =
+            self.employee.closed_locations(self.company.offers_email_codes);
+        self.employee.uninvited_since = None;
+        self.employee.plan = None;
     }
 
     async fn remove_lost_phone(&mut self) -> Option<()> {

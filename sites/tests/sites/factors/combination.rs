@@ -13,7 +13,7 @@ use passquorum_domain::state::command::Action;
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::Revision;
 
-const ANOTHER: &str = "Choose another method";
+const ANOTHER: &str = "methods-another-lead";
 const TOO_FEW: &str = "You have not registered enough methods";
 const TWO: ProofRequirement = ProofRequirement::any(2);
 const QUESTIONS: &str = "0";
@@ -52,7 +52,16 @@ async fn alice(world: &World) -> Browser {
 }
 
 fn offered(page: &Page) -> Vec<&str> {
-    page.html.split("name=\"method\" value=\"").skip(1).map(|rest| rest.split_once('"').unwrap().0).collect()
+    let links =
+        page.html.split("name=\"method\" value=\"").skip(1).map(|rest| rest.split_once('"').unwrap().0);
+    let fields = [("app", APP), ("passkey", PASSKEY), ("recovery-code", RECOVERY)];
+    let mut offered: Vec<_> = fields
+        .into_iter()
+        .filter_map(|(method, index)| page.takes(method).then_some(index))
+        .chain(links)
+        .collect();
+    offered.sort_unstable();
+    offered
 }
 
 async fn by(browser: &mut Browser, method: &str, fields: &[(&str, &str)]) -> Page {
@@ -76,11 +85,11 @@ async fn all_are_offered_everything_until_a_first_proof_and_then_only_what_they_
         assert!(page.html.contains("You need 2 different methods"));
     }
     let (mut browser, page) = by_questions(&world, "alice").await;
-    assert_eq!((page.heading(), offered(&page)), (ANOTHER, vec![APP, PASSWORD]));
+    assert_eq!((page.has_message(ANOTHER), offered(&page)), (true, vec![APP, PASSWORD]));
     let page = browser.post(STEP, &[("method", QUESTIONS)]).await;
     assert!(page.html.contains("Choose one of these."), "a method counts once: {}", page.html);
     browser.post(STEP, &[("method", PASSWORD)]).await;
-    assert_eq!(press(&mut browser, "other").await.heading(), ANOTHER, "the first proof stays");
+    assert!(press(&mut browser, "other").await.has_message(ANOTHER), "the first proof stays");
     browser.node = world.node("n2");
     assert_eq!(by(&mut browser, APP, &[("code", &code(&world, &key, 0))]).await.heading(), PASSED);
 }

@@ -74,6 +74,7 @@ async fn a_password_alone_changes_nothing_for_a_user_who_has_a_credential() {
     let thiefs = totp::TotpKey::parse(shown(&press(&mut early, "add-app").await)).unwrap();
     let key = add_app(&world, &mut alice, 0).await;
     let remove = format!("remove-{}", between(&alice.get(STEP).await, "name=\"remove-", "\""));
+    // It counts as an attempt to confirm.
     early.post(STEP, &[("code", &code(&world, &thiefs, 0))]).await;
 
     let (mut later, page) = overview(&world, "alice", "Alice-0ld-Secret").await;
@@ -83,7 +84,7 @@ async fn a_password_alone_changes_nothing_for_a_user_who_has_a_credential() {
     }
     assert_eq!(credentials(&world), 1);
     press(&mut later, "confirm-app").await;
-    assert!(later.post(STEP, &[("code", &code(&world, &thiefs, 0))]).await.html.contains("4 attempts left"));
+    assert!(later.post(STEP, &[("code", &code(&world, &thiefs, 0))]).await.html.contains("3 attempts left"));
     let page = later.post(STEP, &[("code", &code(&world, &key, 0))]).await;
     assert!(!page.html.contains(CONFIRM) && page.html.contains(&remove), "{}", page.html);
 }

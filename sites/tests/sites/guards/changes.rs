@@ -71,12 +71,11 @@ async fn answers_and_private_address_change_only_after_the_users_factor() {
     let address = Activity::RegisterPrivateAddress(RegisterPrivateAddress::default());
     world.set_steps(vec![by_password(), address]);
     let (mut thief, _) = open(&world, "forgot-password", "alice").await;
-    assert_contains(&thief.post(STEP, &[("address", "thief@home.example")]).await, CONFIRM);
+    assert!(thief.post(STEP, &[("address", "thief@home.example")]).await.takes("app"));
     assert!(letters(&world).iter().all(|email| email.to.as_str() != "thief@home.example"));
     let (mut browser, _) = open(&world, "manage-profile", "alice").await;
-    assert_contains(&browser.post(STEP, &answers()).await, CONFIRM);
+    assert!(browser.post(STEP, &answers()).await.takes("app"));
     assert_eq!(world.directory.user("alice").profile, None);
-    press(&mut browser, "confirm-app").await;
     browser.post(STEP, &[("code", &code(&world, &key, 0))]).await;
     assert_eq!(browser.post(STEP, &answers()).await.heading(), "Your security questions have been saved");
 }
@@ -87,7 +86,7 @@ async fn where_a_passkey_is_demanded_a_code_confirms_no_change() {
     let (mut alice, _) = open(&world, "register", "alice").await;
     let key = add_app(&world, &mut alice, 0).await;
     let device = add_passkey(&mut alice, 1).await;
-    assert_contains(&open(&world, "register", "alice").await.1, "name=\"confirm-app\"");
+    assert!(open(&world, "register", "alice").await.1.takes("app"));
     let offered = [Factor::App, Factor::Passkey].map(AuthenticationMethod::Factor).into();
     let needs = ProofRequirement { strong: 1, phishing_resistant: true, ..ProofRequirement::any(1) };
     let privileged = Some(PrivilegedRequirement { groups: vec![group("Staff")], needs });
@@ -96,8 +95,7 @@ async fn where_a_passkey_is_demanded_a_code_confirms_no_change() {
     set_steps(&world, WorkflowKind::Register, vec![by_password(), proof("app"), methods()]);
     let (mut browser, _) = open(&world, "register", "alice").await;
     let page = browser.post(STEP, &[("code", &code(&world, &key, 0))]).await;
-    assert!(page.html.contains(CONFIRM) && !page.html.contains("confirm-app"), "{}", page.html);
-    let page = press(&mut browser, "confirm-passkey").await;
+    assert!(page.html.contains(CONFIRM) && !page.takes("app"), "{}", page.html);
     assert_contains(
         &browser.post(STEP, &[("passkey", &device.get(&options(&page)).unwrap())]).await,
         "name=\"add-app\"",

@@ -47,7 +47,7 @@ async fn a_delayed_passcode_works_only_after_the_delay() {
     let (page, passcode) = assign(&mut hilda(&world).await, "1").await;
     assert!(page.html.contains("Assigned, valid from"), "{}", page.html);
     assert!(enter(&world, &passcode).await.html.contains("This temporary access code works from"));
-    assert!(enter(&world, "01234-56789").await.html.contains("This temporary access code is incorrect"));
+    assert!(enter(&world, "01234-56789").await.has_message("wrong-name-or-code"));
     world.clock.forward(Span::minutes(150));
     let page = enter(&world, &passcode).await;
     assert_eq!(page.status, StatusCode::OK);

@@ -5,8 +5,6 @@ use crate::breach::lock_by_task;
 use crate::fakes::FakeUser;
 use passquorum_domain::ports::Clock as _;
 
-const WRONG_PASSCODE: &str = "incorrect, was already used";
-
 #[tokio::test]
 async fn an_open_task_ends_with_a_reset_a_new_password_a_disabled_account_or_a_lock() {
     for cause in ["reset", "password", "disabled", "lock"] {
@@ -84,7 +82,7 @@ async fn a_passcode_ends_with_a_reset_a_new_password_or_its_withdrawal() {
             }
             task => assert_eq!(help(&world, task, "alice", &[("how", "made")]).await.status, StatusCode::OK),
         }
-        assert_contains(&use_passcode(&world, "alice", &passcode).await.1, WRONG_PASSCODE);
+        use_passcode(&world, "alice", &passcode).await.1.assert_message("wrong-name-or-code");
     }
 }
 

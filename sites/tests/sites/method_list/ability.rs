@@ -50,12 +50,11 @@ async fn attempt_resets(
         let mut browser = Browser::new(world.node("n1").layer(axum::Extension(PeerAddress(address.into()))));
         let mut page = start(&mut browser, "forgot-password", name).await;
         for &method in methods {
-            if !page.html.contains("name=\"method\"") {
+            if page.status != StatusCode::OK || [METHODS, NEW_PASSWORD].contains(&page.heading()) {
                 break;
             }
-            let prompt = browser.post(STEP, &[("method", method)]).await;
             let (field, value) = match method {
-                PASSKEY => ("passkey", device.as_ref().unwrap().get(&options(&prompt)).unwrap()),
+                PASSKEY => ("passkey", device.as_ref().unwrap().get(&options(&page)).unwrap()),
                 APP => ("code", code(world, key.as_ref().unwrap(), 0)),
                 _ => ("code", codes.pop().unwrap()),
             };

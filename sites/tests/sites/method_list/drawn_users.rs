@@ -116,8 +116,6 @@ impl User {
             "recovery-code" => ("code", self.codes.pop().unwrap()),
             "questions" => return browser.post(STEP, &ANSWERS).await,
             _ => {
-                send_all(world);
-                browser.post(STEP, &[("send", "on")]).await;
                 let email =
                     letters(world).into_iter().find(|email| email.to.to_string().ends_with("@home.example"));
                 (
@@ -139,17 +137,26 @@ impl User {
         let mut results = [false; 2];
         for (result, address) in results.iter_mut().zip(OFFICE_AND_HOME) {
             world.clock.forward(Span::minutes(20));
+            send_all(world);
             let account = world.directory.user(&self.name);
             let mut browser =
                 Browser::new(world.node("n1").layer(axum::Extension(PeerAddress(address.into()))));
             let mut page = start(&mut browser, "forgot-password", &self.name).await;
             for (index, method) in offered.iter().enumerate() {
                 let index = index.to_string();
-                if self.methods.contains(method)
-                    && page.html.contains(&format!("name=\"method\" value=\"{index}\""))
-                {
-                    let prompt = browser.post(STEP, &[("method", &index)]).await;
-                    page = self.prove(world, &mut browser, method, &prompt).await;
+                if !self.methods.contains(method) {
+                    continue;
+                }
+                if page.html.contains(&format!("name=\"method\" value=\"{index}\"")) {
+                    page = browser.post(STEP, &[("method", &index)]).await;
+                }
+                let is_asked = match *method {
+                    "questions" => page.has_message("questions-title"),
+                    "email-code" => page.has_message("mail-code-sent-title"),
+                    other => page.takes(other),
+                };
+                if is_asked {
+                    page = self.prove(world, &mut browser, method, &page).await;
                 }
             }
             if page.heading() == METHODS {

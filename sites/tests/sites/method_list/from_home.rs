@@ -23,14 +23,18 @@ use passquorum_sites_engine::profiles::user_count;
 use passquorum_sites_engine::profiles::user_methods::{self, CredentialSelection};
 use passquorum_sites_engine::users::{self, credential_content};
 
-const HOME: &str = "ann@home.example";
+pub(super) const HOME: &str = "ann@home.example";
 const PASSWORD: &str = "Alice-0ld-Secret";
 const NEW: &str = "Tide lamp cork 7";
 const ADDRESS: &str = "3";
 const CHANGE: [(&str, &str); 3] = [("current", PASSWORD), ("new", NEW), ("confirm", NEW)];
 
 fn recommended() -> World {
-    let world = world(PolicyPreset::Standard);
+    recommended_for(PolicyPreset::Standard)
+}
+
+pub(super) fn recommended_for(preset: PolicyPreset) -> World {
+    let world = world(preset);
     enable_email(&world, NoticeRecipients::default());
     let context =
         PlanContext { level: FeatureLevel::CURRENT, now: world.clock.now(), keeps_administrator: false };
@@ -87,12 +91,12 @@ fn set_alias(world: &World, alias: &str) {
 
 /// Sends the form that asks for a code, and enters the one that reaches the private mailbox.
 async fn enter_code(world: &World, browser: &mut Browser, request: (&str, &str)) -> Page {
-    send_all(world);
     world.clock.forward(Span::seconds(30));
     browser.post(STEP, &[request]).await;
     let email = letters(world).into_iter().find(|email| email.to.as_str() == HOME);
     let text = email.map_or("000000".to_owned(), |email| email.text);
     let code: String = text.chars().filter(char::is_ascii_digit).take(6).collect();
+    send_all(world);
     browser.post(STEP, &[("code", &code)]).await
 }
 
@@ -110,11 +114,11 @@ async fn from_home(world: &World, task: &str) -> (Browser, Page) {
 
 /// The page after the app and then the private address, which is chosen even if it is not offered.
 async fn by_app_and_address(world: &World, task: &str, key: &TotpKey) -> (Browser, Page) {
+    send_all(world);
     let (mut browser, _) = from_home(world, task).await;
     let mut page = by(&mut browser, APP, &[("code", &code(world, key, 0))]).await;
     if page.status == StatusCode::OK {
-        browser.post(STEP, &[("method", ADDRESS)]).await;
-        page = enter_code(world, &mut browser, ("send", "on")).await;
+        page = enter_code(world, &mut browser, ("method", ADDRESS)).await;
     }
     (browser, page)
 }
@@ -202,7 +206,7 @@ async fn the_address_counts_only_as_the_added_method_of_an_ordinary_user_and_the
         assert_eq!(anywhere, u64::from(counts || address == NowAnAlias), "a listing has no aliases: {case}");
 
         let (_, page) = by_app_and_address(&world, "unlock-account", &key).await;
-        assert_eq!(page.heading() == "Unlock your account", counts, "{case}: {}", page.html);
+        assert_eq!(page.has_message("done-title-not-locked"), counts, "{case}: {}", page.html);
         let (mut browser, _) = by_app_and_address(&world, "forgot-password", &key).await;
         choose(&mut browser, NEW).await;
         assert_eq!(world.directory.user("alice").password == NEW, counts, "{case}");
@@ -363,7 +367,9 @@ async fn a_known_password_is_changed_from_home_only_with_a_method() {
         let (mut browser, _) = from_home(&world, "change-password").await;
         browser.post(STEP, &CHANGE).await;
         let choice = browser.post(STEP, &[("password", PASSWORD)]).await;
-        assert_eq!(choice.html.matches("name=\"confirm-").count(), 1, "only the app: {}", choice.html);
+        assert!(
+            choice.takes("app") && !choice.takes("recovery-code") && !choice.has_message("method-mail-code")
+        );
         browser.post(STEP, &CHANGE).await;
         press(&mut browser, "confirm-app").await;
         browser.post(STEP, &CHANGE).await;

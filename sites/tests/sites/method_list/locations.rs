@@ -166,7 +166,7 @@ async fn every_name_reads_the_ways_out_where_one_policy_closes_the_task() {
     let reason = "Some accounts cannot use this task outside";
     for name in ["alice", "nobody"] {
         let page = start(&mut outside(&world), "forgot-password", name).await.html;
-        for text in [reason, "I have none of these", "never registered", "start/use-passcode"] {
+        for text in [reason, "never registered", "start/use-passcode"] {
             assert!(page.contains(text), "{text} is missing in {page}");
         }
         assert!(!forgot(&world, name).await.1.html.contains(reason));

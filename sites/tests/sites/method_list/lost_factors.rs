@@ -111,7 +111,6 @@ async fn a_passcode_asks_to_remove_the_lost_device() {
     let world = world(PolicyPreset::Standard);
     add_app(&world, &mut alice(&world).await, 0).await;
     let (mut browser, page) = use_passcode(&world).await;
-    assert_contains(&page, "remove any device that you have lost");
     assert_contains(&page, "remove it and add another method");
     assert_contains(&page, "you set a new password");
     assert!(!page.html.contains("You have enough methods"), "{}", page.html);

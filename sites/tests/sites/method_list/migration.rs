@@ -93,7 +93,7 @@ async fn answers_do_not_count_beside_an_outside_factor() {
         world.directory.edit("alice", |user| user.record.email = Some(crate::services::NUMBER.into()));
         let offered: Vec<ListedMethod> = vec![factor.parse().unwrap(), "app".parse().unwrap()];
         edit_policy(&world, |policy| policy.methods.as_mut().unwrap().offered = offered);
-        assert_eq!(by_questions(&world, "alice").await.1.heading(), "Choose another method", "{factor}");
+        by_questions(&world, "alice").await.1.assert_message("methods-another-lead");
         assert_eq!(by_questions(&world, "bob").await.1.heading() == METHODS, bobs_answers_count, "{factor}");
         for (name, answers_count) in [("alice", false), ("bob", bobs_answers_count)] {
             let page = find(&mut hilda(&world).await, name).await;

@@ -48,7 +48,7 @@ async fn messages_are_few_and_their_codes_end_with_their_time() {
         world.clock.forward(Span::seconds(30));
         browser.post(STEP, &SEND).await;
     }
-    assert_contains(&browser.post(STEP, &[("code", &played.code(3).await)]).await, "This code is incorrect");
+    browser.post(STEP, &[("code", &played.code(3).await)]).await.assert_message("wrong-name-or-code");
     world.clock.forward(Span::minutes(5));
     assert_contains(
         &browser.post(STEP, &[("code", &played.code(4).await)]).await,

@@ -1,6 +1,6 @@
 //! Upgrades a realm whose users come from Samba and OpenLDAP.
 
-use super::{Site, erasure, objects, reminders};
+use super::{Site, browser_runs, erasure, objects, reminders};
 use crate::{LIMIT, TURN};
 use passquorum_tests::rig::command_line;
 use passquorum_tests::rig::https::{self, Trust};
@@ -121,7 +121,6 @@ async fn a_realm_is_upgraded_with_two_directories_and_keeps_all_methods() {
     for connection in connections {
         serve(&site, connection).await;
     }
-    require_codes(&site).await;
     objects::name_an_ou(&site, &server).await;
     let client = https::client(Trust::Anyone).unwrap();
     let mut users = Vec::new();
@@ -134,6 +133,10 @@ async fn a_realm_is_upgraded_with_two_directories_and_keeps_all_methods() {
     for name in ["SAMBA\\bob", "LDAP\\bob"] {
         users.push(register(&site, &client, 2, name).await);
     }
+    for (user, nodes) in users.iter_mut().zip([[1, 2], [2, 1]]) {
+        browser_runs::check_reset(&site, nodes, &user.name, &user.codes.pop().unwrap()).await;
+    }
+    require_codes(&site).await;
     for node in [1, 2] {
         use_codes(&site, &client, node, &mut users).await;
     }

@@ -1,6 +1,6 @@
 //! The first page of *Register methods*: what the user has, with a button for each thing that they can do.
 
-use crate::activity::confirm;
+use crate::activity::private_address::{ADDRESS_FIELD, address_field};
 use crate::error::AppError;
 use crate::locale::{MessageKey, Texts};
 use crate::methods::credentials::CredentialSummary;
@@ -17,9 +17,7 @@ use crate::visitor::step_form::{
 use passquorum_domain::authentication::credential::CredentialKind;
 use passquorum_domain::config::factors::FactorSettings;
 use passquorum_domain::policy::methods::ListedMethod;
-use passquorum_domain::policy::workflow::{
-    Activity, Factor, RegisterMethods, RegistrableMethod, RegistrationGoal,
-};
+use passquorum_domain::policy::workflow::{Activity, RegisterMethods, RegistrableMethod, RegistrationGoal};
 
 pub(super) struct MethodOverview<'s> {
     settings: &'s RegisterMethods,
@@ -33,11 +31,14 @@ pub(super) struct MethodOverview<'s> {
     status: FactorStatus,
     may_have_lost_device: bool,
     password_follows: bool,
+    has_just_added: bool,
+    merges_pages: bool,
     pub(super) ability: Option<ResetAbility>,
 }
 
 pub(super) enum OverviewAction<'o> {
     Add(RegistrableMethod),
+    SendCodeToAddress,
     Remove(&'o CredentialSummary),
     /// A button that the page no longer has.
     AlreadyRemoved,
@@ -57,6 +58,8 @@ impl<'s> MethodOverview<'s> {
             status: FactorStatus::NeverHad,
             may_have_lost_device: false,
             password_follows: false,
+            has_just_added: false,
+            merges_pages: false,
             ability: None,
         }
     }
@@ -93,6 +96,8 @@ impl<'s> MethodOverview<'s> {
             status,
             may_have_lost_device,
             password_follows,
+            has_just_added: context.progress.activity_state.credential_added,
+            merges_pages: context.merges_pages(),
             ability: None,
         })
     }
@@ -134,6 +139,20 @@ impl<'s> MethodOverview<'s> {
             && method.credential_kind().is_none_or(|kind| {
                 kind.is_single() || self.credentials_for(method).count() < kind.max_per_user()
             })
+    }
+
+    /// Whether a user who has just added their first app or passkey gets the field for an address at once.
+    fn asks_for_address(&self) -> bool {
+        let devices = self
+            .credentials
+            .iter()
+            .filter(|credential| matches!(credential.kind, CredentialKind::App | CredentialKind::Passkey));
+        self.merges_pages
+            && self.has_just_added
+            && self.is_address_supplement
+            && self.is_offered(RegistrableMethod::PrivateAddress)
+            && !self.may_have_lost_device
+            && devices.count() == 1
     }
 
     /// The offered methods that bring the user nearer to a reset, or else to the required number or a first credential.
@@ -180,7 +199,13 @@ impl<'s> MethodOverview<'s> {
         let is_pressed = |name: String| form.text(&name).is_some();
         let mut offered = self.settings.offered.iter().copied();
         let mut removable = offered.clone().flat_map(|method| self.credentials_for(method));
-        if let Some(method) =
+        let is_address_sent = form.text(ADDRESS_FIELD).is_some_and(|address| {
+            is_pressed(add_button_name(RegistrableMethod::PrivateAddress))
+                || !(address.trim().is_empty() || has_button(form))
+        });
+        if is_address_sent && self.asks_for_address() {
+            OverviewAction::SendCodeToAddress
+        } else if let Some(method) =
             offered.find(|method| is_pressed(add_button_name(*method)) && self.has_room(*method))
         {
             OverviewAction::Add(method)
@@ -195,53 +220,45 @@ impl<'s> MethodOverview<'s> {
         }
     }
 
-    /// While the user has to confirm in one of some `confirm_factors`, the page offers those and no change.
-    pub(super) fn into_form(
-        self,
-        confirm_factors: Option<&[Factor]>,
-        factors: &FactorSettings,
-        texts: &Texts,
-    ) -> StepForm {
-        let lead = if self.may_have_lost_device {
-            texts.text("methods-check-lead")
-        } else {
-            texts.text("methods-own-lead")
-        };
+    pub(super) fn into_form(self, may_change: bool, texts: &Texts, factors: &FactorSettings) -> StepForm {
         let finish_label = if self.settings.goal == RegistrationGoal::PassListAgain {
             texts.text("continue")
         } else {
             texts.text("methods-done")
         };
         let mut form = StepForm::new(REGISTRATION_FORM_KIND, texts.text("methods-own-title"), texts)
-            .with_text(Paragraph::muted([lead]))
             .with_buttons([StepButton::new("", finish_label)]);
+        let has_lost_one = self.may_have_lost_device && !self.credentials.is_empty();
+        if self.has_just_added {
+            form = form.with_fields([StepField::new(
+                StepForm::SUCCESS_NOTE,
+                texts.text("methods-added"),
+                InputKind::Note,
+            )]);
+        } else if !has_lost_one {
+            form.text.push(Paragraph::muted([texts.text("methods-own-lead")]));
+        }
         let mut ability = self.ability.as_ref().and_then(describe_ability);
-        if self.may_have_lost_device && !self.credentials.is_empty() {
+        if has_lost_one {
             // "Enough methods" would count the lost device.
             ability = ability.filter(|key| key.0 != "ability-ready");
             form.text.push(Paragraph::with_emphasis(String::new(), texts.text("methods-replace-lost")));
         }
         let useful = self.useful_methods(factors);
         // "Enough methods" would speak against the recommendation below it.
-        if let Some(MessageKey(key)) = ability.filter(|key| key.0 != "ability-ready" || useful.is_empty()) {
-            form.text.push(Paragraph::with_emphasis(String::new(), texts.text(key)));
-        }
-        if confirm_factors.is_none() && self.status == FactorStatus::Lost {
+        form.text.extend(ability.and_then(|MessageKey(key)| match key {
+            "ability-ready" => useful.is_empty().then(|| texts.text(key).into()),
+            _ => Some(Paragraph::with_emphasis(String::new(), texts.text(key))),
+        }));
+        if may_change && self.status == FactorStatus::Lost {
             form.text.push(texts.text("methods-none-left").into());
         }
         if self.password_follows {
             form.text.push(texts.text("methods-password-follows").into());
         }
-        form.groups.extend(
-            confirm_factors.map(|confirm_factors| confirm::factor_buttons(confirm_factors, factors, texts)),
-        );
-        form.groups.extend(
-            self.settings
-                .offered
-                .iter()
-                .filter(|method| self.is_offered(**method))
-                .map(|method| self.method_group(*method, confirm_factors.is_none(), &useful, texts)),
-        );
+        let offered = self.settings.offered.iter().filter(|method| self.is_offered(**method));
+        let groups = offered.map(|method| self.method_group(*method, may_change, &useful, texts));
+        form.groups.extend(groups.filter(|group| may_change || !group.is_unused_method()));
         match self.accepted_passkeys {
             Some(field) => form.with_fields([field]),
             None => form,
@@ -270,23 +287,29 @@ impl<'s> MethodOverview<'s> {
             }
             StepField { hints, ..row }
         };
+        let about = texts.text(explanation(method).0);
+        let role = self.add_button_role(method, useful);
+        let add_button = |MessageKey(label)| {
+            StepField::button(add_button_name(method), texts.text(label), String::new()).with_role(role)
+        };
+        if method == RegistrableMethod::PrivateAddress && role.is_some() && self.asks_for_address() {
+            let address = StepField { is_required: false, hints: vec![about], ..address_field(texts) };
+            return StepFieldGroup {
+                legend: None,
+                fields: vec![address, add_button(MessageKey("send-code"))],
+            };
+        }
         let mut fields: Vec<_> = self.credentials_for(method).map(row).collect();
         if fields.is_empty() {
-            let state = match (method, &self.address) {
-                (RegistrableMethod::PrivateAddress, Some(private)) => private.address.masked(),
-                _ if self.is_registered(method) => texts.text("methods-registered"),
-                _ => texts.text("methods-none"),
-            };
-            let hints = vec![texts.text(explanation(method).0)];
-            fields.push(StepField { hints, ..StepField::new("", state, InputKind::Note) });
+            let note = |state| StepField::new("", state, InputKind::Note);
+            fields.push(match (method, &self.address) {
+                (RegistrableMethod::PrivateAddress, Some(private)) => note(private.address.masked()),
+                _ if self.is_registered(method) => note(texts.text("methods-registered")),
+                _ => StepField::new(StepForm::UNUSED_METHOD, about, InputKind::Note),
+            });
         }
-        let (title, MessageKey(button)) = group_labels(method, self.is_registered(method));
-        if may_change && self.has_room(method) {
-            fields.push(
-                StepField::button(add_button_name(method), texts.text(button), String::new())
-                    .with_role(self.add_button_role(method, useful)),
-            );
-        }
+        let (title, label) = group_labels(method, self.is_registered(method));
+        fields.extend((may_change && self.has_room(method)).then(|| add_button(label)));
         StepFieldGroup { legend: Some(Legend::Heading(texts.text(title.0))), fields }
     }
 }

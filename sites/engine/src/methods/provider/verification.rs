@@ -67,7 +67,12 @@ impl ProviderMethod<'_> {
             return Ok(ProviderOutcome::Confirmed(recipient.into()));
         }
         claim
-            .record_failure(&attempt, CODE_FIELD, text::WRONG_CODE, [failure::PROVIDER, failure::INVALID])
+            .record_failure(
+                &attempt,
+                CODE_FIELD,
+                claim.wrong_code_message(text::WRONG_CODE),
+                [failure::PROVIDER, failure::INVALID],
+            )
             .await
             .map(ProviderOutcome::Unconfirmed)
     }
@@ -90,7 +95,12 @@ impl ProviderMethod<'_> {
         let check = self.request_code_check(claim, id, message, code);
         let Some(recipient) = self.with_uniform_failure(claim, check).await? else {
             return claim
-                .record_failure(&attempt, CODE_FIELD, text::WRONG_CODE, [failure::PROVIDER, failure::INVALID])
+                .record_failure(
+                    &attempt,
+                    CODE_FIELD,
+                    claim.wrong_code_message(text::WRONG_CODE),
+                    [failure::PROVIDER, failure::INVALID],
+                )
                 .await
                 .map(ProviderOutcome::Unconfirmed);
         };

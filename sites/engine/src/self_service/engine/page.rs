@@ -12,7 +12,7 @@ use crate::self_service::{CurrentStep, RunSummary, StepState, approval, call, co
 use crate::visitor::step_form::Paragraph;
 use crate::visitor::{FormData, Visitor};
 use passquorum_domain::config::PersonalData;
-use passquorum_domain::policy::workflow::WorkflowKind;
+use passquorum_domain::policy::workflow::{Activity, RegistrationGoal, WorkflowKind};
 use passquorum_domain::ports::Consistency;
 use passquorum_domain::state::RealmState;
 use passquorum_domain::types::feature_level::FeatureLevel;
@@ -121,6 +121,9 @@ impl Engine {
                     && end.is_certain
                     && context.is_in_browser()
                     && context.should_register().await.unwrap_or(false);
+                end.links_to_methods = end.is_certain
+                    && has_skipped_method_list(&run_config, progress)
+                    && context.can_start_registration();
                 if systems::add_results(&context, &state, consistency, end)? {
                     end.retry = Some(RetryForm {
                         form: systems::retry_form(&texts).into(),
@@ -147,6 +150,11 @@ impl Engine {
             progress.offline_response_key(ports)?,
         )
     }
+}
+
+fn has_skipped_method_list(run_config: &RunConfig, progress: &RunProgress) -> bool {
+    let mut skipped = progress.skipped.iter().filter_map(|index| run_config.activities().get(*index));
+    skipped.any(|step| matches!(step, Activity::RegisterMethods(list) if list.goal == RegistrationGoal::PassListAgain))
 }
 
 /// Whether any policy closes the task here. Its users are treated as unknown names, so every name gets the explanation.

@@ -97,10 +97,7 @@ fn requested_method(page: &Page) -> &str {
     match page.heading() {
         "Enter your password" => "password",
         "Answer your security questions" => "questions",
-        "Get a code by email" => "email-code",
-        "Enter the code from your app" => "app",
-        "Enter a recovery code" => "recovery-code",
-        "Use your passkey" => "passkey",
+        "Get a code by email" | "Enter the code from your email" => "email-code",
         "Enter your temporary access code" => "passcode",
         heading if heading.starts_with("Prove who you are at") => "identity:corp",
         label => label,
@@ -252,6 +249,14 @@ impl<'t> Attacker<'t> {
             self.registered_methods.insert("questions");
             return Some(browser.post(STEP, &answers()).await);
         }
+        for method in ["passkey", "app", "recovery-code"] {
+            if page.takes(method)
+                && self.holds(method)
+                && tried.insert(format!("{method} {}", browser.step.split('.').next()?))
+            {
+                return self.send_proof(browser, page, method).await;
+            }
+        }
         for option in page.html.split("name=\"method\" value=\"").skip(1) {
             let index = option.split_once('"').unwrap().0;
             if tried.insert(index.to_owned()) {
@@ -318,10 +323,15 @@ impl<'t> Attacker<'t> {
         if !(self.holds(method) || (method == "email-code" && self.reads_private_mailbox())) {
             return None;
         }
+        let next = self.send_proof(browser, page, method).await?;
+        (next.heading() != page.heading()).then_some(next)
+    }
+
+    async fn send_proof(&mut self, browser: &mut Browser, page: &Page, method: &str) -> Option<Page> {
         let services = &self.testbed.services;
         // For the app's next code, and the pause between two messages.
         self.testbed.world.clock.forward(Span::seconds(30));
-        let next = match method {
+        Some(match method {
             "questions" => browser.post(STEP, &ANSWERS).await,
             "email-code" => self.enter_email_code(browser, &[("send", "on")]).await?,
             "passkey" => {
@@ -348,8 +358,7 @@ impl<'t> Attacker<'t> {
                 let (field, value) = self.type_secret(method)?;
                 browser.post(STEP, &[(field, &value)]).await
             }
-        };
-        (next.heading() != page.heading()).then_some(next)
+        })
     }
 
     /// The field that passes a method which the attacker holds.
