@@ -131,6 +131,7 @@ impl PageLayout {
         csrf: String,
     ) -> Self {
         let texts = request.locale.texts.clone();
+        let texts = if site == Site::SelfService { texts } else { texts.for_staff() };
         let title = texts.format(&title.into());
         let signed_in = (site != Site::SelfService)
             .then(|| cookies::staff_session(&app.ports, request.browser, &request.cookies, site))
@@ -284,14 +285,9 @@ impl PageLayout {
         self.texts.format_time(*at)
     }
 
-    /// An audit text or a finding, with its times in the realm's zone.
-    pub(crate) fn convert_times(&self, text: impl AsRef<str>) -> String {
-        self.texts.zone().convert_times(text.as_ref())
-    }
-
-    /// Staff see every time in the realm's zone, so that they can compare pages and reports.
-    pub(crate) fn uses_browser_zone(&self) -> bool {
-        self.site == Site::SelfService
+    /// An audit text, a finding or a day, with its dates as the page writes them.
+    pub(crate) fn convert_times(&self, text: impl ToString) -> String {
+        self.texts.convert_times(&text.to_string())
     }
 
     /// An administrator's text, in the page's language if a translation exists.

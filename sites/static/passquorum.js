@@ -23,32 +23,6 @@ function addReveal(input, shown) {
   row.append(input, button);
 }
 
-// Times come in UTC: a browser knows its reader's zone, and the server does not.
-function tellOwnTime(root) {
-  const told = /(\d{4}-\d{2}-\d{2}) (\d{2}:\d{2}) UTC(?![+-])/;
-  const { lang } = document.documentElement;
-  const usual = new Intl.DateTimeFormat(lang, { dateStyle: "medium", timeStyle: "short" });
-  // English readers disagree about the order of day and month, so they get the format of reports and emails.
-  const iso = (at) => new Date(at - at.getTimezoneOffset() * 60000).toISOString().slice(0, 16).replace("T", " ");
-  const format = lang.split("-")[0] === "en" ? iso : usual.format;
-  const texts = document.createTreeWalker(root, NodeFilter.SHOW_TEXT);
-  const found = [];
-  while (texts.nextNode()) {
-    if (told.test(texts.currentNode.data) && !texts.currentNode.parentElement.closest("code, textarea, select")) found.push(texts.currentNode);
-  }
-  for (let text of found) {
-    for (let match = told.exec(text.data); match; match = told.exec(text.data)) {
-      const utc = text.splitText(match.index);
-      text = utc.splitText(match[0].length);
-      const time = document.createElement("time");
-      time.dateTime = `${match[1]}T${match[2]}Z`;
-      time.title = match[0];
-      time.textContent = format(new Date(time.dateTime));
-      utc.replaceWith(time);
-    }
-  }
-}
-
 // Some forms are answered with a page, since no redirect may carry what it shows, such as a passcode. Such a page names
 // the address that reload and Back load instead of sending the form again.
 if (words.address) {
@@ -58,7 +32,6 @@ if (words.address) {
   addEventListener("pageshow", (event) => event.persisted && location.reload());
 }
 
-if ("browserZone" in words) tellOwnTime(document.getElementById("main"));
 for (const input of document.querySelectorAll("[data-masks]")) addReveal(input, true);
 for (const input of document.querySelectorAll("input[type=password]")) {
   if (!input.closest(".secret")) addReveal(input, false);

@@ -16,6 +16,7 @@ pub mod realm_texts;
 pub mod testing;
 pub mod text;
 pub mod text_review;
+mod times;
 
 pub use catalogue::CatalogueError;
 pub use custom_catalogues::LocaleError;
@@ -29,12 +30,12 @@ use passquorum_domain::config::clock_zone::ClockZone;
 use passquorum_domain::config::languages::LanguageSettings;
 use passquorum_domain::policy::workflow::Workflow;
 use passquorum_domain::types::language::Language;
-use passquorum_domain::types::time::Timestamp;
 use passquorum_domain::types::translations::Translations;
 use passquorum_language::{CatalogueSources, catalogues};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 use std::sync::{Arc, LazyLock};
+use times::TimeReader;
 
 const BUILT_IN_SOURCES: CatalogueSources = catalogues!("../locales/", "/site.ftl");
 
@@ -92,6 +93,7 @@ pub struct Texts {
     /// In order of preference: the first that has a text supplies it.
     layers: Arc<[Arc<CatalogueLayer>]>,
     zone: ClockZone,
+    reader: TimeReader,
 }
 
 /// The languages of a node's pages.
@@ -223,13 +225,15 @@ impl Texts {
             language: Arc::new(language.clone()),
             layers: language.fallback_chain().chain(fallback).flat_map(layers_for).collect(),
             zone,
+            reader: TimeReader::User,
         }
     }
 
-    /// The program's own English, with times in UTC.
+    /// The program's own English, with times in UTC as the API and the command line write them.
     #[expect(clippy::expect_used, reason = "English is built in")]
     pub fn english() -> Self {
-        BUILT_IN_LOCALES.nearest(&Language::english()).expect("the texts in English")
+        let texts = BUILT_IN_LOCALES.nearest(&Language::english()).expect("the texts in English");
+        Self { reader: TimeReader::Program, ..texts }
     }
 
     #[must_use]
@@ -265,14 +269,6 @@ impl Texts {
     pub fn maintenance_notice(&self) -> Option<String> {
         let MessageKey(key) = MessageKey("maintenance-notice");
         self.layers.iter().filter_map(|layer| layer.catalogue().text(key)).find(|notice| notice != "-")
-    }
-
-    /// An instant on the realm's clock, with the name of that. The reader's own time zone is unknown.
-    pub fn format_time(&self, at: Timestamp) -> String {
-        let local = text::format_utc(self.zone.to_local(at));
-        let form = self.layers.iter().find_map(|layer| layer.catalogue().date_form());
-        let formatted = date_form::format(&form.unwrap_or_default(), &local);
-        format!("{formatted} {}", self.zone)
     }
 
     /// A text from the configuration. If it is one that a new realm begins with, it is translated.

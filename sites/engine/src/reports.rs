@@ -5,6 +5,7 @@ pub(crate) mod name_holders;
 mod role_holders;
 
 use crate::error::AppError;
+use crate::locale::Texts;
 use crate::ports::Ports;
 use crate::profiles::survey::{SurveyedUser, UserSurvey};
 use crate::staff::sign_in;
@@ -14,7 +15,7 @@ use passquorum_domain::policy::safeguards::Location;
 use passquorum_domain::state::audit::{Actor, AuditEvent};
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::KeyedHash;
-use passquorum_reports::{ListedMethods, ReportData, ReportQuery, ReportSources, RowRange};
+use passquorum_reports::{ListedMethods, ReportCell, ReportData, ReportQuery, ReportSources, RowRange};
 use serde::Deserialize;
 use std::collections::HashMap;
 use std::time::Duration;
@@ -69,6 +70,16 @@ pub async fn audit_read(
         .record_audit(actor, AuditEvent::ReportRead, None, &format!("{query}{user_note}, {detail}"))
         .await
         .map(drop)
+}
+
+/// A cell as a page or an email shows it.
+pub fn display_cell(cell: &ReportCell, texts: &Texts) -> String {
+    match cell {
+        ReportCell::Text(text) => text.clone(),
+        ReportCell::Number(number) => number.to_string(),
+        ReportCell::Time(at) => texts.format_time_without_zone(*at),
+        ReportCell::Labelled { label, .. } => texts.convert_times(label),
+    }
 }
 
 /// The text for a report that does not fit into a file.

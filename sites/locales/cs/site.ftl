@@ -1,5 +1,6 @@
 language-name = Čeština
 date-time = D. M. YYYY hh:mm
+date-months = led úno bře dub kvě čvn čvc srp zář říj lis pro
 
 skip = Přejít k obsahu
 language = Jazyk

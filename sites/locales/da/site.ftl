@@ -1,5 +1,6 @@
 language-name = Dansk
 date-time = DD.MM.YYYY hh:mm
+date-months = jan. feb. mar. apr. maj jun. jul. aug. sep. okt. nov. dec.
 
 skip = Gå til indholdet
 language = Sprog

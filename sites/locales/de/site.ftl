@@ -2,6 +2,7 @@
 
 language-name = Deutsch
 date-time = DD.MM.YYYY, hh:mm
+date-months = Jan. Feb. März Apr. Mai Juni Juli Aug. Sept. Okt. Nov. Dez.
 
 ## Auf jeder Seite
 

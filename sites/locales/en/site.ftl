@@ -3,7 +3,8 @@
 
 language-name = English
 # How a date with its time is written. M and D are month and day without a leading zero; hh counts 24 hours.
-date-time = YYYY-MM-DD hh:mm
+date-time = D MMM YYYY, hh:mm
+date-months = Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec
 
 ## On every page
 

@@ -1,5 +1,6 @@
 language-name = Español
 date-time = DD/MM/YYYY, hh:mm
+date-months = ene feb mar abr may jun jul ago sept oct nov dic
 
 skip = Saltar al contenido
 language = Idioma

@@ -1,5 +1,6 @@
 language-name = Français
 date-time = DD/MM/YYYY hh:mm
+date-months = janv. févr. mars avr. mai juin juil. août sept. oct. nov. déc.
 
 skip = Aller au contenu
 language = Langue

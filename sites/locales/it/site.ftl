@@ -1,5 +1,6 @@
 language-name = Italiano
 date-time = DD/MM/YYYY, hh:mm
+date-months = gen feb mar apr mag giu lug ago set ott nov dic
 
 skip = Vai al contenuto
 language = Lingua

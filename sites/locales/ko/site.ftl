@@ -1,5 +1,6 @@
 language-name = 한국어
 date-time = YYYY년 M월 D일 hh:mm
+date-months = 1월 2월 3월 4월 5월 6월 7월 8월 9월 10월 11월 12월
 
 skip = 본문으로 건너뛰기
 language = 언어

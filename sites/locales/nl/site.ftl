@@ -1,5 +1,6 @@
 language-name = Nederlands
 date-time = DD-MM-YYYY hh:mm
+date-months = jan feb mrt apr mei jun jul aug sep okt nov dec
 
 skip = Naar de inhoud
 language = Taal

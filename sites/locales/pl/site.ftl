@@ -1,5 +1,6 @@
 language-name = Polski
 date-time = DD.MM.YYYY hh:mm
+date-months = sty lut mar kwi maj cze lip sie wrz paź lis gru
 
 skip = Przejdź do treści
 language = Język

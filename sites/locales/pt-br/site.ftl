@@ -1,5 +1,6 @@
 language-name = Português (Brasil)
 date-time = DD/MM/YYYY hh:mm
+date-months = jan. fev. mar. abr. mai. jun. jul. ago. set. out. nov. dez.
 
 skip = Pular para o conteúdo
 language = Idioma

@@ -1,5 +1,6 @@
 language-name = Português (Portugal)
 date-time = DD/MM/YYYY hh:mm
+date-months = jan. fev. mar. abr. mai. jun. jul. ago. set. out. nov. dez.
 
 skip = Saltar para o conteúdo
 language = Idioma

@@ -1,5 +1,6 @@
 language-name = Русский
 date-time = DD.MM.YYYY hh:mm
+date-months = янв. февр. мар. апр. мая июн. июл. авг. сент. окт. нояб. дек.
 
 skip = Перейти к содержимому
 language = Язык

@@ -1,5 +1,6 @@
 language-name = Svenska
 date-time = YYYY-MM-DD hh:mm
+date-months = jan. feb. mars apr. maj juni juli aug. sep. okt. nov. dec.
 
 skip = Gå till innehållet
 language = Språk

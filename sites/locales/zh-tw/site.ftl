@@ -1,5 +1,6 @@
 language-name = 繁體中文
 date-time = YYYY年M月D日 hh:mm
+date-months = 1月 2月 3月 4月 5月 6月 7月 8月 9月 10月 11月 12月
 
 skip = 跳至主要內容
 language = 語言

@@ -137,7 +137,7 @@ fn actor_cell(users: &UserList<'_>, entry: &HistoryEntry) -> ReportCell {
     match &entry.actor {
         Actor::User(manager) if entry.is_by_manager() => users.name_cell(*manager),
         Actor::User(_) => ReportCell::text("The user"),
-        Actor::Anonymous if entry.is_by_setup() => ReportCell::Setup,
+        Actor::Anonymous if entry.is_by_setup() => ReportCell::labelled("A visitor", "The set-up"),
         Actor::Anonymous => ReportCell::text("A visitor"),
         Actor::Helpdesk(staff) | Actor::Administrator(staff) => users.name_cell(*staff),
         Actor::Realm => ReportCell::text("The service"),

@@ -11,13 +11,20 @@ pub enum ReportCell {
     Text(String),
     Number(u64),
     Time(Timestamp),
-    /// The set-up as an actor. Files and the API call it a visitor, and scripts may rely on that.
-    Setup,
+    /// Files and the API have `value`, on which scripts may rely. People read `label`.
+    Labelled {
+        value: String,
+        label: String,
+    },
 }
 
 impl ReportCell {
     pub(crate) fn text(text: impl Into<String>) -> Self {
         Self::Text(text.into())
+    }
+
+    pub(crate) fn labelled(value: impl Into<String>, label: impl Into<String>) -> Self {
+        Self::Labelled { value: value.into(), label: label.into() }
     }
 }
 
@@ -134,16 +141,9 @@ impl ReportData {
     #[must_use]
     pub fn format_cell<'c>(&self, cell: &'c ReportCell) -> Cow<'c, str> {
         match cell {
-            ReportCell::Text(text) => text.into(),
+            ReportCell::Text(value) | ReportCell::Labelled { value, .. } => value.into(),
             ReportCell::Number(number) => number.to_string().into(),
             ReportCell::Time(at) => self.calendar.format_time(*at).into(),
-            ReportCell::Setup => "A visitor".into(),
         }
-    }
-
-    /// A cell as a page or an email shows it.
-    #[must_use]
-    pub fn display_cell<'c>(&self, cell: &'c ReportCell) -> Cow<'c, str> {
-        if matches!(cell, ReportCell::Setup) { "The set-up".into() } else { self.format_cell(cell) }
     }
 }

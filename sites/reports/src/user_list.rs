@@ -163,7 +163,8 @@ impl<'a> UserList<'a> {
     }
 
     pub(crate) fn action_cell(&self, entry: &HistoryEntry) -> ReportCell {
-        ReportCell::Text(self.config.general.daily_tasks.zone().convert_times(&entry_text(entry)))
+        let text = entry_text(entry);
+        ReportCell::labelled(self.config.general.daily_tasks.zone().convert_times(&text), text)
     }
 
     /// An entry's note. It is free text with names, so it cannot be masked.

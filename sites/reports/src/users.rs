@@ -8,9 +8,10 @@ use passquorum_domain::policy::safeguards::Location;
 use passquorum_domain::policy::workflow::WorkflowKind;
 use passquorum_domain::ports::history::{CensusRegistration, CensusUser};
 use passquorum_domain::state::RealmState;
-use passquorum_domain::state::invitation::Invitation;
+use passquorum_domain::state::invitation::{Invitation, InvitationStatus};
 use passquorum_domain::types::ids::KeyedHash;
 use passquorum_domain::types::ids::PolicyId;
+use passquorum_domain::types::utc;
 use std::collections::{BTreeMap, HashMap};
 
 const USER_COLUMNS: [&str; 4] = ["User", "Policy", "Registration", "OU"];
@@ -75,17 +76,24 @@ pub(crate) fn list_must_register(user_list: &UserList<'_>, state: &RealmState, t
         user.policy.is_some() && matches!(user.registration, Missing | Outdated | InsideOnly)
     };
     table.extend_rows(user_list.current_users().into_iter().filter(must_register), |user| {
-        let invitation = state.invitation(user.subject).map(Invitation::describe);
+        let invitation = state.invitation(user.subject).map(invitation_cell);
         let deadline = user
             .policy
             .and_then(|id| user_list.config.policy(id))
             .and_then(|policy| state.registration_deadline(&policy.safeguards, user.subject))
             .filter(|_| !state.ever_had_factor(user.subject))
-            .map(String::from);
+            .map(|last| ReportCell::labelled(last, utc::format(last.last_minute())));
         let mut row = user_row(user_list, user);
-        row.extend([invitation, deadline].map(|text| ReportCell::text(text.as_deref().unwrap_or(""))));
+        row.extend([invitation, deadline].map(|cell| cell.unwrap_or_else(|| ReportCell::text(""))));
         row
     });
+}
+
+fn invitation_cell(invitation: Invitation) -> ReportCell {
+    match invitation.sent_at.filter(|_| invitation.status == InvitationStatus::Sent) {
+        Some(at) => ReportCell::labelled(invitation.describe(), format!("Sent on {}", utc::format(at))),
+        None => ReportCell::Text(invitation.describe()),
+    }
 }
 
 pub(crate) fn list_expiring_passwords(user_list: &UserList<'_>, table: &mut ReportData) {

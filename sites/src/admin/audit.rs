@@ -65,13 +65,6 @@ struct AuditPage {
     failed_search: Option<(String, String)>,
 }
 
-impl AuditPage {
-    /// The heading of the column names the zone.
-    fn time_without_zone(&self, at: &Timestamp) -> String {
-        self.page.format_time(at).replace(&format!(" {}", self.page.texts().zone()), "")
-    }
-}
-
 struct FilterSelect {
     name: &'static str,
     label: &'static str,

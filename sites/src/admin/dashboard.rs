@@ -18,6 +18,7 @@ use passquorum_domain::ports::history::HistoryError;
 use passquorum_domain::projections::findings::FindingCode;
 use passquorum_domain::state::daily_task::UserStatistics;
 use passquorum_domain::state::outcome::Rejection;
+use passquorum_domain::types::time::Timestamp;
 use passquorum_reports::{Calendar, DateRange, Day, DayCount};
 use passquorum_sites_engine::configuration::notices;
 use passquorum_sites_engine::locale::Texts;
@@ -57,7 +58,7 @@ struct DashboardStats {
 }
 
 struct UserStats {
-    counted_at: String,
+    counted_at: Timestamp,
     served: u64,
     registered: UserShare,
     methods: Vec<UserShare>,
@@ -103,7 +104,7 @@ pub(super) async fn show_dashboard(context: AdminContext) -> Result<Response, Pa
             .await
             .unwrap_or_else(|_| Err(timeout_error()));
         stats = Some(DashboardStats {
-            backups: backups::build_overview(&state, Calendar::from_config(config)),
+            backups: backups::build_overview(&state, page.texts()),
             users: state.statistics().map(|statistics| user_stats(config, statistics)),
             usage,
         });
@@ -184,7 +185,7 @@ fn user_stats(config: &RealmConfig, statistics: &UserStatistics) -> UserStats {
     let allowance = config.general.reports.allowance;
     let trend: Vec<_> = statistics.trend.iter().map(|(at, served)| (calendar.day(*at), *served)).collect();
     UserStats {
-        counted_at: format!("{} {calendar}", calendar.format_time(statistics.counted_at)),
+        counted_at: statistics.counted_at,
         served,
         registered: UserShare::new(
             "Registered",

@@ -85,7 +85,7 @@ impl ReportPage {
 
     fn cell_class(cell: &ReportCell) -> &'static str {
         match cell {
-            ReportCell::Text(_) | ReportCell::Setup => "text",
+            ReportCell::Text(_) | ReportCell::Labelled { .. } => "text",
             ReportCell::Number(_) => "count",
             ReportCell::Time(_) => "when",
         }

@@ -14,7 +14,6 @@ use axum::response::{IntoResponse, Redirect, Response};
 use passquorum_domain::config::schedule::TaskKind;
 use passquorum_domain::config::{ConfigChange, RealmConfig};
 use passquorum_domain::policy::enforcement::ReminderRule;
-use passquorum_domain::types::time::Timestamp;
 use passquorum_sites_engine::daily_tasks::{self, LeaverList, ListedLeaver, TaskOverview};
 use passquorum_sites_engine::error::AppError;
 use serde::Deserialize;
@@ -64,10 +63,6 @@ impl TasksPage {
     fn default_start_time(&self) -> String {
         let at = self.overview.daily_at.to_string();
         if at.contains(['+', '-', ' ']) { at } else { format!("{at} UTC") }
-    }
-
-    fn format_time(&self, at: &Timestamp) -> String {
-        self.page.format_time(at)
     }
 }
 

@@ -66,10 +66,6 @@ struct TokensPage {
 }
 
 impl TokensPage {
-    fn format_time(&self, at: &Timestamp) -> String {
-        self.page.format_time(at)
-    }
-
     fn is_expired(&self, expires_at: &Timestamp) -> bool {
         *expires_at <= self.now
     }

@@ -28,6 +28,7 @@ use passquorum_domain::webhook::{ParseReceiverUrlError, ReceiverUrl, RecordForma
 use passquorum_sites_engine::configuration::service_secrets::{PlaintextSecret, SecretEdit, fill_credential};
 use passquorum_sites_engine::configuration::settings::email as settings;
 use passquorum_sites_engine::error::AppError;
+use passquorum_sites_engine::locale::Texts;
 use passquorum_sites_engine::visitor::FormData;
 use serde::Deserialize;
 use std::collections::BTreeMap;
@@ -120,18 +121,19 @@ fn edit_form_with_status(state: &RealmState, config: &RealmConfig) -> EditForm {
 }
 
 fn describe_status(WebhookStatus { progress, waiting, .. }: &WebhookStatus<'_>, zone: ClockZone) -> String {
+    let texts = Texts::english().with_zone(zone).for_staff();
     let delivered = match progress.delivered_at {
-        Some(prefix) => format!("The receiver last accepted a record on {}.", zone.format(prefix)),
+        Some(prefix) => format!("The receiver last accepted a record on {}.", texts.format_time(prefix)),
         None => "The receiver has not accepted a record yet.".to_owned(),
     };
     let failed = progress.failure.as_ref().map(|failure| {
-        let since = zone.format(failure.since);
+        let since = texts.format_time(failure.since);
         match failure.over_at {
             None => format!(" It has accepted no record since {since}: {}.", failure.error),
             Some(ended_at) => {
                 format!(
                     " It accepted no record from {since} to {}: {}.",
-                    zone.format(ended_at),
+                    texts.format_time(ended_at),
                     failure.error
                 )
             }

@@ -172,7 +172,7 @@ pub(super) async fn remind_users(
 fn to_response(query: &ReportQuery, table: &ReportData, warnings: &[String]) -> ReportResponse {
     let cell = |cell: &ReportCell| match cell {
         ReportCell::Number(number) => Value::from(*number),
-        ReportCell::Text(_) | ReportCell::Setup | ReportCell::Time(_) => table.format_cell(cell).into(),
+        _ => table.format_cell(cell).into(),
     };
     ReportResponse {
         report: query.kind,

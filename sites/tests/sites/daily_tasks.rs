@@ -337,7 +337,7 @@ async fn an_administrator_gives_a_task_days_and_a_time_and_sees_when_it_runs_nex
     let page = browser.get("/admin/general").await;
     assert!(page.html.contains("value=\"sat 22:30+01:00\""), "{}", page.html);
     let page = browser.get("/admin/tasks").await;
-    assert!(page.html.contains("2026-09-26 21:30 UTC"), "{}", page.html);
+    assert!(page.html.contains("26 Sep 2026, 21:30 UTC"), "{}", page.html);
 }
 
 #[tokio::test]

@@ -35,8 +35,8 @@ async fn the_dashboard_counts_registrations_and_each_days_events_and_has_a_table
     for text in [
         "66%</strong> 2 of 3 users have registered",
         "Security questions</th><td class=\"count\">2</td>",
-        &format!("2026-09-21</th>{cells}"),
-        "Failed attempts by day, 2026-08-24 to 2026-09-22. The highest is 5.",
+        &format!("21 Sep 2026</th>{cells}"),
+        "Failed attempts by day, 24 Aug 2026 to 22 Sep 2026. The highest is 5.",
     ] {
         assert!(page.contains(text), "{text} is missing in {page}");
     }

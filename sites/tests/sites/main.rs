@@ -16,6 +16,7 @@ mod custom;
 mod custom_translations;
 mod daily_tasks;
 mod dashboard;
+mod dates;
 mod delivery;
 mod described;
 mod designer;

@@ -222,10 +222,10 @@ async fn days_are_those_of_the_realms_clock_and_a_long_history_is_read_to_its_en
     let day = format!("{SHOW}?report=user-actions&from=2026-03-02&to=2026-03-02");
     let first = root.get(&day).await;
     assert!(first.html.contains("Time (UTC+02:00)") && first.html.contains("Next page"), "{}", first.html);
-    assert_eq!((rows(&first).len(), rows(&first)[0][0].as_str()), (200, "2026-03-02 23:59:59"));
+    assert_eq!((rows(&first).len(), rows(&first)[0][0].as_str()), (200, "2 Mar 2026, 23:59"));
     let last = root.get(&format!("{day}&page=26")).await;
     assert!(last.html.contains("Rows 5201 to 5201") && !last.html.contains("Next page"));
-    assert_eq!((rows(&last)[0][0].as_str(), rows(&last)[0][5].as_str()), ("2026-03-02 00:00:00", "first"));
+    assert_eq!((rows(&last)[0][0].as_str(), rows(&last)[0][5].as_str()), ("2 Mar 2026, 00:00", "first"));
 }
 
 #[tokio::test]
@@ -311,9 +311,9 @@ async fn a_date_that_is_given_alone_has_thirty_days_beside_it() {
     let world = World::raised();
     let mut root = administrator(&world).await;
     for (query, period) in [
-        ("user-actions&to=2001-01-30", "2001-01-01 to 2001-01-30"),
-        ("user-actions&from=2090-01-01", "2090-01-01 to 2090-01-30"),
-        ("expiring-passwords&from=2090-01-01", "2090-01-01 to 2090-01-30"),
+        ("user-actions&to=2001-01-30", "1 Jan 2001 to 30 Jan 2001"),
+        ("user-actions&from=2090-01-01", "1 Jan 2090 to 30 Jan 2090"),
+        ("expiring-passwords&from=2090-01-01", "1 Jan 2090 to 30 Jan 2090"),
     ] {
         let page = root.get(&format!("{SHOW}?report={query}")).await;
         assert!(page.html.contains(period), "{query}: {}", page.html);

@@ -68,6 +68,18 @@ impl ClockZone {
         format!("{} {self}", utc::strftime(self.to_local(at), "%Y-%m-%d %H:%M").unwrap_or_default())
     }
 
+    /// What people call this clock at an instant, such as `CET`. A zone without such letters has its offset, such as `UTC-03:00`.
+    #[must_use]
+    pub fn abbreviation(self, at: Timestamp) -> String {
+        let Some((zone, at)) = self.time_zone().zip(to_jiff(at)) else { return Self::UTC.to_string() };
+        let info = zone.to_offset_info(at);
+        if info.abbreviation().starts_with(char::is_alphabetic) {
+            info.abbreviation().to_owned()
+        } else {
+            Self::Offset(info.offset().seconds() / 60).to_string()
+        }
+    }
+
     /// Moves the times in an audit text or a finding to this clock. These are stored and sent with times in UTC.
     #[must_use]
     pub fn convert_times(self, text: &str) -> String {

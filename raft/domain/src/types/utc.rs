@@ -73,6 +73,12 @@ impl Date {
         self.0
     }
 
+    /// What people read if the day is a deadline. On their clock it may fall on the next day.
+    #[must_use]
+    pub fn last_minute(self) -> Timestamp {
+        self.0.plus(Span::minutes(24 * 60 - 1))
+    }
+
     /// Whether the day has ended.
     #[must_use]
     pub fn is_past(self, now: Timestamp) -> bool {

@@ -1,6 +1,7 @@
 //! Notices about users who may be kept from registering: a policy's last day, and held invitations.
 
 use super::merged_warnings::MergedWarnings;
+use crate::locale::text::format_utc;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::projections::findings::{Finding, FindingCode};
@@ -23,8 +24,9 @@ fn check_deadline(policy: &ManagementPolicy, now: Timestamp) -> Option<Finding> 
     let last = policy.safeguards.registration_until.filter(|last| last.is_past(now.plus(WARNING_PERIOD)))?;
     let verb = if last.is_past(now) { "ended" } else { "ends" };
     let message = format!(
-        "In the policy {}, registration with the password {verb} on {last}, also for new employees.",
-        policy.name
+        "In the policy {}, registration with the password {verb} on {}, also for new employees.",
+        policy.name,
+        format_utc(last.last_minute())
     );
     let remedy = "To give each user their own period, set Registration deadline, in days from the first invitation (registration_days) and remove the date (registration_until).";
     Some(

@@ -15,10 +15,8 @@ use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::workflow::{Factor, WorkflowKind};
 use passquorum_domain::state::daily_task::{ProfileGap, ProfileNoticeKind};
 use passquorum_domain::types::ids::KeyedHash;
-use passquorum_domain::types::time::{Span, Timestamp};
+use passquorum_domain::types::time::Timestamp;
 use passquorum_domain::types::utc::Date;
-
-const LAST_MINUTE_OF_DAY: Span = Span::minutes(24 * 60 - 1);
 
 pub(super) struct RegistrationNeed {
     pub(super) gap: ProfileGap,
@@ -79,7 +77,7 @@ impl RegistrationNeed {
             FactorStatus::Available(_) => (Some(EmailParameter::HasMethod), None),
             FactorStatus::NeverHad if !needs_passcode => (
                 policy.safeguards.registration_inside_only.then_some(EmailParameter::InsideOnly),
-                deadline.map(|last| last.start().plus(LAST_MINUTE_OF_DAY)),
+                deadline.map(Date::last_minute),
             ),
             _ if policy.accepts_passcodes() => (Some(EmailParameter::NeedsPasscode), None),
             _ => return None,

@@ -1,6 +1,7 @@
 //! Emails the chosen reports. An email has the first rows of its report, and a link to the rest.
 
 use crate::error::AppError;
+use crate::locale::Texts;
 use crate::ports::Ports;
 use crate::profiles::census;
 use crate::reports;
@@ -49,7 +50,7 @@ pub(super) async fn queue_emails(ports: &Ports, run: &TaskRun) -> Result<TaskCou
                     Actor::Realm,
                     AuditEvent::ReportRead,
                     None,
-                    &format!("{}, mailed to {to}", email.subject),
+                    &format!("{}: {query}, mailed to {to}", config.general.organisation),
                 )
                 .await?;
             let not_after = ports.now().plus(EMAIL_TTL);
@@ -77,12 +78,15 @@ fn render_email(
         query.period.first,
         query.period.last
     );
-    let subject = format!("{}: {query}", config.general.organisation);
+    let texts = Texts::english().with_zone(ports.zone()).for_staff();
+    let subject = format!("{}: {}", config.general.organisation, texts.convert_times(&query.to_string()));
     let (mut text, mut html) = render_row("th", &table.columns);
     let mut row_count = 0;
     for cells in &table.rows {
-        let (line, markup) =
-            render_row("td", &cells.iter().map(|cell| table.display_cell(cell)).collect::<Vec<_>>());
+        let (line, markup) = render_row(
+            "td",
+            &cells.iter().map(|cell| reports::display_cell(cell, &texts)).collect::<Vec<_>>(),
+        );
         if text.len() + html.len() + line.len() + markup.len() > MAX_TABLE_BYTES {
             break;
         }
@@ -106,6 +110,7 @@ fn render_email(
         .chain([footer])
         .collect::<Vec<_>>()
         .join(" ");
+    let footer = texts.convert_times(&footer);
     EmailMessage {
         policy: None,
         to: to.clone(),

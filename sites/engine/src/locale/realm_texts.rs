@@ -105,7 +105,10 @@ pub fn render_example(language: &Language, key: &str, text: &str, number: u64) -
         .ok_or("a text cannot refer to another text, a term or a function; write it out")?;
     match catalogue.defect(key) {
         Some(defect) => Err(defect),
-        None if key == date_form::KEY => Ok(date_form::format(&rendered, "2030-01-31 14:05")),
+        None if key == date_form::KEY => {
+            let months = Locales::built_in().texts(language).text(date_form::MONTHS_KEY);
+            Ok(date_form::format(&rendered, &months, "2030-01-31 14:05"))
+        }
         None => Ok(rendered),
     }
 }

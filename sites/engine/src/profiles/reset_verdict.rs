@@ -190,15 +190,13 @@ pub(super) async fn may_reset_without_credentials(
 
 fn describe_invitation(invitation: Invitation, deadline: Option<Date>) -> Message {
     let status = match (invitation.status, invitation.sent_at) {
-        (InvitationStatus::Sent, Some(at)) => {
-            MessageKey("invitation-sent").with("date", Date::from_timestamp(at).to_string())
-        }
+        (InvitationStatus::Sent, Some(at)) => MessageKey("invitation-sent").with("date", at),
         (InvitationStatus::Held, _) => MessageKey("invitation-held").into(),
         (InvitationStatus::Unreachable, _) => MessageKey("invitation-unreachable").into(),
         _ => MessageKey("invitation-none").into(),
     };
     let Some(last) = deadline else { return status };
-    MessageKey("invitation-deadline").with("invitation", status).with("date", last.to_string())
+    MessageKey("invitation-deadline").with("invitation", status).with("date", last.last_minute())
 }
 
 fn join(names: impl Iterator<Item = Message>) -> Option<Message> {

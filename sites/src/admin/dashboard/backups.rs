@@ -2,7 +2,7 @@
 
 use passquorum_domain::state::RealmState;
 use passquorum_domain::types::feature_level::FeatureLevel;
-use passquorum_reports::Calendar;
+use passquorum_sites_engine::locale::Texts;
 
 pub(super) struct BackupOverview {
     pub(super) is_scheduled: bool,
@@ -17,7 +17,7 @@ pub(super) struct BackupRow {
 }
 
 /// `None` while the realm records no completed backups.
-pub(super) fn build_overview(state: &RealmState, calendar: Calendar) -> Option<BackupOverview> {
+pub(super) fn build_overview(state: &RealmState, texts: &Texts) -> Option<BackupOverview> {
     let status = (state.level() >= FeatureLevel::NINTH).then(|| state.backup_status())?;
     let mut rows = Vec::new();
     for node in &status.nodes {
@@ -29,10 +29,7 @@ pub(super) fn build_overview(state: &RealmState, calendar: Calendar) -> Option<B
         ];
         rows.push(BackupRow {
             node: format!("{} (node {})", node.name, node.node),
-            completed: last.map_or_else(
-                || "never".to_owned(),
-                |last| format!("{} {calendar}", calendar.format_time(last.at)),
-            ),
+            completed: last.map_or_else(|| "never".to_owned(), |last| texts.format_time(last.at)),
             path: last.map(|last| last.file.path.clone()).unwrap_or_default(),
             notes: notes.into_iter().flatten().collect::<Vec<_>>().join(" "),
         });

@@ -216,7 +216,10 @@ async fn check_preconditions(
     let now = ports.now();
     if let Some(until) = ports.current_state().await?.latest_lock_end(hash, now) {
         findings.push((
-            format!("Self-service is locked for this user until {}.", ports.zone().format(until)),
+            format!(
+                "Self-service is locked for this user until {}.",
+                Texts::english().with_zone(ports.zone()).for_staff().format_time(until)
+            ),
             true,
         ));
     }

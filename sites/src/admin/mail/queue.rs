@@ -56,12 +56,6 @@ impl QueuedEmailRow {
     }
 }
 
-impl EmailQueuePage {
-    fn format_time(&self, at: &Timestamp) -> String {
-        self.page.format_time(at)
-    }
-}
-
 /// The query parameter that reports a retry after a redirect.
 #[derive(Deserialize)]
 pub(in crate::admin) struct RetryQuery {

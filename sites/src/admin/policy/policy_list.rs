@@ -18,6 +18,7 @@ use passquorum_domain::ports::random_uuid;
 use passquorum_domain::state::audit::Site;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::{PolicyId, Revision, WorkflowId};
+use passquorum_domain::types::time::Timestamp;
 use passquorum_sites_engine::error::AppError;
 use passquorum_sites_engine::profiles::user_count::{self, UserCount};
 use passquorum_sites_engine::users::listing;
@@ -43,7 +44,7 @@ struct PolicyListPage {
 /// The count of one policy's users.
 struct UserCountView {
     name: String,
-    at: String,
+    at: Timestamp,
     /// How long it took, in seconds.
     elapsed_secs: String,
     count: UserCount,
@@ -145,11 +146,18 @@ pub(crate) async fn count_users(
     let missing = policy_count.into_iter().flat_map(|entry| &entry.gone).map(ToString::to_string).collect();
     let elapsed_secs = Duration::from_millis(finished_at.0.saturating_sub(started_at.0)).as_secs_f64();
     let name = policy.name.clone();
-    let at = context.app.ports.zone().format(finished_at);
     let elapsed_secs = format!("{elapsed_secs:.1}");
     let notice = listing::describe_age(ports).map_or(PageNotice::None, PageNotice::Success);
-    let user_count =
-        UserCountView { name, at, elapsed_secs, count, users, registered, profile_only, missing };
+    let user_count = UserCountView {
+        name,
+        at: finished_at,
+        elapsed_secs,
+        count,
+        users,
+        registered,
+        profile_only,
+        missing,
+    };
     render_page(&context, &config, StatusCode::OK, notice, Some(user_count))
 }
 

@@ -23,6 +23,7 @@ use passquorum_domain::types::time::Span;
 use passquorum_domain::types::utc::Date;
 use passquorum_sites_engine::configuration::notices;
 use passquorum_sites_engine::configuration::plan::ChangePlan;
+use passquorum_sites_engine::locale::Texts;
 use uuid::Uuid;
 
 const REPORT: &str = "/admin/reports/show?report=must-register";
@@ -301,7 +302,8 @@ async fn a_users_page_shows_the_invitation_and_the_deadline() {
     let world = world(inviting(&[]));
     set_period(&world, 30);
     pass_days(&world, 1).await;
-    let last = Date::from_timestamp(world.clock.now().plus(Span::days(30))).to_string();
+    let last = Date::from_timestamp(world.clock.now().plus(Span::days(30))).last_minute();
+    let last = Texts::english().for_staff().format_time(last);
     let mut root = administrator(&world).await;
     for (name, expected) in [("alice", "Invited on "), ("bob", "No invitation could be sent")] {
         root.get("/admin/users").await;

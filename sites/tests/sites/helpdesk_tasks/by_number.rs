@@ -12,7 +12,7 @@ use passquorum_domain::ports::Clock as _;
 use passquorum_domain::state::command::Action;
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_factors::totp::TotpKey;
-use passquorum_sites_engine::locale::text::format_utc;
+use passquorum_sites_engine::locale::Texts;
 
 const CALL: &str = "/self-service/call";
 const CONFIRM: [(&str, &str); 1] = [("confirm-call", "on")];
@@ -204,7 +204,7 @@ async fn the_caller_reads_a_start_at_which_the_passcode_works() {
     let mut caller = confirm(&world, &key, &number).await;
     // Ten seconds after a full minute.
     world.clock.forward(Span(70_000 - world.clock.now().0 % 60_000));
-    let from = format_utc(world.clock.now().plus(Span::minutes(61)));
+    let from = Texts::english().for_staff().format_time(world.clock.now().plus(Span::minutes(61)));
     act(&mut operator, "/helpdesk/passcode", &named(&world, "alice", "2"), &[("length", "10")]).await;
     let page = caller.get(STEP).await;
     assert!(page.html.contains(&from) && !page.html.contains("Enter it again"), "{}", page.html);

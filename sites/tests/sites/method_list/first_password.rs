@@ -9,6 +9,7 @@ use passquorum_domain::ports::Clock as _;
 use passquorum_domain::state::audit::AuditEvent;
 use passquorum_domain::types::time::{Span, Timestamp};
 use passquorum_domain::types::utc::Date;
+use passquorum_sites_engine::locale::{MessageKey, Texts};
 
 const PATH: &str = "/self-service/first-password";
 const HOME: &str = "alice@home.example";
@@ -153,7 +154,9 @@ async fn a_link_works_from_its_day_for_the_time_of_the_policy() {
     let first = day(10);
     send_link(&world, "3", &[("to", HOME), ("valid_from", &first.to_string())]).await;
     let link = links(&world, HOME).pop().unwrap();
-    assert!(open(&world, &link).await.1.html.contains(&format!("This link works from {first} 00:00 UTC")));
+    let not_yet =
+        Texts::english().for_staff().format(&MessageKey("link-not-yet").with("from", first.start()));
+    assert!(open(&world, &link).await.1.html.contains(&not_yet));
     world.clock.forward(first.start().since(world.clock.now()));
     assert_eq!(open(&world, &link).await.1.heading(), NEW_PASSWORD);
     world.clock.forward(Span::days(3));

@@ -8,7 +8,7 @@ use passquorum_domain::policy::workflow::WorkflowKind;
 use passquorum_domain::ports::Clock as _;
 use passquorum_domain::types::blob::Blob;
 use passquorum_domain::types::time::Span;
-use passquorum_sites_engine::locale::text;
+use passquorum_sites_engine::locale::Texts;
 
 fn verdict(page: &Page) -> &str {
     between(page, "id=\"verdict\"", "</section>")
@@ -256,7 +256,8 @@ async fn every_administrator_sees_the_dates_of_a_password_but_only_readers_of_th
         [(administrator(&world).await, true), (signed_in(&world, "bob").await, false)]
     {
         let page = look_up(&mut browser, "alice").await.html;
-        assert!(page.contains(&format!("Password expires</dt><dd>{}", text::format_utc(expires))), "{page}");
+        let expires = Texts::english().for_staff().format_time(expires);
+        assert!(page.contains(&format!("Password expires</dt><dd>{expires}")), "{page}");
         assert_eq!(
             [
                 page.contains("Not used since"),

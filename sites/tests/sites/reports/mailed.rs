@@ -39,7 +39,7 @@ async fn selected_reports_are_emailed_on_schedule() {
     assert_eq!(
         subjects,
         [
-            "ciso@corp.example Example Works: User action history, 2026-09-15 to 2026-09-21",
+            "ciso@corp.example Example Works: User action history, 15 Sep 2026 to 21 Sep 2026",
             "ciso@corp.example Example Works: Users who must register or update",
         ]
     );

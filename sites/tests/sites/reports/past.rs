@@ -27,9 +27,9 @@ async fn a_row_has_one_time_zone() {
     entry.text = "Vérifié, until 2026-09-20 12:23 UTC".to_owned();
     world.history.older.lock().unwrap().push(entry);
     let mut root = administrator(&world).await;
-    assert_eq!(column(&mut root, "resets", 2).await, ["Vérifié, until 2026-09-20 04:23 UTC-08:00"]);
+    assert_eq!(column(&mut root, "resets", 2).await, ["Vérifié, until 20 Sep 2026, 04:23"]);
     let html = root.get("/admin/history").await.html;
-    assert!(html.contains(" UTC-08:00</td>") && !html.contains("data-browser-zone"), "{html}");
+    assert!(html.contains("21 Sep 2026, 06:13</td>"), "{html}");
     let html = root.get("/admin/audit").await.html;
     assert!(html.contains("When (UTC-08:00)") && !html.contains("UTC-08:00</td><td><details"), "{html}");
 }
@@ -46,7 +46,7 @@ async fn an_expired_period_is_not_reported_as_zero() {
     for (last_day, is_covered) in [("2026-02-01", false), ("2026-06-01", true)] {
         let html = root.get(&format!("{SHOW}?report=resets&to={last_day}")).await.html;
         assert_eq!(html.contains("Successful resets: 0"), is_covered, "{html}");
-        assert_eq!(html.contains("The history begins at 2026-03-01"), !is_covered, "{html}");
+        assert_eq!(html.contains("The history begins at 1 Mar 2026"), !is_covered, "{html}");
     }
 }
 

@@ -1,6 +1,7 @@
 //! Tests that the catalogues have the same texts as each other, and those that the pages use.
 
 use passquorum_domain::config::GeneralSettings;
+use passquorum_domain::config::daily_time::DailyTime;
 use passquorum_domain::policy::qa::QaPolicy;
 use passquorum_domain::types::ids::QuestionId;
 use passquorum_domain::types::time::Timestamp;
@@ -52,6 +53,22 @@ fn only_a_language_that_is_used_is_parsed() {
 }
 
 #[test]
+fn programs_keep_iso_times_and_pages_convert_them() {
+    let texts = Texts::english().with_zone("03:00 Europe/Berlin".parse::<DailyTime>().unwrap().zone());
+    assert_eq!(texts.format_time(Timestamp(0)), "1970-01-01 01:00 Europe/Berlin");
+    for (stored, shown) in [
+        (
+            "From 2026-12-31 23:05 UTC to 2027-03-04T09:05:00Z.",
+            "From 1 Jan 2027, 00:05 to 4 Mar 2027, 10:05.",
+        ),
+        ("(until 2027-05-01), 2027-05-02 10:00:59 Europe/Berlin", "(until 1 May 2027), 2 May 2027, 10:00"),
+        ("é  2027-05-01-a.backup b-2027-05-01 2027-13-01", "é  2027-05-01-a.backup b-2027-05-01 2027-13-01"),
+    ] {
+        assert_eq!(texts.clone().for_staff().convert_times(stored), shown);
+    }
+}
+
+#[test]
 fn a_time_is_written_as_the_language_does_on_the_realms_clock() {
     let text_for = |tag: &str, clock: &str| {
         let general = GeneralSettings {
@@ -63,10 +80,11 @@ fn a_time_is_written_as_the_language_does_on_the_realms_clock() {
             .texts(&tag.parse().unwrap())
             .format_time(Timestamp(1_772_615_100_000))
     };
-    assert_eq!(text_for("en", "03:00"), "2026-03-04 09:05 UTC");
-    assert_eq!(text_for("en", "07:00-09:30"), "2026-03-03 23:35 UTC-09:30");
-    assert_eq!(text_for("de", "03:00 Europe/Berlin"), "04.03.2026, 10:05 Europe/Berlin");
-    for (tag, _) in CATALOGUE_SOURCES {
+    assert_eq!(text_for("en", "03:00"), "4 Mar 2026, 09:05 UTC");
+    assert_eq!(text_for("en", "07:00-09:30"), "3 Mar 2026, 23:35 UTC-09:30");
+    assert_eq!(text_for("en", "03:00 America/Sao_Paulo"), "4 Mar 2026, 06:05 UTC-03:00");
+    assert_eq!(text_for("de", "03:00 Europe/Berlin"), "04.03.2026, 10:05 CET");
+    for (tag, _) in CATALOGUE_SOURCES.iter().filter(|(tag, _)| *tag != "en") {
         let digits: String =
             text_for(tag, "03:00").chars().filter(|c| c.is_ascii_alphanumeric() && *c != '0').collect();
         assert!(

@@ -18,15 +18,25 @@ fn an_unusable_stored_text_falls_back_with_a_finding() {
         ("provider-message-call", "｛ $code ｝"),
         ("provider-message-call", "{ $code ->\n*[other] Hello\n}"),
         ("date-time", "dd.MM.yyyy HH:mm"),
-        ("date-time", "D MMM YYYY hh:mm"),
+        ("date-time", "D MMMM YYYY hh:mm"),
     ] {
         let general = with_text(key, text);
         let texts = Locales::built_in().for_realm(&general).texts(&Language::english());
         assert_eq!(texts.format(&call), "Your code is 123.");
-        assert_eq!(texts.format_time(Timestamp(0)), "1970-01-01 00:00 UTC");
+        assert_eq!(texts.format_time(Timestamp(0)), "1 Jan 1970, 00:00 UTC");
         assert_eq!(text_review::findings(&general).len(), 1, "{text}");
     }
     assert!(text_review::findings(&with_text("link-message", "{$link}")).is_empty());
+}
+
+#[test]
+fn a_stored_date_form_is_used() {
+    for (form, expected) in
+        [("YYYY-MM-DD hh:mm", "1970-12-01 00:00 UTC"), ("MMM D, YYYY hh.mm", "Dec 1, 1970 00.00 UTC")]
+    {
+        let texts = Locales::built_in().for_realm(&with_text("date-time", form)).texts(&Language::english());
+        assert_eq!(texts.format_time(Timestamp(334 * 86_400_000)), expected);
+    }
 }
 
 #[test]
