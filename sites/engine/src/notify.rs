@@ -16,7 +16,7 @@ pub use task::{
 pub(crate) use task::{report_administrator_passcode, report_cleared_objection, report_connected_reset};
 
 use crate::error::AppError;
-use crate::locale::email::render_email;
+use crate::locale::email::{add_task_link, render_email};
 use crate::ports::Ports;
 use passquorum_domain::authentication::email_code::{EmailCodeText, SealedEmail};
 use passquorum_domain::directory::UserRecord;
@@ -93,6 +93,8 @@ pub fn compose_reminder(
     let values =
         expires.into_iter().fold(user_parameters(ports, record, ""), |values, at| values.with_time(time, at));
     let values = variant.into_iter().fold(values, |values, variant| values.with(variant, ""));
+    let config = ports.local_config().ok_or(Rejection::NoRealm)?;
+    let values = add_task_link(values, template, config.policy(policy));
     let draft = EmailDraft { template, policy: Some(policy), language, values: &values };
     seal_email_with_id(id, ports, settings, address, draft)
 }

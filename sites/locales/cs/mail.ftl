@@ -256,37 +256,31 @@ test =
 
     { $site }
 
-registration-invitation-subject = Zaregistrujte se do samoobsluhy
+registration-invitation-subject = Nastavit obnovení hesla
 registration-invitation =
     Dobrý den, { $user_name },
 
-    v samoobsluze si můžete sami nastavit nové heslo ke svému účtu { $account }, když ho zapomenete, a také si účet odemknout, a to kdykoli a bez telefonování.
-
-    Je třeba se jednou zaregistrovat: nastavit si způsob ověřování totožnosti. Zabere to několik minut. Otevřete tuto adresu a zvolte „Nastavit obnovení hesla“:
+    v samoobsluze si můžete sami nastavit nové heslo ke svému účtu { $account }, když ho zapomenete, a také si účet odemknout, a to kdykoli a bez telefonování. Zaregistrujte se nyní. Zabere to několik minut:
 
     { $site }
 
     { $organisation }
 
-registration-reminder-subject = Připomenutí: ještě nejste zaregistrováni do samoobsluhy
+registration-reminder-subject = Připomenutí: nastavit obnovení hesla
 registration-reminder =
     Dobrý den, { $user_name },
 
-    pro svůj účet { $account } jste si ještě nenastavili způsob ověřování totožnosti. Bez toho si nemůžete sami nastavit nové heslo, když ho zapomenete.
-
-    Zabere to několik minut. Otevřete tuto adresu a zvolte „Nastavit obnovení hesla“:
+    pro svůj účet { $account } jste si ještě nenastavili způsob ověřování totožnosti. Bez toho si nemůžete sami nastavit nové heslo, když ho zapomenete. Zaregistrujte se nyní. Zabere to několik minut:
 
     { $site }
 
     { $organisation }
 
-registration-passcode-subject = Zaregistrujte se do samoobsluhy
+registration-passcode-subject = Nastavit obnovení hesla
 registration-passcode =
     Dobrý den, { $user_name },
 
-    K registraci účtu { $account } potřebujete dočasný přístupový kód. Požádejte helpdesk o dočasný přístupový kód; pracovníci správy a helpdesku o něj žádají správce.
-
-    Otevřete tuto adresu a zvolte „Mám dočasný přístupový kód“:
+    K registraci účtu { $account } potřebujete dočasný přístupový kód. Požádejte helpdesk o dočasný přístupový kód; pracovníci správy a helpdesku o něj žádají správce. Kód poté zadejte zde:
 
     { $site }
 
@@ -296,9 +290,7 @@ registration-incomplete-subject = Přidejte další metodu pro resetování hesl
 registration-incomplete =
     Dobrý den, { $user_name },
 
-    Váš účet { $account } potřebuje další metodu, jinak možná nebudete moci obnovit zapomenuté heslo. Resetování z domova může vyžadovat více metod než v práci.
-
-    Zabere to několik minut. Otevřete tuto adresu a zvolte „Nastavit obnovení hesla“:
+    Váš účet { $account } potřebuje další metodu, jinak možná nebudete moci obnovit zapomenuté heslo. Resetování z domova může vyžadovat více metod než v práci. Přidání zabere několik minut:
 
     { $site }
 

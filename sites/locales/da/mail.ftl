@@ -256,37 +256,31 @@ test =
 
     { $site }
 
-registration-invitation-subject = Registrer dig til selvbetjening
+registration-invitation-subject = Konfigurer gendannelse af adgangskode
 registration-invitation =
     Hej { $user_name }
 
-    Med selvbetjening kan du selv angive en ny adgangskode til din konto { $account }, når du har glemt den, og låse din konto op – når som helst og uden at ringe.
-
-    Du skal registrere dig én gang og vælge, hvordan du bekræfter din identitet. Det tager et par minutter. Åbn denne adresse, og vælg ”Konfigurer gendannelse af adgangskode”:
+    Med selvbetjening kan du selv angive en ny adgangskode til din konto { $account }, når du har glemt den, og låse din konto op – når som helst og uden at ringe. Registrer dig nu. Det tager et par minutter:
 
     { $site }
 
     { $organisation }
 
-registration-reminder-subject = Påmindelse: Du har endnu ikke registreret dig til selvbetjening
+registration-reminder-subject = Påmindelse: Konfigurer gendannelse af adgangskode
 registration-reminder =
     Hej { $user_name }
 
-    Du har endnu ikke valgt, hvordan du bekræfter din identitet for din konto { $account }. Uden det kan du ikke selv angive en ny adgangskode, når du har glemt den.
-
-    Det tager et par minutter. Åbn denne adresse, og vælg ”Konfigurer gendannelse af adgangskode”:
+    Du har endnu ikke valgt, hvordan du bekræfter din identitet for din konto { $account }. Uden det kan du ikke selv angive en ny adgangskode, når du har glemt den. Registrer dig nu. Det tager et par minutter:
 
     { $site }
 
     { $organisation }
 
-registration-passcode-subject = Registrer dig til selvbetjening
+registration-passcode-subject = Konfigurer gendannelse af adgangskode
 registration-passcode =
     Hej { $user_name }
 
-    Du skal bruge en supportkode for at registrere din konto { $account }. Bed helpdesk om en supportkode. Administratorer og operatører skal spørge en administrator.
-
-    Åbn denne adresse, og vælg ”Jeg har en supportkode”:
+    Du skal bruge en supportkode for at registrere din konto { $account }. Bed helpdesk om en supportkode. Administratorer og operatører skal spørge en administrator. Indtast derefter koden her:
 
     { $site }
 
@@ -296,9 +290,7 @@ registration-incomplete-subject = Tilføj endnu en metode til nulstilling af adg
 registration-incomplete =
     Hej { $user_name }
 
-    Din konto { $account } skal have en metode mere, ellers kan du måske ikke nulstille en glemt adgangskode. Nulstilling hjemmefra kan kræve flere metoder end på arbejdet.
-
-    Det tager et par minutter. Åbn denne adresse, og vælg ”Konfigurer gendannelse af adgangskode”:
+    Din konto { $account } skal have en metode mere, ellers kan du måske ikke nulstille en glemt adgangskode. Nulstilling hjemmefra kan kræve flere metoder end på arbejdet. Det tager et par minutter at tilføje en:
 
     { $site }
 

@@ -256,37 +256,31 @@ test =
 
     { $site }
 
-registration-invitation-subject = Registrieren Sie sich für den Self-Service
+registration-invitation-subject = Wiederherstellung des Kennworts einrichten
 registration-invitation =
     Guten Tag { $user_name },
 
-    mit dem Self-Service können Sie für Ihr Konto { $account } selbst ein neues Kennwort festlegen, wenn Sie Ihres vergessen haben, und Ihr Konto selbst entsperren, jederzeit und ohne Anruf beim Helpdesk.
-
-    Dafür müssen Sie sich einmal registrieren: Legen Sie fest, wie Sie Ihre Identität bestätigen. Das dauert wenige Minuten. Öffnen Sie diese Adresse und wählen Sie „Wiederherstellung des Kennworts einrichten“:
+    mit dem Self-Service können Sie für Ihr Konto { $account } selbst ein neues Kennwort festlegen, wenn Sie Ihres vergessen haben, und Ihr Konto selbst entsperren, jederzeit und ohne Anruf beim Helpdesk. Registrieren Sie sich jetzt. Das dauert wenige Minuten:
 
     { $site }
 
     { $organisation }
 
-registration-reminder-subject = Erinnerung: Sie sind noch nicht für den Self-Service registriert
+registration-reminder-subject = Erinnerung: Wiederherstellung des Kennworts einrichten
 registration-reminder =
     Guten Tag { $user_name },
 
-    Sie haben für Ihr Konto { $account } noch nicht festgelegt, wie Sie Ihre Identität bestätigen. Ohne diese Registrierung können Sie ein vergessenes Kennwort nicht selbst durch ein neues ersetzen.
-
-    Die Registrierung dauert wenige Minuten. Öffnen Sie diese Adresse und wählen Sie „Wiederherstellung des Kennworts einrichten“:
+    Sie haben für Ihr Konto { $account } noch nicht festgelegt, wie Sie Ihre Identität bestätigen. Ohne diese Registrierung können Sie ein vergessenes Kennwort nicht selbst durch ein neues ersetzen. Registrieren Sie sich jetzt. Das dauert wenige Minuten:
 
     { $site }
 
     { $organisation }
 
-registration-passcode-subject = Registrieren Sie sich für den Self-Service
+registration-passcode-subject = Wiederherstellung des Kennworts einrichten
 registration-passcode =
     Guten Tag { $user_name },
 
-    Um Ihr Konto { $account } zu registrieren, benötigen Sie einen Zugriffscode. Bitten Sie den Helpdesk um einen Zugriffscode. Administratoren und Helpdesk-Mitarbeiter wenden sich an einen Administrator.
-
-    Öffnen Sie diese Adresse und wählen Sie „Ich habe einen Zugriffscode“:
+    Um Ihr Konto { $account } zu registrieren, benötigen Sie einen Zugriffscode. Bitten Sie den Helpdesk um einen Zugriffscode. Administratoren und Helpdesk-Mitarbeiter wenden sich an einen Administrator. Geben Sie den Code dann hier ein:
 
     { $site }
 
@@ -296,9 +290,7 @@ registration-incomplete-subject = Fügen Sie eine weitere Methode zum Zurückset
 registration-incomplete =
     Guten Tag { $user_name },
 
-    Ihr Konto { $account } benötigt eine weitere Methode. Sonst können Sie ein vergessenes Kennwort möglicherweise nicht zurücksetzen. Das Zurücksetzen von zu Hause kann mehr Methoden erfordern als am Arbeitsplatz.
-
-    Die Registrierung dauert wenige Minuten. Öffnen Sie diese Adresse und wählen Sie „Wiederherstellung des Kennworts einrichten“:
+    Ihr Konto { $account } benötigt eine weitere Methode. Sonst können Sie ein vergessenes Kennwort möglicherweise nicht zurücksetzen. Das Zurücksetzen von zu Hause kann mehr Methoden erfordern als am Arbeitsplatz. Das Hinzufügen dauert wenige Minuten:
 
     { $site }
 

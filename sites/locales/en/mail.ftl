@@ -258,37 +258,31 @@ test =
 
     { $site }
 
-registration-invitation-subject = Register for self-service
+registration-invitation-subject = Set up password recovery
 registration-invitation =
     Hello { $user_name },
 
-    With self-service you can set a new password for your account { $account } yourself when you have forgotten it, and unlock your account, at any time and without a call.
-
-    You have to register once: set up how you verify your identity. It takes a few minutes. Open this address and choose "Set up password recovery":
+    With self-service you can reset a forgotten password and unlock your account { $account } yourself, at any time and without a call. Register now. It takes a few minutes:
 
     { $site }
 
     { $organisation }
 
-registration-reminder-subject = Reminder: you have not registered for self-service yet
+registration-reminder-subject = Reminder: set up password recovery
 registration-reminder =
     Hello { $user_name },
 
-    You have not set up how you verify your identity for your account { $account } yet. Without that you cannot set a new password yourself when you have forgotten it.
-
-    It takes a few minutes. Open this address and choose "Set up password recovery":
+    You have not set up how you verify your identity for your account { $account } yet. Without that you cannot set a new password yourself when you have forgotten it. Register now. It takes a few minutes:
 
     { $site }
 
     { $organisation }
 
-registration-passcode-subject = Register for self-service
+registration-passcode-subject = Set up password recovery
 registration-passcode =
     Hello { $user_name },
 
-    To register your account { $account } for self-service, you need a temporary access code (passcode). Ask the helpdesk for one. Administrators and operators ask an administrator.
-
-    Open this address and choose "I have a temporary access code":
+    To register your account { $account } for self-service, you need a temporary access code (passcode). Ask the helpdesk for one. Administrators and operators ask an administrator. Then enter the code here:
 
     { $site }
 
@@ -298,9 +292,7 @@ registration-incomplete-subject = Add another method for password resets
 registration-incomplete =
     Hello { $user_name },
 
-    Your account { $account } needs another method, or you may be unable to reset a forgotten password. A reset from home can need more methods than one at work.
-
-    It takes a few minutes. Open this address and choose "Set up password recovery":
+    Your account { $account } needs another method, or you may be unable to reset a forgotten password. A reset from home can need more methods than one at work. Adding one takes a few minutes:
 
     { $site }
 

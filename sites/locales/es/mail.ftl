@@ -256,37 +256,31 @@ test =
 
     { $site }
 
-registration-invitation-subject = Regístrese en el autoservicio
+registration-invitation-subject = Configurar la recuperación de contraseña
 registration-invitation =
     Hola, { $user_name }:
 
-    Con el autoservicio puede establecer sin ayuda una nueva contraseña para su cuenta { $account } si la ha olvidado, y desbloquear su cuenta, en cualquier momento y sin llamar a nadie.
-
-    Tiene que registrarse una sola vez: configure cómo verificar su identidad. Le llevará unos minutos. Abra esta dirección y elija «Configurar la recuperación de contraseña»:
+    Con el autoservicio puede establecer sin ayuda una nueva contraseña para su cuenta { $account } si la ha olvidado, y desbloquear su cuenta, en cualquier momento y sin llamar a nadie. Regístrese ahora. Le llevará unos minutos:
 
     { $site }
 
     { $organisation }
 
-registration-reminder-subject = Recordatorio: aún no se ha registrado en el autoservicio
+registration-reminder-subject = Recordatorio: configurar la recuperación de contraseña
 registration-reminder =
     Hola, { $user_name }:
 
-    Aún no ha configurado cómo verificar su identidad para su cuenta { $account }. Sin ello, no podrá establecer sin ayuda una nueva contraseña si la olvida.
-
-    Le llevará unos minutos. Abra esta dirección y elija «Configurar la recuperación de contraseña»:
+    Aún no ha configurado cómo verificar su identidad para su cuenta { $account }. Sin ello, no podrá establecer sin ayuda una nueva contraseña si la olvida. Regístrese ahora. Le llevará unos minutos:
 
     { $site }
 
     { $organisation }
 
-registration-passcode-subject = Regístrese en el autoservicio
+registration-passcode-subject = Configurar la recuperación de contraseña
 registration-passcode =
     Hola, { $user_name }:
 
-    Para registrar su cuenta { $account } necesita un código de acceso temporal. Pida un código de acceso temporal al soporte técnico; el personal de administración o de soporte debe pedirlo a un administrador.
-
-    Abra esta dirección y elija «Tengo un código de acceso temporal»:
+    Para registrar su cuenta { $account } necesita un código de acceso temporal. Pida un código de acceso temporal al soporte técnico; el personal de administración o de soporte debe pedirlo a un administrador. Después, escriba el código aquí:
 
     { $site }
 
@@ -296,9 +290,7 @@ registration-incomplete-subject = Agregue otro método para restablecer la contr
 registration-incomplete =
     Hola, { $user_name }:
 
-    Su cuenta { $account } necesita otro método; de lo contrario, quizá no pueda restablecer una contraseña olvidada. Restablecerla desde casa puede requerir más métodos que en el trabajo.
-
-    Le llevará unos minutos. Abra esta dirección y elija «Configurar la recuperación de contraseña»:
+    Su cuenta { $account } necesita otro método; de lo contrario, quizá no pueda restablecer una contraseña olvidada. Restablecerla desde casa puede requerir más métodos que en el trabajo. Agregar uno le llevará unos minutos:
 
     { $site }
 

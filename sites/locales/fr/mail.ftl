@@ -256,37 +256,31 @@ test =
 
     { $site }
 
-registration-invitation-subject = Inscrivez-vous au libre-service
+registration-invitation-subject = Configurer la récupération du mot de passe
 registration-invitation =
     Bonjour { $user_name },
 
-    Avec le libre-service, vous pouvez définir vous-même un nouveau mot de passe pour votre compte { $account } si vous l’avez oublié, et déverrouiller votre compte, à tout moment et sans appeler personne.
-
-    Vous devez vous inscrire une seule fois : définissez comment confirmer votre identité. Cela prend quelques minutes. Ouvrez cette adresse et choisissez « Configurer la récupération du mot de passe » :
+    Avec le libre-service, vous pouvez définir vous-même un nouveau mot de passe pour votre compte { $account } si vous l’avez oublié, et déverrouiller votre compte, à tout moment et sans appeler personne. Inscrivez-vous maintenant. Cela prend quelques minutes :
 
     { $site }
 
     { $organisation }
 
-registration-reminder-subject = Rappel : votre inscription au libre-service n’est pas encore faite
+registration-reminder-subject = Rappel : configurer la récupération du mot de passe
 registration-reminder =
     Bonjour { $user_name },
 
-    Vous n’avez pas encore défini comment confirmer votre identité pour votre compte { $account }. Sans cela, vous ne pourrez pas définir vous-même un nouveau mot de passe en cas d’oubli.
-
-    Cela prend quelques minutes. Ouvrez cette adresse et choisissez « Configurer la récupération du mot de passe » :
+    Vous n’avez pas encore défini comment confirmer votre identité pour votre compte { $account }. Sans cela, vous ne pourrez pas définir vous-même un nouveau mot de passe en cas d’oubli. Inscrivez-vous maintenant. Cela prend quelques minutes :
 
     { $site }
 
     { $organisation }
 
-registration-passcode-subject = Inscrivez-vous au libre-service
+registration-passcode-subject = Configurer la récupération du mot de passe
 registration-passcode =
     Bonjour { $user_name },
 
-    Pour inscrire votre compte { $account }, il vous faut un code d’accès temporaire. Demandez un code d’accès temporaire à l’assistance ; le personnel d’administration ou d’assistance s’adresse à un administrateur.
-
-    Ouvrez cette adresse et choisissez « J’ai un code d’accès temporaire » :
+    Pour inscrire votre compte { $account }, il vous faut un code d’accès temporaire. Demandez un code d’accès temporaire à l’assistance ; le personnel d’administration ou d’assistance s’adresse à un administrateur. Saisissez ensuite le code ici :
 
     { $site }
 
@@ -296,9 +290,7 @@ registration-incomplete-subject = Ajoutez une méthode pour réinitialiser votre
 registration-incomplete =
     Bonjour { $user_name },
 
-    Votre compte { $account } a besoin d’une méthode supplémentaire, sinon vous risquez de ne pas pouvoir réinitialiser un mot de passe oublié. Une réinitialisation de chez vous peut exiger plus de méthodes qu’au travail.
-
-    Cela prend quelques minutes. Ouvrez cette adresse et choisissez « Configurer la récupération du mot de passe » :
+    Votre compte { $account } a besoin d’une méthode supplémentaire, sinon vous risquez de ne pas pouvoir réinitialiser un mot de passe oublié. Une réinitialisation de chez vous peut exiger plus de méthodes qu’au travail. En ajouter une prend quelques minutes :
 
     { $site }
 

@@ -256,37 +256,31 @@ test =
 
     { $site }
 
-registration-invitation-subject = Si registri al self-service
+registration-invitation-subject = Configura il recupero della password
 registration-invitation =
     Gentile { $user_name },
 
-    con il self-service può impostare in autonomia una nuova password per il suo account { $account } se l’ha dimenticata, e sbloccare l’account, in qualsiasi momento e senza telefonare.
-
-    Deve registrarsi una sola volta: imposti come confermare la sua identità. Bastano pochi minuti. Apra questo indirizzo e scelga «Configura il recupero della password»:
+    con il self-service può impostare in autonomia una nuova password per il suo account { $account } se l’ha dimenticata, e sbloccare l’account, in qualsiasi momento e senza telefonare. Si registri ora. Bastano pochi minuti:
 
     { $site }
 
     { $organisation }
 
-registration-reminder-subject = Promemoria: non ha ancora eseguito la registrazione al self-service
+registration-reminder-subject = Promemoria: configura il recupero della password
 registration-reminder =
     Gentile { $user_name },
 
-    non ha ancora impostato come confermare la sua identità per l’account { $account }. Senza questo passaggio non potrà impostare in autonomia una nuova password se la dimentica.
-
-    Bastano pochi minuti. Apra questo indirizzo e scelga «Configura il recupero della password»:
+    non ha ancora impostato come confermare la sua identità per l’account { $account }. Senza questo passaggio non potrà impostare in autonomia una nuova password se la dimentica. Si registri ora. Bastano pochi minuti:
 
     { $site }
 
     { $organisation }
 
-registration-passcode-subject = Si registri al self-service
+registration-passcode-subject = Configura il recupero della password
 registration-passcode =
     Gentile { $user_name },
 
-    Per registrare il suo account { $account } le serve un codice di accesso temporaneo. Chieda un codice di accesso temporaneo all’help desk; il personale di amministrazione o dell’help desk deve chiederlo a un amministratore.
-
-    Apra questo indirizzo e scelga «Ho un codice di accesso temporaneo»:
+    Per registrare il suo account { $account } le serve un codice di accesso temporaneo. Chieda un codice di accesso temporaneo all’help desk; il personale di amministrazione o dell’help desk deve chiederlo a un amministratore. Poi inserisca il codice qui:
 
     { $site }
 
@@ -296,9 +290,7 @@ registration-incomplete-subject = Aggiunga un altro metodo per reimpostare la pa
 registration-incomplete =
     Gentile { $user_name },
 
-    Il suo account { $account } richiede un altro metodo, altrimenti potrebbe non riuscire a reimpostare una password dimenticata. La reimpostazione da casa può richiedere più metodi che al lavoro.
-
-    Bastano pochi minuti. Apra questo indirizzo e scelga «Configura il recupero della password»:
+    Il suo account { $account } richiede un altro metodo, altrimenti potrebbe non riuscire a reimpostare una password dimenticata. La reimpostazione da casa può richiedere più metodi che al lavoro. Per aggiungerne uno bastano pochi minuti:
 
     { $site }
 

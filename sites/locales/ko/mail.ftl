@@ -256,37 +256,31 @@ test =
 
     { $site }
 
-registration-invitation-subject = 셀프 서비스에 등록하세요
+registration-invitation-subject = 암호 복구 설정
 registration-invitation =
     { $user_name } 님, 안녕하세요.
 
-    셀프 서비스를 이용하면 전화하지 않고도 언제든지 { $account } 계정의 암호를 잊었을 때 직접 새 암호를 설정하고 계정 잠금을 해제할 수 있습니다.
-
-    먼저 한 번 등록하여 본인 확인에 사용할 인증 방법을 설정해야 합니다. 몇 분이면 됩니다. 다음 주소를 열고 “암호 복구 설정”을 선택하세요.
+    셀프 서비스를 이용하면 전화하지 않고도 언제든지 { $account } 계정의 암호를 잊었을 때 직접 새 암호를 설정하고 계정 잠금을 해제할 수 있습니다. 지금 등록하세요. 몇 분이면 됩니다.
 
     { $site }
 
     { $organisation }
 
-registration-reminder-subject = 알림: 아직 셀프 서비스에 등록하지 않았습니다
+registration-reminder-subject = 알림: 암호 복구 설정
 registration-reminder =
     { $user_name } 님, 안녕하세요.
 
-    { $account } 계정의 본인 확인에 사용할 인증 방법을 아직 설정하지 않았습니다. 설정하지 않으면 암호를 잊었을 때 직접 새 암호를 설정할 수 없습니다.
-
-    몇 분이면 됩니다. 다음 주소를 열고 “암호 복구 설정”을 선택하세요.
+    { $account } 계정의 본인 확인에 사용할 인증 방법을 아직 설정하지 않았습니다. 설정하지 않으면 암호를 잊었을 때 직접 새 암호를 설정할 수 없습니다. 지금 등록하세요. 몇 분이면 됩니다.
 
     { $site }
 
     { $organisation }
 
-registration-passcode-subject = 셀프 서비스에 등록하세요
+registration-passcode-subject = 암호 복구 설정
 registration-passcode =
     { $user_name } 님, 안녕하세요.
 
-    { $account } 계정을 등록하려면 임시 액세스 코드가 필요합니다. 헬프데스크에 임시 액세스 코드를 요청하세요. 운영 담당자는 관리자에게 요청하세요.
-
-    다음 주소를 열고 “임시 액세스 코드가 있습니다”를 선택하세요.
+    { $account } 계정을 등록하려면 임시 액세스 코드가 필요합니다. 헬프데스크에 임시 액세스 코드를 요청하세요. 운영 담당자는 관리자에게 요청하세요. 그런 다음 여기에 코드를 입력하세요.
 
     { $site }
 
@@ -296,9 +290,7 @@ registration-incomplete-subject = 암호 재설정 방법을 추가하세요
 registration-incomplete =
     { $user_name } 님, 안녕하세요.
 
-    { $account } 계정에 인증 방법을 추가해야 합니다. 추가하지 않으면 잊어버린 암호를 재설정하지 못할 수 있습니다. 집에서 재설정하려면 직장보다 더 많은 방법이 필요할 수 있습니다.
-
-    몇 분이면 됩니다. 다음 주소를 열고 “암호 복구 설정”을 선택하세요.
+    { $account } 계정에 인증 방법을 추가해야 합니다. 추가하지 않으면 잊어버린 암호를 재설정하지 못할 수 있습니다. 집에서 재설정하려면 직장보다 더 많은 방법이 필요할 수 있습니다. 추가는 몇 분이면 됩니다.
 
     { $site }
 

@@ -256,37 +256,31 @@ test =
 
     { $site }
 
-registration-invitation-subject = Registreer u voor de selfservice
+registration-invitation-subject = Wachtwoordherstel instellen
 registration-invitation =
     Beste { $user_name },
 
-    Met de selfservice kunt u zelf een nieuw wachtwoord voor uw account { $account } instellen wanneer u het bent vergeten, en uw account ontgrendelen, op elk moment en zonder te bellen.
-
-    U moet zich eenmalig registreren: stel in hoe u uw identiteit verifieert. Dit duurt enkele minuten. Open dit adres en kies ‘Wachtwoordherstel instellen’:
+    Met de selfservice kunt u zelf een nieuw wachtwoord voor uw account { $account } instellen wanneer u het bent vergeten, en uw account ontgrendelen, op elk moment en zonder te bellen. Registreer u nu. Dit duurt enkele minuten:
 
     { $site }
 
     { $organisation }
 
-registration-reminder-subject = Herinnering: u hebt zich nog niet geregistreerd voor de selfservice
+registration-reminder-subject = Herinnering: wachtwoordherstel instellen
 registration-reminder =
     Beste { $user_name },
 
-    U hebt voor uw account { $account } nog niet ingesteld hoe u uw identiteit verifieert. Daardoor kunt u niet zelf een nieuw wachtwoord instellen wanneer u het bent vergeten.
-
-    Dit duurt enkele minuten. Open dit adres en kies ‘Wachtwoordherstel instellen’:
+    U hebt voor uw account { $account } nog niet ingesteld hoe u uw identiteit verifieert. Daardoor kunt u niet zelf een nieuw wachtwoord instellen wanneer u het bent vergeten. Registreer u nu. Dit duurt enkele minuten:
 
     { $site }
 
     { $organisation }
 
-registration-passcode-subject = Registreer u voor de selfservice
+registration-passcode-subject = Wachtwoordherstel instellen
 registration-passcode =
     Beste { $user_name },
 
-    Om uw account { $account } te registreren, hebt u een toegangscode nodig. Vraag de helpdesk om een toegangscode; beheerders en helpdeskmedewerkers vragen die aan een beheerder.
-
-    Open dit adres en kies ‘Ik heb een toegangscode’:
+    Om uw account { $account } te registreren, hebt u een toegangscode nodig. Vraag de helpdesk om een toegangscode; beheerders en helpdeskmedewerkers vragen die aan een beheerder. Voer de code daarna hier in:
 
     { $site }
 
@@ -296,9 +290,7 @@ registration-incomplete-subject = Voeg nog een methode toe voor wachtwoordherste
 registration-incomplete =
     Beste { $user_name },
 
-    Uw account { $account } heeft nog een methode nodig, anders kunt u een vergeten wachtwoord mogelijk niet opnieuw instellen. Thuis kunnen meer methoden nodig zijn dan op het werk.
-
-    Dit duurt enkele minuten. Open dit adres en kies ‘Wachtwoordherstel instellen’:
+    Uw account { $account } heeft nog een methode nodig, anders kunt u een vergeten wachtwoord mogelijk niet opnieuw instellen. Thuis kunnen meer methoden nodig zijn dan op het werk. Toevoegen duurt enkele minuten:
 
     { $site }
 

@@ -256,37 +256,31 @@ test =
 
     { $site }
 
-registration-invitation-subject = Zarejestruj się w samoobsłudze
+registration-invitation-subject = Skonfiguruj odzyskiwanie hasła
 registration-invitation =
     Dzień dobry, { $user_name },
 
-    dzięki samoobsłudze możesz samodzielnie ustawić nowe hasło do swojego konta { $account }, gdy go zapomnisz, oraz odblokować konto – w dowolnej chwili i bez dzwonienia.
-
-    Musisz się jednorazowo zarejestrować: skonfigurować sposób weryfikacji tożsamości. Zajmie to kilka minut. Otwórz ten adres i wybierz „Skonfiguruj odzyskiwanie hasła”:
+    dzięki samoobsłudze możesz samodzielnie ustawić nowe hasło do swojego konta { $account }, gdy go zapomnisz, oraz odblokować konto – w dowolnej chwili i bez dzwonienia. Zarejestruj się teraz. Zajmie to kilka minut:
 
     { $site }
 
     { $organisation }
 
-registration-reminder-subject = Przypomnienie: nie masz jeszcze rejestracji w samoobsłudze
+registration-reminder-subject = Przypomnienie: skonfiguruj odzyskiwanie hasła
 registration-reminder =
     Dzień dobry, { $user_name },
 
-    nie masz jeszcze skonfigurowanego sposobu weryfikacji tożsamości dla konta { $account }. Bez tego nie możesz samodzielnie ustawić nowego hasła, gdy go zapomnisz.
-
-    Zajmie to kilka minut. Otwórz ten adres i wybierz „Skonfiguruj odzyskiwanie hasła”:
+    nie masz jeszcze skonfigurowanego sposobu weryfikacji tożsamości dla konta { $account }. Bez tego nie możesz samodzielnie ustawić nowego hasła, gdy go zapomnisz. Zarejestruj się teraz. Zajmie to kilka minut:
 
     { $site }
 
     { $organisation }
 
-registration-passcode-subject = Zarejestruj się w samoobsłudze
+registration-passcode-subject = Skonfiguruj odzyskiwanie hasła
 registration-passcode =
     Dzień dobry, { $user_name },
 
-    Aby zarejestrować konto { $account }, potrzebny jest tymczasowy kod dostępu. Poproś pomoc techniczną o tymczasowy kod dostępu; administratorzy i operatorzy proszą o niego administratora.
-
-    Otwórz ten adres i wybierz „Mam tymczasowy kod dostępu”:
+    Aby zarejestrować konto { $account }, potrzebny jest tymczasowy kod dostępu. Poproś pomoc techniczną o tymczasowy kod dostępu; administratorzy i operatorzy proszą o niego administratora. Następnie wpisz kod tutaj:
 
     { $site }
 
@@ -296,9 +290,7 @@ registration-incomplete-subject = Dodaj kolejną metodę resetowania hasła
 registration-incomplete =
     Dzień dobry, { $user_name },
 
-    Twoje konto { $account } wymaga jeszcze jednej metody. Bez niej zresetowanie zapomnianego hasła może być niemożliwe. Resetowanie z domu może wymagać więcej metod niż w pracy.
-
-    Zajmie to kilka minut. Otwórz ten adres i wybierz „Skonfiguruj odzyskiwanie hasła”:
+    Twoje konto { $account } wymaga jeszcze jednej metody. Bez niej zresetowanie zapomnianego hasła może być niemożliwe. Resetowanie z domu może wymagać więcej metod niż w pracy. Dodanie metody zajmie kilka minut:
 
     { $site }
 

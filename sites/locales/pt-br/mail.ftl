@@ -256,37 +256,31 @@ test =
 
     { $site }
 
-registration-invitation-subject = Cadastre-se no autoatendimento
+registration-invitation-subject = Configurar a recuperação de senha
 registration-invitation =
     Olá, { $user_name },
 
-    Com o autoatendimento, você pode definir uma nova senha para sua conta { $account } quando esquecer a atual e desbloquear a conta, a qualquer hora e sem precisar ligar para ninguém.
-
-    Você precisa se cadastrar uma única vez: configure como confirmar sua identidade. Leva poucos minutos. Abra este endereço e escolha “Configurar a recuperação de senha”:
+    Com o autoatendimento, você pode definir uma nova senha para sua conta { $account } quando esquecer a atual e desbloquear a conta, a qualquer hora e sem precisar ligar para ninguém. Cadastre-se agora. Leva poucos minutos:
 
     { $site }
 
     { $organisation }
 
-registration-reminder-subject = Lembrete: você ainda não se cadastrou no autoatendimento
+registration-reminder-subject = Lembrete: configurar a recuperação de senha
 registration-reminder =
     Olá, { $user_name },
 
-    Você ainda não configurou como confirmar sua identidade para a conta { $account }. Sem isso, você não poderá definir uma nova senha por conta própria quando esquecer a atual.
-
-    Leva poucos minutos. Abra este endereço e escolha “Configurar a recuperação de senha”:
+    Você ainda não configurou como confirmar sua identidade para a conta { $account }. Sem isso, você não poderá definir uma nova senha por conta própria quando esquecer a atual. Cadastre-se agora. Leva poucos minutos:
 
     { $site }
 
     { $organisation }
 
-registration-passcode-subject = Cadastre-se no autoatendimento
+registration-passcode-subject = Configurar a recuperação de senha
 registration-passcode =
     Olá, { $user_name },
 
-    Para cadastrar sua conta { $account }, você precisa de um código de acesso temporário. Peça um código de acesso temporário ao suporte técnico; quem é da equipe de administração ou suporte deve pedir a um administrador.
-
-    Abra este endereço e escolha “Tenho um código de acesso temporário”:
+    Para cadastrar sua conta { $account }, você precisa de um código de acesso temporário. Peça um código de acesso temporário ao suporte técnico; quem é da equipe de administração ou suporte deve pedir a um administrador. Depois, digite o código aqui:
 
     { $site }
 
@@ -296,9 +290,7 @@ registration-incomplete-subject = Adicione outro método para redefinir a senha
 registration-incomplete =
     Olá, { $user_name },
 
-    Sua conta { $account } precisa de mais um método; sem ele, talvez você não consiga redefinir uma senha esquecida. A redefinição de casa pode exigir mais métodos do que no trabalho.
-
-    Leva poucos minutos. Abra este endereço e escolha “Configurar a recuperação de senha”:
+    Sua conta { $account } precisa de mais um método; sem ele, talvez você não consiga redefinir uma senha esquecida. A redefinição de casa pode exigir mais métodos do que no trabalho. Adicionar um leva poucos minutos:
 
     { $site }
 

@@ -256,37 +256,31 @@ test =
 
     { $site }
 
-registration-invitation-subject = Registe-se no self-service
+registration-invitation-subject = Configurar a recuperação da palavra-passe
 registration-invitation =
     Olá, { $user_name },
 
-    Com o self-service, pode definir autonomamente uma nova palavra-passe para a sua conta { $account }, quando se esquecer da atual, e desbloquear a conta, a qualquer hora e sem ter de telefonar.
-
-    Tem de se registar uma vez: configure a forma de confirmar a sua identidade. Demora poucos minutos. Abra este endereço e escolha «Configurar a recuperação da palavra-passe»:
+    Com o self-service, pode definir autonomamente uma nova palavra-passe para a sua conta { $account }, quando se esquecer da atual, e desbloquear a conta, a qualquer hora e sem ter de telefonar. Registe-se agora. Demora poucos minutos:
 
     { $site }
 
     { $organisation }
 
-registration-reminder-subject = Lembrete: ainda não se registou no self-service
+registration-reminder-subject = Lembrete: configurar a recuperação da palavra-passe
 registration-reminder =
     Olá, { $user_name },
 
-    Ainda não configurou a forma de confirmar a sua identidade para a conta { $account }. Sem isso, não pode definir autonomamente uma nova palavra-passe quando se esquecer da atual.
-
-    Demora poucos minutos. Abra este endereço e escolha «Configurar a recuperação da palavra-passe»:
+    Ainda não configurou a forma de confirmar a sua identidade para a conta { $account }. Sem isso, não pode definir autonomamente uma nova palavra-passe quando se esquecer da atual. Registe-se agora. Demora poucos minutos:
 
     { $site }
 
     { $organisation }
 
-registration-passcode-subject = Registe-se no self-service
+registration-passcode-subject = Configurar a recuperação da palavra-passe
 registration-passcode =
     Olá, { $user_name },
 
-    Para registar a sua conta { $account }, precisa de um código de acesso temporário. Peça um código de acesso temporário ao suporte técnico; o pessoal de administração e suporte deve pedi-lo a um administrador.
-
-    Abra este endereço e escolha «Tenho um código de acesso temporário»:
+    Para registar a sua conta { $account }, precisa de um código de acesso temporário. Peça um código de acesso temporário ao suporte técnico; o pessoal de administração e suporte deve pedi-lo a um administrador. Depois, introduza o código aqui:
 
     { $site }
 
@@ -296,9 +290,7 @@ registration-incomplete-subject = Adicione outro método para repor a palavra-pa
 registration-incomplete =
     Olá, { $user_name },
 
-    A sua conta { $account } precisa de mais um método; sem ele, poderá não conseguir repor uma palavra-passe esquecida. A reposição a partir de casa pode exigir mais métodos do que no trabalho.
-
-    Demora poucos minutos. Abra este endereço e escolha «Configurar a recuperação da palavra-passe»:
+    A sua conta { $account } precisa de mais um método; sem ele, poderá não conseguir repor uma palavra-passe esquecida. A reposição a partir de casa pode exigir mais métodos do que no trabalho. Adicionar um demora poucos minutos:
 
     { $site }
 

@@ -256,37 +256,31 @@ test =
 
     { $site }
 
-registration-invitation-subject = Registrera dig för självbetjäning
+registration-invitation-subject = Konfigurera återställning av lösenord
 registration-invitation =
     Hej { $user_name }!
 
-    Med självbetjäning kan du själv ange ett nytt lösenord för ditt konto { $account } när du har glömt det, och låsa upp ditt konto – när som helst och utan att ringa.
-
-    Du behöver registrera dig en gång och ställa in hur du verifierar din identitet. Det tar några minuter. Öppna den här adressen och välj ”Konfigurera återställning av lösenord”:
+    Med självbetjäning kan du själv ange ett nytt lösenord för ditt konto { $account } när du har glömt det, och låsa upp ditt konto – när som helst och utan att ringa. Registrera dig nu. Det tar några minuter:
 
     { $site }
 
     { $organisation }
 
-registration-reminder-subject = Påminnelse: du har inte registrerat dig för självbetjäning än
+registration-reminder-subject = Påminnelse: konfigurera återställning av lösenord
 registration-reminder =
     Hej { $user_name }!
 
-    Du har ännu inte ställt in hur du verifierar din identitet för ditt konto { $account }. Utan det kan du inte själv ange ett nytt lösenord när du har glömt det.
-
-    Det tar några minuter. Öppna den här adressen och välj ”Konfigurera återställning av lösenord”:
+    Du har ännu inte ställt in hur du verifierar din identitet för ditt konto { $account }. Utan det kan du inte själv ange ett nytt lösenord när du har glömt det. Registrera dig nu. Det tar några minuter:
 
     { $site }
 
     { $organisation }
 
-registration-passcode-subject = Registrera dig för självbetjäning
+registration-passcode-subject = Konfigurera återställning av lösenord
 registration-passcode =
     Hej { $user_name }!
 
-    Du behöver en supportkod för att registrera ditt konto { $account }. Be supporten om en supportkod. Administratörer och operatörer vänder sig till en administratör.
-
-    Öppna den här adressen och välj ”Jag har en supportkod”:
+    Du behöver en supportkod för att registrera ditt konto { $account }. Be supporten om en supportkod. Administratörer och operatörer vänder sig till en administratör. Ange sedan koden här:
 
     { $site }
 
@@ -296,9 +290,7 @@ registration-incomplete-subject = Lägg till en metod till för att återställa
 registration-incomplete =
     Hej { $user_name }!
 
-    Ditt konto { $account } behöver en metod till, annars kanske du inte kan återställa ett glömt lösenord. Återställning hemifrån kan kräva fler metoder än på jobbet.
-
-    Det tar några minuter. Öppna den här adressen och välj ”Konfigurera återställning av lösenord”:
+    Ditt konto { $account } behöver en metod till, annars kanske du inte kan återställa ett glömt lösenord. Återställning hemifrån kan kräva fler metoder än på jobbet. Det tar några minuter att lägga till en:
 
     { $site }
 

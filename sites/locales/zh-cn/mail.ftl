@@ -256,37 +256,31 @@ test =
 
     { $site }
 
-registration-invitation-subject = 请注册自助服务
+registration-invitation-subject = 设置密码找回方式
 registration-invitation =
     { $user_name }，您好：
 
-    借助自助服务，您可以在忘记密码时自行为账户 { $account } 设置新密码，也可以解锁账户，随时可用，无需致电。
-
-    您需要注册一次：设置验证身份的方式。只需几分钟。请打开以下地址并选择“设置密码找回方式”：
+    借助自助服务，您可以在忘记密码时自行为账户 { $account } 设置新密码，也可以解锁账户，随时可用，无需致电。请立即注册，只需几分钟：
 
     { $site }
 
     { $organisation }
 
-registration-reminder-subject = 提醒：您尚未注册自助服务
+registration-reminder-subject = 提醒：设置密码找回方式
 registration-reminder =
     { $user_name }，您好：
 
-    您尚未为账户 { $account } 设置验证身份的方式。如果不设置，您在忘记密码时将无法自行设置新密码。
-
-    只需几分钟。请打开以下地址并选择“设置密码找回方式”：
+    您尚未为账户 { $account } 设置验证身份的方式。如果不设置，您在忘记密码时将无法自行设置新密码。请立即注册，只需几分钟：
 
     { $site }
 
     { $organisation }
 
-registration-passcode-subject = 请注册自助服务
+registration-passcode-subject = 设置密码找回方式
 registration-passcode =
     { $user_name }，您好：
 
-    注册 { $account } 需要临时访问码。请向服务台索取临时访问码；工作人员请向管理员索取。
-
-    请打开以下地址并选择“我有临时访问码”：
+    注册 { $account } 需要临时访问码。请向服务台索取临时访问码；工作人员请向管理员索取。然后在此输入该访问码：
 
     { $site }
 
@@ -296,9 +290,7 @@ registration-incomplete-subject = 请再添加一种重置密码的方法
 registration-incomplete =
     { $user_name }，您好：
 
-    您需要为 { $account } 再添加一种验证方式，否则忘记密码时可能无法重置。在家中重置可能比在单位需要更多方法。
-
-    只需几分钟。请打开以下地址并选择“设置密码找回方式”：
+    您需要为 { $account } 再添加一种验证方式，否则忘记密码时可能无法重置。在家中重置可能比在单位需要更多方法。添加只需几分钟：
 
     { $site }
 

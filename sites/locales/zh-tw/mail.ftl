@@ -256,37 +256,31 @@ test =
 
     { $site }
 
-registration-invitation-subject = 請註冊自助服務
+registration-invitation-subject = 設定密碼復原方式
 registration-invitation =
     { $user_name } 您好：
 
-    透過自助服務，您可以在忘記密碼時自行為帳戶 { $account } 設定新密碼，也可以解除鎖定帳戶，隨時可用，不必打電話。
-
-    您需要註冊一次：設定驗證身分的方法。只需幾分鐘。請開啟下列網址並選擇「設定密碼復原方式」：
+    透過自助服務，您可以在忘記密碼時自行為帳戶 { $account } 設定新密碼，也可以解除鎖定帳戶，隨時可用，不必打電話。請立即註冊，只需幾分鐘：
 
     { $site }
 
     { $organisation }
 
-registration-reminder-subject = 提醒：您尚未註冊自助服務
+registration-reminder-subject = 提醒：設定密碼復原方式
 registration-reminder =
     { $user_name } 您好：
 
-    您尚未為帳戶 { $account } 設定驗證身分的方法。若未設定，您在忘記密碼時將無法自行設定新密碼。
-
-    只需幾分鐘。請開啟下列網址並選擇「設定密碼復原方式」：
+    您尚未為帳戶 { $account } 設定驗證身分的方法。若未設定，您在忘記密碼時將無法自行設定新密碼。請立即註冊，只需幾分鐘：
 
     { $site }
 
     { $organisation }
 
-registration-passcode-subject = 請註冊自助服務
+registration-passcode-subject = 設定密碼復原方式
 registration-passcode =
     { $user_name } 您好：
 
-    註冊帳戶 { $account } 需要臨時存取碼。請向服務台索取臨時存取碼；工作人員請向系統管理員索取。
-
-    請開啟下列網址並選擇「我有臨時存取碼」：
+    註冊帳戶 { $account } 需要臨時存取碼。請向服務台索取臨時存取碼；工作人員請向系統管理員索取。然後在此輸入該存取碼：
 
     { $site }
 
@@ -296,9 +290,7 @@ registration-incomplete-subject = 請再新增一種重設密碼的方法
 registration-incomplete =
     { $user_name } 您好：
 
-    您的帳戶 { $account } 需要再新增一種驗證方法，否則忘記密碼時可能無法重設。在家中重設可能比在公司需要更多方法。
-
-    只需幾分鐘。請開啟下列網址並選擇「設定密碼復原方式」：
+    您的帳戶 { $account } 需要再新增一種驗證方法，否則忘記密碼時可能無法重設。在家中重設可能比在公司需要更多方法。新增只需幾分鐘：
 
     { $site }
 

@@ -162,8 +162,8 @@ async fn outages_and_clock_jumps_neither_skip_nor_repeat_invitations() {
     finish(&world, &tasks).await;
     let subjects: Vec<_> = email_counts(&world).into_keys().collect();
     let expected = [
-        ("alice@corp.example", "Reminder: you have not registered for self-service yet"),
-        ("new@corp.example", "Register for self-service"),
+        ("alice@corp.example", "Reminder: set up password recovery"),
+        ("new@corp.example", "Set up password recovery"),
     ];
     assert_eq!(subjects, expected.map(|(to, subject)| (to.to_owned(), subject.to_owned())));
     send_all(&world);
@@ -275,7 +275,7 @@ async fn user_with_only_a_private_address_is_invited() {
     world.clock.forward(DAY);
     finish(&world, &tasks).await;
     let sent: Vec<_> = email_counts(&world).into_keys().map(|(_, subject)| subject).collect();
-    assert_eq!(sent, ["Register for self-service"]);
+    assert_eq!(sent, ["Set up password recovery"]);
 }
 
 #[tokio::test]
@@ -318,9 +318,9 @@ async fn weekday_schedule_reminds_in_time_without_weekend_emails() {
     }
     let sent: Vec<_> = days.iter().map(|(day, to, subject)| (*day, to.as_str(), subject.as_str())).collect();
     let [invited, warned, newcomer] = sent.as_slice() else { panic!("{sent:?}") };
-    assert_eq!(*invited, ("tue", "alice@corp.example", "Register for self-service"));
+    assert_eq!(*invited, ("tue", "alice@corp.example", "Set up password recovery"));
     assert_eq!((warned.0, warned.1), ("fri", "alice@corp.example"));
-    assert_eq!(*newcomer, ("mon", "new@corp.example", "Register for self-service"));
+    assert_eq!(*newcomer, ("mon", "new@corp.example", "Set up password recovery"));
 }
 
 #[tokio::test]

@@ -9,8 +9,11 @@ use crate::notify::{enable_email, letters};
 use crate::staff::{administrator, fields_of, location, save, send, set, upload};
 use http::StatusCode;
 use passquorum_domain::config::RealmConfig;
-use passquorum_domain::email::{EmailText, NoticeRecipients};
+use passquorum_domain::email::{EmailParameter, EmailParameters, EmailTemplate, EmailText, NoticeRecipients};
+use passquorum_domain::policy::workflow::WorkflowKind;
 use passquorum_domain::types::feature_level::FeatureLevel;
+use passquorum_sites_engine::locale::email::add_task_link;
+use passquorum_sites_engine::self_service::tasks::RequestedTask;
 
 const LIST: &str = "/admin/mail/texts";
 
@@ -119,4 +122,30 @@ async fn editing_templates_requires_an_email_server() {
     let mut browser = administrator(&world).await;
     assert!(browser.get(LIST).await.html.contains("No email is sent"));
     assert_eq!(browser.get(&format!("{LIST}/test/en")).await.status, StatusCode::NOT_FOUND);
+}
+
+#[tokio::test]
+async fn the_button_of_each_reminder_opens_a_task_that_the_policy_offers() {
+    use EmailTemplate::{PasswordExpiry, RegistrationInvitation, RegistrationReminder, UpdateInvitation};
+    let world = crate::method_list::with_defaults();
+    let mut policy = world.consensus.state().config().unwrap().policies[0].clone();
+    let link = |template, variant, policy: &_| {
+        let values = EmailParameters::default().with(EmailParameter::Site, "/").with(variant, "");
+        add_task_link(values, template, Some(policy)).get(EmailParameter::Link).unwrap().to_owned()
+    };
+    for (template, variant, kind) in [
+        (RegistrationInvitation, EmailParameter::InsideOnly, WorkflowKind::Register),
+        (RegistrationReminder, EmailParameter::NeedsPasscode, WorkflowKind::UsePasscode),
+        (UpdateInvitation, EmailParameter::Account, WorkflowKind::ManageProfile),
+        (PasswordExpiry, EmailParameter::Account, WorkflowKind::ManagePasswords),
+    ] {
+        let url = link(template, variant, &policy);
+        assert_eq!(
+            url.rsplit('/').next().and_then(RequestedTask::from_slug),
+            Some(RequestedTask::Kind(kind))
+        );
+        assert_eq!(Browser::new(world.node("n1")).get(&url).await.status, StatusCode::OK);
+    }
+    policy.workflows.retain(|workflow| workflow.kind != WorkflowKind::ManagePasswords);
+    assert_eq!(link(PasswordExpiry, EmailParameter::Account, &policy), "/");
 }

@@ -54,7 +54,7 @@ const NEW_PASSWORD: &str = "Choose a new password";
 const METHODS: &str = "Your methods";
 const ADD_MORE: &str = "You do not have enough yet";
 
-fn with_defaults() -> World {
+pub(crate) fn with_defaults() -> World {
     let world = registering();
     let mut numbers = 900..;
     edit_policy(&world, |policy| {

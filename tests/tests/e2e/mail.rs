@@ -118,7 +118,7 @@ impl World {
     fn invited(&self) -> BTreeMap<String, BTreeSet<String>> {
         let mut invited: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
         for mail in self.server.emails().unwrap() {
-            if header(&mail, "Subject") == Some("Register for self-service") {
+            if header(&mail, "Subject") == Some("Set up password recovery") {
                 let field = |name| header(&mail, name).unwrap().to_owned();
                 invited.entry(field("To")).or_default().insert(field("Message-ID"));
             }

@@ -8,7 +8,6 @@ use crate::types::feature_level::FeatureLevel;
 use crate::types::time::Timestamp;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
-use std::fmt::Write as _;
 
 macro_rules! named {
     ($(#[$doc:meta])* $name:ident { $($(#[$of:meta])* $variant:ident = $text:literal,)* }) => {
@@ -254,6 +253,11 @@ impl EmailParameters {
     }
 
     #[must_use]
+    pub fn get(&self, parameter: EmailParameter) -> Option<&str> {
+        self.0.get(&parameter).map(String::as_str)
+    }
+
+    #[must_use]
     pub fn contains(&self, parameter: EmailParameter) -> bool {
         self.0.contains_key(&parameter) || self.1.iter().any(|(other, _)| *other == parameter)
     }
@@ -261,7 +265,7 @@ impl EmailParameters {
     /// Whether the reason is that the task may or may not have taken effect.
     #[must_use]
     pub fn is_outcome_unknown(&self) -> bool {
-        self.0.get(&EmailParameter::Reason).map(String::as_str) == Some(ErrorCode::UnknownOutcome.as_str())
+        self.get(EmailParameter::Reason) == Some(ErrorCode::UnknownOutcome.as_str())
     }
 
     /// An example value for each parameter, for previews.
@@ -370,7 +374,7 @@ pub const DEFAULT_BUTTON_COLOUR: &str = "#0f5c63";
 /// The URL of the button: "This was not me", or else the first of the realm's URLs that is a paragraph of its own.
 fn button_url<'a>(text: &'a str, values: &EmailParameters) -> Option<&'a str> {
     let is_value = |line: &str, parameter: EmailParameter| {
-        line.starts_with("https://") && values.0.get(&parameter).is_some_and(|url| url == line)
+        line.starts_with("https://") && values.get(parameter) == Some(line)
     };
     // Beside a passcode, a button that cancels it would mislead.
     if values.0.get(&EmailParameter::Code).is_some_and(|code| text.contains(code.as_str())) {
@@ -404,7 +408,7 @@ pub(super) fn to_html(
     values: &EmailParameters,
 ) -> String {
     let urls = [EmailParameter::Site, EmailParameter::Link, EmailParameter::ObjectionLink]
-        .map(|parameter| values.0.get(&parameter).map(String::as_str));
+        .map(|parameter| values.get(parameter));
     let line_to_html = |line: &str| {
         let escaped = escape_html(line);
         if line.starts_with("https://") && urls.contains(&Some(line)) {
@@ -424,11 +428,12 @@ pub(super) fn to_html(
     let mut button = button_url(text, values);
     for paragraph in text.split("\n\n").map(str::trim).filter(|paragraph| !paragraph.is_empty()) {
         let lines: Vec<_> = paragraph.lines().map(line_to_html).collect();
-        // Writing to a string does not fail.
-        let _ = writeln!(html, "<p dir=\"auto\">{}</p>", lines.join("<br>\n"));
+        let paragraph_html = format!("<p dir=\"auto\">{}</p>\n", lines.join("<br>\n"));
         // The URL stays visible, so that readers can check where the button leads.
-        if let Some(url) = button.take_if(|url| paragraph.lines().any(|line| line == *url)) {
-            html.push_str(&button_html(url, button_label));
+        match button.take_if(|url| paragraph.lines().any(|line| line == *url)) {
+            Some(url) if url == paragraph => html.extend([button_html(url, button_label), paragraph_html]),
+            Some(url) => html.extend([paragraph_html, button_html(url, button_label)]),
+            None => html.push_str(&paragraph_html),
         }
     }
     html.push_str("</div>\n</body></html>\n");

@@ -5,6 +5,8 @@ use passquorum_domain::config::{ConfigProblem, GeneralSettings, RealmConfig};
 use passquorum_domain::email::{
     EmailParameter, EmailParameters, EmailSettings, EmailTemplate, EmailText, PolicyEmail, RenderedEmail,
 };
+use passquorum_domain::policy::ManagementPolicy;
+use passquorum_domain::policy::workflow::WorkflowKind;
 use passquorum_domain::types::language::Language;
 use passquorum_language::{PlainCatalogues, catalogues};
 
@@ -39,19 +41,66 @@ fn append_objection_link(body: &str, language: &Language) -> String {
     format!("{}\n\n{lead}\n{{{}}}\n", body.trim_end(), EmailParameter::ObjectionLink.name())
 }
 
-/// Says until when and where the password registers, also in an administrator's text: before the address and its lead-in, or else last.
-fn add_registration_limits(mut body: String, language: &Language, values: &EmailParameters) -> String {
-    for (parameter, key) in [
+/// Says until when and where the password registers, also in an administrator's text: after the button, or else last.
+fn add_registration_limits(body: &str, language: &Language, values: &EmailParameters) -> String {
+    let limits = [
         (EmailParameter::Deadline, "registration-deadline"),
         (EmailParameter::InsideOnly, "registration-location"),
-    ] {
-        if values.contains(parameter) {
-            let lead_in = body.split_once("\n\n{site}").and_then(|(before, _)| before.rfind("\n\n"));
-            let position = lead_in.unwrap_or(body.trim_end().len());
-            body.insert_str(position, &format!("\n\n{}", built_in_paragraph(key, language)));
+    ];
+    let limits = limits.into_iter().filter(|(parameter, _)| values.contains(*parameter));
+    let mut paragraphs: Vec<_> = body.trim_end().split("\n\n").map(str::to_owned).collect();
+    let button = paragraphs.iter().position(|paragraph| paragraph == "{site}");
+    let position = button.map_or(paragraphs.len(), |index| index + 1);
+    paragraphs.splice(position..position, limits.map(|(_, key)| built_in_paragraph(key, language)));
+    paragraphs.join("\n\n") + "\n"
+}
+
+/// The tasks that the button of an email may open, with their names in URLs. The best comes first.
+fn button_tasks(
+    template: EmailTemplate,
+    values: &EmailParameters,
+) -> &'static [(WorkflowKind, &'static str)] {
+    const REGISTER: (WorkflowKind, &str) = (WorkflowKind::Register, "register");
+    const MANAGE: (WorkflowKind, &str) = (WorkflowKind::ManageProfile, "manage-profile");
+    match template {
+        EmailTemplate::RegistrationInvitation | EmailTemplate::RegistrationReminder => {
+            if values.contains(EmailParameter::NeedsPasscode) {
+                &[(WorkflowKind::UsePasscode, "use-passcode")]
+            } else {
+                &[REGISTER, MANAGE]
+            }
         }
+        EmailTemplate::UpdateInvitation | EmailTemplate::UpdateReminder => &[MANAGE, REGISTER],
+        EmailTemplate::PasswordExpiry => &[(WorkflowKind::ManagePasswords, "change-password")],
+        _ => &[],
     }
-    body
+}
+
+/// Adds the URL of the task that an invitation or reminder asks for, or of the start page if the policy lacks that task.
+pub fn add_task_link(
+    values: EmailParameters,
+    template: EmailTemplate,
+    policy: Option<&ManagementPolicy>,
+) -> EmailParameters {
+    let tasks = button_tasks(template, &values);
+    let Some(site) = values.get(EmailParameter::Site).filter(|_| !tasks.is_empty()) else { return values };
+    let task = tasks.iter().find(|(kind, _)| policy.is_none_or(|policy| policy.workflow(*kind).is_some()));
+    let link = task.map_or(site.to_owned(), |(_, slug)| {
+        format!("{}/self-service/start/{slug}", site.trim_end_matches('/'))
+    });
+    values.with(EmailParameter::Link, &link)
+}
+
+/// Makes the button open `{link}`. Texts have `{site}` in its place, also those of administrators.
+fn lead_button_to_link(body: &str) -> String {
+    let paragraphs = body.split("\n\n").map(|paragraph| {
+        if paragraph.trim() == "{site}" {
+            paragraph.replace("{site}", "{link}")
+        } else {
+            paragraph.to_owned()
+        }
+    });
+    paragraphs.collect::<Vec<_>>().join("\n\n")
 }
 
 /// The label of the button in the email with this name.
@@ -139,14 +188,13 @@ pub(crate) fn render_security_alert(
         languages.find_map(|language| Some((built_in_text("administrator-security", &language)?, language)));
     let ((subject, body), language) = found.unwrap_or_default();
     let texts = Locales::built_in().for_realm(general).texts(&language);
-    let body = format!("{body}\n{}\n", details.replace(['{', '}'], ""));
-    RenderedEmail::new(
-        language,
-        &subject,
-        &body,
-        &texts.text("to-start"),
-        &values.with_formatted_times(|at| texts.format_time(at)),
-    )
+    let body = format!("{}\n{}\n", lead_button_to_link(&body), details.replace(['{', '}'], ""));
+    let site = values.get(EmailParameter::Site).unwrap_or_default().trim_end_matches('/');
+    let values = values
+        .with_formatted_times(|at| texts.format_time(at))
+        .with(EmailParameter::Link, &format!("{site}/admin/audit"));
+    // The Admin site is in English.
+    RenderedEmail::new(language, &subject, &body, "Audit", &values)
 }
 
 /// An email in the language nearest to the wanted one, or else to the realm's own, or else in English. The program's texts count only in
@@ -192,7 +240,13 @@ pub fn render_email(
         Some((custom.or_else(offered)?, language))
     });
     let ((subject, body), language) = found.unwrap_or_default();
-    let body = add_registration_limits(body, &language, values);
+    let mut body = body.replace("\r\n", "\n");
+    if !button_tasks(template, values).is_empty() {
+        body = add_registration_limits(&body, &language, values);
+        if values.contains(EmailParameter::Link) {
+            body = lead_button_to_link(&body);
+        }
+    }
     let has_link = template.allows_objection() && values.contains(EmailParameter::ObjectionLink);
     let body = if has_link { append_objection_link(&body, &language) } else { body };
     let texts = Locales::built_in().for_realm(general).texts(&language);
@@ -209,11 +263,7 @@ pub fn render_email(
         body
     };
     let button_label = texts.text(if has_link { "objection-title" } else { button_key(name).0 });
-    RenderedEmail::new(
-        language,
-        &subject,
-        &body,
-        &button_label,
-        &values.with_formatted_times(|at| texts.format_time(at)),
-    )
+    let task = texts.translate_default(values.get(EmailParameter::Task).unwrap_or_default());
+    let values = values.with_formatted_times(|at| texts.format_time(at)).with(EmailParameter::Task, &task);
+    RenderedEmail::new(language, &subject, &body, &button_label, &values)
 }

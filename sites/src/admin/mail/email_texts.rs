@@ -24,7 +24,7 @@ use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::Revision;
 use passquorum_domain::types::language::Language;
 use passquorum_sites_engine::error::AppError;
-use passquorum_sites_engine::locale::email::{render_email, template_text};
+use passquorum_sites_engine::locale::email::{add_task_link, render_email, template_text};
 use passquorum_sites_engine::visitor::FormData;
 use serde::Deserialize;
 use std::collections::BTreeSet;
@@ -332,6 +332,7 @@ fn render_page(
     let state = ports.consensus.local_state();
     let site = state.instance(ports.consensus.node_id()).map_or("", |node| node.site_url.as_str());
     let values = EmailParameters::examples(&ports.organisation(), site);
+    let values = add_task_link(values, text_context.template, policy);
     let settings = page_state.draft.as_ref().map_or(&stored, |(_, settings)| settings);
     // The preview is in the page's language, also if that is not offered yet.
     let mut general = text_context.config.general.clone();

@@ -27,11 +27,11 @@ pub(super) struct MailServer {
 }
 
 pub(super) fn asks_for_passcode(email: &EmailMessage) -> bool {
-    email.text.contains("choose \"I have a temporary access code\"")
+    email.text.contains("/start/use-passcode\n")
 }
 
 pub(super) fn is_invitation(email: &EmailMessage) -> bool {
-    asks_for_passcode(email) || email.text.contains("choose \"Set up password recovery\"")
+    asks_for_passcode(email) || email.text.contains("/start/register\n")
 }
 
 fn commit(world: &World, action: Action) {

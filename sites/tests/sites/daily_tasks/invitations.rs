@@ -163,10 +163,7 @@ async fn the_period_counts_from_the_first_invitation_and_only_an_administrator_r
     world.directory.edit("alice", |user| user.record.status.disabled = false);
     world.clock.forward(DAY);
     let text = run_tasks(&world).await.concat();
-    assert!(
-        text.contains("I have a temporary access code") && !text.contains("Set up password recovery"),
-        "{text}"
-    );
+    assert!(text.contains("/start/use-passcode") && !text.contains("/start/register"), "{text}");
     assert!(is_too_late(&world).await);
 
     assert!(invite_with(&world, "restart_period").await.concat().contains("Register by "));

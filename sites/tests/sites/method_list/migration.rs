@@ -76,7 +76,7 @@ async fn users_with_only_questions_are_invited_and_count_as_not_registered() {
     world.clock.forward(Span::days(1));
     finish(&world, &tasks).await;
     let invited =
-        queued_emails(&world).into_iter().filter(|(_, _, subject)| subject == "Register for self-service");
+        queued_emails(&world).into_iter().filter(|(_, _, subject)| subject == "Set up password recovery");
     assert_eq!(invited.map(|(to, ..)| to).collect::<Vec<_>>(), ["bob@corp.example"]);
     let dashboard = administrator(&world).await.get("/admin/").await.html;
     assert!(

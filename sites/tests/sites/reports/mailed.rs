@@ -26,6 +26,7 @@ async fn selected_reports_are_emailed_on_schedule() {
     assert!(send(&mut root, SETTINGS, &fields).await.html.contains("name at least one recipient"));
     set(&mut fields, "general.reports.recipients", "ciso@corp.example");
     send(&mut root, SETTINGS, &fields).await;
+    assert!(letters(&world).iter().all(|alert| alert.html.contains("example.com/admin/audit\" style")));
     assert_eq!(crate::daily_tasks::send_all(&world), 1, "the alert about the new recipient");
     let note = "\"<b>\\".repeat(60);
     *world.history.older.lock().unwrap() = vec![reset_at(&world, world.clock.now(), &note); 60];

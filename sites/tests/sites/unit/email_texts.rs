@@ -6,7 +6,7 @@ use passquorum_domain::email::{
 };
 use passquorum_domain::types::language::Language;
 use passquorum_sites_engine::configuration::exchange_online;
-use passquorum_sites_engine::locale::email::{render_email, template_text};
+use passquorum_sites_engine::locale::email::{add_task_link, render_email, template_text};
 use passquorum_sites_engine::locale::{Locales, realm_texts, text_review};
 
 fn settings(texts: Vec<EmailText>) -> EmailSettings {
@@ -143,7 +143,7 @@ fn an_email_has_a_heading_and_one_button_if_it_asks_for_something() {
 }
 
 #[test]
-fn an_email_says_what_applies_to_its_reader_before_the_address() {
+fn an_email_says_what_applies_to_its_reader() {
     let general = RealmConfig::empty().general;
     for (template, variant, expected) in [
         (EmailTemplate::RegistrationInvitation, EmailParameter::Deadline, "Register by"),
@@ -154,6 +154,49 @@ fn an_email_says_what_applies_to_its_reader_before_the_address() {
         let values =
             EmailParameters::default().with(EmailParameter::Site, "https://one.example").with(variant, "");
         let text = render_email(&general, &settings(Vec::new()), template, None, &values).text;
-        assert!(text.split_once("https://").unwrap().0.contains(expected), "{text}");
+        assert!(text.contains(expected), "{text}");
     }
+}
+
+#[test]
+fn an_invitation_has_its_button_after_one_paragraph_and_its_limits_next() {
+    let mut general = RealmConfig::empty().general;
+    general.languages.offered = Locales::built_in().known_languages();
+    let template = EmailTemplate::RegistrationInvitation;
+    let values =
+        EmailParameters::examples("Org", "https://one.example/").with(EmailParameter::Deadline, "LAST");
+    let values = add_task_link(values, template, None);
+    for language in &general.languages.offered {
+        let text = render_email(&general, &settings(Vec::new()), template, Some(language), &values).text;
+        let paragraphs: Vec<_> = text.split("\n\n").collect();
+        assert_eq!(paragraphs[2], "https://one.example/self-service/start/register", "{text}");
+        assert!(paragraphs[3].contains("LAST"), "{text}");
+    }
+}
+
+#[test]
+fn only_the_button_of_an_administrators_text_leads_to_the_task() {
+    let template = EmailTemplate::PasswordExpiry;
+    let body = "Soon.\r\n\r\n{site}\r\n\r\nHelp: {site}/help".to_owned();
+    let text = EmailText { template, language: Language::english(), subject: "own".to_owned(), body };
+    let values = add_task_link(EmailParameters::examples("Org", "https://one.example"), template, None);
+    assert_eq!(
+        render_email(&RealmConfig::empty().general, &settings(vec![text]), template, None, &values).text,
+        "Soon.\n\nhttps://one.example/self-service/start/change-password\n\nHelp: https://one.example/help\n"
+    );
+}
+
+#[test]
+fn an_email_names_a_built_in_task_in_its_language() {
+    let mut general = RealmConfig::empty().general;
+    general.languages.offered = Locales::built_in().known_languages();
+    let german = "de".parse().unwrap();
+    let values = EmailParameters::examples("Org", "");
+    let email =
+        render_email(&general, &settings(Vec::new()), EmailTemplate::TaskDone, Some(&german), &values);
+    assert!(
+        email.subject.contains(&Locales::built_in().texts(&german).text("usual-forgot")),
+        "{}",
+        email.subject
+    );
 }
