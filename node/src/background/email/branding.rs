@@ -4,6 +4,7 @@
 //! style sheets nor SVG. So styles are attributes of their elements, and an SVG logo is left out. The logo is part of
 //! the email, and nothing is fetched when the email is read.
 
+use mail_builder::headers::content_type::ContentType;
 use mail_builder::mime::MimePart;
 use passquorum_domain::config::{AccentColours, Branding, ImageFormat};
 use passquorum_domain::email::{DEFAULT_BUTTON_COLOUR, EmailMessage, escape_html};
@@ -18,7 +19,10 @@ pub(super) fn render_body(email: &EmailMessage, branding: &Branding) -> MimePart
     let html = MimePart::new("text/html", render_html(email, branding, logo.is_some()));
     let html = match logo {
         None => html,
-        Some(logo) => MimePart::new("multipart/related", vec![html, logo]),
+        Some(logo) => MimePart::new(
+            ContentType::new("multipart/related").attribute("type", "text/html"),
+            vec![html, logo],
+        ),
     };
     MimePart::new("multipart/alternative", vec![plain, html])
 }
@@ -45,8 +49,9 @@ fn render_html(email: &EmailMessage, branding: &Branding, has_logo: bool) -> Str
     let mut header_html = String::new();
     if has_logo {
         let name = escape_html(&branding.product);
-        header_html =
-            format!("<p><img src=\"cid:{LOGO_CONTENT_ID}\" alt=\"{name}\" style=\"max-height:48px\"></p>\n");
+        // Classic Outlook reads only the attribute. Other programs prefer the style, which enlarges no small logo.
+        let size = "height=\"48\" style=\"height:auto;max-height:48px\"";
+        header_html = format!("<p><img src=\"cid:{LOGO_CONTENT_ID}\" alt=\"{name}\" {size}></p>\n");
     }
     let mut html = email.html.clone();
     if let AccentColours { light: Some(colour), .. } = branding.accent {
@@ -130,7 +135,8 @@ mod tests {
         let (_, body) = sent(&branding);
         for part in [
             "<body>\r\n<hr style=\"border:0;border-top:4px solid #123456\">\r\n<p><img src=\"cid:logo\"",
-            "alt=\"A &quot;good&quot; &lt;place&gt;\"",
+            "alt=\"A &quot;good&quot; &lt;place&gt;\" height=\"48\"",
+            "multipart/related; type=\"text/html\"",
             "<small>Rules &lt;/body&gt;&lt;script&gt;</small></p>\r\n</body>",
             "\r\n\r\nRules </body><script>\r\n",
             "bgcolor=\"#123456\"",
