@@ -24,6 +24,7 @@ use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::health_report::ExpiryKind;
 use passquorum_domain::types::ids::NodeId;
 use passquorum_domain::types::time::Timestamp;
+use passquorum_sites_engine::self_service::rehearsal::has_registration;
 use passquorum_sites_engine::staff::permission::Permission;
 use serde::Deserialize;
 use std::collections::BTreeSet;
@@ -56,6 +57,8 @@ struct ClusterFragment {
 pub(super) struct ClusterOverview {
     /// Whether users can reset.
     pub(super) verdict: &'static str,
+    /// Its CSS class and symbol.
+    pub(super) verdict_mark: (&'static str, char),
     /// Empty for policy administrators, since it may name other policies.
     pub(super) evidence: String,
     pub(super) quorum: bool,
@@ -135,12 +138,20 @@ pub(super) fn build_overview(context: &AdminContext) -> ClusterOverview {
     };
     let controllers = DomainControllers::from_state(state);
     let mut found = findings::current(consensus.as_ref());
+    // A node withdraws this note only after its next rehearsal.
+    found.retain(|finding| finding.code != FindingCode::NobodyRegistered || !has_registration(state));
     let verdict = findings::verdict(&found, status, consensus.as_ref());
     if !may_view_realm(context) {
         found = found.into_iter().filter_map(redact_for_policy_administrator).collect();
     }
     ClusterOverview {
         verdict: verdict.summary,
+        verdict_mark: match verdict.severity() {
+            None => ("good", '✓'),
+            Some(Severity::Note) => ("", '?'),
+            Some(Severity::Warning) => ("warn", '!'),
+            Some(Severity::Bad) => ("bad", '✕'),
+        },
         evidence: if may_view_realm(context) { verdict.evidence } else { String::new() },
         quorum: status.quorum,
         leader: status.leader.map_or("none known".to_owned(), node_label),

@@ -1,6 +1,6 @@
 //! The first page of the Admin site: its numbers, its advice, and the allowance of users.
 
-use crate::browser::{ANSWERS, Browser, STEP, start};
+use crate::browser::{ANSWERS, Browser, STEP, register, start};
 use crate::daily_tasks::leader;
 use crate::fakes::{Controller, Quorum, World};
 use crate::notify::enable_email;
@@ -217,4 +217,22 @@ async fn one_list_has_each_thing_to_do_once() {
         assert!(list.contains(text), "{text} is missing in {list}");
         assert_eq!(rest.matches(text).count(), 1, "{text}");
     }
+}
+
+#[tokio::test]
+async fn the_verdict_is_marked_and_the_list_goes_from_errors_to_notes() {
+    let world = World::raised();
+    raise_findings(&world);
+    let note = Finding::new(FindingCode::NobodyRegistered, "Nobody has registered.", "Invite users.");
+    world.consensus.board().set("rehearsal", vec![note]);
+    let page = first_page(&world).await;
+    assert!(page.contains("realm-verdict warn"), "{page}");
+    let (list, _) = page.split_once("<h2>To do</h2>").unwrap().1.split_once("</ul>").unwrap();
+    let badges = list.split("class=\"badge").skip(1).filter_map(|rest| rest.split(['>', '<']).nth(1));
+    let mut badges: Vec<_> = badges.collect();
+    badges.dedup();
+    assert_eq!(badges, ["Error", "Warning", "Important", "Check", "Rollout", "Advice", "Note"]);
+    assert!(list.contains("Nobody has registered."));
+    register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
+    assert!(!first_page(&world).await.contains("Nobody has registered."));
 }

@@ -137,7 +137,7 @@ async fn rehearse(
 }
 
 /// Answers are in the directory, so the state knows them only from the daily count and the audit.
-fn has_registration(state: &RealmState) -> bool {
+pub fn has_registration(state: &RealmState) -> bool {
     state.all_credentials().next().is_some()
         || state
             .statistics()

@@ -17,6 +17,7 @@ pub(super) struct DashboardAdvice {
     /// What to do, as the text of the link.
     pub(super) remedy: &'static str,
     pub(super) link: &'static str,
+    pub(super) is_important: bool,
 }
 
 /// The most urgent first. Leaves out what one of the `findings` reports.
@@ -27,7 +28,9 @@ pub(super) fn collect(
     now: Timestamp,
 ) -> Vec<DashboardAdvice> {
     let mut advice = Vec::new();
-    let mut add = |message: String, remedy, link| advice.push(DashboardAdvice { message, remedy, link });
+    let mut add = |message: String, remedy, link| {
+        advice.push(DashboardAdvice { message, remedy, link, is_important: true })
+    };
     if state.bulk_tasks().any(|(_, task)| task.status(now) == BulkStatus::AwaitsApproval) {
         add("A bulk task is awaiting approval.".to_owned(), "View the task", "/admin/breach");
     }
@@ -65,6 +68,26 @@ pub(super) fn collect(
             "/admin/general#f-general-inside-networks",
         );
     }
+    if mail_server_count(config) == 0 {
+        add(
+            "Without a mail server, users get no invitations and no notifications of a reset.".to_owned(),
+            "Add a mail server",
+            "/admin/mail",
+        );
+    }
+    advice.extend(suggest_improvements(state, config, now));
+    advice
+}
+
+fn mail_server_count(config: &RealmConfig) -> usize {
+    config.general.email.as_ref().map_or(0, |email| email.servers.len())
+}
+
+fn suggest_improvements(state: &RealmState, config: &RealmConfig, now: Timestamp) -> Vec<DashboardAdvice> {
+    let mut advice = Vec::new();
+    let mut add = |message: String, remedy, link| {
+        advice.push(DashboardAdvice { message, remedy, link, is_important: false })
+    };
     let policies = state.statistics().into_iter().flat_map(|stats| &stats.policies);
     let inside_only: u64 = policies.filter_map(|stats| stats.inside_only).sum();
     if inside_only > 0 {
@@ -126,18 +149,12 @@ pub(super) fn collect(
             add(message, "See who has not registered", "/admin/reports/show?report=must-register");
         }
     }
-    match config.general.email.as_ref().map_or(0, |email| email.servers.len()) {
-        0 => add(
-            "Without a mail server, users get no invitations and no notifications of a reset.".to_owned(),
-            "Add a mail server",
-            "/admin/mail",
-        ),
-        1 => add(
+    if mail_server_count(config) == 1 {
+        add(
             "There is only one mail server. If it fails, no email is sent.".to_owned(),
             "Add a second mail server",
             "/admin/mail",
-        ),
-        _ => {}
+        );
     }
     let stats = state.statistics().into_iter().flat_map(|stats| &stats.policies);
     let lagging = stats.filter(|stats| stats.ready_users() < stats.users);

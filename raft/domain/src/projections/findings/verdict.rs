@@ -36,6 +36,17 @@ impl RealmVerdict {
     fn new(summary: &'static str, evidence: impl Into<String>) -> Self {
         Self { summary, evidence: evidence.into() }
     }
+
+    /// None if users can reset.
+    #[must_use]
+    pub fn severity(&self) -> Option<Severity> {
+        match self.summary {
+            ALL_CAN => None,
+            NONE_CAN => Some(Severity::Bad),
+            SOME_CANNOT => Some(Severity::Warning),
+            _ => Some(Severity::Note),
+        }
+    }
 }
 
 /// The reports of the nodes that hold keys and are ready.
