@@ -104,6 +104,16 @@ impl DistinguishedName {
         normalize_dn(&self.0).into_iter().flatten().next().map(|(_, value)| value)
     }
 
+    /// Its values below the domain, from the top, such as `Sales › North`. A domain has its DNS name.
+    #[must_use]
+    pub fn display_path(&self) -> String {
+        let parts = split_unescaped(&self.0, &[',', ';']).into_iter().rev();
+        let values =
+            parts.skip_while(|part| domain_label(part).is_some()).filter_map(|part| part.split_once('='));
+        let values: Vec<_> = values.map(|(_, value)| unescape_value(value.trim_start())).collect();
+        if values.is_empty() { self.dns_domain().unwrap_or_default() } else { values.join(" › ") }
+    }
+
     /// The object that holds this one.
     #[must_use]
     pub fn parent(&self) -> Option<Self> {
@@ -233,6 +243,10 @@ fn split_unescaped<'a>(text: &'a str, separators: &[char]) -> Vec<&'a str> {
 
 /// Normalises a value: removes escapes and quotes, folds case, and leaves one space between words.
 fn normalize_value(value: &str) -> String {
+    unescape_value(value).to_lowercase().split_whitespace().collect::<Vec<_>>().join(" ")
+}
+
+fn unescape_value(value: &str) -> String {
     let mut bytes = Vec::with_capacity(value.len());
     let mut rest = value.as_bytes();
     while let Some((&byte, after)) = rest.split_first() {
@@ -255,8 +269,7 @@ fn normalize_value(value: &str) -> String {
             }
         }
     }
-    let text = String::from_utf8_lossy(&bytes).to_lowercase();
-    text.split_whitespace().collect::<Vec<_>>().join(" ")
+    String::from_utf8_lossy(&bytes).into_owned()
 }
 
 impl TryFrom<String> for DistinguishedName {

@@ -1,5 +1,6 @@
 //! Makes reports for the Admin site, the API and emails, and writes them as files.
 
+pub mod display_names;
 pub mod filters;
 pub(crate) mod name_holders;
 mod role_holders;
@@ -78,7 +79,9 @@ pub fn display_cell(cell: &ReportCell, texts: &Texts) -> String {
         ReportCell::Text(text) => text.clone(),
         ReportCell::Number(number) => number.to_string(),
         ReportCell::Time(at) => texts.format_time_without_zone(*at),
-        ReportCell::Labelled { label, .. } => texts.convert_times(label),
+        ReportCell::Labelled { label, .. } | ReportCell::User { name: label, .. } => {
+            texts.convert_times(label)
+        }
     }
 }
 

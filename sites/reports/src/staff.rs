@@ -2,11 +2,12 @@
 
 use crate::table::{ReportCell, ReportData};
 use crate::user_list::UserList;
+use passquorum_domain::directory::DistinguishedName;
 use passquorum_domain::types::ids::KeyedHash;
 
 pub struct RoleHolder {
     pub role: String,
-    pub group: String,
+    pub group: DistinguishedName,
     pub subject: KeyedHash,
     /// None if an issuer has claimed the group for them.
     pub name: Option<String>,
@@ -22,11 +23,14 @@ pub(crate) fn list_staff(users: &UserList<'_>, mut holders: Vec<RoleHolder>, tab
     table.extend_rows(holders, |RoleHolder { role, group, subject, name, is_disabled }| {
         let (user, status) = match name {
             Some(name) => (
-                ReportCell::text(users.config.general.personal_data.account_name(&name)),
+                ReportCell::User {
+                    subject,
+                    name: users.config.general.personal_data.account_name(&name).into(),
+                },
                 if is_disabled { "Disabled" } else { "Enabled" },
             ),
             None => (users.name_cell(subject), "Claimed at the last single sign-on"),
         };
-        vec![ReportCell::Text(role), user, ReportCell::Text(group), ReportCell::text(status)]
+        vec![ReportCell::Text(role), user, ReportCell::from_dn(&group), ReportCell::text(status)]
     });
 }

@@ -2,6 +2,8 @@
 
 use crate::calendar::Calendar;
 use passquorum_domain::config::ReportKind;
+use passquorum_domain::directory::DistinguishedName;
+use passquorum_domain::types::ids::KeyedHash;
 use passquorum_domain::types::time::Timestamp;
 use std::borrow::Cow;
 use std::ops::ControlFlow;
@@ -16,6 +18,11 @@ pub enum ReportCell {
         value: String,
         label: String,
     },
+    /// A user's logon name. A page adds their display name.
+    User {
+        subject: KeyedHash,
+        name: String,
+    },
 }
 
 impl ReportCell {
@@ -25,6 +32,10 @@ impl ReportCell {
 
     pub(crate) fn labelled(value: impl Into<String>, label: impl Into<String>) -> Self {
         Self::Labelled { value: value.into(), label: label.into() }
+    }
+
+    pub(crate) fn from_dn(dn: &DistinguishedName) -> Self {
+        Self::labelled(dn.as_str(), dn.display_path())
     }
 }
 
@@ -141,7 +152,9 @@ impl ReportData {
     #[must_use]
     pub fn format_cell<'c>(&self, cell: &'c ReportCell) -> Cow<'c, str> {
         match cell {
-            ReportCell::Text(value) | ReportCell::Labelled { value, .. } => value.into(),
+            ReportCell::Text(value)
+            | ReportCell::Labelled { value, .. }
+            | ReportCell::User { name: value, .. } => value.into(),
             ReportCell::Number(number) => number.to_string().into(),
             ReportCell::Time(at) => self.calendar.format_time(*at).into(),
         }

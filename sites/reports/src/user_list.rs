@@ -146,9 +146,10 @@ impl<'a> UserList<'a> {
             let keys =
                 |user: &KeyedHash| (self.sign_in_keys)(*user).into_iter().zip(std::iter::repeat(*user));
             let users = self.users_by_sign_in_key.get_or_init(|| self.users.keys().flat_map(keys).collect());
-            Some(ReportCell::Text(format!("{} (staff sign-in)", name(users.get(&subject)?)?)))
+            let user = users.get(&subject)?;
+            Some(ReportCell::User { subject: *user, name: format!("{} (staff sign-in)", name(user)?) })
         };
-        let cell = name(&subject).map(ReportCell::text).or_else(staff_name);
+        let cell = name(&subject).map(|name| ReportCell::User { subject, name }).or_else(staff_name);
         cell.unwrap_or_else(|| ReportCell::Text(format!("Unknown user {subject}")))
     }
 
@@ -159,7 +160,7 @@ impl<'a> UserList<'a> {
 
     pub(crate) fn ou_cell(&self, subject: KeyedHash) -> ReportCell {
         let ou = self.users.get(&subject).and_then(|(user, _)| user.unit.as_ref());
-        ReportCell::text(ou.map_or("", |ou| ou.as_str()))
+        ou.map_or_else(|| ReportCell::text(""), ReportCell::from_dn)
     }
 
     pub(crate) fn action_cell(&self, entry: &HistoryEntry) -> ReportCell {

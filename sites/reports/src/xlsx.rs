@@ -26,7 +26,9 @@ impl ReportData {
         for (row, cells) in (1..).zip(&self.rows) {
             for (column, cell) in (0..).zip(cells) {
                 match cell {
-                    ReportCell::Text(text) | ReportCell::Labelled { value: text, .. } => {
+                    ReportCell::Text(text)
+                    | ReportCell::Labelled { value: text, .. }
+                    | ReportCell::User { name: text, .. } => {
                         sheet.write_string(row, column, text.chars().take(MAX_CELL_LEN).collect::<String>())
                     }
                     ReportCell::Number(number) => sheet.write_number(row, column, *number as f64),

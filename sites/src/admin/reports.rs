@@ -14,15 +14,17 @@ use axum::response::{IntoResponse, Redirect, Response};
 use http::{StatusCode, header};
 use passquorum_domain::config::{PeriodDirection, RealmConfig, ReportKind};
 use passquorum_domain::policy::safeguards::Location;
+use passquorum_domain::types::ids::KeyedHash;
 use passquorum_domain::types::time::Span;
 use passquorum_reports::{ActionFilter, ReportCell, ReportData, ReportQuery, RowRange};
 use passquorum_sites_engine::daily_tasks;
 use passquorum_sites_engine::error::AppError;
 use passquorum_sites_engine::profiles::census::{self, CensusStatus};
 use passquorum_sites_engine::reports::filters::FilterError;
-use passquorum_sites_engine::reports::{self, FileFormat};
+use passquorum_sites_engine::reports::{self, FileFormat, display_names};
 use passquorum_sites_engine::visitor::FormData;
 use report_form::ReportForm;
+use std::collections::HashMap;
 use std::sync::Arc;
 
 pub(super) const PAGE_PATH: &str = "/admin/reports";
@@ -49,6 +51,7 @@ struct ReportPage {
     config: Arc<RealmConfig>,
     /// None if the form has a mistake.
     result: Option<(ReportQuery, ReportData)>,
+    display_names: HashMap<KeyedHash, String>,
     error: Option<FilterError>,
 }
 
@@ -83,9 +86,14 @@ impl ReportPage {
         self.error.as_ref().is_some_and(|error| error.field == field)
     }
 
+    fn display_name(&self, cell: &ReportCell) -> Option<&String> {
+        let ReportCell::User { subject, .. } = cell else { return None };
+        self.display_names.get(subject)
+    }
+
     fn cell_class(cell: &ReportCell) -> &'static str {
         match cell {
-            ReportCell::Text(_) | ReportCell::Labelled { .. } => "text",
+            ReportCell::Text(_) | ReportCell::Labelled { .. } | ReportCell::User { .. } => "text",
             ReportCell::Number(_) => "count",
             ReportCell::Time(_) => "when",
         }
@@ -147,6 +155,7 @@ pub(super) async fn show_report(
         menu_path: PAGE_PATH,
         notice,
         form,
+        display_names: display_names::find(&context.app.ports, &config, &table).await,
         config,
         result: Some((query, table)),
         error: None,
@@ -251,7 +260,15 @@ fn render_filter_error(
 ) -> Result<Response, PageError> {
     let page = context.page_layout(form.kind.title())?;
     let notice = PageNotice::Error(error.message.clone());
-    let page =
-        ReportPage { page, menu_path: PAGE_PATH, notice, form, config, result: None, error: Some(error) };
+    let page = ReportPage {
+        page,
+        menu_path: PAGE_PATH,
+        notice,
+        form,
+        config,
+        result: None,
+        display_names: HashMap::new(),
+        error: Some(error),
+    };
     render_with_status(StatusCode::UNPROCESSABLE_ENTITY, &page)
 }

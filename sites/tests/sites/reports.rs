@@ -113,11 +113,14 @@ pub(crate) fn reset_at(world: &World, at: Timestamp, note: &str) -> HistoryEntry
     }
 }
 
-/// The cells of a report's rows.
+/// The cells of a report's rows, without display names.
 pub(crate) fn rows(page: &Page) -> Vec<Vec<String>> {
     assert_eq!(page.status, StatusCode::OK, "{}", page.html);
-    let cell = |rest: &str| rest.split_once('>').unwrap().1.split("</td>").next().unwrap().to_owned();
-    let cells = |row: &str| row.replace("<wbr>", "").split("<td").skip(1).map(cell).collect::<Vec<_>>();
+    let cell = |rest: &str| {
+        let content = rest.split_once('>').unwrap().1.split("</td>").next().unwrap();
+        content.rsplit("</bdi> ").next().unwrap().to_owned()
+    };
+    let cells = |row: &str| row.split("<td").skip(1).map(cell).collect::<Vec<_>>();
     page.html.split("<tr>").map(cells).filter(|cells| !cells.is_empty()).collect()
 }
 
@@ -140,7 +143,7 @@ async fn each_report_names_the_users_that_it_is_about() {
     assert_eq!(report("policies").await, [["Everyone", "3", "2", "0", "1"]]);
     assert_eq!(
         report("must-register").await,
-        [["EXAMPLE\\root", "Everyone", "Must register", "OU=Users,DC=example,DC=com", "", ""]]
+        [["EXAMPLE\\root", "Everyone", "Must register", "Users", "", ""]]
     );
     assert_eq!(report("served-users").await[3][..3], ["EXAMPLE\\olga", "", "No policy serves the user"]);
     let registered: Vec<_> = report("registrations").await.into_iter().map(|row| row[1].clone()).collect();
@@ -318,4 +321,21 @@ async fn a_date_that_is_given_alone_has_thirty_days_beside_it() {
         let page = root.get(&format!("{SHOW}?report={query}")).await;
         assert!(page.html.contains(period), "{query}: {}", page.html);
     }
+}
+
+#[tokio::test]
+async fn a_page_shows_display_names_and_paths_as_the_realm_allows_and_a_file_does_not() {
+    let world = busy_day().await;
+    let name =
+        format!("<bdi class=\"person\">{}</bdi> EXAMPLE", world.directory.user("bob").record.display_name);
+    let mut root = administrator(&world).await;
+    let file = root.submit(SHOW, &[("report", "served-users"), ("as", "csv")]).await.html;
+    assert!(file.contains(r#""EXAMPLE\bob","Everyone","Registered","OU=North,OU=Sales,DC=example,DC=com""#));
+    for (setting, account) in [(PersonalData::Shown, "bob"), (PersonalData::DisplayName, "b**")] {
+        configure(&world, |general| general.personal_data = setting);
+        let html = root.get(&format!("{SHOW}?report=served-users")).await.html;
+        assert!(html.contains(&format!("{name}\\{account}<")) && html.contains(">Sales › North<"), "{html}");
+    }
+    configure(&world, |general| general.personal_data = PersonalData::Hidden);
+    assert!(!root.get(&format!("{SHOW}?report=served-users")).await.html.contains("class=\"person"));
 }

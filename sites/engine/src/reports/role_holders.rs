@@ -17,7 +17,7 @@ pub(super) async fn list(
     for (role, scope) in config.role_assignments() {
         let holder = |subject, name, is_disabled| RoleHolder {
             role: role.clone(),
-            group: scope.group.to_string(),
+            group: scope.group.clone(),
             subject,
             name,
             is_disabled,

@@ -1,0 +1,44 @@
+//! The display names of the users on a report's page. They come from the node's listings, so the history stores none.
+
+use crate::ports::Ports;
+use crate::users;
+use crate::users::listing::{self, Freshness};
+use passquorum_domain::config::{PersonalData, RealmConfig};
+use passquorum_domain::types::ids::KeyedHash;
+use passquorum_domain::types::time::Span;
+use passquorum_reports::{ReportCell, ReportData};
+use std::collections::{HashMap, HashSet};
+use std::time::Duration;
+use tokio::time::{Instant, timeout_at};
+
+const FRESHNESS: Freshness = Freshness::YoungerThan(Span::days(1));
+/// After this the page has the names of an older listing, or only logon names.
+const LIST_TIMEOUT: Duration = Duration::from_secs(2);
+
+/// Only users whom the report names already, so an erased one gets no name.
+pub async fn find(ports: &Ports, config: &RealmConfig, table: &ReportData) -> HashMap<KeyedHash, String> {
+    let subject_of = |cell: &ReportCell| match cell {
+        ReportCell::User { subject, .. } => Some(*subject),
+        _ => None,
+    };
+    let wanted: HashSet<_> = table.rows.iter().flatten().filter_map(subject_of).collect();
+    let mut names = HashMap::new();
+    if wanted.is_empty() || config.general.personal_data == PersonalData::Hidden {
+        return names;
+    }
+    let deadline = Instant::now() + LIST_TIMEOUT;
+    for connection in config.user_connections() {
+        let fresh =
+            timeout_at(deadline, listing::get_configured(ports, config, connection.id, FRESHNESS)).await;
+        let Some(listing) = fresh.ok().and_then(Result::ok).or_else(|| listing::last(ports, connection))
+        else {
+            continue;
+        };
+        names.extend(listing.accounts.iter().filter_map(|account| {
+            let name = account.values.get("displayName")?;
+            let subject = users::subject(ports, &listing.user(account)).ok()?;
+            wanted.contains(&subject).then(|| (subject, name.to_owned()))
+        }));
+    }
+    names
+}
