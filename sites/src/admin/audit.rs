@@ -28,7 +28,9 @@ use passquorum_domain::webhook::EventGroup;
 use passquorum_reports::ActionFilter;
 use passquorum_sites_engine::audit::audit_text;
 use passquorum_sites_engine::configuration::notices;
-use passquorum_sites_engine::helpdesk::history::{EventDescription, OperatorNames, describe_entry};
+use passquorum_sites_engine::helpdesk::history::{
+    EventDescription, OperatorNames, describe_entry, remove_repeated_proofs,
+};
 use passquorum_sites_engine::reports::filters;
 use records::{AuditRecords, FoundRecord, MAX_ROWS};
 
@@ -161,6 +163,9 @@ async fn render_page(
         records::find(ports, &state, &filter).await;
     let next_seq = records.get(MAX_ROWS).map(|(entry, _)| entry.seq);
     records.truncate(MAX_ROWS);
+    if !filter.has("each") {
+        remove_repeated_proofs(&mut records);
+    }
     let (mut recent, mut stored) = (Vec::new(), Vec::new());
     for (entry, flat) in &records {
         if flat.is_some() {

@@ -62,6 +62,21 @@ impl RecordDeduplicator {
     }
 }
 
+/// The use of a method names it, so the successful attempt that follows needs no row, unless it names an operator.
+pub fn remove_repeated_proofs<T>(events: &mut Vec<(HistoryEntry, T)>) {
+    let after_use: BTreeSet<_> = events
+        .iter()
+        .filter(|(entry, _)| entry.event == "method.use")
+        .map(|(entry, _)| (entry.seq + 1, entry.subject))
+        .collect();
+    events.retain(|(entry, _)| {
+        let is_success = entry.event == "attempt.check" && entry.outcome == EventOutcome::Success;
+        !is_success
+            || !after_use.contains(&(entry.seq, entry.subject))
+            || matches!(entry.actor, Actor::Helpdesk(_))
+    });
+}
+
 /// The history of one user, latest first.
 pub struct UserHistory {
     pub rows: Vec<(Timestamp, EventDescription)>,
@@ -108,16 +123,7 @@ pub async fn load_for_user(ports: &Ports, user: HistorySubject<'_>, limit: usize
     }
     let has_earlier = events.len() > limit && limit < MAX_HISTORY_ROWS;
     events.truncate(limit);
-    // The use of a method names it, so the successful attempt that follows needs no row, unless it names an operator.
-    let after_use: BTreeSet<_> = events
-        .iter()
-        .filter(|(entry, _)| entry.event == "method.use")
-        .map(|(entry, _)| entry.seq + 1)
-        .collect();
-    events.retain(|(entry, _)| {
-        let is_success = entry.event == "attempt.check" && entry.outcome == EventOutcome::Success;
-        !is_success || !after_use.contains(&entry.seq) || matches!(entry.actor, Actor::Helpdesk(_))
-    });
+    remove_repeated_proofs(&mut events);
     let entries: Vec<&HistoryEntry> = events.iter().map(|(entry, _)| entry).collect();
     let mut names = OperatorNames::resolve(ports, &state, &entries, ports.personal_data()).await;
     // The heading of the page shows this name in any case.

@@ -167,6 +167,8 @@ async fn a_verification_is_one_event_that_names_its_method() {
     let mut helpdesk = hilda(&world).await;
     let unnamed = |page: &Page| page.html.matches(">Identity verified<").count();
     let before = unnamed(&find(&mut helpdesk, "alice").await);
+    let mut root = administrator(&world).await;
+    let before_in_audit = unnamed(&root.get("/admin/audit").await);
 
     let mut browser = Browser::new(world.node("n1"));
     start(&mut browser, "forgot-password", "alice").await;
@@ -174,6 +176,8 @@ async fn a_verification_is_one_event_that_names_its_method() {
     let page = find(&mut helpdesk, "alice").await;
     assert!(page.html.contains("Identity verified (Authenticator app)"), "{}", page.html);
     assert_eq!(unnamed(&page), before);
+    assert_eq!(unnamed(&root.get("/admin/audit").await), before_in_audit);
+    assert_eq!(unnamed(&root.get("/admin/audit?each=on").await), before_in_audit + 1);
 }
 
 #[tokio::test]
