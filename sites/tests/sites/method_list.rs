@@ -19,6 +19,7 @@ mod rehearsal;
 mod reviews;
 mod round_trips;
 mod safeguards;
+mod unlocks;
 mod verdicts;
 
 use crate::browser::{Browser, Page, STEP, start};

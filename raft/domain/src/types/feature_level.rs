@@ -35,7 +35,7 @@ impl FeatureLevel {
     /// The level of release 0e2f6011. Adds the basis of grants, and suspended methods.
     pub const TENTH: Self = Self(10);
     /// Adds the time at which a rollback was accepted, the voters' check for a newer copy, the roots of tokens, and the dates of
-    /// sponsors' passwords.
+    /// sponsors' passwords. An unlock or a reset clears the counter of wrong passwords.
     pub const ELEVENTH: Self = Self(11);
 
     /// The highest level that this program supports.

@@ -8,6 +8,7 @@ use crate::state::audit::{Actor, AuditEvent};
 use crate::state::command::Action;
 use crate::state::outcome::{CommandEffect, CommandOutcome, Rejection};
 use crate::state::ticket::{Ticket, TicketKind, TicketResult, TicketState};
+use crate::types::feature_level::FeatureLevel;
 use crate::types::ids::{KeyedHash, NodeId, TicketId};
 use crate::types::time::Span;
 use uuid::Uuid;
@@ -72,6 +73,14 @@ impl ApplyContext<'_> {
         }
         let closed = Ticket { state: TicketState::Closed { result: result.clone(), at }, ..ticket.clone() };
         let subject = closed.subject;
+        // The password's counter mirrors the domain's. The counters that other methods share must stay, or each unlock would
+        // give a guesser new attempts.
+        if matches!(closed.kind, TicketKind::Unlock | TicketKind::Reset)
+            && result == TicketResult::Done
+            && self.state.level >= FeatureLevel::ELEVENTH
+        {
+            self.state.edit().counters().remove(&AttemptTarget::Password(subject));
+        }
         self.state.edit().tickets().insert(id, closed);
         self.audit(AuditEvent::TicketClosed(id, result), Some(subject));
         Ok(CommandEffect::Done)

@@ -1,0 +1,134 @@
+//! What the end of the domain's lock does to the realm's own counts of attempts.
+
+use super::lost_factors::assign_passcode;
+use super::*;
+use crate::helpdesk_tasks::by_method::subject;
+use passquorum_domain::authentication::lockout::AttemptTarget;
+use passquorum_domain::config::attempts::AttemptSettings;
+use passquorum_domain::policy::helpdesk::{HelpdeskTask, HelpdeskWorkflow, TaskOrder};
+
+const WORKFLOW: WorkflowId = WorkflowId(Uuid::from_u128(500));
+
+#[derive(Debug, Clone, Copy)]
+enum Task {
+    Unlock,
+    Reset,
+    Passcode,
+    OperatorUnlock,
+    OperatorReset,
+    OperatorWorkflow,
+}
+
+impl Task {
+    const ALL: [Self; 6] = [
+        Self::Unlock,
+        Self::Reset,
+        Self::Passcode,
+        Self::OperatorUnlock,
+        Self::OperatorReset,
+        Self::OperatorWorkflow,
+    ];
+
+    async fn run(self, world: &World, app_code: &str) {
+        let mut browser = Browser::new(world.node("n1"));
+        let help = async |path, fields: &[(&str, &str)]| {
+            act(&mut hilda(world).await, path, &named(world, "alice", "1"), fields).await
+        };
+        match self {
+            Self::Unlock => {
+                start(&mut browser, "unlock-account", "alice").await;
+                by(&mut browser, APP, &[("code", app_code)]).await;
+                browser.post(STEP, &[]).await
+            }
+            Self::Reset => {
+                start(&mut browser, "forgot-password", "alice").await;
+                by(&mut browser, APP, &[("code", app_code)]).await;
+                choose(&mut browser, "Tide lamp cork 7").await
+            }
+            Self::Passcode => {
+                let passcode = assign_passcode(world).await;
+                start(&mut browser, "use-passcode", "alice").await;
+                browser.post(STEP, &[("passcode", &passcode)]).await;
+                browser.post(STEP, &[]).await;
+                choose(&mut browser, "Tide lamp cork 7").await
+            }
+            Self::OperatorUnlock => help("/helpdesk/unlock-account", &[]).await,
+            Self::OperatorReset => help("/helpdesk/reset", &[("how", "made")]).await,
+            Self::OperatorWorkflow => {
+                help("/helpdesk/workflow/run", &[("workflow", &WORKFLOW.0.to_string())]).await
+            }
+        };
+    }
+}
+
+/// Alice has mistyped a code, and has tried her password while the domain had locked her. Returns a right code of her app.
+async fn block_password(world: &World) -> String {
+    let mut general = config(world).general;
+    general.attempts = AttemptSettings::RECOMMENDED;
+    world.consensus.configure(ConfigChange::SetGeneral(general));
+    edit_policy(world, |policy| {
+        policy.helpdesk.verification = None;
+        policy.helpdesk.workflows = vec![HelpdeskWorkflow {
+            id: WORKFLOW,
+            name: "Back to work".into(),
+            names: [].into(),
+            description: String::new(),
+            descriptions: [].into(),
+            enabled: true,
+            tasks: TaskOrder::try_from(vec![HelpdeskTask::UnlockAccount]).unwrap(),
+            first: None,
+        }];
+    });
+    let key = add_app(world, &mut alice(world).await, 0).await;
+    by(&mut forgot(world, "alice").await.0, APP, &[("code", "000000")]).await;
+    world.directory.edit("alice", |user| user.record.status.locked = true);
+    for _ in 0..3 {
+        assert!(sends_password_to_domain(world).await);
+    }
+    assert!(!sends_password_to_domain(world).await);
+    code(world, &key, 1)
+}
+
+async fn sends_password_to_domain(world: &World) -> bool {
+    let before = world.directory.passwords_tried();
+    let mut browser = Browser::new(world.node("n1"));
+    start(&mut browser, "register", "alice").await;
+    browser.post(STEP, &[("password", &world.directory.user("alice").password)]).await;
+    world.directory.passwords_tried() > before
+}
+
+#[tokio::test]
+async fn every_unlock_and_reset_ends_the_block_of_the_password_and_gives_no_new_guesses_at_other_methods() {
+    for task in Task::ALL {
+        let world = world(PolicyPreset::Standard);
+        let app_code = block_password(&world).await;
+        let shared = AttemptTarget::UnknownBrowsers(subject(&world, "alice"));
+        let failures = || world.consensus.state().counter(shared).map(|counter| counter.failures);
+        assert_eq!(failures(), Some(4));
+        task.run(&world, &app_code).await;
+        assert_eq!(failures(), Some(4), "{task:?}");
+        assert!(sends_password_to_domain(&world).await, "{task:?}");
+    }
+}
+
+#[tokio::test]
+async fn a_refused_unlock_leaves_the_password_blocked() {
+    let world = world(PolicyPreset::Standard);
+    let app_code = block_password(&world).await;
+    world.directory.edit("alice", |user| user.is_read_only = true);
+    Task::OperatorUnlock.run(&world, &app_code).await;
+    assert!(!sends_password_to_domain(&world).await);
+}
+
+#[tokio::test]
+async fn below_level_11_an_unlock_changes_no_counter() {
+    let world = World::new();
+    world.raise_to(FeatureLevel::TENTH);
+    let standard = super::world(PolicyPreset::Standard);
+    world.consensus.configure(ConfigChange::SetGeneral(config(&standard).general));
+    edit_policy(&world, |own| *own = policy(&standard));
+    let app_code = block_password(&world).await;
+    Task::OperatorUnlock.run(&world, &app_code).await;
+    assert!(!world.directory.user("alice").record.status.locked);
+    assert!(!sends_password_to_domain(&world).await);
+}
