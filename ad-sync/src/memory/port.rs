@@ -333,7 +333,11 @@ impl<H: DomainHost> Directory for MemoryDirectory<H> {
 
     async fn password_ages(&self, _: &UserRef) -> Result<DomainPasswordAges, DirectoryError> {
         self.read("read password rules", ReadKind::Plain, move |domain, _| {
-            Ok(DomainPasswordAges { min_age: domain.min_password_age, ..DomainPasswordAges::default() })
+            Ok(DomainPasswordAges {
+                min_age: domain.min_password_age,
+                max_age: None,
+                resets_obey_history: true,
+            })
         })
         .await
     }

@@ -47,7 +47,7 @@ async fn the_demonstration_directory_conforms() {
     assert!(demo::seed(&path, &seed()).unwrap());
     let directory = DemoDirectory::open(path, CONNECTION);
     let skipped = conformance::verify(&directory, &fixture(&LAYOUT)).await.unwrap();
-    assert_eq!(skipped, ["history of resets", "minimum age"]);
+    assert_eq!(skipped, ["minimum age"]);
 }
 
 #[tokio::test]

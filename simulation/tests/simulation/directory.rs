@@ -118,7 +118,7 @@ async fn the_simulated_directory_conforms() {
     let (controller, _) = controller(FaultRates::NONE);
     let directory = MemoryDirectory(controller.seen_by(NODE, CONNECTION));
     let skipped = conformance::verify(&directory, &fixture).await.unwrap();
-    assert_eq!(skipped, ["history of resets", "minimum age"]);
+    assert_eq!(skipped, ["minimum age"]);
     let apply = async |event: DirectoryEvent| controller.with(|domain| domain.apply(&event));
     conformance::events::verify(&directory, "alice", apply).await.unwrap();
 }

@@ -30,7 +30,6 @@ pub mod operator;
 pub mod outcome;
 pub mod own_actions;
 pub mod passcode;
-pub mod password_rules;
 mod person_json;
 pub mod person_status;
 pub mod prepared_task;

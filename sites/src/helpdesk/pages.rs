@@ -25,14 +25,14 @@ use passquorum_sites_engine::helpdesk::outcome::TaskReport;
 use passquorum_sites_engine::helpdesk::person_status::{MethodOption, PersonStatus};
 use passquorum_sites_engine::helpdesk::workflow::{self, WorkflowOffer};
 use passquorum_sites_engine::helpdesk::{
-    intake_form, manual_verification, passcode, password_rules, person_status, prepared_task,
-    question_verification, reset, user_path,
+    intake_form, manual_verification, passcode, person_status, prepared_task, question_verification, reset,
+    user_path,
 };
 use passquorum_sites_engine::locale::{Message, MessageKey, text};
 use passquorum_sites_engine::methods::calls::NUMBER_FIELD;
 use passquorum_sites_engine::users::contact;
 use passquorum_sites_engine::visitor::FormData;
-use passquorum_sites_engine::visitor::step_form::StepForm;
+use passquorum_sites_engine::visitor::step_form::{RuleText, StepForm};
 use std::sync::Arc;
 
 pub(super) const HOME_PATH: &str = "/helpdesk/";
@@ -47,7 +47,7 @@ struct HelpdeskUserPage {
     url: Option<String>,
     /// How to call the user back.
     contact: Vec<Message>,
-    password_rules: Option<Vec<String>>,
+    password_rules: Vec<RuleText>,
     history: UserHistory,
     /// The workflows that the operator may run for the user.
     workflows: Vec<WorkflowOffer>,
@@ -388,7 +388,7 @@ pub(super) async fn render_user_page_with(
     let threshold = Some(user.policy.lockout.threshold);
     let subject = HistorySubject { subject: user.subject, logon_name: &user.name, threshold };
     let history = history::load_for_user(&context.app.ports, subject, max_events).await;
-    let password_rules = password_rules::describe(context, &user).await;
+    let password_rules = user.change_rule_texts(context).await;
     let contact = match user.caller {
         CallerStatus::Verified(_) => Vec::new(),
         _ => contact::describe(&context.app.ports, &user.record.user).await,

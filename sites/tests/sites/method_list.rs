@@ -18,6 +18,7 @@ mod migration;
 mod rehearsal;
 mod reviews;
 mod round_trips;
+mod rule_lists;
 mod safeguards;
 mod unlocks;
 mod verdicts;

@@ -198,6 +198,7 @@ fn is_stricter(one: &PasswordRequirement, other: &PasswordRequirement) -> bool {
         (PasswordRequirement::MinLength(one), PasswordRequirement::MinLength(other)) => one > other,
         (PasswordRequirement::MaxLength(one), PasswordRequirement::MaxLength(other)) => one < other,
         (PasswordRequirement::Kinds(one), PasswordRequirement::Kinds(other)) => one > other,
+        (PasswordRequirement::NotUsedBefore(one), PasswordRequirement::NotUsedBefore(other)) => one > other,
         _ => false,
     }
 }

@@ -15,8 +15,10 @@ use passquorum_domain::config::PersonalData;
 use passquorum_domain::directory::RulesSource;
 use passquorum_domain::policy::password_policy::PasswordPolicy;
 use passquorum_domain::policy::password_rules::{PasswordRule, legacy_page_rules};
+use passquorum_domain::policy::workflow::Activity;
 use passquorum_domain::ports::{DirectoryErrorKind, PasswordRuleError};
 use passquorum_domain::types::error_code::ErrorCode;
+use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_rules::requirement::PasswordRequirement;
 use passquorum_rules::rule::{DictionaryRule, Rule};
 
@@ -100,12 +102,23 @@ pub(super) async fn show_detailed(
         .map(|account| account.system.label.clone())
         .collect();
     let is_unreadable = rules.domain_rules().is_some_and(|domain| domain.source == RulesSource::Unreadable);
-    let has_further = rules.domain_rules().is_some_and(|domain| !domain.further.is_empty());
-    if !has_password_policies(context) && systems.is_empty() && !is_unreadable && !has_further {
+    let ports = &context.app.ports;
+    let mut task_rules = rules.for_audience(audience(ask_current));
+    let is_temporary =
+        matches!(context.activity(), Some(Activity::ResetPassword(reset)) if reset.must_change);
+    // A node of feature level 6 can draw only the basic rules.
+    if !is_temporary && ports.has_level(FeatureLevel::SEVENTH) {
+        task_rules = task_rules.with_history_and_age(ports).await;
+    }
+    if !has_password_policies(context)
+        && systems.is_empty()
+        && !is_unreadable
+        && !task_rules.has_further_rules()
+    {
         return Ok(None);
     }
     let texts = context.texts();
-    let mut lines = rules.rule_texts(audience(ask_current), shows_names(context), &texts);
+    let mut lines = task_rules.lines(shows_names(context), &texts);
     let has_more = rules.domain_rules().is_none() || is_unreadable;
     lines.extend(has_more.then(|| RuleText { text: texts.text("rule-more"), check: None }));
     let mut form = form_with_rules(ask_current, lines, &texts);

@@ -7,7 +7,7 @@ use super::caller::{CallerStatus, OperatorCallerPair};
 use super::objection::ObjectionStatus;
 use super::operator::OperatorContext;
 use crate::audit::note::with_ticket;
-use crate::connected_systems::SystemAccount;
+use crate::connected_systems::{self, SystemAccount};
 use crate::notify;
 use crate::passwords::age::PasswordDates;
 use crate::profiles::disputed_profile::DisputedProfile;
@@ -38,6 +38,10 @@ use passquorum_domain::types::ids::{KeyedHash, WorkflowId};
 use passquorum_domain::types::time::Timestamp;
 use serde::Serialize;
 use std::sync::Arc;
+use std::time::Duration;
+
+/// A connected system that is down must not hold up the user's page.
+const SYSTEMS_TIMEOUT: Duration = Duration::from_secs(1);
 
 pub struct PersonStatus {
     pub config: Arc<RealmConfig>,
@@ -396,8 +400,23 @@ impl PersonStatus {
     pub fn rule_texts(&self, texts: &Texts) -> Vec<RuleText> {
         self.rules
             .as_ref()
-            .map(|rules| rules.rule_texts(RulesAudience::Operator, true, texts))
+            .map(|rules| rules.for_audience(RulesAudience::Operator).lines(true, texts))
             .unwrap_or_default()
+    }
+
+    /// The list that the user reads at a change, for the operator to read out. Empty if the operator may not set a password.
+    pub async fn change_rule_texts(&self, context: &OperatorContext) -> Vec<RuleText> {
+        let Some(rules) = &self.rules else { return Vec::new() };
+        let ports = &context.app.ports;
+        let mut rules = rules.for_audience(RulesAudience::ChangingUser).with_history_and_age(ports).await;
+        // The rules for a temporary password leave out the connected systems.
+        if self.system_accounts.is_empty() {
+            let lookup =
+                connected_systems::find_accounts(ports, &self.config, &self.policy, &self.record.user);
+            let accounts = tokio::time::timeout(SYSTEMS_TIMEOUT, Box::pin(lookup)).await.unwrap_or_default();
+            rules.tighten(accounts.iter().filter_map(SystemAccount::rules));
+        }
+        rules.lines(false, &context.texts)
     }
 
     /// The names of [`Self::methods_off`].

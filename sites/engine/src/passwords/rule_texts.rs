@@ -1,12 +1,15 @@
 //! The rules for a new password in words: the lines of a page, and the messages about a refused password.
 
 use super::UserRules;
-use crate::locale::{Message, MessageKey, Texts};
+use crate::locale::{Message, MessageKey, Texts, text};
+use crate::ports::Ports;
 use crate::visitor::step_form::RuleText;
 use passquorum_domain::directory::DomainPasswordRules;
 use passquorum_domain::policy::password_policy::{EffectiveRequirement, PasswordPolicy, PolicyRule};
 use passquorum_domain::types::language::Language;
+use passquorum_domain::types::time::Span;
 use passquorum_rules::requirement::{CharacterKind, PasswordRequirement};
+use passquorum_rules::rule::{HistoryRule, Rule};
 
 /// Who reads the rules.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -18,27 +21,73 @@ pub enum RulesAudience {
     Operator,
 }
 
+/// The rules for one task: the directory does not hold every task to its history and its minimum age.
+pub struct TaskRules<'r> {
+    rules: &'r UserRules,
+    audience: RulesAudience,
+    domain: Option<DomainPasswordRules>,
+    min_age: Option<Span>,
+}
+
 impl UserRules {
+    /// The rules that hold for every task, and so for a temporary password.
+    #[must_use]
+    pub fn for_audience(&self, audience: RulesAudience) -> TaskRules<'_> {
+        TaskRules { rules: self, audience, domain: self.domain_rules().cloned(), min_age: None }
+    }
+}
+
+impl TaskRules<'_> {
+    /// Adds what the directory demands of a password that is not temporary. If its ages cannot be read, the page does without them.
+    pub async fn with_history_and_age(mut self, ports: &Ports) -> Self {
+        let Some(((record, _), domain)) = self.rules.account.as_ref().zip(self.domain.as_mut()) else {
+            return self;
+        };
+        let read =
+            async { ports.directories.open(record.user.connection).await?.password_ages(&record.user).await };
+        let ages = read.await.unwrap_or_default();
+        let is_change = self.audience == RulesAudience::ChangingUser;
+        let is_young =
+            record.password_set.zip(ages.min_age).is_some_and(|(set_at, age)| ports.now() < set_at.plus(age));
+        if domain.history > 0 && (is_change || (ages.resets_obey_history && !is_young)) {
+            domain.further.push(Rule::History(HistoryRule { remembered: domain.history }));
+        }
+        self.min_age = ages.min_age.filter(|_| is_change && !record.status.must_change_password);
+        self
+    }
+
+    /// Adds the rules of other directories that get the same password.
+    pub(crate) fn tighten<'d>(&mut self, others: impl Iterator<Item = &'d DomainPasswordRules>) {
+        if let Some(domain) = &mut self.domain {
+            others.for_each(|other| domain.tighten(other));
+        }
+    }
+
+    /// Whether the directory demands more than a length and complexity.
+    pub(crate) fn has_further_rules(&self) -> bool {
+        self.min_age.is_some() || self.domain.as_ref().is_some_and(|domain| !domain.further.is_empty())
+    }
+
     /// The lines of a page. With `shows_names` the browser gets the user's names, to check at once whether a password
     /// contains one.
     #[must_use]
-    pub fn rule_texts(&self, audience: RulesAudience, shows_names: bool, texts: &Texts) -> Vec<RuleText> {
-        let owner = self.account.as_ref().filter(|_| shows_names).map(|_| &self.owner);
-        render_rules(
-            &self.enforced,
-            self.strictest_requirements(),
+    pub fn lines(&self, shows_names: bool, texts: &Texts) -> Vec<RuleText> {
+        let UserRules { enforced, account, owner, .. } = self.rules;
+        let owner = account.as_ref().filter(|_| shows_names).map(|_| owner);
+        let requirements = enforced.effective_requirements(self.domain.as_ref());
+        let mut lines = render_rules(
+            enforced,
+            requirements.into_iter().filter(|effective| effective.is_strictest),
             |requirement| requirement.to_standalone(owner),
-            audience,
+            self.audience,
             texts,
-        )
-    }
-
-    /// The lines for a change by the user, with `domain` in place of the directory's rules.
-    pub(crate) fn change_texts(&self, domain: &DomainPasswordRules, texts: &Texts) -> Vec<String> {
-        let requirements = self.enforced.effective_requirements(Some(domain));
-        let strictest = requirements.into_iter().filter(|effective| effective.is_strictest);
-        let lines = render_rules(&self.enforced, strictest, |_| None, RulesAudience::ChangingUser, texts);
-        lines.into_iter().map(|line| line.text).collect()
+        );
+        let hides_rules = enforced.message.as_ref().is_some_and(|message| message.hides_rules);
+        lines.extend(self.min_age.filter(|_| !hides_rules).map(|age| RuleText {
+            text: texts.format(&MessageKey("rule-interval").with("span", text::describe_span(age))),
+            check: None,
+        }));
+        lines
     }
 }
 

@@ -47,10 +47,7 @@ async fn the_fake_directory_conforms() {
     directory.create_group(LAYOUT.admins);
     directory.domain().objects.nest(&fixture.inner_group, &fixture.outer_group);
 
-    assert_eq!(
-        conformance::verify(&directory, &fixture).await.unwrap(),
-        ["history of resets", "minimum age"]
-    );
+    assert_eq!(conformance::verify(&directory, &fixture).await.unwrap(), ["minimum age"]);
     let apply = async |event: DirectoryEvent| directory.domain().apply(&event);
     conformance::events::verify(&directory, "alice", apply).await.unwrap();
 }
