@@ -45,7 +45,7 @@ macro_rules! static_file {
     };
 }
 
-static STATIC_FILES: [StaticFile; 20] = [
+static STATIC_FILES: [StaticFile; 21] = [
     static_file!("passquorum.css", CSS_MIME),
     static_file!("passquorum.js", JS_MIME),
     static_file!("rules.js", JS_MIME),
@@ -63,6 +63,7 @@ static STATIC_FILES: [StaticFile; 20] = [
     static_file!("lists.js", JS_MIME),
     static_file!("lookup.js", JS_MIME),
     static_file!("designer.js", JS_MIME),
+    static_file!("helpdesk.css", CSS_MIME),
     static_file!("reports.css", CSS_MIME),
     static_file!("tour.css", CSS_MIME),
     static_file!("logo.svg", "image/svg+xml"),

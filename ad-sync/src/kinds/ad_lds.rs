@@ -56,9 +56,14 @@ impl LdapDialect for AdLds {
 
     fn state_attributes(&self, part: StatePart) -> &'static [&'static str] {
         match part {
-            StatePart::Status => {
-                &[DISABLED_ATTR, LOCKED_ATTR, PASSWORD_EXPIRED_ATTR, "accountExpires", "pwdLastSet"]
-            }
+            StatePart::Status => &[
+                DISABLED_ATTR,
+                LOCKED_ATTR,
+                PASSWORD_EXPIRED_ATTR,
+                "accountExpires",
+                "pwdLastSet",
+                "lockoutTime",
+            ],
             StatePart::Expiry => &[DISABLED_ATTR, NEVER_EXPIRES_ATTR, "accountExpires", "pwdLastSet"],
         }
     }
@@ -82,6 +87,10 @@ impl LdapDialect for AdLds {
             let password_set = user.number("pwdLastSet").and_then(time::from_file_time);
             states.push(AccountState {
                 status,
+                locked_at: user
+                    .number("lockoutTime")
+                    .and_then(time::from_file_time)
+                    .filter(|_| status.locked),
                 password_set,
                 password_expires: None,
                 obstacles: AccountObstacles::default(),

@@ -191,6 +191,7 @@ impl StandardServer for Ds389 {
         };
         AccountState {
             status,
+            locked_at: None,
             password_set: time_of("pwdUpdateTime"),
             password_expires,
             obstacles: AccountObstacles::default(),

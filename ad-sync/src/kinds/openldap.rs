@@ -199,6 +199,7 @@ impl StandardServer for OpenLdap {
         };
         AccountState {
             status,
+            locked_at: time_of(LOCKED_TIME_ATTR).filter(|_| status.locked && !has_ended),
             password_set,
             password_expires,
             obstacles: AccountObstacles { refuses_reset: disabled, ..AccountObstacles::default() },

@@ -80,6 +80,11 @@ impl LdapsDirectory {
                     if replicas.is_empty() { dc == user.dc } else { others.iter().all(Option::is_some) };
                 return Ok(LogonState {
                     status,
+                    locked_at: others
+                        .iter()
+                        .flatten()
+                        .map(|other| other.locked_at)
+                        .fold(first.locked_at, Ord::max),
                     is_complete: have_all_answered && is_replicated,
                     enforces_change,
                     obstacles: first.obstacles,
@@ -116,12 +121,16 @@ impl LdapsDirectory {
         let is_unlock_alone = expected.unlocked && !expected.new_password;
         for (replica, other) in replicas.iter().zip(others) {
             match other {
-                Some(other) => state.status.locked |= other.status.locked,
+                Some(other) => {
+                    state.status.locked |= other.status.locked;
+                    state.locked_at = state.locked_at.max(other.locked_at);
+                }
                 None => is_complete &= !(is_unlock_alone && replica.has_served()),
             }
         }
         Ok(LogonState {
             status: state.status,
+            locked_at: state.locked_at,
             is_complete,
             enforces_change: Some(state.can_require_change),
             obstacles: state.obstacles,

@@ -284,8 +284,10 @@ impl<H: DomainHost> Directory for MemoryDirectory<H> {
         let guid = user.guid;
         self.read("read user", ReadKind::Plain, move |domain, now| {
             let user = domain.user(guid)?;
+            let status = user.to_record(&domain.policy, now).status;
             let mut state = LogonState {
-                status: user.to_record(&domain.policy, now).status,
+                status,
+                locked_at: user.locked_at.filter(|_| status.locked),
                 is_complete: true,
                 enforces_change: Some(true),
                 obstacles: AccountObstacles { is_kerberos_only: user.is_restricted, ..Default::default() },

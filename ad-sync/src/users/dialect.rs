@@ -36,6 +36,8 @@ pub(crate) enum StatePart {
 #[derive(Clone, Copy, Default)]
 pub(crate) struct AccountState {
     pub(crate) status: AccountStatus,
+    /// When the present lock began.
+    pub(crate) locked_at: Option<Timestamp>,
     pub(crate) password_set: Option<Timestamp>,
     pub(crate) password_expires: Option<Timestamp>,
     /// Whether the server would make the user change the password on request.

@@ -21,7 +21,7 @@ use passquorum_sites_engine::error::field_errors::FieldErrors;
 use passquorum_sites_engine::helpdesk::caller::CallerStatus;
 use passquorum_sites_engine::helpdesk::caller_dialogue::CallerPrompt;
 use passquorum_sites_engine::helpdesk::history::{self, HistorySubject, UserHistory};
-use passquorum_sites_engine::helpdesk::outcome::TaskReport;
+use passquorum_sites_engine::helpdesk::outcome::{StepReport, StepStatus, TaskReport};
 use passquorum_sites_engine::helpdesk::person_status::{MethodOption, PersonStatus};
 use passquorum_sites_engine::helpdesk::workflow::{self, WorkflowOffer};
 use passquorum_sites_engine::helpdesk::{
@@ -91,6 +91,18 @@ impl HelpdeskUserPage {
         self.report.entered.iter().find(|(name, _)| *name == field).map_or("", |(_, value)| value)
     }
 
+    /// Whether the page shows the result of a task that was carried out.
+    fn has_result(&self) -> bool {
+        self.report.run.is_some() || (self.submitted_task.is_some() && self.problems.is_empty())
+    }
+
+    /// Whether the page shows the result of this task, and so need not repeat it among the facts.
+    fn has_result_of(&self, task: HelpdeskTask) -> bool {
+        let is_done = |step: &StepReport| step.task == task && step.status == StepStatus::Done;
+        (self.submitted_task == Some(task) && self.problems.is_empty())
+            || self.report.run.as_ref().is_some_and(|run| run.steps.iter().any(is_done))
+    }
+
     /// The ways to verify this caller, the strongest first.
     fn verification_ways(&self) -> Vec<VerificationWay> {
         let user = &self.user;
@@ -111,7 +123,7 @@ impl HelpdeskUserPage {
         .collect()
     }
 
-    /// Whether this way is unfolded: the operator has begun it, or else it is the strongest.
+    /// Whether this way is unfolded: the operator has begun it, or else it is the strongest and no task has just ended.
     fn is_way_open(&self, way: &VerificationWay) -> bool {
         let has_reason =
             self.problems.for_field("reason").is_some() || !self.entered_value("reason").is_empty();
@@ -123,7 +135,8 @@ impl HelpdeskUserPage {
             has_answers.then_some(VerificationWay::Questions)
         };
         let ways = self.verification_ways();
-        begun.filter(|begun| ways.contains(begun)).or(ways.first().copied()) == Some(*way)
+        begun.filter(|begun| ways.contains(begun)).or(ways.first().copied().filter(|_| !self.has_result()))
+            == Some(*way)
     }
 
     /// Why none of the user's methods can verify the caller.
@@ -158,6 +171,7 @@ impl HelpdeskUserPage {
         ]
         .into_iter()
         .filter(|(task, _)| self.user.offers_button(*task))
+        .filter(|(task, _)| self.user.offers(*task) || !self.has_result_of(*task) || self.report.is_warning())
         .map(|(task, action)| TaskButton {
             action,
             label: self.page.t(text::task_label(task).0),
@@ -172,7 +186,9 @@ impl HelpdeskUserPage {
             return submitted == task && !self.problems.is_empty();
         }
         let suggested = self.user.suggested_task().filter(|suggested| self.user.offers(*suggested));
-        self.report.run.is_none() && suggested.unwrap_or(HelpdeskTask::ResetPassword) == task
+        // A reset would cancel the passcode.
+        let usual = self.user.passcode_until.is_none().then_some(HelpdeskTask::ResetPassword);
+        self.report.run.is_none() && suggested.or(usual) == Some(task)
     }
 
     /// The built-in labels speak as the user: "my authenticator app".
@@ -186,7 +202,11 @@ impl HelpdeskUserPage {
 
     fn primary_task_refusal(&self) -> Option<(MessageKey, Message)> {
         // With an approval, the operator has already chosen the tasks.
-        self.user.refusal(self.user.suggested_task().filter(|_| !self.user.is_approved())?)
+        self.user.refusal(
+            self.user
+                .suggested_task()
+                .filter(|task| !self.user.is_approved() && !self.has_result_of(*task))?,
+        )
     }
 
     /// The steps from the present state of the call to a passcode.
@@ -397,6 +417,10 @@ pub(super) async fn render_user_page_with(
     let page = context.page_layout(MessageKey("account")).await?;
     let problems = std::mem::take(&mut report.problems);
     let proof = report.proof.take();
+    // The validity stands below the code.
+    report
+        .notice
+        .take_if(|notice| report.secrets.passcode.as_ref().is_some_and(|code| code.validity == *notice));
     let status = match report.run.as_ref().and_then(|run| run.error.as_ref()) {
         Some(error) => page_error::status_code(error),
         None => form_status(&problems),

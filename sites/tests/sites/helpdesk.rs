@@ -13,6 +13,7 @@ use passquorum_domain::state::audit::{Actor, AuditEvent, Site};
 use passquorum_domain::state::command::Action;
 use passquorum_sites::RouteAccess;
 use passquorum_sites::helpdesk::ROUTES;
+use passquorum_sites_engine::locale::Texts;
 
 pub(crate) async fn operator(world: &World) -> Browser {
     let mut browser = Browser::new(world.node("n1"));
@@ -77,9 +78,10 @@ async fn a_user_is_shown_with_where_they_stand() {
     let world = World::new();
     let mut browser = operator(&world).await;
     let page = browser.submit("/helpdesk/find", &[("name", "alice")]).await;
-    for text in ["Alice Ames", "Not registered", "Not locked", "Everyone", "EXAMPLE\\alice"] {
+    for text in ["Alice Ames", "Not registered", "Everyone", "EXAMPLE\\alice"] {
         assert!(page.html.contains(text), "{text} is missing in {}", page.html);
     }
+    assert!(!page.html.contains(&Texts::english().text("fact-lock")), "{}", page.html);
     let (_, title) = page.html.split_once("<title>").unwrap();
     let (title, _) = title.split_once("</title>").unwrap();
     assert_eq!((title.split(' ').next(), page.heading()), (Some("Account"), "Alice Ames"), "{title}");
@@ -141,7 +143,8 @@ async fn a_lock_is_shown_and_lifted_once_by_the_operator_who_is_named_in_the_aud
     let fields = [("name", name.as_str()), ("guid", guid.as_str())];
     let page = browser.submit("/helpdesk/unlock", &fields).await;
     assert!(
-        page.html.contains("Self-service is unlocked") && page.html.contains("Not locked"),
+        page.html.contains("Self-service is unlocked")
+            && !page.html.contains(&Texts::english().text("fact-lock")),
         "{}",
         page.html
     );
@@ -188,7 +191,11 @@ async fn the_address_of_a_page_has_no_name_and_shows_the_same_user_to_any_operat
     address_of(&mut browser, "bob").await;
     assert_eq!(browser.get(&alice).await.heading(), "Alice Ames");
     let page = operator(&world).await.get(&format!("{alice}?lang=de")).await;
-    assert!(page.heading() == "Alice Ames" && page.html.contains("Nicht registriert"), "{}", page.html);
+    assert!(
+        page.heading() == "Alice Ames" && page.html.contains("Nicht für den Self-Service registriert"),
+        "{}",
+        page.html
+    );
     assert_eq!(location(&look(&mut Browser::new(world.node("n1")), &alice).await), "/helpdesk/sign-in");
 }
 

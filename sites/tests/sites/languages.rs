@@ -165,7 +165,11 @@ async fn operators_read_the_helpdesk_in_their_language_and_administrators_read_e
     let page = hilda.submit("/helpdesk/find", &[("name", "nobody-at-all")]).await;
     assert!(page.html.contains("Kein Benutzer, dem Sie helfen dürfen"), "{}", page.html);
     let page = hilda.submit("/helpdesk/find", &[("name", "alice")]).await;
-    assert!(page.html.contains("Nicht registriert") && page.html.contains("Nicht gesperrt"), "{}", page.html);
+    assert!(
+        page.html.contains("Nicht für den Self-Service registriert") && page.html.contains("Konto ist aktiv"),
+        "{}",
+        page.html
+    );
     // A page that answers a POST cannot be loaded by GET, so the link leads to the front page.
     assert!(page.html.contains("href=\"/helpdesk/?lang=ar\""), "{}", page.html);
     let page = accepting(&mut Browser::new(world.node("n1")), "/admin/sign-in?lang=de", "ar").await;

@@ -46,6 +46,7 @@ use passquorum_domain::state::audit::Actor;
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::{KeyedHash, NodeId, PolicyId, WorkflowId};
 use passquorum_domain::types::time::Span;
+use passquorum_sites_engine::locale::Texts;
 use passquorum_sites_engine::profiles::user_methods::assign_passcode;
 use uuid::Uuid;
 
@@ -125,7 +126,8 @@ async fn a_user_of_the_standard_preset_registers_and_resets_and_never_reads_of_q
 
     let home = browser.get("/self-service/").await;
     let helpdesk = find(&mut hilda(&world).await, "alice").await;
-    assert!(helpdesk.html.contains("<dt>Methods</dt><dd>Registered</dd>"), "{}", helpdesk.html);
+    let methods = between(&helpdesk, "id=\"methods\"", "</section>");
+    assert!(methods.contains(&Texts::english().text("credential-app")), "{methods}");
     let emails = letters(&world).into_iter().map(|email| serde_json::to_string(&email).unwrap());
     let pages = [registration, registered, choice, rules, done, home, helpdesk].map(|page| page.html);
     for text in pages.into_iter().chain(emails) {
@@ -346,7 +348,7 @@ async fn a_user_whose_answers_no_longer_pass_a_designed_reset_is_registered_only
         find(&mut hilda(&world).await, "alice")
             .await
             .html
-            .contains("Cannot reset: the user has not registered")
+            .contains(&Texts::english().text("verdict-too-few"))
     );
     let report = administrator(&world).await.get("/admin/reports/show?report=must-register").await;
     assert!(report.html.contains("EXAMPLE\\alice"), "{}", report.html);

@@ -43,6 +43,8 @@ const SELECT_TEXT: &str = "const [field] = arguments;
 pub enum Viewport {
     /// 1280 by 900.
     Desktop,
+    /// 1280 by 800.
+    Laptop,
     /// 390 by 844.
     Phone,
     /// 320 by 640.
@@ -369,6 +371,7 @@ impl Browser {
     pub async fn resize(&self, viewport: Viewport) -> Result<(), RigError> {
         let (width, height, mobile) = match viewport {
             Viewport::Desktop => (1280, 900, false),
+            Viewport::Laptop => (1280, 800, false),
             Viewport::Phone => (390, 844, true),
             Viewport::SmallPhone => (320, 640, true),
             Viewport::LogonScreen => (640, 480, false),

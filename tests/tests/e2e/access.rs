@@ -3,6 +3,7 @@
 
 mod large_realm;
 
+use crate::helpdesk::assert_fits_one_screen;
 use crate::journey::{save_screenshot, screenshots, start_task};
 use crate::turn::Turn;
 use passquorum_tests::rig::axe::{self, Rules};
@@ -174,10 +175,12 @@ impl Inspector {
             self.look(page).await;
         }
         self.browser.wait_for_text("Security questions").await.unwrap();
+        assert_fits_one_screen(&self.browser).await;
         self.browser.click("form[action*='/reset'] .actions button").await.unwrap();
         let shows_password = || async { self.browser.texts(".passcode").await.ok()?.pop() };
         wait::until("the new password is shown", Duration::from_secs(60), shows_password).await.unwrap();
         self.look("helpdesk, after a reset").await;
+        assert_fits_one_screen(&self.browser).await;
     }
 
     /// Checks the pages with which the Admin site answers a form. The last one is a review, which it confirms.

@@ -59,7 +59,7 @@ async fn find(browser: &Browser, site: &str) {
     browser.open(&format!("{site}/helpdesk/")).await.unwrap();
     browser.fill(SEARCH, NAME).await.unwrap();
     browser.submit().await.unwrap();
-    browser.wait_for_text("Logon name").await.unwrap();
+    browser.wait_for_text("Latest events").await.unwrap();
 }
 
 async fn link(server: &SmtpServer) -> String {

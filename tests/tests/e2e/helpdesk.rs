@@ -81,10 +81,12 @@ async fn find_alice(browser: &Browser, site: &str) {
     browser.wait_for_text("Verify the caller").await.unwrap();
 }
 
-async fn assert_needs_no_scrolling(browser: &Browser, css: &str) {
-    let script = format!("return document.querySelector('{css}').getBoundingClientRect().bottom + scrollY");
-    let bottom = browser.execute(&script).await.unwrap().as_f64().unwrap();
-    assert!((1.0..=800.0).contains(&bottom), "{css} ends at {bottom}");
+pub(crate) async fn assert_fits_one_screen(browser: &Browser) {
+    browser.resize(Viewport::Laptop).await.unwrap();
+    let overhang =
+        browser.execute("return document.documentElement.scrollHeight - innerHeight").await.unwrap();
+    assert_eq!(overhang, 0, "the page is longer than the screen: {}", browser.text().await.unwrap());
+    browser.resize(Viewport::Desktop).await.unwrap();
 }
 
 #[tokio::test]
@@ -123,7 +125,7 @@ async fn an_operator_verifies_a_caller_and_helps_while_a_node_dies_between_the_s
     let verdict = browser.texts("#verdict, #actions").await.unwrap().concat();
     for words in [
         "Can reset with security questions",
-        "Locked by the domain",
+        "Locked by the domain since",
         "Unlock the account: Verify the caller first.",
     ] {
         assert!(verdict.contains(words), "{verdict}");
@@ -132,7 +134,7 @@ async fn an_operator_verifies_a_caller_and_helps_while_a_node_dies_between_the_s
     for label in ["Password last set", "Password expires"] {
         assert!(facts.iter().any(|fact| fact.starts_with(label) && fact.contains(':')), "{facts:?}");
     }
-    assert_needs_no_scrolling(&browser, ".verification .actions button").await;
+    assert_fits_one_screen(&browser).await;
     picture(&browser, "20-helpdesk-verify").await;
     next_death(&mut world, &mut dead).await;
     let text = browser.text().await.unwrap();
@@ -140,6 +142,7 @@ async fn an_operator_verifies_a_caller_and_helps_while_a_node_dies_between_the_s
     browser.fill(QUESTIONS[prompt], ANSWERS[prompt]).await.unwrap();
     browser.press("Verify").await.unwrap();
     browser.wait_for_text("You have verified the caller").await.unwrap();
+    assert_fits_one_screen(&browser).await;
     picture(&browser, "21-helpdesk-verified").await;
 
     next_death(&mut world, &mut dead).await;
@@ -151,11 +154,12 @@ async fn an_operator_verifies_a_caller_and_helps_while_a_node_dies_between_the_s
     browser.wait_for_text("must choose new questions at the next password reset").await.unwrap();
     next_death(&mut world, &mut dead).await;
     browser.click("#must-change").await.unwrap();
-    assert_needs_no_scrolling(&browser, "#actions [open] .actions button").await;
+    assert_fits_one_screen(&browser).await;
     browser.press("Set the new password").await.unwrap();
     browser.wait_for_text("The new password is set.").await.unwrap();
     let shown = browser.texts("code.passcode").await.unwrap();
     assert!(world.domain.bind_works("alice", &shown[0]).await.unwrap(), "what was shown binds");
+    assert_fits_one_screen(&browser).await;
     picture(&browser, "22-helpdesk-reset").await;
 
     next_death(&mut world, &mut dead).await;

@@ -115,7 +115,7 @@ impl Scenario {
 
     async fn find(&self, user: &str) {
         self.operator.open(&format!("{}/helpdesk/", self.site)).await.unwrap();
-        send(&self.operator, &[(SEARCH, user)], "Logon name").await;
+        send(&self.operator, &[(SEARCH, user)], "Latest events").await;
     }
 
     async fn request_approval(&self, user: &str) {

@@ -111,8 +111,11 @@ async fn a_passcode_of_the_helpdesk_ends_with_a_password_that_binds() {
     browser.wait_for_text("Not registered").await.unwrap();
     browser.fill("Ticket number for the next actions", "INC-200").await.unwrap();
     browser.press("Assign a temporary access code").await.unwrap();
-    browser.wait_for_text("INC-200").await.unwrap();
     browser.wait_for_text("The temporary access code").await.unwrap();
+    assert_eq!(
+        browser.execute("return document.getElementById('ticket').defaultValue").await.unwrap(),
+        "INC-200"
+    );
     let passcode = browser.texts("code.passcode").await.unwrap().remove(0);
     // Neither sends a form again, and the passcode is shown only once.
     browser.reload().await.unwrap();

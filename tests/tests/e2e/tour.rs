@@ -130,6 +130,7 @@ async fn a_visitor_takes_the_tour_with_an_app_a_passkey_and_a_killed_leader() {
     {
         visitor.open("/helpdesk/").await;
         visitor.send(&[("Name, email, phone or department", user)], verdict).await;
+        browser.click("#directory summary").await.unwrap();
         browser.wait_for_text("Assigned by OU").await.unwrap();
         browser.wait_for_text("Password last set").await.unwrap();
         look(browser, &format!("tour-helpdesk-{user}")).await;

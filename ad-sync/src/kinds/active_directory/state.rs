@@ -26,7 +26,9 @@ const PASSWORD_EXPIRY_ATTR: &str = "msDS-UserPasswordExpiryTimeComputed";
 
 pub(super) fn attributes(part: StatePart) -> &'static [&'static str] {
     match part {
-        StatePart::Status => &[ACCOUNT_CONTROL_ATTR, COMPUTED_CONTROL_ATTR, "accountExpires", "pwdLastSet"],
+        StatePart::Status => {
+            &[ACCOUNT_CONTROL_ATTR, COMPUTED_CONTROL_ATTR, "accountExpires", "pwdLastSet", "lockoutTime"]
+        }
         StatePart::Expiry => &[ACCOUNT_CONTROL_ATTR, PASSWORD_EXPIRY_ATTR, "accountExpires", "pwdLastSet"],
     }
 }
@@ -35,15 +37,17 @@ pub(super) fn account_state(user: &LdapEntry, now: Option<i64>) -> AccountState 
     let has_flag = |attribute, flag| user.number(attribute).is_some_and(|bits| bits & flag != 0);
     let is_change_required =
         user.number("pwdLastSet") == Some(0) && !has_flag(ACCOUNT_CONTROL_ATTR, NEVER_EXPIRES_FLAGS);
+    let locked = has_flag(COMPUTED_CONTROL_ATTR, LOCKED_OUT);
     AccountState {
         status: AccountStatus {
-            locked: has_flag(COMPUTED_CONTROL_ATTR, LOCKED_OUT),
+            locked,
             disabled: has_flag(ACCOUNT_CONTROL_ATTR, ACCOUNT_DISABLED),
             expired: has_expired(user, now),
             not_yet_valid: false,
             must_change_password: has_flag(COMPUTED_CONTROL_ATTR, PASSWORD_EXPIRED) || is_change_required,
             smart_card_required: has_flag(ACCOUNT_CONTROL_ATTR, SMART_CARD_REQUIRED),
         },
+        locked_at: user.number("lockoutTime").and_then(from_file_time).filter(|_| locked),
         password_set: user.number("pwdLastSet").and_then(from_file_time),
         password_expires: user.number(PASSWORD_EXPIRY_ATTR).and_then(from_file_time),
         obstacles: AccountObstacles::default(),

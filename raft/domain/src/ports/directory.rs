@@ -241,6 +241,7 @@ pub trait Directory: Send + Sync {
         let status = self.read_user(user).await?.status;
         Ok(LogonState {
             status,
+            locked_at: None,
             is_complete: true,
             enforces_change: Some(true),
             obstacles: AccountObstacles::default(),

@@ -1,6 +1,7 @@
 //! What a directory shows of an account after a change, and whether that confirms the change.
 
 use crate::directory::AccountStatus;
+use crate::types::time::Timestamp;
 
 /// What a change should have led to. The default expects nothing.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
@@ -44,6 +45,8 @@ pub struct AccountObstacles {
 pub struct LogonState {
     /// The account is locked, disabled or expired if any of them says so.
     pub status: AccountStatus,
+    /// When the present lock began, if the directory says so.
+    pub locked_at: Option<Timestamp>,
     /// False if a server did not answer, or does not have the change yet.
     pub is_complete: bool,
     /// Whether the directory obeys the mark that this password must be changed; `None` if its policy cannot be read.

@@ -158,6 +158,7 @@ async fn load_status(
         may_get_password: policy.safeguards.allows_password(record.status, state.level()),
         may_enforce_change,
         obstacles: logon.obstacles,
+        account_locked_at: logon.locked_at,
         verdict: ResetVerdict::evaluate(ports, state, policy, matched, &stored).await?,
         password: PasswordDates::load(ports, config, matched, may_enforce_change).await?,
         config: Arc::clone(config),

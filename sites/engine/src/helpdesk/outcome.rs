@@ -104,6 +104,8 @@ pub(super) fn join_sentences(sentences: impl IntoIterator<Item = Message>, texts
 pub struct AssignedPasscode {
     pub text: Zeroizing<String>,
     pub until: Timestamp,
+    /// When it works, in words.
+    pub validity: Message,
 }
 
 /// The result of a workflow.

@@ -164,8 +164,10 @@ pub(crate) async fn assign(
             .with("from", from)
             .with("until", until));
     }
-    secrets.passcode = Some(AssignedPasscode { text: passcode.text.format_grouped(), until });
-    Ok(describe_validity(valid_from, until))
+    let validity = describe_validity(valid_from, until);
+    secrets.passcode =
+        Some(AssignedPasscode { text: passcode.text.format_grouped(), until, validity: validity.clone() });
+    Ok(validity)
 }
 
 fn describe_validity(from: Option<Timestamp>, until: Timestamp) -> Message {

@@ -349,7 +349,7 @@ impl OutcomeJson {
             password: password.map(|password| password.to_string()),
             response: response.map(|response| response.code()),
             passcode: passcode
-                .map(|AssignedPasscode { text, until }| PasscodeJson { text: text.to_string(), until }),
+                .map(|AssignedPasscode { text, until, .. }| PasscodeJson { text: text.to_string(), until }),
             proof: proof.map(|(_, sealed)| sealed),
             systems,
             step: page,

@@ -12,6 +12,7 @@ use crate::notify;
 use crate::passwords::age::PasswordDates;
 use crate::profiles::disputed_profile::DisputedProfile;
 use crate::profiles::reset_ability::ResetAbility;
+use crate::profiles::reset_obstacle::ResetObstacle;
 use crate::profiles::reset_verdict::ResetVerdict;
 use passquorum_domain::authentication::credential::CredentialKind;
 use passquorum_domain::authentication::grant::Basis;
@@ -60,6 +61,8 @@ pub struct PersonStatus {
     /// False if the directory is known to ignore a forced change.
     pub(super) may_enforce_change: bool,
     pub(super) obstacles: AccountObstacles,
+    /// When the domain locked the account, if it says so.
+    pub account_locked_at: Option<Timestamp>,
     pub registration: PersonRegistration,
     pub(super) ability: ResetAbility,
     /// Whether the operator can still demand new security questions.
@@ -67,7 +70,7 @@ pub struct PersonStatus {
     /// How long the lock after wrong answers lasts, in words, and when it ends.
     pub locked: Option<(Message, Timestamp)>,
     /// Whether that lock also stops known browsers, passkeys and recovery codes.
-    pub(super) is_locked_everywhere: bool,
+    pub is_locked_everywhere: bool,
     /// When the last lock ends, including those of the password alone or of one browser.
     pub any_lock_until: Option<Timestamp>,
     /// The methods that only a passcode turns on again.
@@ -221,25 +224,30 @@ impl PersonStatus {
         self.objection.as_ref().is_some_and(|objection| objection.locked_until.is_some())
     }
 
-    /// The label and the value of the page's line on registration.
-    pub fn registration_row(&self) -> (MessageKey, MessageKey) {
+    /// The label and the value of the page's line on registration, unless the verdict or the list of methods says the same.
+    pub fn registration_row(&self) -> Option<(MessageKey, MessageKey)> {
         use PersonRegistration::{NotRegistered, OtherMethods, Outdated, Registered};
+        let methods = |value| Some((MessageKey("user-methods"), value));
         match (self.policy.registers_questions(), self.registration) {
+            (_, NotRegistered)
+                if self.verdict.text == ResetVerdict::from(ResetObstacle::NotRegistered).text =>
+            {
+                None
+            }
             (_, Registered | Outdated | OtherMethods) if !self.ability.is_registered => {
-                (MessageKey("user-methods"), MessageKey("registered-too-few"))
+                methods(MessageKey("registered-too-few"))
+                    .filter(|_| self.verdict.obstacle != Some(ResetObstacle::TooFewMethods))
             }
             // A code by email needs no registration.
             (_, NotRegistered | OtherMethods)
                 if self.ability.is_registered && self.credentials.is_empty() =>
             {
-                (MessageKey("user-methods"), MessageKey("not-registered"))
+                methods(MessageKey("not-registered"))
             }
-            (_, NotRegistered) if self.ability.is_registered => {
-                (MessageKey("user-methods"), MessageKey("registered"))
-            }
-            (true, registration) => (MessageKey("fact-questions"), registration.message_key()),
-            (false, OtherMethods) => (MessageKey("user-methods"), MessageKey("registered")),
-            (false, registration) => (MessageKey("user-methods"), registration.message_key()),
+            (_, NotRegistered) if self.ability.is_registered => None,
+            (true, registration) => Some((MessageKey("fact-questions"), registration.message_key())),
+            (false, OtherMethods) => None,
+            (false, registration) => methods(registration.message_key()),
         }
     }
 

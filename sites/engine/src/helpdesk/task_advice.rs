@@ -21,7 +21,8 @@ impl PersonStatus {
             _ if !self.methods_off.is_empty() => HelpdeskTask::AssignPasscode,
             _ => return None,
         };
-        Some(task).filter(|task| self.is_applicable(*task))
+        let is_done = task == HelpdeskTask::AssignPasscode && self.passcode_until.is_some();
+        (!is_done && self.is_applicable(task)).then_some(task)
     }
 
     /// The name of a task and why the operator cannot do it now, if so.

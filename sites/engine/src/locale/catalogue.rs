@@ -35,6 +35,7 @@ const RETIRED_KEYS: &[&str] = &[
     "methods-not-for-staff",
     "offline-task-about",
     "reset-not-for-staff",
+    "rule-on-change",
 ];
 
 /// An error in a file.

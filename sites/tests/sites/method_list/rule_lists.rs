@@ -3,7 +3,7 @@
 use super::*;
 use passquorum_domain::policy::workflow::Activity;
 use passquorum_domain::ports::Clock as _;
-use passquorum_sites_engine::locale::{MessageKey, Texts, text};
+use passquorum_sites_engine::locale::{MessageKey, text};
 
 fn list_items(html: &str) -> Vec<String> {
     let items = html.split("<li").skip(1).filter(|item| !item.starts_with(" data-same"));

@@ -6,6 +6,8 @@ use crate::helpdesk_tasks::by_method::subject;
 use passquorum_domain::authentication::lockout::AttemptTarget;
 use passquorum_domain::config::attempts::AttemptSettings;
 use passquorum_domain::policy::helpdesk::{HelpdeskTask, HelpdeskWorkflow, TaskOrder};
+use passquorum_domain::ports::Clock as _;
+use passquorum_sites_engine::locale::Texts;
 
 const WORKFLOW: WorkflowId = WorkflowId(Uuid::from_u128(500));
 
@@ -37,8 +39,7 @@ impl Task {
         match self {
             Self::Unlock => {
                 start(&mut browser, "unlock-account", "alice").await;
-                by(&mut browser, APP, &[("code", app_code)]).await;
-                browser.post(STEP, &[]).await
+                browser.post(STEP, &[("code", app_code)]).await
             }
             Self::Reset => {
                 start(&mut browser, "forgot-password", "alice").await;
@@ -131,4 +132,19 @@ async fn below_level_11_an_unlock_changes_no_counter() {
     Task::OperatorUnlock.run(&world, &app_code).await;
     assert!(!world.directory.user("alice").record.status.locked);
     assert!(!sends_password_to_domain(&world).await);
+}
+
+#[tokio::test]
+async fn the_operator_sees_when_the_domain_locked_the_account() {
+    let world = world(PolicyPreset::Standard);
+    let locked_at = world.clock.now();
+    world.directory.edit("alice", |user| user.locked_at = Some(locked_at));
+    world.clock.forward(Span::minutes(2));
+    let page = find(&mut hilda(&world).await, "alice").await;
+    assert!(
+        between(&page, "id=\"verdict\"", "</section>")
+            .contains(&Texts::english().for_staff().format_time(locked_at)),
+        "{}",
+        page.html
+    );
 }

@@ -195,6 +195,23 @@ async fn the_page_follows_the_call() {
 }
 
 #[tokio::test]
+async fn a_code_just_assigned_stands_once_with_its_delay_and_is_no_longer_suggested() {
+    let world = world(PolicyPreset::Standard);
+    edit_policy(&world, |policy| policy.safeguards.passcode_delay = Some(Span::minutes(15)));
+    let mut operator = hilda(&world).await;
+    act(&mut operator, "/helpdesk/verify", &named(&world, "alice", "1"), &[("reason", "Called back")]).await;
+    let fields = [("length", "10"), ("hours", "1")];
+    let page = act(&mut operator, "/helpdesk/passcode", &named(&world, "alice", "2"), &fields).await;
+    let start = Texts::english().for_staff().format_time(world.clock.now().plus(Span::minutes(16)));
+    assert!(between(&page, "class=\"passcode\"", "</section>").contains(&start), "{}", page.html);
+    assert_eq!(page.html.matches(&start).count(), 1, "{}", page.html);
+
+    let unverified = find(&mut hilda(&world).await, "alice").await;
+    assert!(unverified.html.contains(&start), "{}", unverified.html);
+    assert!(!actions(&unverified).contains(&Texts::english().text("verify-first")), "{}", unverified.html);
+}
+
+#[tokio::test]
 async fn only_a_refused_task_stays_unfolded() {
     let world = world(PolicyPreset::Standard);
     edit_policy(&world, |policy| policy.helpdesk.verification = None);

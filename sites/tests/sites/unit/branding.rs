@@ -18,7 +18,11 @@ fn the_style_sheet_has_the_grounds_that_colours_are_held_against() {
 #[test]
 fn style_sheets_take_every_colour_from_the_tokens() {
     let (_, shared) = include_str!("../../../static/passquorum.css").split_once("*::before").unwrap();
-    let others = [include_str!("../../../static/admin.css"), include_str!("../../../static/reports.css")];
+    let others = [
+        include_str!("../../../static/admin.css"),
+        include_str!("../../../static/helpdesk.css"),
+        include_str!("../../../static/reports.css"),
+    ];
     for line in [shared].iter().chain(&others).flat_map(|sheet| sheet.lines()) {
         assert!(!line.contains("rgb(") && !line.contains(": #") && !line.contains("solid #"), "{line}");
     }
