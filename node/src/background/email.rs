@@ -60,10 +60,8 @@ const COMMIT_TIMEOUT: Span = Span::minutes(10);
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum SendOutcome {
     Accepted,
-    /// The server refused the email for good, with this code.
+    /// The server has no such mailbox, and says so with this code.
     Refused(u16),
-    /// The server refused the recipient or the sender, with this code. Only other emails show which.
-    Ambiguous(u16, TransientError),
     /// The server may accept the email later, or another server may accept it now.
     Deferred(TransientError),
     /// The server has the whole email, but has not said whether it accepts it.
@@ -217,16 +215,7 @@ impl EmailSender {
             tracing::debug!(mail = %id, why = %reason, "could not reserve a mail for sending");
             return None;
         }
-        let is_recipient_suspect = self.consensus.local_state().is_refused_while_others_pass(email);
-        Some(AttemptClaim {
-            id,
-            term,
-            deadline,
-            retry_delay,
-            is_recipient_suspect,
-            extended: None,
-            permit: Some(permit),
-        })
+        Some(AttemptClaim { id, term, deadline, retry_delay, extended: None, permit: Some(permit) })
     }
 
     async fn attempt_delivery(&self, email: &QueuedEmail, config: &RealmConfig, mut attempt: AttemptClaim) {
@@ -314,10 +303,7 @@ impl EmailSender {
                     tracing::warn!(server = server.address(), code, "a mail server refused a mail");
                     refusal = refusal.or(Some(EmailResult::Refused { code }));
                 }
-                SendOutcome::Ambiguous(code, _) if attempt.is_recipient_suspect => {
-                    refusal = refusal.or(Some(EmailResult::Refused { code }));
-                }
-                SendOutcome::Deferred(transient) | SendOutcome::Ambiguous(_, transient) => {
+                SendOutcome::Deferred(transient) => {
                     let server = server.address();
                     let reason = transient.reason;
                     tracing::warn!(server, why = reason, "a mail server did not accept a mail for now");
@@ -415,8 +401,6 @@ struct AttemptClaim {
     term: u64,
     deadline: Timestamp,
     retry_delay: Span,
-    /// Other emails have passed since a server refused this one.
-    is_recipient_suspect: bool,
     /// The longer claim, once the attempt has one.
     extended: Option<EmailClaim>,
     /// The place among the concurrent attempts.

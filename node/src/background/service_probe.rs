@@ -49,7 +49,7 @@ impl ServiceProbe {
             let is_leader = self.leadership.borrow().term_of(node).is_some() && self.keyring.has_keys();
             // Without a new test, the end of an outage would look like a fault of this node alone.
             let signs = (
-                consensus.local_state().outbox_failure().is_some(),
+                consensus.local_state().outbox_failure(self.ports.now()).is_some(),
                 board.peers().values().any(|peer| peer.reaches_mail == Some(true)),
             );
             if std::mem::replace(&mut last_signs, signs) != signs && is_leader {
@@ -71,7 +71,7 @@ impl ServiceProbe {
                 mail::mark_outage(&mut findings, email.map_or(0, |email| email.servers.len()));
                 if findings.iter().all(|finding| finding.code != FindingCode::MailFailing) {
                     findings.extend(
-                        outbox_finding(&state, &board)
+                        outbox_finding(&state, &board, self.ports.now())
                             .or_else(|| mail::stuck_finding(&state, self.ports.now())),
                     );
                 }
@@ -185,9 +185,9 @@ impl ServiceRecord {
 }
 
 /// What only a real email shows, such as a server that does not relay.
-fn outbox_finding(state: &RealmState, board: &FindingBoard) -> Option<Finding> {
+fn outbox_finding(state: &RealmState, board: &FindingBoard, now: Timestamp) -> Option<Finding> {
     state.config()?.general.email.as_ref()?;
-    let error = state.outbox_failure()?;
+    let error = state.outbox_failure(now)?;
     let remedy = "See them with passquorum mail queue. Once the server works, passquorum mail retry sends one at once.";
     let mut finding = Finding::new(FindingCode::MailFailing, format!("Emails are waiting: {error}."), remedy);
     if matches!(error, EmailDeliveryError::Deferred(_)) {

@@ -17,7 +17,7 @@ pub use outbox::{
     QueuedEmail,
 };
 pub use policy_email::PolicyEmail;
-pub use reply::{ReplyScope, SmtpStage};
+pub use reply::{SmtpRefusal, SmtpStage};
 pub use settings::{
     EmailSettings, EmailText, NoticeRecipients, OauthClient, SmtpLogin, SmtpSecurity, SmtpServer,
 };

@@ -23,7 +23,7 @@ use passquorum_containment::{contain, contain_async};
 use passquorum_domain::config::Branding;
 use passquorum_domain::email::OauthClient;
 use passquorum_domain::email::{
-    self, EmailAddress, EmailDeliveryError, EmailSettings, ReplyScope, SmtpSecurity, SmtpServer, SmtpStage,
+    self, EmailAddress, EmailDeliveryError, EmailSettings, SmtpRefusal, SmtpSecurity, SmtpServer, SmtpStage,
 };
 use passquorum_domain::ports::Clock as _;
 use passquorum_factors::oauth::{AccessTokenCache, ClientCredentials};
@@ -107,7 +107,7 @@ impl EmailTransport for SmtpTransport {
         log.finish(match &outcome {
             SendOutcome::Accepted => Ok("ok"),
             SendOutcome::Refused(code) => Err(format!("it answered {code}")),
-            SendOutcome::Deferred(error) | SendOutcome::Ambiguous(_, error) => Err(error.reason.clone()),
+            SendOutcome::Deferred(error) => Err(error.reason.clone()),
             SendOutcome::NoResponse => Err("no answer".to_owned()),
         });
         outcome
@@ -118,7 +118,7 @@ impl EmailTransport for SmtpTransport {
 /// account's name or the recipient's address, so only its code is reported.
 fn to_transient_error(error: &Error) -> TransientError {
     match error.status().map(u16::from) {
-        Some(code) if ReplyScope::of(SmtpStage::Sender, code, "") == ReplyScope::Account => {
+        Some(code) if SmtpRefusal::of(SmtpStage::Sender, code, "") == SmtpRefusal::Account => {
             TransientError::new(
                 EmailDeliveryError::Account,
                 format!("it does not accept the account, or demands one ({code})"),
@@ -175,22 +175,20 @@ fn classify_error(stage: SmtpStage, error: &Error) -> SendOutcome {
         return TransientError::new(transient.kind, "the connection broke").into();
     };
     let reply = error.source().map(ToString::to_string).unwrap_or_default();
-    let refusal = TransientError::new(
-        EmailDeliveryError::Relay(code),
-        format!("it refused this node or the sender with {code}"),
-    );
-    match ReplyScope::of(stage, code, &reply) {
-        ReplyScope::Recipient => SendOutcome::Refused(code),
-        ReplyScope::RecipientOrSender => SendOutcome::Ambiguous(code, refusal),
-        ReplyScope::Sender => refusal.into(),
-        ReplyScope::Account | ReplyScope::Server => transient.into(),
+    match SmtpRefusal::of(stage, code, &reply) {
+        SmtpRefusal::NoSuchMailbox => SendOutcome::Refused(code),
+        SmtpRefusal::Other => {
+            TransientError::new(EmailDeliveryError::Relay(code), format!("it refused the email with {code}"))
+                .into()
+        }
+        SmtpRefusal::Account | SmtpRefusal::Temporary => transient.into(),
     }
 }
 
 /// The same, with the server's words. Only for answers before the content, which a later one could quote.
 fn classify_envelope_error(stage: SmtpStage, error: &Error, message: &EncodedEmail) -> SendOutcome {
     let mut outcome = classify_error(stage, error);
-    if let SendOutcome::Deferred(transient) | SendOutcome::Ambiguous(_, transient) = &mut outcome {
+    if let SendOutcome::Deferred(transient) = &mut outcome {
         transient.diagnostic = redact_recipient(&greeting_error(error).diagnostic, message);
     }
     outcome

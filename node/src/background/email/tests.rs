@@ -414,20 +414,17 @@ async fn sending_requires_leadership_and_the_claim() {
 }
 
 #[tokio::test]
-async fn an_ambiguous_refusal_is_final_only_while_other_emails_pass() {
+async fn a_refused_email_waits_although_others_pass() {
     let error = TransientError::new(EmailDeliveryError::Relay(554), "no relay");
-    let world = World::with(&[("a", SendOutcome::Ambiguous(554, error))]).await;
+    let world = World::with(&[("a", SendOutcome::Deferred(error))]).await;
     let id = world.queue(1).await;
-    for _ in 0..2 {
+    for number in 2..5 {
         world.attempt(id).await;
-        assert_eq!(world.cluster.local_state().outbox_failure(), Some(EmailDeliveryError::Relay(554)));
         world.wait_for(id);
+        let other = world.queue(number).await;
+        world.postman.record_result(other, EmailResult::Sent).await;
     }
-    let other = world.queue(2).await;
-    world.postman.record_result(other, EmailResult::Sent).await;
-    world.attempt(id).await;
-    assert_eq!(world.result(id), Some(EmailResult::Refused { code: 554 }));
-    assert_eq!(world.cluster.local_state().outbox_failure(), None);
+    assert_eq!((world.attempted_hosts().len(), world.result(id)), (3, None));
 }
 
 #[tokio::test]
@@ -436,9 +433,12 @@ async fn a_failed_connection_counts_only_until_a_later_email_passes() {
     let world = World::with(&[("a", SendOutcome::Deferred(error))]).await;
     let id = world.queue(1).await;
     world.attempt(id).await;
-    assert_eq!(world.cluster.local_state().outbox_failure(), Some(EmailDeliveryError::Unreachable));
+    assert_eq!(
+        world.cluster.local_state().outbox_failure(world.clock.now()),
+        Some(EmailDeliveryError::Unreachable)
+    );
     world.wait_for(id);
     let other = world.queue(2).await;
     world.postman.record_result(other, EmailResult::Sent).await;
-    assert_eq!(world.cluster.local_state().outbox_failure(), None);
+    assert_eq!(world.cluster.local_state().outbox_failure(world.clock.now()), None);
 }

@@ -90,9 +90,9 @@ pub enum EmailDeliveryError {
     #[error("the mail server deferred it with {0}")]
     #[serde(rename = "put-off")]
     Deferred(u16),
-    /// The server refuses this node, the sender or the email, not the recipient.
+    /// The server refuses the email for another reason than a missing mailbox.
     #[error(
-        "the mail server refuses the sender or does not relay for the leader ({0}); check the sender's limits \
+        "the mail server refuses the email or does not relay for the leader ({0}); check the sender's limits \
          there, and allow the sender and every node's address"
     )]
     Relay(u16),
@@ -205,6 +205,13 @@ impl QueuedEmail {
     #[must_use]
     pub fn has_unfinished_attempt(&self) -> bool {
         self.tries.unfinished > 0
+    }
+
+    /// When a server last refused it, unless that was for a missing mailbox. An expired email counts until its end.
+    #[must_use]
+    pub fn refused_at(&self) -> Option<Timestamp> {
+        let is_refused = matches!(self.tries.last_error, Some(EmailDeliveryError::Relay(_)));
+        self.closed_at().or_else(|| self.last_attempt_at()).filter(|_| is_refused)
     }
 
     /// Whether `new_claim` extends the claim of the leader that is sending the email. A duplicate claim by that leader

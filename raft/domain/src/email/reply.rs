@@ -1,6 +1,4 @@
-//! Sorts the refusals of SMTP servers by whom they concern.
-
-use ReplyScope::{Account, Recipient, RecipientOrSender, Sender, Server};
+//! Sorts the refusals of SMTP servers by what follows for the email.
 
 /// What a server has refused.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -13,49 +11,38 @@ pub enum SmtpStage {
     Content,
 }
 
-/// Whom a refusal concerns. Only one that concerns the recipient ends an email.
+/// Only a missing mailbox ends an email. After any other refusal it waits, since an administrator may repair the cause.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum ReplyScope {
-    /// This recipient, or this one email.
-    Recipient,
-    /// The recipient if other emails pass, and else the sender.
-    RecipientOrSender,
-    /// The sender's address or mailbox, or the sending node.
-    Sender,
-    /// The sender's sign-in.
+pub enum SmtpRefusal {
+    NoSuchMailbox,
+    /// Of the sender's sign-in.
     Account,
-    /// The server, for now.
-    Server,
+    Temporary,
+    /// Of the sender, the node, the recipient or the content. The outcomes of other emails show which.
+    Other,
 }
 
-impl ReplyScope {
+/// For servers that send no enhanced status. Exchange Online sends the last one after the content.
+const NO_SUCH_MAILBOX_TEXTS: [&str; 5] =
+    ["no such user", "no such mailbox", "user unknown", "unknown user", "invalidrecipients"];
+
+impl SmtpRefusal {
     /// `text` follows the code, and may begin with an enhanced status (RFC 3463).
     #[must_use]
     pub fn of(stage: SmtpStage, code: u16, text: &str) -> Self {
         let text = text.to_ascii_lowercase();
-        let status: Vec<&str> = text.split_whitespace().next().unwrap_or_default().split('.').collect();
-        match (stage, code, status.as_slice()) {
-            (_, ..500, _) => Server,
-            (_, 530 | 534 | 535 | 538, _) => Account,
-            (SmtpStage::Sender, ..) => Sender,
-            // Postfix delays this answer until it knows the recipient.
-            _ if text.contains("sender address rejected") => Sender,
-            // A bad or blocked sender, and the sending limits of Exchange Online and Gmail.
-            (_, _, ["5", "1", "7" | "8" | "90"] | ["5", "4", "5"]) => Sender,
-            (_, _, ["5", "2", "251" | "252" | "253" | "254" | "255"]) => Sender,
-            // Exchange: no such mailbox, and an address outside the accepted domains.
-            (SmtpStage::Recipient, _, ["5", "4", "1"]) if text.contains("recipient address rejected") => {
-                Recipient
-            }
-            (SmtpStage::Recipient, _, ["5", "7", "54"]) => Recipient,
-            (SmtpStage::Recipient, _, ["5", "7", _] | ["5", "4", "1"]) => RecipientOrSender,
-            (SmtpStage::Recipient, ..) => Recipient,
-            // The address, the encoding or the size.
-            (SmtpStage::Content, _, ["5", "1" | "6", _] | ["5", "2", "3"] | ["5", "3", "4"]) => Recipient,
-            (SmtpStage::Content, ..) if text.contains("invalidrecipients") => Recipient,
-            // Exchange Online stores each email in the sender's mailbox, and reports that one's quotas and rights here.
-            (SmtpStage::Content, _, ["5", "2" | "7", _]) => Sender,
-            (SmtpStage::Content, ..) => RecipientOrSender,
+        let lacks_mailbox = match text.split_whitespace().next().unwrap_or_default() {
+            "5.1.1" | "5.1.2" | "5.1.3" | "5.1.6" | "5.1.10" => true,
+            "5.4.1" => text.contains("recipient address rejected"),
+            _ => NO_SUCH_MAILBOX_TEXTS.iter().any(|words| text.contains(words)),
+        };
+        // Postfix delays its refusal of the sender until it knows the recipient.
+        let is_about_sender = stage == SmtpStage::Sender || text.contains("sender address rejected");
+        match code {
+            ..500 => Self::Temporary,
+            530 | 534 | 535 | 538 => Self::Account,
+            _ if lacks_mailbox && !is_about_sender => Self::NoSuchMailbox,
+            _ => Self::Other,
         }
     }
 }
@@ -63,25 +50,52 @@ impl ReplyScope {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use SmtpStage::{Content, Recipient, Sender};
 
     #[test]
-    fn refusals_are_sorted_by_whom_they_concern() {
+    fn only_a_missing_mailbox_ends_an_email() {
+        let mut ending = Vec::new();
+        for stage in [Sender, Recipient, Content] {
+            for code in 400..600 {
+                assert_ne!(SmtpRefusal::of(stage, code, ""), SmtpRefusal::NoSuchMailbox);
+            }
+            for (subject, detail) in (0..8).flat_map(|subject| (0..=255).map(move |detail| (subject, detail)))
+            {
+                let status = format!("5.{subject}.{detail}");
+                assert_eq!(SmtpRefusal::of(stage, 450, &status), SmtpRefusal::Temporary);
+                if SmtpRefusal::of(stage, 550, &status) == SmtpRefusal::NoSuchMailbox {
+                    ending.push((stage, status));
+                }
+            }
+        }
+        let missing = |stage| [1, 2, 3, 6, 10].map(|detail| (stage, format!("5.1.{detail}")));
+        assert_eq!(ending, [missing(Recipient), missing(Content)].concat());
+    }
+
+    #[test]
+    fn the_words_of_known_servers_are_understood() {
         for (stage, code, text, expected) in [
-            (SmtpStage::Sender, 550, "not allowed", Sender),
-            (SmtpStage::Sender, 530, "5.7.57 Client not authenticated", Account),
-            (SmtpStage::Recipient, 550, "", Recipient),
-            (SmtpStage::Recipient, 550, "5.4.1 Recipient address rejected: Access denied", Recipient),
-            (SmtpStage::Recipient, 550, "5.7.54 SMTP; Unable to relay recipient", Recipient),
-            (SmtpStage::Recipient, 552, "5.2.2 mailbox full", Recipient),
-            (SmtpStage::Recipient, 554, "5.7.1 Relay access denied", RecipientOrSender),
-            (SmtpStage::Recipient, 553, "5.7.1 <a@b.example>: Sender address rejected", Sender),
-            (SmtpStage::Content, 554, "5.2.0 STOREDRV.Submission.Exception:SubmissionQuotaExceeded", Sender),
-            (SmtpStage::Content, 554, "5.2.2 mailbox full", Sender),
-            (SmtpStage::Content, 550, "5.1.8 Access denied, bad outbound sender", Sender),
-            (SmtpStage::Content, 552, "5.3.4 too large", Recipient),
-            (SmtpStage::Content, 432, "4.3.2 Concurrent connections limit exceeded", Server),
+            (Sender, 530, "5.7.57 Client not authenticated", SmtpRefusal::Account),
+            (Sender, 550, "No such user", SmtpRefusal::Other),
+            (Recipient, 550, "No such user here", SmtpRefusal::NoSuchMailbox),
+            (Recipient, 550, "5.4.1 Recipient address rejected: Access denied", SmtpRefusal::NoSuchMailbox),
+            (
+                Recipient,
+                550,
+                "5.1.0 <a@b.example>: Sender address rejected: User unknown",
+                SmtpRefusal::Other,
+            ),
+            (Recipient, 550, "5.7.54 SMTP; Unable to relay recipient", SmtpRefusal::Other),
+            (Recipient, 550, "relay not permitted", SmtpRefusal::Other),
+            (
+                Content,
+                554,
+                "5.2.0 STOREDRV.Submission.Exception:InvalidRecipientsException",
+                SmtpRefusal::NoSuchMailbox,
+            ),
+            (Content, 554, "5.2.0 STOREDRV.Submission.Exception:SubmissionQuotaExceeded", SmtpRefusal::Other),
         ] {
-            assert_eq!(ReplyScope::of(stage, code, text), expected, "{code} {text}");
+            assert_eq!(SmtpRefusal::of(stage, code, text), expected, "{code} {text}");
         }
     }
 }

@@ -18,11 +18,14 @@ pub fn mark_outage(findings: &mut [Finding], server_count: usize) {
     }
 }
 
-/// The emails of tasks are paced, and may wait for days.
+/// The emails of tasks are paced, and may wait for days. Refused ones have a rule of their own.
 #[must_use]
 pub fn stuck_finding(state: &RealmState, now: Timestamp) -> Option<Finding> {
     let is_stuck = |email: &&QueuedEmail| {
-        email.is_quarantined(now) || (!email.id.is_from_task() && now.since(email.queued_at) > STUCK_AFTER)
+        email.is_quarantined(now)
+            || (!email.id.is_from_task()
+                && email.refused_at().is_none()
+                && now.since(email.queued_at) > STUCK_AFTER)
     };
     let count = state.outbox().filter(|email| email.content().is_some()).filter(is_stuck).count();
     (count > 0).then(|| {

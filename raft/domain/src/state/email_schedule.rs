@@ -2,7 +2,9 @@
 
 use super::RealmState;
 use crate::email::{EmailDeliveryError, EmailResult, EmailState, QueuedEmail};
+use crate::types::ids::KeyedHash;
 use crate::types::time::{Span, Timestamp};
+use std::collections::BTreeSet;
 
 const MINUTE: Span = Span::minutes(1);
 /// Somebody waits for an email that is of no use after this time.
@@ -13,6 +15,9 @@ const MAX_PER_WINDOW: u64 = QueuedEmail::MAX_CLOSED as u64 / 2;
 const MAX_REFUSALS: usize = 3;
 /// Greylisting or a limit per minute explains this many failed attempts.
 const MAX_ORDINARY_FAILURES: u32 = 2;
+/// Fewer refusals may be due to these users' addresses, or to one email's content.
+const MIN_REFUSED_USERS: usize = 3;
+const REFUSAL_MEMORY: Span = Span::hours(1);
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum EmailPriority {
@@ -45,23 +50,15 @@ impl RealmState {
         may_leave.then_some(email)
     }
 
-    /// Whether a server has accepted another email that was tried after it refused to relay this one.
-    #[must_use]
-    pub fn is_refused_while_others_pass(&self, email: &QueuedEmail) -> bool {
-        // An email that was under way at the refusal proves nothing.
-        let settled_at = email.last_attempt_at().map(|at| at.plus(QueuedEmail::ATTEMPT_TIMEOUT));
-        matches!(email.tries.last_error, Some(EmailDeliveryError::Relay(_)))
-            && settled_at.is_some()
-            && self.last_email_sent_at() > settled_at
-    }
-
     /// Why emails wait, if an administrator has to act. Greylisting and a new leader are no failures.
     #[must_use]
-    pub fn outbox_failure(&self) -> Option<EmailDeliveryError> {
+    pub fn outbox_failure(&self, now: Timestamp) -> Option<EmailDeliveryError> {
         let last_sent_at = self.last_email_sent_at();
-        self.outbox.values().find_map(|email| {
+        let failure = self.outbox.values().find_map(|email| {
             email.tries.last_error.filter(|error| match error {
-                EmailDeliveryError::Handover | EmailDeliveryError::Unanswered => false,
+                EmailDeliveryError::Handover
+                | EmailDeliveryError::Unanswered
+                | EmailDeliveryError::Relay(_) => false,
                 EmailDeliveryError::Deferred(_) => {
                     email.attempts > MAX_ORDINARY_FAILURES
                         && !email.has_unfinished_attempt()
@@ -73,7 +70,38 @@ impl RealmState {
                 }
                 _ => true,
             })
-        })
+        });
+        failure.or_else(|| self.refusal_for_several_users(now))
+    }
+
+    /// The last refusal, if the emails of several users in a row got one. It holds until an email to one of those users is accepted, since
+    /// a server may refuse only some addresses.
+    fn refusal_for_several_users(&self, now: Timestamp) -> Option<EmailDeliveryError> {
+        let mut emails: Vec<_> = self.outbox.values().collect();
+        emails.sort_by_key(|email| email.queued_at);
+        let (mut in_a_row, mut affected): (BTreeSet<KeyedHash>, BTreeSet<KeyedHash>) = Default::default();
+        let mut last_refusal: Option<(Timestamp, Option<EmailDeliveryError>)> = None;
+        for email in emails {
+            if matches!(email.state, EmailState::Closed { result: EmailResult::Sent, .. }) {
+                in_a_row.clear();
+                if email.subject.is_some_and(|user| affected.contains(&user)) {
+                    affected.clear();
+                }
+            } else if let (Some(user), Some(at)) = (email.subject, email.refused_at()) {
+                if last_refusal.is_some_and(|(last, _)| email.queued_at.since(last) > REFUSAL_MEMORY) {
+                    (in_a_row, affected) = Default::default();
+                }
+                in_a_row.insert(user);
+                if in_a_row.len() >= MIN_REFUSED_USERS {
+                    affected.extend(&in_a_row);
+                }
+                if last_refusal.is_none_or(|(last, _)| at >= last) {
+                    last_refusal = Some((at, email.tries.last_error));
+                }
+            }
+        }
+        let (at, error) = last_refusal?;
+        error.filter(|_| !affected.is_empty() && now.since(at) <= REFUSAL_MEMORY)
     }
 
     fn email_priority(&self, email: &QueuedEmail) -> EmailPriority {

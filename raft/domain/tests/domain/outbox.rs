@@ -232,3 +232,72 @@ fn before_the_upgrade_is_finished_attempts_are_not_counted() {
     assert!(world.email(1).is_due(Timestamp(world.at)));
     assert_eq!(world.email(1).tries, DeliveryAttempts::default());
 }
+
+impl World {
+    /// Queues a code for a user, and lets the server answer: `+` accepts, `-` refuses, and `x` has no such mailbox.
+    fn send_code(&mut self, number: u128, answer: char, to: u8) {
+        self.at += 1_000;
+        let (content, not_after) =
+            (Sealed(Blob::from(vec![b'x'])), Timestamp(self.at).plus(Span::minutes(10)));
+        self.act(Action::QueueMail { id: id(number), subject: Some(user(to)), content, not_after }).unwrap();
+        self.claim(number, 60).unwrap();
+        let refusal =
+            Action::PutOffMail { id: id(number), error: EmailDeliveryError::Relay(550), prolonged: None };
+        match answer {
+            '+' => self.close(number, EmailResult::Sent),
+            'x' => self.close(number, EmailResult::Refused { code: 550 }),
+            _ => self.act(refusal),
+        }
+        .unwrap();
+    }
+
+    fn is_failing(&self) -> bool {
+        self.state.outbox_failure(Timestamp(self.at)).is_some()
+    }
+}
+
+fn after_answers(answers: &str) -> World {
+    let mut world = World::new().upgraded();
+    for (number, answer) in (1..).zip(answers.split(' ')) {
+        let (sign, to) = answer.split_at(1);
+        world.send_code(number, sign.parse().unwrap(), to.parse().unwrap());
+    }
+    world
+}
+
+#[test]
+fn refusals_count_from_three_users_in_a_row_until_one_of_them_gets_an_email() {
+    for (answers, is_failing) in [
+        ("-1", false),
+        ("-1 -1 -1 -2", false),
+        ("x1 x2 x3 x4", false),
+        ("-1 -2 +3 -4", false),
+        ("-1 -2 -3", true),
+        ("-1 x4 -2 -3", true),
+        ("-1 -2 -3 +4 +5", true),
+        ("-1 -2 -3 +4 +2", false),
+        ("-1 -2 -3 +2 -4 -5", false),
+        ("-1 -2 -3 +2 -4 -5 -1", true),
+    ] {
+        assert_eq!(after_answers(answers).is_failing(), is_failing, "{answers}");
+    }
+    let mut world = after_answers("-1 -2 -3");
+    world.close(2, EmailResult::Sent).unwrap();
+    assert!(!world.is_failing(), "a waiting email was accepted");
+}
+
+#[test]
+fn refusals_outlast_their_codes_by_an_hour() {
+    let mut world = after_answers("-1 -2 -3");
+    for number in 1..=3 {
+        world.close(number, EmailResult::Expired).unwrap();
+    }
+    world.at += Span::minutes(59).0;
+    assert!(world.is_failing());
+    world.at += Span::minutes(2).0;
+    assert!(!world.is_failing());
+    world.send_code(4, '-', 4);
+    assert!(!world.is_failing(), "one new refusal does not revive the old ones");
+    let later = Timestamp(world.at).plus(Span::minutes(20));
+    assert!(passquorum_domain::projections::mail::stuck_finding(&world.state, later).is_none());
+}

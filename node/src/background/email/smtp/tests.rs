@@ -182,7 +182,7 @@ async fn relay_refusing_the_node_does_not_fail_the_email() {
         assert!(
             matches!(
                 &result,
-                SendOutcome::Ambiguous(_, TransientError { kind: EmailDeliveryError::Relay(_), .. })
+                SendOutcome::Deferred(TransientError { kind: EmailDeliveryError::Relay(_), .. })
             ),
             "{result:?}"
         );
@@ -204,7 +204,7 @@ async fn a_refusal_has_the_servers_words_without_the_recipient() {
     ] {
         let result = refusing(command, answer).await;
         assert!(
-            matches!(&result, SendOutcome::Deferred(error) | SendOutcome::Ambiguous(_, error) if error.diagnostic == diagnostic),
+            matches!(&result, SendOutcome::Deferred(error) if error.diagnostic == diagnostic),
             "{result:?}"
         );
     }

@@ -184,8 +184,13 @@ impl ApplyContext<'_> {
             return Err(Rejection::ConditionFailed { current: None });
         }
         self.record_lost_invitation(&email, result);
+        // A code expires within minutes, and its refusal must count for longer.
+        let keeps_refusal = result == EmailResult::Expired
+            && email.refused_at().is_some()
+            && self.state.level >= FeatureLevel::ELEVENTH;
         email.state = EmailState::Closed { result, at: self.at };
-        email.tries = DeliveryAttempts::default();
+        email.tries =
+            DeliveryAttempts { unfinished: 0, last_error: email.tries.last_error.filter(|_| keeps_refusal) };
         let subject = email.subject;
         self.state.edit().outbox().insert(id, email);
         // A daily task may email more users than the audit window holds, so one record covers many of its emails.
@@ -206,7 +211,10 @@ impl ApplyContext<'_> {
             return Ok(());
         }
         let replaced = self.state.outbox.values().find(|email| {
-            email.subject == Some(subject) && email.not_after == until && email.tries.last_error.is_some()
+            email.subject == Some(subject)
+                && email.not_after == until
+                && email.content().is_some()
+                && email.tries.last_error.is_some()
         });
         match replaced.map(|email| email.id) {
             Some(id) => self.close_email(id, EmailResult::Expired).map(drop),
