@@ -168,7 +168,7 @@ impl UserRules {
 
     /// Why the domain would refuse any change by the user now.
     pub async fn min_age_refusal(&self, ports: &Ports, directory: &dyn Directory) -> Option<Message> {
-        age::min_age_refusal(ports, directory, &self.account.as_ref()?.0).await
+        age::min_age_refusal(ports, directory, &self.account.as_ref()?.0, &self.enforced).await
     }
 
     /// The requirements that no other one makes needless.

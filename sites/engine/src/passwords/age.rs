@@ -54,14 +54,17 @@ pub(crate) fn listed_user_expiry(
     listed.password_expires.into_iter().chain(by_policy).min()
 }
 
-/// Tells a user when the domain allows the next change, if that is not yet. Only a refusal of the domain shows it.
+/// Tells a user when the domain and the policy allow the next change, if that is not yet.
 pub async fn min_age_refusal(
     ports: &Ports,
     directory: &dyn Directory,
     record: &UserRecord,
+    policy: &PasswordPolicy,
 ) -> Option<Message> {
     let set_at = record.password_set.filter(|_| !record.status.must_change_password)?;
-    let allowed_from = set_at.plus(directory.password_ages(&record.user).await.ok()?.min_age?);
+    let of_directory = directory.password_ages(&record.user).await.ok().and_then(|ages| ages.min_age);
+    let of_policy = policy.age_rule().and_then(|rule| rule.min_days).map(Span::days);
+    let allowed_from = set_at.plus(of_directory.max(of_policy)?);
     // Pages show minutes.
     (ports.now() < allowed_from)
         .then(|| MessageKey("password-too-young-until").with("at", allowed_from.plus(Span::seconds(59))))
