@@ -56,6 +56,7 @@ pub(super) struct StepPage {
 pub(super) struct FallbackOptions {
     /// The tasks to try instead, each with its name in URLs and its title.
     tasks: Vec<(&'static str, String)>,
+    advice: Option<String>,
 }
 
 impl FallbackOptions {
@@ -73,7 +74,7 @@ impl FallbackOptions {
             WorkflowKind::UsePasscode => proof != ProofKind::Passcode,
             _ => false,
         };
-        Self { tasks: list_tasks(app, request, is_fallback) }
+        Self { tasks: list_tasks(app, request, is_fallback), advice: None }
     }
 }
 
@@ -219,8 +220,11 @@ fn render_step(
     match content {
         PageContent::Step { mut form, problems: stored_problems, csrf, proof } => {
             add_passcode_link(context, request, &mut form);
-            let fallbacks =
-                proof.map(|proof| FallbackOptions::new(&context.app, request, kind, proof, &form));
+            let advice = form.take_field(|field| field.name == StepForm::HELP_NOTE).map(|note| note.label);
+            let fallbacks = proof.map(|proof| FallbackOptions {
+                advice,
+                ..FallbackOptions::new(&context.app, request, kind, proof, &form)
+            });
             let problems = if problems.is_empty() { stored_problems } else { problems };
             let mut page = PageLayout::with_token(&context.app, request, Site::SelfService, name, csrf);
             if form.title != page.title {
@@ -239,7 +243,7 @@ fn render_step(
                     .local_config()
                     .is_some_and(|config| config.general.personal_data == PersonalData::Shown);
             if page.is_logon_screen() {
-                form.recommend_app();
+                form.avoid_passkeys();
             }
             let success =
                 form.take_field(|field| field.name == StepForm::SUCCESS_NOTE).map(|note| note.label);

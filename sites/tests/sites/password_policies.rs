@@ -202,7 +202,11 @@ async fn similarity_and_minimum_age_apply_only_to_voluntary_changes() {
     )]);
     let now = world.clock.now();
     world.directory.edit("bob", |user| user.record.password_set = Some(now));
-    assert!(is_refused(&change(&world, "bob", "Quite-Another-7").await, "only recently"));
+    let mut browser = Browser::new(world.node("n1"));
+    start(&mut browser, "change-password", "bob").await;
+    let (current, new) = (world.directory.user("bob").password, "Quite-Another-7");
+    let page = browser.post(STEP, &[("current", &current), ("new", new), ("confirm", new)]).await;
+    assert!(is_refused(&page, "only recently"), "{}", page.html);
     world.clock.forward(Span::days(2));
     assert!(is_refused(
         &change(&world, "bob", "New-0ld-Secret").await,

@@ -18,6 +18,7 @@ use passquorum_async_methods::async_methods;
 use passquorum_domain::directory::UserRecord;
 use passquorum_domain::policy::workflow::{ChangePassword, PasswordAuthentication};
 use passquorum_domain::state::ticket::TicketKind;
+use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::feature_level::FeatureLevel;
 
 const PASSED_PASSWORD: u16 = 1;
@@ -54,18 +55,17 @@ impl ActivityHandler for ChangePassword {
         if verifies_first(context)? {
             return Ok(check_password::build_form(texts));
         }
-        let mut page = match context.factors_for_change().await? {
-            Some(factors) => confirm::show(context, &factors).await?,
-            None => new_password::show(context, true, &rules, texts).await?,
-        };
-        // A warning and no refusal, since the directory's clock decides.
-        if let Some(user) = context.user().filter(|_| !context.is_anonymous())
+        if let Some(user) = context.user().filter(|_| context.is_in_browser() && !context.is_anonymous())
             && let Some(too_young) =
                 rules.min_age_refusal(&context.app.ports, &*context.open_directory(user).await?).await
         {
-            page.text.insert(0, Paragraph::with_emphasis(String::new(), context.texts().format(&too_young)));
+            return Err(AppError::new(ErrorCode::Forbidden).with_message(too_young));
         }
-        Ok(page)
+        let Some(factors) = context.factors_for_change().await? else {
+            return new_password::show(context, true, &rules, texts).await;
+        };
+        let page = confirm::show(context, &factors).await?;
+        Ok(page.with_note(Paragraph::muted([texts.text("methods-fewer-inside")])))
     }
 
     fn example(&self, context: &PreviewContext<'_>) -> Option<StepForm> {
@@ -119,12 +119,16 @@ impl ActivityHandler for ChangePassword {
         let ports = context.app.ports.clone();
         let directory = context.open_directory(&user).await?;
         let reuse = rules.min_age_refusal(&ports, &*directory).await.or(accepted.reuse_refusal());
+        let has_history = rules.domain_rules().is_some_and(|domain| domain.history > 0);
         let delivery = context.prepare_delivery(&new, context.connected_accounts().await?).await?;
         let work = async move {
             accepted.set_with(directory.change_password(&user, &current, &new), &ports, &*directory).await
         };
         let ticketed = delivery.run_after(prepare_change(context, TicketKind::Change, work).await?);
-        hooks::execute_ticketed(context, ticketed, |outcome| new_password::step_result(outcome, reuse)).await
+        hooks::execute_ticketed(context, ticketed, move |outcome| {
+            new_password::step_result(outcome, reuse, has_history)
+        })
+        .await
     }
 }
 

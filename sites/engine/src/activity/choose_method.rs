@@ -83,7 +83,9 @@ impl ActivityHandler for AuthenticationMethods {
             };
             form.text.push(texts.format(&needed.with("count", self.needs.missing_count(&[]))).into());
         }
-        Ok(form)
+        let advice = context.progress.has_outside_rules.then(|| texts.text("methods-fewer-inside"));
+        Ok(form
+            .with_fields(advice.map(|advice| StepField::new(StepForm::HELP_NOTE, advice, InputKind::Note))))
     }
 
     fn example(&self, context: &PreviewContext<'_>) -> Option<StepForm> {

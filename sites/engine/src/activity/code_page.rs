@@ -5,12 +5,9 @@ use crate::error::AppError;
 use crate::methods;
 use crate::run::RunContext;
 use crate::visitor::FormData;
-use crate::visitor::step_form::{StepButton, StepField, StepForm};
+use crate::visitor::step_form::{PASSKEY_BUTTON, StepButton, StepField, StepForm};
 use passquorum_domain::policy::workflow::Factor;
 use passquorum_factors::totp;
-
-/// The script of the page asks the browser for a passkey when this button is pressed.
-const PASSKEY_BUTTON: &str = "use-passkey";
 
 pub(super) fn takes(factor: &Factor) -> bool {
     matches!(factor, Factor::App | Factor::RecoveryCode | Factor::Passkey)

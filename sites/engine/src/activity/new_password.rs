@@ -199,12 +199,16 @@ fn form_with_rules(ask_current: bool, rules: Vec<RuleText>, texts: &Texts) -> St
 }
 
 /// The result for the directory's answer. If the domain's policy refuses the password, the user may try another.
-/// `reuse` is the refusal by the realm's own rule on history.
-pub(super) fn step_result(outcome: TicketedOutcome, reuse: Option<Message>) -> StepResult {
+/// `reuse` is the refusal by the realm's own rule on history. If the directory `has_history`, that is the rule which the realm could not check.
+pub(super) fn step_result(outcome: TicketedOutcome, reuse: Option<Message>, has_history: bool) -> StepResult {
     match outcome {
         TicketedOutcome::Refused(error) if error.reason.is_password_rejected() => {
             let mut problems = FieldErrors::default();
-            problems.add("new", reuse.unwrap_or_else(|| refusal_message(error.reason)));
+            let mut message = refusal_message(error.reason);
+            if has_history && message == text::DOMAIN_REFUSES_PASSWORD.into() {
+                message = MessageKey("password-maybe-used").into();
+            }
+            problems.add("new", reuse.unwrap_or(message));
             StepResult::after_ticket(NextStep::Retry(problems))
         }
         outcome => outcome.into_step_result(),

@@ -194,7 +194,7 @@ fn step_result(
 ) -> StepResult {
     match outcome.split_value() {
         (_, Some(Err(error))) => StepResult::failed(error),
-        (outcome, _) => new_password::step_result(outcome, reuse),
+        (outcome, _) => new_password::step_result(outcome, reuse, false),
     }
 }
 

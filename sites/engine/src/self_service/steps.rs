@@ -15,10 +15,12 @@ use crate::run::{
 };
 use crate::users;
 use crate::visitor::{FormData, Visitor};
+use passquorum_domain::authentication::lockout::AttemptTarget;
 use passquorum_domain::authentication::method_attempt::GuessableMethod;
 use passquorum_domain::policy::workflow::Activity;
 use passquorum_domain::state::RealmState;
 use passquorum_domain::types::error_code::ErrorCode;
+use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::language::Language;
 
 /// The page of the present step. `form` is the last input, if the step is shown again.
@@ -81,9 +83,17 @@ pub(crate) async fn submit(
         Ok(result) => result,
         Err(error) if locks_single_method(&context, &error) && !visitor.is_program() => {
             let mut problems = FieldErrors::default();
-            let lock_message = |until| {
-                MessageKey("method-locked").with("ends", text::describe_lock_end(until, app.ports.now()))
-            };
+            let is_ended_by_unlock = ["password", "current"].iter().any(|field| form.text(field).is_some())
+                && app.ports.has_level(FeatureLevel::ELEVENTH)
+                && app
+                    .ports
+                    .consensus
+                    .local_state()
+                    .locked_until(AttemptTarget::Password(context.subject()), app.ports.now())
+                    .is_some();
+            let key =
+                if is_ended_by_unlock { MessageKey("password-locked") } else { MessageKey("method-locked") };
+            let lock_message = |until| key.with("ends", text::describe_lock_end(until, app.ports.now()));
             problems.add("", error.until.map_or_else(|| error.user_message(), lock_message));
             StepResult::retry(problems)
         }

@@ -8,6 +8,9 @@ use serde::{Deserialize, Serialize};
 /// The fixed field from which the page tells the browser which passkeys the user still has.
 pub const ACCEPTED_PASSKEYS_FIELD: &str = "accepted-passkeys";
 
+/// On a page that also takes a code, the script asks the browser for a passkey when this button is pressed.
+pub(crate) const PASSKEY_BUTTON: &str = "use-passkey";
+
 #[derive(Debug, Default, Serialize, Deserialize)]
 pub struct StepForm {
     /// The activity's name in the configuration.
@@ -26,6 +29,8 @@ impl StepForm {
     pub const NEEDS_PASSCODE: &'static str = "needs-passcode";
     /// The name of a note which says that the last form has succeeded.
     pub const SUCCESS_NOTE: &'static str = "success";
+    /// The name of a note for users who cannot pass the page.
+    pub const HELP_NOTE: &'static str = "help";
     /// The name of a note which explains a method that the user does not have.
     pub const UNUSED_METHOD: &'static str = "unused";
     /// The choice of a method. If it is not required, a page shows its options as links.
@@ -90,8 +95,11 @@ impl StepForm {
         self.fields().any(StepField::is_recommended)
     }
 
-    /// Recommends an app in place of a passkey, for a window in which none can be created.
-    pub fn recommend_app(&mut self) {
+    /// For a window without passkeys: offers none beside a code, and recommends an app in place of one.
+    pub fn avoid_passkeys(&mut self) {
+        if self.buttons.extract_if(.., |button| button.name == PASSKEY_BUTTON).count() > 0 {
+            self.take_field(|field| matches!(field.input, InputKind::Passkey { .. }));
+        }
         if !self.fields().any(|field| field.name == "add-passkey" && field.is_recommended()) {
             return;
         }

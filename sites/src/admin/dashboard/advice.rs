@@ -38,8 +38,10 @@ pub(super) fn collect(
         add(finding.what, "View the methods", "/admin/factors");
     }
     if !findings.contains(&FindingCode::MailFailing)
-        && let Some(error) =
-            state.outbox().filter(|email| email.content().is_some()).find_map(|email| email.tries.last_error)
+        && let Some(error) = state
+            .outbox()
+            .filter(|email| email.content().is_some() && email.refused_at().is_none())
+            .find_map(|email| email.tries.last_error)
     {
         add(format!("Emails are waiting: {error}."), "View the queue", "/admin/mail/queue");
     }

@@ -134,7 +134,8 @@ async fn wrong_passwords_at_three_sites_stop_short_of_the_domain_and_leave_one_t
         for _ in 0..2 {
             let mut outsider = fresh(&world);
             start(&mut outsider, "register", name).await;
-            statuses.push(outsider.post(STEP, &[("password", "Guess-1234")]).await.html.contains(LOCKED));
+            statuses
+                .push(outsider.post(STEP, &[("password", "Guess-1234")]).await.html.contains("blocked here"));
             for site in ["admin", "helpdesk"] {
                 sign_in(&mut outsider, site, name, "Guess-1234").await;
                 statuses.push(outsider.get(&format!("/{site}/sign-in")).await.html.contains("PQ-LOCKED"));

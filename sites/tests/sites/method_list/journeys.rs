@@ -159,7 +159,7 @@ impl Employee {
             return one("send", "on");
         } else if has("method") && self.has_used_app && self.has_address {
             return one("method", "3");
-        } else if has("code") && self.has_used_app {
+        } else if has("code") && (self.has_used_app || self.key.is_none()) {
             return one("code", &self.codes.pop().unwrap());
         } else if has("code") {
             self.has_used_app = true;
@@ -255,6 +255,9 @@ async fn every_page_of_every_built_in_task_asks_for_something() {
                 let is_refused =
                     place == Place::Home && pages.last().unwrap().status == StatusCode::FORBIDDEN;
                 assert!(has_succeeded(&pages) || is_refused, "{case}: {}", pages.last().unwrap().html);
+                // Without a passkey, as at the logon screen, its user takes a recovery code and may have lost the phone.
+                let must_check_methods = habit == Habit::Passkey && place == Place::LogonScreen;
+                let kind = if must_check_methods { WorkflowKind::Register } else { kind };
                 let inner = pages.iter().skip(1).take(pages.len() - 2);
                 idle.extend(
                     inner

@@ -4,6 +4,7 @@ use super::from_home::recommended_for;
 use super::*;
 use crate::browser::without_task;
 use crate::fakes::{Controller, FakeUser};
+use crate::messages::message;
 use crate::perimeter::Wire;
 use passquorum_domain::policy::workflow::{Activity, Captcha, WorkflowKind};
 use passquorum_domain::ports::Clock as _;
@@ -100,6 +101,10 @@ async fn one_method_does_not_count_twice_and_the_last_page_links_to_the_skipped_
     let mut browser = Browser::new(world.dmz_router(Wire::to(&world)));
     start(&mut browser, "forgot-password", "alice").await;
     let second = browser.post(STEP, &[("code", codes.first().unwrap())]).await;
+    assert!(
+        between(&second, "<details class=\"ways-out\"", "</details>")
+            .contains(&message("methods-fewer-inside"))
+    );
     assert!(second.takes("app") && !second.takes("recovery-code"), "{}", second.html);
     assert!(browser.post(STEP, &[("code", codes.last().unwrap())]).await.takes("app"));
     assert_eq!(browser.post(STEP, &[("code", &code(&world, &key, 0))]).await.heading(), NEW_PASSWORD);
@@ -196,7 +201,11 @@ async fn what_will_refuse_the_password_is_said_after_the_first_proof() {
     *world.directory.minimum_age.lock().unwrap() = Some(Span::days(1));
     world.directory.edit("alice", |user| user.record.password_set = Some(world.clock.now()));
     let (_, page) = sign_in(&world, "change-password", "alice", PASSWORD).await;
-    assert!(page.html.contains("You can change it again from"), "{}", page.html);
+    assert!(
+        page.html.contains("You can change it again from") && !page.html.contains("<form"),
+        "{}",
+        page.html
+    );
 }
 
 #[tokio::test]
@@ -221,4 +230,27 @@ async fn other_methods_are_links_and_a_single_one_needs_no_choice() {
     let page = browser.post(STEP, &[("code", &code(&world, &key, 0))]).await;
     assert!(page.heading() == "Token" && !page.has_message("choose-another-way"), "{}", page.html);
     assert_eq!(browser.post(STEP, &[("passcode", "at-once")]).await.heading(), NEW_PASSWORD);
+}
+
+#[tokio::test]
+async fn a_refused_password_names_the_way_on() {
+    let (world, key, _) = registered().await;
+    let mut page = sign_in(&world, "change-password", "alice", "A-Guess-0").await.1;
+    for number in 1..10 {
+        if page.html.contains("attempt left") || page.html.contains("attempts left") {
+            page = sign_in(&world, "change-password", "alice", &format!("A-Guess-{number}")).await.1;
+        }
+    }
+    assert!(page.html.contains("unlock your account or reset your password"), "{}", page.html);
+    let mut browser = Browser::new(world.node("n1"));
+    browser.get("/logon/start/unlock-account").await;
+    let page = browser.post("/logon/start/unlock-account", &[("name", "alice")]).await;
+    assert!(page.takes("app") && !page.takes("passkey") && !page.has_message("method-passkey"));
+    browser.post("/logon/step", &[("code", &code(&world, &key, 0))]).await;
+
+    let (mut browser, _) = sign_in(&world, "change-password", "alice", PASSWORD).await;
+    world.directory.set_controller(Controller::Remembers);
+    let new = "Tide lamp cork 7";
+    let page = browser.post(STEP, &[("current", PASSWORD), ("new", new), ("confirm", new)]).await;
+    page.assert_message("password-maybe-used");
 }
