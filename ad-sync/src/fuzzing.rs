@@ -44,7 +44,7 @@ pub fn ldap_answers(data: &[u8]) {
     security::with_first_entry(responses, &[0; 8]);
     if let Some(descriptor) = SecurityDescriptor::parse(responses) {
         let everyone = BTreeSet::from([vec![1, 1, 0, 0, 0, 0, 0, 1, 0, 0, 0, 0]]);
-        descriptor.check_access(&everyone, CONTROL_ACCESS, &[Uuid::nil()], Uuid::nil());
+        descriptor.check_access(&everyone, CONTROL_ACCESS, &[Uuid::nil()]);
     }
     if let Ok(value) = profile::decode(responses) {
         assert_eq!(profile::decode(&profile::encode(&value)), Ok(value));

@@ -3,9 +3,7 @@
 //! Passwords, locks and groups work as in a domain. Attributes of their own replace the flags of `userAccountControl`, and `cn` stands
 //! for the account name. The password policy is that of the host, which LDAP does not show.
 
-use super::active_directory::rights::{
-    ALLOWED_ATTRIBUTES_ATTR, RESET_PASSWORD_RIGHT, class_guid, has_value, held_if,
-};
+use super::active_directory::rights::{ALLOWED_ATTRIBUTES_ATTR, RESET_PASSWORD_RIGHT, has_value, held_if};
 use super::active_directory::security::{self, AccessDecision, CONTROL_ACCESS, SecurityDescriptor};
 use super::active_directory::{groups, password, self_rights, state, test_objects};
 use super::sampled_rights::RightsSample;
@@ -245,7 +243,7 @@ impl LdapDialect for AdLds {
         let token = root.iter().flat_map(|root| root.values("tokenGroups")).map(<[u8]>::to_vec).collect();
         let (mut sample, users) = RightsSample::collect(self, connection, origin, params).await?;
         for sampled in &users {
-            let attributes = ["objectClass", ALLOWED_ATTRIBUTES_ATTR, security::DESCRIPTOR_ATTR];
+            let attributes = [ALLOWED_ATTRIBUTES_ATTR, security::DESCRIPTOR_ATTR];
             let found = connection
                 .search_with_controls(
                     sampled.user.as_str(),
@@ -261,7 +259,7 @@ impl LdapDialect for AdLds {
                 user.values(security::DESCRIPTOR_ATTR).first().copied().and_then(SecurityDescriptor::parse);
             let status_of = |right| match descriptor
                 .as_ref()
-                .map(|rights| rights.check_access(&token, CONTROL_ACCESS, &[right], class_guid(user)))
+                .map(|rights| rights.check_access(&token, CONTROL_ACCESS, &[right]))
             {
                 Some(AccessDecision::Allowed) => RightStatus::Held,
                 Some(AccessDecision::Denied) if !token.is_empty() => RightStatus::Missing,
@@ -275,8 +273,7 @@ impl LdapDialect for AdLds {
             }
             // Only the right to read all attributes is evaluated, which the role Readers has.
             let reads_all = descriptor.as_ref().is_some_and(|rights| {
-                rights.check_access(&token, security::READ_PROPERTY, &[], class_guid(user))
-                    == AccessDecision::Allowed
+                rights.check_access(&token, security::READ_PROPERTY, &[]) == AccessDecision::Allowed
             });
             if !reads_all {
                 sample.record_user(sampled, AccessRight::ReadUser, RightStatus::Unknown);

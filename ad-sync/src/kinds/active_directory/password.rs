@@ -4,7 +4,7 @@
 //! Replacing the value is a reset. Deleting the old and adding the new value in one modification is a change.
 
 use super::password_rules;
-use super::security::{self, AccessDecision, CONTROL_ACCESS, SecurityDescriptor, USER_CLASS};
+use super::security::{self, AccessDecision, CONTROL_ACCESS, SecurityDescriptor};
 use super::state::{ACCOUNT_DISABLED, NEVER_EXPIRES_FLAGS};
 use crate::connection::bind_answer::BindAnswer;
 use crate::connection::{
@@ -178,8 +178,7 @@ fn has_right_to_change(user: &LdapEntry) -> bool {
         user.values(security::DESCRIPTOR_ATTR).first().and_then(|bytes| SecurityDescriptor::parse(bytes));
     let token = ANY_USER_SIDS.map(|sid| sid.to_vec()).into();
     descriptor.is_none_or(|rights| {
-        rights.check_access(&token, CONTROL_ACCESS, &[CHANGE_PASSWORD_RIGHT], USER_CLASS)
-            != AccessDecision::Denied
+        rights.check_access(&token, CONTROL_ACCESS, &[CHANGE_PASSWORD_RIGHT]) != AccessDecision::Denied
     })
 }
 

@@ -10,7 +10,7 @@ mod realm_objects;
 use super::schema_ids;
 use super::security::{
     self, AccessDecision, CONTROL_ACCESS, DESCRIPTOR_ATTR, LIST_CHILDREN, READ_PROPERTY, SecurityDescriptor,
-    Sid, USER_CLASS,
+    Sid,
 };
 use crate::connection::{LdapConnection, LdapEntry, filter, guid_dn};
 use crate::error::LdapRequestError;
@@ -31,10 +31,8 @@ use uuid::{Uuid, uuid};
 const SAMPLE_SIZE: i32 = 50;
 /// User-Force-Change-Password, which administrators know as *Reset Password*.
 pub(crate) const RESET_PASSWORD_RIGHT: Uuid = uuid!("00299570-246d-11d0-a768-00aa006e0529");
-const INET_ORG_PERSON_CLASS: Uuid = uuid!("4828cc14-1437-45bc-9b07-ad6f015e5f28");
 const CONNECTION_POINT_CLASS: Uuid = uuid!("28630ec1-41d5-11d1-a9c1-0000f80367c1");
 const CONNECTION_POINT: &str = "serviceConnectionPoint";
-const DOMAIN_CLASS: Uuid = uuid!("19195a5b-6da0-11d0-afd3-00c04fd930c9");
 /// DS-Replication-Synchronize.
 const SYNCHRONIZE_RIGHT: Uuid = uuid!("1131f6ab-9c07-11d1-f79f-00c04fc2dcd2");
 /// Read-Only-Replication-Secret-Synchronization.
@@ -117,7 +115,7 @@ pub(crate) async fn may_reset(
     guid: ObjectGuid,
 ) -> Result<bool, LdapRequestError> {
     let (dn, controls) = (guid_dn(guid), vec![security::dacl_control()]);
-    let attributes = ["objectClass", DESCRIPTOR_ATTR];
+    let attributes = [DESCRIPTOR_ATTR];
     let found =
         connection.search_with_controls(&dn, Scope::Base, filter::USER, &attributes, 1, controls).await?;
     let Some(user) = found.first() else { return Ok(true) };
@@ -125,8 +123,8 @@ pub(crate) async fn may_reset(
     let token: BTreeSet<Sid> =
         root.iter().flat_map(|root| root.values("tokenGroups")).map(<[u8]>::to_vec).collect();
     let descriptor = user.values(DESCRIPTOR_ATTR).first().copied().and_then(SecurityDescriptor::parse);
-    let decision = descriptor
-        .map(|rights| rights.check_access(&token, CONTROL_ACCESS, &[RESET_PASSWORD_RIGHT], class_guid(user)));
+    let decision =
+        descriptor.map(|rights| rights.check_access(&token, CONTROL_ACCESS, &[RESET_PASSWORD_RIGHT]));
     Ok(token.is_empty() || decision != Some(AccessDecision::Denied))
 }
 
@@ -268,10 +266,8 @@ impl RightsInspector<'_> {
         let resets: Vec<_> = users.iter().map(|user| self.reset_status(user)).collect();
         self.record_summary(AccessRight::ResetPassword, target, &users, &resets);
         for (attribute, ids) in self.required_reads.clone() {
-            let reads: Vec<_> = users
-                .iter()
-                .map(|user| self.right_status(user, READ_PROPERTY, &ids, class_guid(user)))
-                .collect();
+            let reads: Vec<_> =
+                users.iter().map(|user| self.right_status(user, READ_PROPERTY, &ids)).collect();
             self.record_summary(AccessRight::Read(attribute), target, &users, &reads);
         }
         self.warn_of_condition(target);
@@ -362,14 +358,14 @@ impl RightsInspector<'_> {
     }
 
     fn reset_status(&mut self, user: &LdapEntry) -> RightStatus {
-        self.right_status(user, CONTROL_ACCESS, &[RESET_PASSWORD_RIGHT], class_guid(user))
+        self.right_status(user, CONTROL_ACCESS, &[RESET_PASSWORD_RIGHT])
     }
 
-    fn right_status(&mut self, entry: &LdapEntry, mask: u32, objects: &[Uuid], class: Uuid) -> RightStatus {
+    fn right_status(&mut self, entry: &LdapEntry, mask: u32, objects: &[Uuid]) -> RightStatus {
         let descriptor = entry.values(DESCRIPTOR_ATTR).first().copied().and_then(SecurityDescriptor::parse);
         match descriptor {
             Some(descriptor) if !self.token.is_empty() => {
-                match descriptor.check_access(&self.token, mask, objects, class) {
+                match descriptor.check_access(&self.token, mask, objects) {
                     AccessDecision::Allowed => RightStatus::Held,
                     AccessDecision::Denied => RightStatus::Missing,
                     AccessDecision::Conditional => {
@@ -405,7 +401,7 @@ impl RightsInspector<'_> {
                 // An empty result can mean that no policy exists or that the account may not list them. The access
                 // control list decides.
                 if policies.is_empty() {
-                    self.right_status(container, LIST_CHILDREN, &[], Uuid::nil())
+                    self.right_status(container, LIST_CHILDREN, &[])
                 } else {
                     held_if(policies.iter().all(reads))
                 }
@@ -420,7 +416,7 @@ impl RightsInspector<'_> {
         let Ok(target) = DistinguishedName::parse(self.connection.domain()) else { return Ok(()) };
         let found = self.search(&target, Scope::Base, filter::ANY_OBJECT, 1, &[DESCRIPTOR_ATTR]).await?;
         let status = found.first().map_or(RightStatus::Unknown, |domain| {
-            self.right_status(domain, CONTROL_ACCESS, &[UNEXPIRE_PASSWORD_RIGHT], DOMAIN_CLASS)
+            self.right_status(domain, CONTROL_ACCESS, &[UNEXPIRE_PASSWORD_RIGHT])
         });
         if status != RightStatus::Held {
             self.record_check(AccessRight::UnexpirePassword, &target, status);
@@ -450,7 +446,7 @@ impl RightsInspector<'_> {
         let found = self.search(&target, Scope::Base, filter::ANY_OBJECT, 1, &[DESCRIPTOR_ATTR]).await?;
         for (right, id) in needed {
             let status = match found.first() {
-                Some(domain) => self.right_status(domain, CONTROL_ACCESS, &[id], DOMAIN_CLASS),
+                Some(domain) => self.right_status(domain, CONTROL_ACCESS, &[id]),
                 None => RightStatus::Unknown,
             };
             self.record_check(right, &target, status);
@@ -458,11 +454,6 @@ impl RightsInspector<'_> {
         self.warn_of_condition(&target);
         Ok(())
     }
-}
-
-pub(crate) fn class_guid(user: &LdapEntry) -> Uuid {
-    let is_person = user.texts("objectClass").iter().any(|class| class.eq_ignore_ascii_case("inetOrgPerson"));
-    if is_person { INET_ORG_PERSON_CLASS } else { USER_CLASS }
 }
 
 pub(crate) fn held_if(is_held: bool) -> RightStatus {

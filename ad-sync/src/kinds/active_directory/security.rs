@@ -3,11 +3,10 @@
 
 use ldap3::controls::RawControl;
 use std::collections::BTreeSet;
-use uuid::{Uuid, uuid};
+use uuid::Uuid;
 
 /// The attribute with an object's descriptor.
 pub(crate) const DESCRIPTOR_ATTR: &str = "nTSecurityDescriptor";
-pub(crate) const USER_CLASS: Uuid = uuid!("bf967aba-0de6-11d0-a285-00aa003049e2");
 
 /// Requests only the discretionary list of a descriptor (`SEQUENCE { INTEGER 4 }`, MS-ADTS 3.1.1.3.4.1.11): the rest
 /// needs more rights.
@@ -105,8 +104,6 @@ struct AclEntry {
     mask: u32,
     /// The attribute, property set, extended right or class to which the entry applies.
     object: Option<Uuid>,
-    /// The class of objects to which the entry applies.
-    class: Option<Uuid>,
     sid: Sid,
 }
 
@@ -138,21 +135,14 @@ impl SecurityDescriptor {
         Some(entries.map(|entry| entry.sid).collect())
     }
 
-    /// Whether the token has the right `mask` on an object of the class, for one of `objects`: for instance an
+    /// Whether the token has the right `mask` on the object, for one of `objects`: for instance an
     /// attribute or its property set. The first matching entry decides (MS-ADTS 5.1.3.3.4). A conditional entry may or
     /// may not apply, so the result is certain only when the entries after it agree with it.
-    pub(crate) fn check_access(
-        &self,
-        token: &BTreeSet<Sid>,
-        mask: u32,
-        objects: &[Uuid],
-        class: Uuid,
-    ) -> AccessDecision {
+    pub(crate) fn check_access(&self, token: &BTreeSet<Sid>, mask: u32, objects: &[Uuid]) -> AccessDecision {
         let Some(entries) = &self.0 else { return AccessDecision::Allowed };
         let matches = |entry: &&AclEntry| {
             entry.mask & (mask | GENERIC_ALL) != 0
                 && entry.object.is_none_or(|for_object| objects.contains(&for_object))
-                && entry.class.is_none_or(|for_class| for_class == class)
                 && token.contains(&entry.sid)
         };
         let mut may_allow = false;
@@ -191,21 +181,18 @@ impl AclEntry {
         let mask = u32_at(bytes, 4)?;
         let mut offset = 8;
         let mut object = None;
-        let mut class = None;
         if is_object {
             let object_flags = u32_at(bytes, 8)?;
-            offset = 12;
-            for (bit, guid) in [(1, &mut object), (2, &mut class)] {
-                if object_flags & bit != 0 {
-                    *guid = Some(Uuid::from_bytes_le(bytes.get(offset..offset + 16)?.try_into().ok()?));
-                    offset += 16;
-                }
+            if object_flags & 1 != 0 {
+                object = Some(Uuid::from_bytes_le(bytes.get(12..28)?.try_into().ok()?));
             }
+            // A second GUID names the class that inherits the entry, which the access check ignores.
+            offset = 12 + 16 * usize::try_from((object_flags & 3).count_ones()).ok()?;
         }
         // Revision, number of parts, six bytes of authority, and four for each part (MS-DTYP 2.4.2.2).
         let length = 8 + 4 * usize::from(*bytes.get(offset + 1)?);
         let sid = bytes.get(offset..offset + length)?.to_vec();
-        Some((flags & INHERIT_ONLY == 0).then_some(Self { allows, is_conditional, mask, object, class, sid }))
+        Some((flags & INHERIT_ONLY == 0).then_some(Self { allows, is_conditional, mask, object, sid }))
     }
 }
 
@@ -256,7 +243,6 @@ mod tests {
             &token,
             CONTROL_ACCESS,
             &[RIGHT],
-            USER,
         )
     }
 
@@ -286,11 +272,17 @@ mod tests {
     }
 
     #[test]
-    fn an_entry_grants_its_right_to_its_owner_on_its_class() {
+    fn an_entry_grants_its_right_to_its_owner() {
         let right = Some(RIGHT);
         let user = Some(USER);
         let other = Some(Uuid::from_u128(9));
         assert!(check_access(&[entry(5, 0, CONTROL_ACCESS, right, user, 7)]));
+        for object in [right, None] {
+            assert!(
+                check_access(&[entry(5, 0, CONTROL_ACCESS, object, other, 7)]),
+                "whichever class inherits it"
+            );
+        }
         assert!(
             check_access(&[entry(5, 0x12, CONTROL_ACCESS, right, None, 11)]),
             "inherited, or for children too"
@@ -299,7 +291,6 @@ mod tests {
         assert!(check_access(&[entry(0, 0, GENERIC_ALL, None, None, 7)]));
         for no in [
             entry(5, 0, CONTROL_ACCESS, other, None, 7),
-            entry(5, 0, CONTROL_ACCESS, right, other, 7),
             entry(5, INHERIT_ONLY, CONTROL_ACCESS, right, user, 7),
             entry(5, 0, CONTROL_ACCESS, right, user, 8),
             entry(5, 0, DELETE_CHILD, right, user, 7),
@@ -329,7 +320,7 @@ mod tests {
         ] {
             let dacl = descriptor(&[entry(5, 0, READ_PROPERTY, Some(object), Some(USER), 7)]);
             let dacl = SecurityDescriptor::parse(&dacl).unwrap();
-            assert_eq!(dacl.check_access(&token, READ_PROPERTY, &[RIGHT, set], USER), expected, "{object}");
+            assert_eq!(dacl.check_access(&token, READ_PROPERTY, &[RIGHT, set]), expected, "{object}");
         }
     }
 
@@ -340,8 +331,7 @@ mod tests {
             SecurityDescriptor::parse(&none).unwrap().check_access(
                 &BTreeSet::new(),
                 CONTROL_ACCESS,
-                &[RIGHT],
-                USER
+                &[RIGHT]
             ) == AccessDecision::Allowed
         );
     }

@@ -5,7 +5,6 @@
 
 use super::groups;
 use super::password::ANY_USER_SIDS;
-use super::rights::class_guid;
 use super::schema_ids;
 use super::security::{
     self, AccessDecision, DESCRIPTOR_ATTR, SecurityDescriptor, WRITE_DAC, WRITE_OWNER, WRITE_PROPERTY,
@@ -35,7 +34,7 @@ pub(crate) async fn may_write(
         &dn,
         Scope::Base,
         filter::ANY_OBJECT,
-        &["objectClass", DESCRIPTOR_ATTR],
+        &[DESCRIPTOR_ATTR],
         1,
         controls,
     );
@@ -49,7 +48,7 @@ pub(crate) async fn may_write(
     let descriptor =
         SecurityDescriptor::parse(bytes).ok_or(LdapRequestError::Reason(DirectoryErrorKind::AccessDenied))?;
     let has_right = |mask: u32, objects: &[Uuid]| {
-        descriptor.check_access(&token, mask, objects, class_guid(&user)) != AccessDecision::Denied
+        descriptor.check_access(&token, mask, objects) != AccessDecision::Denied
     };
     Ok(has_right(WRITE_PROPERTY, &ids)
         || has_right(WRITE_DAC, &[])

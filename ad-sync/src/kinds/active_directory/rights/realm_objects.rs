@@ -13,7 +13,6 @@ use ldap3::Scope;
 use passquorum_domain::directory::DistinguishedName;
 use passquorum_domain::ports::connection_point::ConnectionPoint;
 use passquorum_domain::ports::{AccessRight, RightStatus};
-use uuid::Uuid;
 
 impl RightsInspector<'_> {
     pub(super) async fn check_container(
@@ -34,7 +33,7 @@ impl RightsInspector<'_> {
             held_if(has_value(container, ALLOWED_CHILDREN_ATTR, CONNECTION_POINT)),
         );
         self.check_realm_points(target).await?;
-        let removes = self.right_status(container, DELETE_CHILD, &[CONNECTION_POINT_CLASS], Uuid::nil());
+        let removes = self.right_status(container, DELETE_CHILD, &[CONNECTION_POINT_CLASS]);
         self.record_check(AccessRight::RemoveConnectionPoint, target, removes);
         self.warn_of_condition(target);
         Ok(())
