@@ -85,7 +85,6 @@ pub async fn locate_controllers(
     let found = match server {
         ServerEntry::Host(address) => vec![address],
         ServerEntry::Dns { domain, site } => resolver.lookup_controllers(&domain, site.as_ref()).await?,
-        ServerEntry::Default { domain } => resolver.lookup_controllers(&domain, resolver.site()).await?,
         ServerEntry::Primary { domain } => resolver.lookup_pdc(&domain).await?,
         ServerEntry::InSite { domain, site } => resolver.lookup_site_controllers(&domain, &site).await?,
         // Only a node can resolve this form.

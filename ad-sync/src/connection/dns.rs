@@ -108,23 +108,18 @@ impl DnsResolver {
         Self { site, ..self }
     }
 
-    /// The AD site of this host.
-    pub(crate) fn site(&self) -> Option<&AdSite> {
-        self.site.as_ref()
-    }
-
     fn resolver(&self) -> Result<&Resolver<ContainedRuntime>, DnsError> {
         self.resolver.as_ref().map_err(|reason| DnsError::NoResolver(reason.clone()))
     }
 
-    /// The controllers of a domain, those of the site first.
+    /// The controllers of a domain, those of the site first, or else those of this host's site.
     pub(crate) async fn lookup_controllers(
         &self,
         domain: &str,
         site: Option<&AdSite>,
     ) -> Result<Vec<ControllerAddress>, DnsError> {
         let mut found = Vec::new();
-        if let Some(site) = site {
+        if let Some(site) = site.or(self.site.as_ref()) {
             match self.lookup_site_controllers(domain, site).await {
                 Ok(in_site) => found = in_site,
                 Err(error) => {

@@ -122,10 +122,9 @@ impl ControllerList {
             .iter()
             .map(|server| match server {
                 ServerEntry::Host(address) => ResolvedAddresses::Listed(vec![address.clone()]),
-                ServerEntry::Dns { .. }
-                | ServerEntry::Default { .. }
-                | ServerEntry::InSite { .. }
-                | ServerEntry::Primary { .. } => ResolvedAddresses::Listed(Vec::new()),
+                ServerEntry::Dns { .. } | ServerEntry::InSite { .. } | ServerEntry::Primary { .. } => {
+                    ResolvedAddresses::Listed(Vec::new())
+                }
                 ServerEntry::Client { .. } => ResolvedAddresses::Eligible(Vec::new()),
             })
             .collect();
@@ -201,9 +200,6 @@ impl ControllerList {
                 ServerEntry::Host(_) => continue,
                 ServerEntry::Dns { domain, site } => {
                     self.resolver.lookup_controllers(domain, site.as_ref()).await
-                }
-                ServerEntry::Default { domain } => {
-                    self.resolver.lookup_controllers(domain, self.resolver.site()).await
                 }
                 ServerEntry::InSite { domain, site } => {
                     self.resolver.lookup_site_controllers(domain, site).await

@@ -103,7 +103,7 @@ async fn after_a_failed_lookup_a_later_request_asks_dns_again() {
     assert_eq!(order(&list, ControllerPreference::First).await, ["dc1.corp.example"]);
 }
 #[tokio::test]
-async fn the_default_entry_lists_the_own_domain_with_this_hosts_site_first() {
+async fn an_entry_without_a_site_lists_this_hosts_site_first() {
     let records = Records::default();
     records.lock().unwrap().extend([
         (ALL, vec![srv(0, 9, "dc1.corp.example."), srv(0, 1, "dc2.corp.example.")]),
@@ -115,11 +115,13 @@ async fn the_default_entry_lists_the_own_domain_with_this_hosts_site_first() {
             .await,
         ["far", "dc1.corp.example", "dc2.corp.example"]
     );
-    let in_bonn = resolver().await.with_site(Some(AdSite::parse("Bonn").unwrap()));
-    assert_eq!(
-        order(&controller_list(&["default"], in_bonn), ControllerPreference::First).await,
-        ["dc2.corp.example", "dc1.corp.example"]
-    );
+    for (entry, first) in
+        [("default", "dc2"), ("dns://corp.example", "dc2"), ("dns://corp.example/Rome", "dc1")]
+    {
+        let in_bonn = resolver().await.with_site(Some(AdSite::parse("Bonn").unwrap()));
+        let order = order(&controller_list(&[entry], in_bonn), ControllerPreference::First).await;
+        assert_eq!((order.len(), &order[0]), (2, &format!("{first}.corp.example")), "{entry}");
+    }
 }
 
 #[tokio::test]

@@ -30,10 +30,8 @@ const RESERVED_TLDS: [&str; 3] = ["invalid", "localhost", "onion"];
 pub enum ServerEntry {
     /// The controller at this address.
     Host(ControllerAddress),
-    /// The controllers of a domain, starting with those in `site`.
+    /// The controllers of a domain, starting with those in `site`, or else in this host's site.
     Dns { domain: String, site: Option<AdSite> },
-    /// The controllers of the connection's own domain, starting with those in this host's site.
-    Default { domain: String },
     /// The controller that the visitor's computer uses, if it is listed or belongs to the connection's own domain.
     Client { domain: String },
     /// Only the controllers in one site of a domain.
@@ -64,7 +62,7 @@ impl ServerEntry {
         let own_domain = || base.dns_domain().ok_or(AddressError::Malformed);
         match text {
             CLIENT_CONTROLLER => Ok(Self::Client { domain: own_domain()? }),
-            DEFAULT_CONTROLLER => Ok(Self::Default { domain: own_domain()? }),
+            DEFAULT_CONTROLLER => Ok(Self::Dns { domain: own_domain()?, site: None }),
             other => Self::parse(other),
         }
     }
@@ -88,7 +86,7 @@ impl ServerEntry {
     #[must_use]
     pub fn into_single_controller(self) -> Option<Self> {
         match self {
-            Self::Dns { domain, .. } | Self::Default { domain } => Some(Self::Primary { domain }),
+            Self::Dns { domain, .. } => Some(Self::Primary { domain }),
             Self::Client { .. } => None,
             other => Some(other),
         }
@@ -312,7 +310,7 @@ mod tests {
         let base = DistinguishedName::parse("OU=People,DC=Corp,DC=example").unwrap();
         let domain = "corp.example".to_owned();
         let of = |text: &str| ServerEntry::parse_with_base(text, &base).unwrap();
-        assert_eq!(of("default"), ServerEntry::Default { domain: domain.clone() });
+        assert_eq!(of("default"), ServerEntry::Dns { domain: domain.clone(), site: None });
         assert_eq!(of("client"), ServerEntry::Client { domain: domain.clone() });
         assert_eq!(of("default").into_single_controller(), Some(ServerEntry::Primary { domain }));
         assert_eq!(of("client").into_single_controller(), None);
