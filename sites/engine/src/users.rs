@@ -33,9 +33,7 @@ use futures::future::try_join_all;
 use namesakes::LookupMode;
 use other_domains::OtherDomains;
 use passquorum_domain::config::{DomainConnection, RealmConfig};
-use passquorum_domain::directory::{
-    ClientController, DistinguishedName, LoginName, UserRecord, UserRef, implicit_upn,
-};
+use passquorum_domain::directory::{ClientController, DistinguishedName, LoginName, UserRecord, UserRef};
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::scope::{RoleScope, ScopeDecision};
 use passquorum_domain::ports::{Directory, DirectoryError, DirectoryErrorKind, RetrySafety, UserLookup};
@@ -223,8 +221,8 @@ fn staff_connections(config: &RealmConfig) -> impl Iterator<Item = ConnectionId>
 }
 
 /// If the name contains one of several connections to the same domain, all of them are searched: a user must not choose their policy by
-/// what they type. A domain that fails is passed over if nothing that is `used` can depend on it, or if the name is a principal name of
-/// another domain. Neither depends on whether the name exists.
+/// what they type. A domain that fails is passed over only if nothing that is `used` can depend on it, whether the name exists or not. Any
+/// domain may have an address with the suffix of another, and its owner must not be treated as unknown.
 async fn find_in_connections(
     ports: &Ports,
     config: &RealmConfig,
@@ -251,51 +249,29 @@ async fn find_in_connections(
     let candidates = config.user_connections().filter(|connection| overlaps(connection, &named));
     let lookups = candidates.map(|connection| {
         let is_unused = !in_use.is_empty() && !overlaps(connection, &in_use) && !overlaps(connection, &home);
-        let is_foreign = !home.is_empty() && !overlaps(connection, &home);
         let lookup = async move {
             let directory = ports.directories.open(connection.id).await?;
             let response = mode.read_accounts(&*directory, name).await?;
             Ok::<_, DirectoryError>((is_named(connection), response, directory))
         };
         async move {
-            if !is_unused && !is_foreign {
-                return lookup.await.map(Ok);
+            if !is_unused {
+                return lookup.await.map(Some);
             }
-            let response = timeout(OPTIONAL_DOMAIN_TIMEOUT, lookup).await.ok().and_then(Result::ok);
-            Ok(response.ok_or(is_unused))
+            Ok(timeout(OPTIONAL_DOMAIN_TIMEOUT, lookup).await.ok().and_then(Result::ok))
         }
     });
     let mut found = Vec::new();
-    let mut lacks_used_domain = false;
-    for response in try_join_all(lookups).await? {
-        match response {
-            Ok((is_named, Some(records), directory)) => {
-                for record in records {
-                    found.push((
-                        is_named,
-                        DirectoryMatch { record: Box::new(record), directory: Arc::clone(&directory) },
-                    ));
-                }
-            }
-            Ok((true, None, _)) => return Ok(UserMatch::Ambiguous),
-            Ok(_) => {}
-            Err(is_unused) => lacks_used_domain |= !is_unused,
+    for (is_named, records, directory) in try_join_all(lookups).await?.into_iter().flatten() {
+        if is_named && records.is_none() {
+            return Ok(UserMatch::Ambiguous);
         }
-    }
-    let implicit =
-        |(_, matched): &(bool, DirectoryMatch)| implicit_upn(&matched.record.account, &matched.record.dn);
-    if lacks_used_domain {
-        // An email address gives way to the same principal name, which the missing domain may have.
-        let lowercase_name = name.to_string().to_lowercase();
-        found.retain(|one| {
-            one.1
-                .record
-                .upn
-                .iter()
-                .cloned()
-                .chain(implicit(one))
-                .any(|value| value.to_lowercase() == lowercase_name)
-        });
+        for record in records.into_iter().flatten() {
+            found.push((
+                is_named,
+                DirectoryMatch { record: Box::new(record), directory: Arc::clone(&directory) },
+            ));
+        }
     }
     let found = mode.narrow(ports, config, name, found).await;
     let result = single_user(ports, config, found);

@@ -152,14 +152,19 @@ async fn domain_outage_affects_only_dependent_users() {
     let mut browser = administrator(&world).await;
     assert_eq!(location(&sign_in(&mut browser, "helpdesk", "hilda", "Hilda-0ld-Secret").await), "/helpdesk/");
     let mut status = async |name| start(&mut browser, "change-password", name).await.status.as_u16();
-    for name in ["alice@example.com", "nobody@example.com", "EXAMPLE\\alice"] {
+    for name in ["EXAMPLE\\alice", "EXAMPLE\\nobody"] {
         assert_eq!(status(name).await, 200, "{name}");
     }
-    assert_eq!(status("alice").await, 503, "the other domain may have an alice too");
+    let without_domain = ["alice", "nobody", "alice@example.com", "nobody@example.com"];
+    for name in without_domain {
+        assert_eq!(status(name).await, 503, "the other domain may have {name}");
+    }
     config.policies.remove(0);
     config.revision = world.consensus.state().config().unwrap().revision;
     world.consensus.configure(ConfigChange::Replace(Box::new(config)));
-    assert_eq!((status("alice").await, status("nobody").await), (200, 200));
+    for name in without_domain {
+        assert_eq!(status(name).await, 200, "{name}");
+    }
 }
 
 #[tokio::test]
