@@ -92,6 +92,7 @@ pub(crate) async fn verify_password(
     let ports = &context.app.ports;
     let attempt = count_attempt(context, Some(GuessableMethod::Password), [password.expose()]).await?;
     let mut cause = failure::REFUSED;
+    let mut directory_error = None;
     let is_correct = match context.user() {
         None => false,
         Some(user) => {
@@ -108,13 +109,20 @@ pub(crate) async fn verify_password(
                     | PasswordCheck::RightButRestricted,
                 ) => true,
                 Ok(PasswordCheck::Wrong | PasswordCheck::Barred(_)) => false,
-                // An unknown name gets no bind, so an error page would show that this one exists.
-                Err(error) if error.is_server_trouble() => false,
-                Err(error) => return Err(error.into()),
+                Err(error) => {
+                    cause = failure::DIRECTORY;
+                    directory_error = Some(error);
+                    false
+                }
             }
         }
     };
     let detail = failure::detail(&context.audit_note(), &[failure::PASSWORD, cause]);
     attempt.commit_result(ports, (!is_correct).then_some(detail)).await?;
-    Ok(if is_correct { PasswordCheckOutcome::Correct } else { PasswordCheckOutcome::Wrong(attempt) })
+    match directory_error {
+        // An unknown name gets no bind, so an error page after a refusal would show that this one exists.
+        Some(error) if !error.is_server_trouble() => Err(error.into()),
+        _ if is_correct => Ok(PasswordCheckOutcome::Correct),
+        _ => Ok(PasswordCheckOutcome::Wrong(attempt)),
+    }
 }

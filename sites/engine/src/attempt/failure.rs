@@ -29,12 +29,13 @@ pub(crate) const REFUSED: FailureTerm = FailureTerm("not accepted", MessageKey("
 pub(crate) const UNREGISTERED: FailureTerm = FailureTerm("not registered", MessageKey("cause-unregistered"));
 pub(crate) const SUSPENDED: FailureTerm = FailureTerm("suspended", MessageKey("cause-suspended"));
 pub(crate) const LOCKED: FailureTerm = FailureTerm("locked by the domain", MessageKey("account-locked"));
+pub(crate) const DIRECTORY: FailureTerm = FailureTerm("directory fault", MessageKey("cause-directory"));
 pub(crate) const TOO_FEW: FailureTerm = FailureTerm("too few methods", MessageKey("cause-too-few"));
 pub(crate) const OUTSIDE: FailureTerm = FailureTerm("step refused outside", MessageKey("cause-outside"));
 pub(crate) const REGISTRATION: FailureTerm =
     FailureTerm("first registration by password refused", MessageKey("cause-registration"));
 
-const TERMS: [FailureTerm; 19] = [
+const TERMS: [FailureTerm; 20] = [
     PASSWORD,
     QUESTIONS,
     EMAIL_CODE,
@@ -51,6 +52,7 @@ const TERMS: [FailureTerm; 19] = [
     UNREGISTERED,
     SUSPENDED,
     LOCKED,
+    DIRECTORY,
     TOO_FEW,
     OUTSIDE,
     REGISTRATION,

@@ -3,7 +3,7 @@
 #![expect(clippy::unwrap_used, reason = "a page without what it must have stops the test")]
 
 use super::{lock_out, operator};
-use crate::browser::{Browser, Page, register};
+use crate::browser::{Browser, Page, STEP, register, start};
 use crate::fakes::{CONNECTION, Controller, World};
 use crate::helpdesk_tasks::{act, all, configure, named};
 use passquorum_async_methods::async_methods;
@@ -11,6 +11,7 @@ use passquorum_domain::config::PersonalData;
 use passquorum_domain::ports::history::{
     CensusRegistration, CensusUser, History, HistoryEntry, HistoryError, HistoryFilter, HistoryOffset,
 };
+use passquorum_domain::ports::{DirectoryError, DirectoryErrorKind, RetrySafety};
 use passquorum_domain::state::audit::{Actor, EventOutcome};
 use passquorum_domain::types::ids::KeyedHash;
 use passquorum_domain::types::time::Timestamp;
@@ -36,6 +37,26 @@ async fn with_a_password_counter_only_the_attempts_left_are_known() {
     lock_out(&world, "alice", "Alice-0ld-Secret").await;
     let page = alice(&mut operator(&world).await).await;
     assert!(sentences(&page).contains(&"Security questions (incorrect): 1 attempt left"));
+}
+
+#[tokio::test]
+async fn a_password_that_the_directory_could_not_check_has_that_cause() {
+    for (reason, ad_code, retry) in [
+        (DirectoryErrorKind::Unreachable, Some(52), RetrySafety::Safe),
+        (DirectoryErrorKind::NoResponse, None, RetrySafety::Unknown),
+    ] {
+        let world = World::raised();
+        let mut operator = operator(&world).await;
+        let error =
+            DirectoryError { dc: "dc1".to_owned(), operation: "check password", reason, ad_code, retry };
+        world.directory.answer_binds(Some(Err(error)));
+        let mut browser = Browser::new(world.node("n1"));
+        start(&mut browser, "register", "alice").await;
+        let page = browser.post(STEP, &[("password", "Alice-0ld-Secret")]).await;
+        assert_eq!(page.html.contains("PQ-UNKNOWN-OUTCOME"), ad_code.is_none(), "{}", page.html);
+        let page = alice(&mut operator).await;
+        assert_eq!(sentences(&page), ["Password (directory fault): 1 of 5 attempts used"], "{reason}");
+    }
 }
 
 #[tokio::test]
