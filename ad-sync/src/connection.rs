@@ -45,7 +45,7 @@ use std::time::Duration;
 use tokio::time::Instant;
 
 /// The time limit for an answer.
-const RESPONSE_TIMEOUT: Duration = Duration::from_secs(10);
+pub(crate) const RESPONSE_TIMEOUT: Duration = Duration::from_secs(10);
 /// Entries of one page. Domain controllers return no more by default.
 pub(crate) const MAX_PAGE_SIZE: i32 = 1000;
 /// The time limit for one page of a long list.

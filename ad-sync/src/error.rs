@@ -203,7 +203,7 @@ mod tests {
     }
 
     #[test]
-    fn only_a_read_only_server_passes_a_change_to_the_next() {
+    fn only_the_text_shows_that_an_unwilling_server_is_read_only() {
         for (rc, text, retry) in [
             (53, "shadow context; no update referral", RetrySafety::Safe),
             (53, "operation restricted", RetrySafety::Safe),

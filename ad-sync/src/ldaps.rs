@@ -15,7 +15,9 @@ mod user_pages;
 
 use crate::kinds::active_directory::{computers, foreign_members};
 use crate::ldaps::push::{ChangePusher, PushKind};
-use crate::pool::{ControllerLease, ControllerPreference, FIND_USER, LdapPool};
+use crate::pool::{
+    CHANGE_PASSWORD, CHECK_PASSWORD, ControllerLease, ControllerPreference, FIND_USER, LdapPool,
+};
 use crate::users::dialect::{LdapDialect, ResponseOrigin};
 use crate::users::list::UserCursor;
 use crate::users::profile::ProfileAttributes;
@@ -272,7 +274,7 @@ impl Directory for LdapsDirectory {
     ) -> Result<PasswordCheck, DirectoryError> {
         let user = &user.user;
         self.pool
-            .run("check password", ControllerPreference::Named(&user.dc), |lease| async move {
+            .run(CHECK_PASSWORD, ControllerPreference::Named(&user.dc), |lease| async move {
                 self.dialect.check_password(&lease, user.guid, password).await
             })
             .await
@@ -300,7 +302,7 @@ impl Directory for LdapsDirectory {
         old: &Password,
         new: &Password,
     ) -> Result<(), DirectoryError> {
-        self.modify_and_push("change password", user, PushKind::Password, |lease| async move {
+        self.modify_and_push(CHANGE_PASSWORD, user, PushKind::Password, |lease| async move {
             self.dialect.change_password(&lease, user.guid, old, new).await
         })
         .await
@@ -362,7 +364,9 @@ impl Directory for LdapsDirectory {
         let request = |lease| async move {
             self.dialect.may_write_own_attribute(&lease, user.guid, password, attribute).await
         };
-        self.pool.run("read rights", ControllerPreference::Named(&user.dc), request).await
+        let binds_as_user = password.is_some() && !self.dialect.schema().is_microsoft();
+        let operation = if binds_as_user { CHECK_PASSWORD } else { "read rights" };
+        self.pool.run(operation, ControllerPreference::Named(&user.dc), request).await
     }
 
     async fn password_rules(&self, user: &UserRef) -> Result<DomainPasswordRules, DirectoryError> {

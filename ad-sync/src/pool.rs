@@ -1,27 +1,28 @@
 //! Runs requests on the domain controllers of a connection, and keeps a few bound connections to each.
 //!
 //! A request consists of any number of searches and at most one modification at the end. It runs on the preferred
-//! controller, or on the next one if that is unreachable. A change that may have happened is never repeated; see
-//! [`LdapRequestError`]. Requests try an unreachable controller last until it answers again. A background task checks that, so no
-//! request waits for it. Read-only controllers come last too, and only get pushed changes.
+//! controller, and on the next one after any failure that is no verdict on the request, the account or the password. A
+//! change that may have happened is never repeated; see [`LdapRequestError`]. Requests try an unreachable controller last
+//! until it answers again. A background task checks that, so no request waits for it. Read-only controllers come last
+//! too, and only get pushed changes.
 
 mod bind;
 mod controller_list;
+mod failover;
 
 pub(crate) use bind::{BindAccount, to_failure};
 pub use bind::{BindMonitor, BindPassword, BindPurpose};
 pub(crate) use controller_list::{ControllerPreference, PooledController};
+pub(crate) use failover::{CHANGE_PASSWORD, CHECK_PASSWORD, FIND_USER};
 
 use crate::connection::dns::DnsResolver;
 use crate::connection::schema::LdapSchema;
-use crate::connection::{LdapConnectError, LdapConnection, client_auth, tls};
+use crate::connection::{LdapConnectError, LdapConnection, RESPONSE_TIMEOUT, client_auth, tls};
 use crate::error::{self, LdapRequestError};
 use controller_list::ControllerList;
 use passquorum_domain::config::LdapsSettings;
 use passquorum_domain::directory::{ControllerAddress, ServerEntry};
-use passquorum_domain::ports::{
-    CheckOutcome, ControllerCheck, DirectoryError, DirectoryErrorKind, RetrySafety,
-};
+use passquorum_domain::ports::{CheckOutcome, ControllerCheck, DirectoryError, DirectoryErrorKind};
 use passquorum_domain::types::ids::ConnectionId;
 use passquorum_domain::types::tls_failure::TlsFailure;
 use rustls::ClientConfig;
@@ -48,9 +49,6 @@ const HEALTH_CHECK_INTERVAL: Duration = Duration::from_secs(10);
 /// How long a pool without a monitor remembers a refused bind. Otherwise each request would be one
 /// more wrong attempt, and lock the account.
 const BIND_REFUSAL_TTL: Duration = Duration::from_secs(15);
-
-/// The operation with which every run and every sign-in begins.
-pub(crate) const FIND_USER: &str = "find user";
 
 /// Whether a pool uses read-only controllers.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -122,56 +120,6 @@ impl LdapPool {
         pool
     }
 
-    /// Runs a request, on the preferred controller first.
-    pub(crate) async fn run<'a, T, F, Fut>(
-        &'a self,
-        operation: &'static str,
-        preference: ControllerPreference<'_>,
-        request: F,
-    ) -> Result<T, DirectoryError>
-    where
-        F: Fn(ControllerLease<'a>) -> Fut,
-        Fut: Future<Output = Result<T, LdapRequestError>>,
-    {
-        let _turn = if crate::metering::is_active() { Some(self.metered_turn.lock().await) } else { None };
-        let mut first_failure: Option<DirectoryError> = None;
-        let started = Instant::now();
-        let is_for_user = operation == FIND_USER || !matches!(preference, ControllerPreference::First);
-        for controller in self.controller_list.by_preference(preference).await {
-            if started.elapsed() >= FAILOVER_TIMEOUT {
-                break;
-            }
-            let error = match self.run_on(&controller, operation, &request).await {
-                Err(error) if can_fail_over(&error) => error,
-                outcome => {
-                    // A background task's old connection says nothing about those of users.
-                    if is_for_user && outcome.is_ok() {
-                        self.record_reach(true);
-                    }
-                    return outcome;
-                }
-            };
-            if error.reason != DirectoryErrorKind::BindRefused {
-                tracing::warn!(
-                    dc = %error.dc, operation, reason = %error.explanation(),
-                    "a domain controller failed; trying the next one"
-                );
-            }
-            // Any answer is a more helpful error than silence, and a read-only controller was never going to serve.
-            if first_failure.as_ref().is_none_or(|first| match first.reason {
-                DirectoryErrorKind::Unreachable => !first.is_server_trouble(),
-                DirectoryErrorKind::ReadOnly => error.ad_code.is_some(),
-                _ => false,
-            }) {
-                first_failure = Some(error);
-            }
-        }
-        if first_failure.as_ref().is_none_or(|first| first.reason != DirectoryErrorKind::ReadOnly) {
-            self.record_reach(false);
-        }
-        Err(first_failure.unwrap_or_else(|| error::from_kind("", operation, DirectoryErrorKind::Unreachable)))
-    }
-
     /// The controllers, in order of preference.
     pub(crate) async fn controllers(&self) -> Vec<Arc<PooledController>> {
         self.controller_list.controllers().await
@@ -209,7 +157,7 @@ impl LdapPool {
         if controller.is_unreachable() {
             return Err(error::from_kind(&controller.name, operation, DirectoryErrorKind::Unreachable));
         }
-        self.run_on(controller, operation, &request).await
+        self.run_on(controller, operation, &request, false).await
     }
 
     async fn run_on<'a, T, F, Fut>(
@@ -217,6 +165,7 @@ impl LdapPool {
         controller: &Arc<PooledController>,
         operation: &'static str,
         request: &F,
+        has_alternative: bool,
     ) -> Result<T, DirectoryError>
     where
         F: Fn(ControllerLease<'a>) -> Fut,
@@ -244,10 +193,13 @@ impl LdapPool {
             {
                 controller.put_idle(connection);
             }
+            let is_time_for_next = has_alternative && started.elapsed() >= RESPONSE_TIMEOUT;
             return match outcome {
                 Ok(response) => Ok(response),
                 // The idle connection was dead. A new one shows whether the controller still answers.
-                Err(LdapRequestError::NotDone) if !is_fresh && Instant::now() < deadline => {
+                Err(LdapRequestError::NotDone)
+                    if !is_fresh && !is_time_for_next && Instant::now() < deadline =>
+                {
                     lock(&controller.state).idle.clear();
                     continue;
                 }
@@ -432,13 +384,6 @@ pub(crate) fn log_request(server: &str, operation: &str, started: Instant, error
 fn log_call(server: &str, operation: &str, started: Instant, result: &str) {
     let elapsed_ms = u64::try_from(started.elapsed().as_millis()).unwrap_or(u64::MAX);
     tracing::debug!(server, operation, result, elapsed_ms, "outside call");
-}
-
-/// Whether to try the next controller: this one cannot be used, and has changed nothing.
-fn can_fail_over(error: &DirectoryError) -> bool {
-    error.retry == RetrySafety::Safe
-        || error.reason.is_untrusted()
-        || error.reason == DirectoryErrorKind::BindRefused
 }
 
 impl PooledController {

@@ -135,6 +135,7 @@ async fn serve(
     script: Script,
     sent: Arc<AtomicUsize>,
 ) -> Option<()> {
+    stream.set_nodelay(true).ok()?;
     let mut stream = acceptor.accept(stream).await.ok()?;
     perform(&mut stream, greeting, &sent).await?;
     loop {

@@ -15,6 +15,7 @@ mod ad_lds;
 mod answers;
 mod container;
 mod demo;
+mod failover;
 mod fake_controller;
 mod hostile;
 mod lds_instance;

@@ -7,6 +7,7 @@ use crate::fake_controller::{
 use crate::ldaps::names;
 use crate::people::CONNECTION;
 use passquorum_ad_sync::{BindMonitor, BindPassword, BindPurpose, ldaps, metering};
+use passquorum_domain::config::LdapsSettings;
 use passquorum_domain::directory::{DirectoryKind, LoginName};
 use passquorum_domain::ports::directory_probe::ControllerFailure;
 use passquorum_domain::ports::{Directory, Entropy, RightsQuery};
@@ -16,9 +17,9 @@ use std::sync::{Arc, Mutex};
 
 /// Pauses each controller that has refused, and all after two.
 #[derive(Default)]
-struct Refusals {
+pub(crate) struct Refusals {
     controllers: Mutex<Vec<String>>,
-    reach: Mutex<Option<bool>>,
+    pub(crate) reach: Mutex<Option<bool>>,
     lock: Arc<tokio::sync::Mutex<()>>,
 }
 
@@ -49,11 +50,16 @@ impl BindMonitor for Refusals {
     }
 }
 
-fn open(controllers: &[&FakeController], refusals: &Arc<Refusals>) -> Arc<dyn Directory> {
+pub(crate) fn settings_for(controllers: &[&FakeController]) -> LdapsSettings {
     let authorities = controllers.iter().map(|controller| controller.ca_pem()).collect();
     let mut settings =
         settings(DirectoryKind::ActiveDirectory, String::new(), authorities, "svc-sspr".to_owned());
     settings.servers = controllers.iter().map(|controller| controller.url()).collect();
+    settings
+}
+
+pub(crate) fn open(controllers: &[&FakeController], refusals: &Arc<Refusals>) -> Arc<dyn Directory> {
+    let settings = settings_for(controllers);
     let password = BindPassword { secret: "secret".into(), monitor: Some(Arc::clone(refusals) as _) };
     ldaps::open(CONNECTION, &settings, names(), password, profiles(&settings)).unwrap()
 }
