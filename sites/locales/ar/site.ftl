@@ -859,6 +859,7 @@ attempt-at-desk = { $what } (في مكالمة مع { $who })
 cause-wrong = إدخال غير صحيح
 cause-invalid = غير صحيح أو مستخدم أو منتهي الصلاحية
 cause-refused = لم يتم القبول
+cause-directory = خلل في الدليل
 cause-unregistered = لم يتم التسجيل
 cause-suspended = تم التعليق
 cause-too-few = الطرق غير كافية

@@ -793,6 +793,7 @@ attempt-at-desk = { $what } (hovor vede: { $who })
 cause-wrong = nesprávně
 cause-invalid = nesprávný, použitý nebo prošlý kód
 cause-refused = nepřijato
+cause-directory = chyba adresářové služby
 cause-unregistered = nezaregistrováno
 cause-suspended = pozastaveno
 cause-too-few = málo metod

@@ -706,6 +706,7 @@ attempt-at-desk = { $what } ({ $who } tog opkaldet)
 cause-wrong = forkert
 cause-invalid = forkert, allerede brugt eller udløbet
 cause-refused = ikke accepteret
+cause-directory = fejl i katalogtjenesten
 cause-unregistered = ikke registreret
 cause-suspended = suspenderet
 cause-too-few = for få metoder

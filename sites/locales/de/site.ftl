@@ -768,6 +768,7 @@ attempt-at-desk = { $what } ({ $who } hat das Gespräch geführt)
 cause-wrong = falsch
 cause-invalid = falsch, bereits verwendet oder abgelaufen
 cause-refused = nicht akzeptiert
+cause-directory = Störung des Verzeichnisses
 cause-unregistered = nicht registriert
 cause-suspended = ausgesetzt
 cause-too-few = zu wenige Methoden

@@ -751,6 +751,7 @@ attempt-at-desk = { $what } (in a call with { $who })
 cause-wrong = incorrect
 cause-invalid = incorrect, already used or expired
 cause-refused = not accepted
+cause-directory = directory fault
 cause-unregistered = not registered
 cause-suspended = suspended
 cause-too-few = too few methods

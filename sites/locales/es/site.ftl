@@ -751,6 +751,7 @@ attempt-at-desk = { $what } ({ $who } atendió la llamada)
 cause-wrong = respuesta incorrecta
 cause-invalid = código incorrecto, usado o caducado
 cause-refused = no se aceptó
+cause-directory = fallo del directorio
 cause-unregistered = sin registrar
 cause-suspended = método suspendido
 cause-too-few = métodos insuficientes

@@ -753,6 +753,7 @@ attempt-at-desk = { $what } ({ $who } a pris l’appel)
 cause-wrong = réponse incorrecte
 cause-invalid = code incorrect, déjà utilisé ou expiré
 cause-refused = refus
+cause-directory = défaillance de l’annuaire
 cause-unregistered = méthode non enregistrée
 cause-suspended = méthode suspendue
 cause-too-few = méthodes insuffisantes

@@ -755,6 +755,7 @@ attempt-at-desk = { $what } ({ $who } ha gestito la chiamata)
 cause-wrong = risposta errata
 cause-invalid = codice errato, già usato o scaduto
 cause-refused = tentativo rifiutato
+cause-directory = errore della directory
 cause-unregistered = metodo non registrato
 cause-suspended = metodo sospeso
 cause-too-few = metodi insufficienti

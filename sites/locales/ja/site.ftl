@@ -664,6 +664,7 @@ attempt-at-desk = { $what } ({ $who }との通話中)
 cause-wrong = 誤り
 cause-invalid = 誤り、使用済み、または期限切れ
 cause-refused = 拒否
+cause-directory = ディレクトリの障害
 cause-unregistered = 未登録
 cause-suspended = 一時停止中
 cause-too-few = 認証方法が不足

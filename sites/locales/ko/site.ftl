@@ -670,6 +670,7 @@ attempt-at-desk = { $what } (통화 중, 통화 상대: { $who })
 cause-wrong = 틀림
 cause-invalid = 틀림, 이미 사용됨 또는 만료됨
 cause-refused = 거부됨
+cause-directory = 디렉터리 장애
 cause-unregistered = 등록되지 않음
 cause-suspended = 일시 중지됨
 cause-too-few = 인증 방법 부족

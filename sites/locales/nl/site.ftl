@@ -760,6 +760,7 @@ attempt-at-desk = { $what } ({ $who } voerde het gesprek)
 cause-wrong = onjuist
 cause-invalid = onjuist, al gebruikt of verlopen
 cause-refused = niet geaccepteerd
+cause-directory = storing in de directory
 cause-unregistered = niet geregistreerd
 cause-suspended = opgeschort
 cause-too-few = te weinig methoden

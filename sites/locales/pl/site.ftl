@@ -791,6 +791,7 @@ attempt-at-desk = { $what } (rozmowę prowadzi: { $who })
 cause-wrong = błędna odpowiedź
 cause-invalid = kod błędny, użyty lub wygasły
 cause-refused = nie zaakceptowano
+cause-directory = awaria usługi katalogowej
 cause-unregistered = nie zarejestrowano
 cause-suspended = zawieszono
 cause-too-few = za mało metod

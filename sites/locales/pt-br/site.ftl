@@ -749,6 +749,7 @@ attempt-at-desk = { $what } ({ $who } atendia a ligação)
 cause-wrong = resposta incorreta
 cause-invalid = código incorreto, já usado ou expirado
 cause-refused = tentativa recusada
+cause-directory = falha do diretório
 cause-unregistered = método não cadastrado
 cause-suspended = método suspenso
 cause-too-few = métodos insuficientes

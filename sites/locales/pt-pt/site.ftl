@@ -750,6 +750,7 @@ attempt-at-desk = { $what } ({ $who } estava a atender a chamada)
 cause-wrong = resposta errada
 cause-invalid = código errado, já utilizado ou expirado
 cause-refused = tentativa recusada
+cause-directory = falha do diretório
 cause-unregistered = método não registado
 cause-suspended = método suspenso
 cause-too-few = métodos insuficientes

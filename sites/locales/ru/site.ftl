@@ -799,6 +799,7 @@ attempt-at-desk = { $what } (во время звонка, на линии: { $w
 cause-wrong = неверно
 cause-invalid = код неверен, использован или истек
 cause-refused = не принято
+cause-directory = сбой каталога
 cause-unregistered = не зарегистрировано
 cause-suspended = приостановлено
 cause-too-few = недостаточно способов

@@ -704,6 +704,7 @@ attempt-at-desk = { $what } ({ $who } tog samtalet)
 cause-wrong = fel
 cause-invalid = fel, redan använd eller utgången
 cause-refused = godkändes inte
+cause-directory = fel i katalogtjänsten
 cause-unregistered = inte registrerad
 cause-suspended = avstängd
 cause-too-few = för få metoder

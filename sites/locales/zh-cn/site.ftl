@@ -664,6 +664,7 @@ attempt-at-desk = { $what }（与{ $who }通话期间）
 cause-wrong = 错误
 cause-invalid = 错误、已使用或已过期
 cause-refused = 未被接受
+cause-directory = 目录故障
 cause-unregistered = 未注册
 cause-suspended = 已暂停
 cause-too-few = 验证方式不足

@@ -664,6 +664,7 @@ attempt-at-desk = { $what }（與{ $who }通話期間）
 cause-wrong = 錯誤
 cause-invalid = 錯誤、已使用或已過期
 cause-refused = 未被接受
+cause-directory = 目錄故障
 cause-unregistered = 未註冊
 cause-suspended = 已暫停
 cause-too-few = 驗證方法不足
