@@ -305,7 +305,7 @@ impl Walk<'_> {
         }
         self.look().await;
         self.go_through(WORKFLOW).await;
-        assert_eq!(self.number, 22, "each activity had its page, and the private address two");
+        assert_eq!(self.number, 21, "each activity but the unlock had its page, and the private address two");
         self.browser.open(&format!("{}/self-service/nowhere", self.site)).await.unwrap();
         self.look().await;
     }

@@ -103,7 +103,7 @@ async fn the_set_up_detects_openldap_and_a_user_resets_there_though_the_leader_d
     let disable = "changetype: modify\nreplace: pwdAccountLockedTime\npwdAccountLockedTime: 000001010000Z";
     server.modify(&format!("dn: uid=alice,ou=People,{}\n{disable}\n", ldap::BASE)).await.unwrap();
     choose_password(&browser, "Planted-While-Disabled-3").await;
-    send(&browser, &[], "Your account is disabled").await;
+    send(&browser, &[], "This task has ended").await;
     for password in ["Planted-While-Disabled-3", "Planted-After-The-Kill-2"] {
         assert!(!server.bind_works("alice", password).await.unwrap());
     }

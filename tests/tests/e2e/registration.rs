@@ -83,8 +83,6 @@ async fn ask_for_more_time(browser: &Browser) {
 /// Returns the app's key and a recovery code.
 async fn register(browser: &Browser, link: &str) -> (String, String) {
     browser.open(link).await.unwrap();
-    browser.click("a[href$='start/register']").await.unwrap();
-    browser.wait_for_text("Your user name").await.unwrap();
     check_page(browser, "Your user name", "registration-name").await;
     browser.fill("name", "alice").await.unwrap();
     enter(browser, "password", &seeded_password("alice"), "Your methods").await;
