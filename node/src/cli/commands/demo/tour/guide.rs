@@ -18,7 +18,7 @@ use http::StatusCode;
 use passquorum_domain::ports::Clock as _;
 use passquorum_domain::types::time::Timestamp;
 use passquorum_factors::totp;
-use passquorum_sites_engine::locale::text;
+use passquorum_sites_engine::locale::Texts;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
