@@ -198,7 +198,7 @@ impl Cluster {
             .await
             .map_err(|e| ClusterStartError::Raft(e.to_string()))?;
         let (leaders, leadership) = watch::channel(Leadership::default());
-        let limiter = HandshakeLimiter::new(Arc::clone(&refusals), Arc::clone(&clock));
+        let limiter = HandshakeLimiter::new(Arc::clone(&refusals));
         let (reads, rounds) = read_index::channel(Arc::clone(&refusals));
         let (queued, entries) = proposals::channel(Arc::clone(&refusals));
         let member = Arc::new(Member {

@@ -3,14 +3,14 @@
 //! refused for the rest of the second. Members that are connected notice nothing of it.
 
 use super::refuse::record_refusal;
-use passquorum_domain::ports::Clock;
 use passquorum_domain::rate_limit::{
     LimitKind, NetworkSource, RefusalCounters, SourcePermit, SourceSemaphore, WindowLimiter,
 };
-use passquorum_domain::types::time::Span;
+use passquorum_domain::types::time::{Span, Timestamp};
 use std::net::IpAddr;
 use std::sync::Arc;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore};
+use tokio::time::Instant;
 
 /// The most concurrent handshakes. Further connections have to wait.
 const MAX_HANDSHAKES: usize = 64;
@@ -27,7 +27,7 @@ pub(crate) struct HandshakeLimiter {
     per_source: Arc<SourceSemaphore>,
     failures: WindowLimiter,
     refusals: Arc<RefusalCounters>,
-    clock: Arc<dyn Clock>,
+    started: Instant,
 }
 
 /// A connection that may start its handshake. The caller must report the result.
@@ -38,14 +38,19 @@ pub(crate) struct HandshakePermit {
 }
 
 impl HandshakeLimiter {
-    pub(crate) fn new(refusals: Arc<RefusalCounters>, clock: Arc<dyn Clock>) -> Arc<Self> {
+    pub(crate) fn new(refusals: Arc<RefusalCounters>) -> Arc<Self> {
         Arc::new(Self {
             handshakes: Arc::new(Semaphore::new(MAX_HANDSHAKES)),
             per_source: SourceSemaphore::new(MAX_HANDSHAKES_PER_SOURCE),
             failures: WindowLimiter::new(MAX_FAILURES, FAILURE_WINDOW),
             refusals,
-            clock,
+            started: Instant::now(),
         })
+    }
+
+    /// Peers dial by timers, so the window goes by their clock and not by the time of day.
+    fn now(&self) -> Timestamp {
+        Timestamp(u64::try_from(self.started.elapsed().as_millis()).unwrap_or(u64::MAX))
     }
 
     /// Waits until another handshake is allowed. `None` would mean that the semaphore is closed, which never happens.
@@ -59,7 +64,7 @@ impl HandshakeLimiter {
     /// Allows a connection from an address to start its handshake, or refuses it.
     pub(crate) fn admit(&self, slot: OwnedSemaphorePermit, address: IpAddr) -> Option<HandshakePermit> {
         let source = NetworkSource::from(address);
-        let permit = match self.failures.retry_after(source, self.clock.now()) {
+        let permit = match self.failures.retry_after(source, self.now()) {
             Some(_) => None,
             None => self.per_source.try_acquire(source),
         };
@@ -71,7 +76,7 @@ impl HandshakeLimiter {
 
     /// Records a failed handshake.
     pub(crate) fn record_failure(&self, permit: &HandshakePermit) {
-        self.failures.record_failure(permit.source, self.clock.now());
+        self.failures.record_failure(permit.source, self.now());
     }
 }
 
@@ -79,7 +84,7 @@ impl HandshakeLimiter {
 mod tests {
     use super::*;
     use crate::transport::refuse::tests::Hand;
-    use std::sync::atomic::Ordering;
+    use std::time::Duration;
 
     fn address(last: u8) -> IpAddr {
         IpAddr::from([192, 0, 2, last])
@@ -92,7 +97,7 @@ mod tests {
     #[tokio::test]
     async fn handshake_slots_are_limited_per_address() {
         let refusals = RefusalCounters::new(Arc::new(Hand::default()));
-        let limiter = HandshakeLimiter::new(Arc::clone(&refusals), Arc::new(Hand::default()));
+        let limiter = HandshakeLimiter::new(Arc::clone(&refusals));
         let mut held = Vec::new();
         for _ in 0..MAX_HANDSHAKES_PER_SOURCE {
             held.push(admit(&limiter, 1).await.unwrap());
@@ -104,18 +109,16 @@ mod tests {
         assert!(admit(&limiter, 1).await.is_some());
     }
 
-    #[tokio::test]
+    #[tokio::test(start_paused = true)]
     async fn an_address_whose_handshakes_fail_is_turned_away_until_the_second_is_over() {
-        let clock = Arc::new(Hand::default());
-        let limiter =
-            HandshakeLimiter::new(RefusalCounters::new(Arc::clone(&clock) as _), Arc::clone(&clock) as _);
+        let limiter = HandshakeLimiter::new(RefusalCounters::new(Arc::new(Hand::default())));
         for _ in 0..MAX_FAILURES {
             let permit = admit(&limiter, 1).await.unwrap();
             limiter.record_failure(&permit);
         }
         assert!(admit(&limiter, 1).await.is_none());
         assert!(admit(&limiter, 2).await.is_some());
-        clock.0.store(FAILURE_WINDOW.0, Ordering::Relaxed);
+        tokio::time::advance(Duration::from_millis(FAILURE_WINDOW.0)).await;
         assert!(admit(&limiter, 1).await.is_some());
     }
 }

@@ -16,7 +16,7 @@ async fn leadership_moves_to_the_requested_node() {
     // The timeouts are so long that no node starts an election on its own, however slow the machine is.
     let election_min = Duration::from_secs(10);
     let election_max = Duration::from_secs(20);
-    // Followers dial a silent leader once a heartbeat. Its limit for failed handshakes goes by the host's clock, which is not paused.
+    // Followers dial a silent leader once a heartbeat. The pause keeps them below its limit for failed handshakes.
     let heartbeat = Duration::from_secs(1);
     let rig =
         Rig::voters(RaftTuning { heartbeat, election_min, election_max, request_timeout: LIMIT, ..tuning() })
