@@ -34,6 +34,7 @@ const RETIRED_KEYS: &[&str] = &[
     "methods-none",
     "methods-not-for-staff",
     "offline-task-about",
+    "passcode-once",
     "reset-not-for-staff",
     "rule-on-change",
 ];
