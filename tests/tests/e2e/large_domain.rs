@@ -107,7 +107,7 @@ impl Company {
     /// The least of several tries for each step, which leaves out the work in the background.
     async fn count_reset_requests(&self, name: &str) -> usize {
         let mut least = self.reset(name).await;
-        for _ in 0..4 {
+        for _ in 0..14 {
             least =
                 least.into_iter().zip(self.reset(name).await).map(|(least, next)| least.min(next)).collect();
         }
