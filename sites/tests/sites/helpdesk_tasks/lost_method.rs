@@ -11,6 +11,7 @@ use passquorum_domain::policy::helpdesk::{HelpdeskWorkflow, TaskOrder};
 use passquorum_domain::policy::workflow::{
     Activity, NotificationEvent, SubscribeToNotifications, WorkflowKind,
 };
+use passquorum_domain::ports::Clock as _;
 use passquorum_domain::state::command::Action;
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_factors::totp;
@@ -217,4 +218,18 @@ async fn an_operator_who_may_not_remove_a_method_is_told_the_next_step() {
         let html = find(&mut hilda(&world).await, "alice").await.html;
         assert_eq!(html.contains("Lost device? Assign a temporary access code."), has_advice, "{html}");
     }
+}
+
+#[tokio::test]
+async fn the_operator_is_warned_that_a_removal_ends_the_passcode() {
+    let world = realm(all(), NoticeRecipients { user: true, administrators: false });
+    add_app(&world, "alice").await;
+    let mut browser = hilda(&world).await;
+    assert!(!find(&mut browser, "alice").await.has_message("lost-method-ends-passcode"));
+    act(&mut browser, "/helpdesk/passcode", &named(&world, "alice", "1"), &[("length", "10")]).await;
+    find(&mut browser, "alice").await.assert_message("lost-method-ends-passcode");
+
+    act(&mut browser, REMOVE, &named(&world, "alice", "2"), &[("credential", &ids(&world, "alice")[0])])
+        .await;
+    assert!(world.consensus.state().passcode(subject(&world, "alice"), world.clock.now()).is_none());
 }

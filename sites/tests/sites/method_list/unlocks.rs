@@ -141,6 +141,8 @@ async fn the_operator_sees_when_the_domain_locked_the_account() {
     world.directory.edit("alice", |user| user.locked_at = Some(locked_at));
     world.clock.forward(Span::minutes(2));
     let page = find(&mut hilda(&world).await, "alice").await;
+    page.assert_message("locked-cause");
+    assert!(!find(&mut hilda(&world).await, "bob").await.has_message("locked-cause"));
     assert!(
         between(&page, "id=\"verdict\"", "</section>")
             .contains(&Texts::english().for_staff().format_time(locked_at)),
