@@ -71,7 +71,7 @@ pub(crate) fn from_request_error(
 pub(crate) fn from_ldap_result(dc: &str, operation: &'static str, result: &LdapResult) -> DirectoryError {
     let win32 = win32_code(&result.text);
     let ad_code = Some(win32.unwrap_or(result.rc));
-    DirectoryError { ad_code, ..from_kind(dc, operation, classify(result.rc, win32)) }
+    DirectoryError { ad_code, ..from_kind(dc, operation, classify_refusal(result.rc, win32)) }
 }
 
 /// The server's own words, cut to a length that fits a line.
@@ -92,7 +92,9 @@ pub(crate) fn from_refused_write(result: LdapResult) -> LdapRequestError {
     }
 }
 
-fn classify(ldap: u32, win32: Option<u32>) -> DirectoryErrorKind {
+/// What an LDAP result code means, with the Win32 error of its text.
+#[must_use]
+pub fn classify_refusal(ldap: u32, win32: Option<u32>) -> DirectoryErrorKind {
     let meaning = match win32 {
         Some(code) if !matches!(ldap, ldap_code::BUSY | ldap_code::UNAVAILABLE) => {
             AnswerMeaning::from_win32(code)

@@ -36,8 +36,8 @@ use passquorum_domain::ports::directory_probe::DirectoryProbe;
 use passquorum_domain::ports::epoch_marks::EpochMarkStore;
 use passquorum_domain::ports::logon_state::{ExpectedState, LogonState};
 use passquorum_domain::ports::{
-    ControllerCheck, Directory, DirectoryError, ObjectQuery, PasswordCheck, PasswordOwner, PushReport,
-    ResetOptions, RightsQuery, RightsReport, UserCandidate, UserFilter, UserLookup, UserPages,
+    ControllerCheck, Directory, DirectoryError, MissingRights, ObjectQuery, PasswordCheck, PasswordOwner,
+    PushReport, ResetOptions, RightsQuery, RightsReport, UserCandidate, UserFilter, UserLookup, UserPages,
 };
 use passquorum_domain::types::ids::ConnectionId;
 use passquorum_domain::types::time::Timestamp;
@@ -339,10 +339,11 @@ impl Directory for LdapsDirectory {
         self.read_logon_state(user, expected).await
     }
 
-    async fn may_reset_password(&self, user: &UserRef) -> Result<bool, DirectoryError> {
+    async fn missing_rights(&self, users: &[UserRef]) -> Result<MissingRights, DirectoryError> {
+        let dc = users.first().map_or("", |user| &user.dc);
         self.pool
-            .run("read rights", ControllerPreference::Named(&user.dc), |lease| async move {
-                self.dialect.may_reset_password(&lease.connection, user.guid).await
+            .run("read rights", ControllerPreference::Named(dc), |lease| async move {
+                self.dialect.missing_rights(&lease.connection, users).await
             })
             .await
     }

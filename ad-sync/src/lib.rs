@@ -45,6 +45,7 @@ pub mod selftest;
 mod users;
 
 pub use connection::dns::{DnsError, DnsResolver, SrvTarget};
-pub use connection::tls::classify_tls;
+pub use connection::tls::{PresentedChain, classify_tls, is_certified_for, unverified_config};
+pub use error::classify_refusal;
 pub use pool::{BindMonitor, BindPassword, BindPurpose};
 pub use users::profile::ProfileAttributes;

@@ -37,7 +37,7 @@ const MAX_CONNECTIONS: usize = 8;
 const QUEUE_TIMEOUT: Duration = Duration::from_secs(5);
 /// How long to keep an idle connection. Controllers and firewalls drop idle connections without a notice.
 const IDLE_TIMEOUT: Duration = Duration::from_secs(60);
-/// After this time a request tries no further controller.
+/// After this time a write tries no further controller, and a read no third.
 pub(crate) const FAILOVER_TIMEOUT: Duration = Duration::from_secs(12);
 /// The time limit for a request on one controller, including the wait for a slot and the connection, however many
 /// searches it makes.

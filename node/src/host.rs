@@ -10,5 +10,6 @@ pub mod key_protection;
 pub mod last_stop;
 pub mod own_files;
 pub mod pid_file;
+pub(crate) mod saved_value;
 pub mod secret_file;
 pub mod shutdown;

@@ -12,4 +12,3 @@ pub(crate) mod request_count;
 
 mod component;
 mod log_file;
-mod reset_watch;

@@ -51,14 +51,15 @@ pub(crate) fn client_config(ca_pem: &str) -> Result<Arc<ClientConfig>, LdapTlsCo
 }
 
 /// The certificates that a server has presented, in DER.
-pub(crate) type PresentedChain = Arc<OnceLock<Vec<Vec<u8>>>>;
+pub type PresentedChain = Arc<OnceLock<Vec<Vec<u8>>>>;
 
 /// Accepts any certificate and notes it. No credentials may go over such a connection.
-pub(crate) fn unverified_config(presented: PresentedChain) -> Result<Arc<ClientConfig>, rustls::Error> {
+pub fn unverified_config(presented: PresentedChain) -> Result<Arc<ClientConfig>, rustls::Error> {
     build_config(TrustMode::AcceptAny(presented))
 }
 
-pub(crate) fn is_certified_for(certificate: &[u8], name: &str) -> bool {
+#[must_use]
+pub fn is_certified_for(certificate: &[u8], name: &str) -> bool {
     let certificate = CertificateDer::from(certificate);
     let parsed = ParsedCertificate::try_from(&certificate).ok().zip(ServerName::try_from(name).ok());
     parsed.is_some_and(|(certificate, name)| verify_server_name(&certificate, &name).is_ok())

@@ -25,10 +25,10 @@ use passquorum_async_methods::async_methods;
 use passquorum_domain::authentication::secret::Password;
 use passquorum_domain::directory::{
     AccountUse, DistinguishedName, DomainLockout, DomainPasswordAges, DomainPasswordRules, LockoutPolicy,
-    ObjectGuid, UserRecord,
+    ObjectGuid, UserRecord, UserRef,
 };
 use passquorum_domain::policy::scope::ScopeMemberships;
-use passquorum_domain::ports::{PasswordCheck, PasswordOwner, ResetOptions, RightsReport};
+use passquorum_domain::ports::{MissingRights, PasswordCheck, PasswordOwner, ResetOptions, RightsReport};
 
 pub(super) struct ActiveDirectory;
 
@@ -114,12 +114,12 @@ impl LdapDialect for ActiveDirectory {
         password::unlock(connection, guid).await
     }
 
-    async fn may_reset_password(
+    async fn missing_rights(
         &self,
         connection: &LdapConnection,
-        guid: ObjectGuid,
-    ) -> Result<bool, LdapRequestError> {
-        rights::may_reset(connection, guid).await
+        users: &[UserRef],
+    ) -> Result<MissingRights, LdapRequestError> {
+        rights::find_missing(connection, users).await
     }
 
     async fn may_change_password(

@@ -7,7 +7,7 @@ use passquorum_domain::directory::{
 };
 use passquorum_domain::policy::profile::ProfileValue;
 use passquorum_domain::ports::logon_state::LogonState;
-use passquorum_domain::ports::{BarredReason, DirectoryErrorKind, PasswordCheck};
+use passquorum_domain::ports::{AccessRight, BarredReason, DirectoryErrorKind, PasswordCheck};
 use passquorum_domain::types::time::{Span, Timestamp};
 use serde::{Deserialize, Serialize};
 
@@ -102,6 +102,8 @@ pub struct MemoryUser<P = String> {
     pub is_protected: bool,
     /// Whether the access account may only read this user.
     pub is_read_only: bool,
+    /// Single rights of a reset that the access account lacks.
+    pub missing_rights: Vec<AccessRight>,
     pub may_change_password: bool,
     /// How the state at the other controllers differs.
     pub edit_logon_state: fn(&mut LogonState),
@@ -141,6 +143,7 @@ impl<P: StoredPassword> MemoryUser<P> {
             is_restricted: false,
             is_protected: false,
             is_read_only: false,
+            missing_rights: Vec::new(),
             may_change_password: true,
             edit_logon_state: |_| {},
         }

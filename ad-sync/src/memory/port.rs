@@ -14,8 +14,8 @@ use passquorum_domain::policy::workflow::UserAttribute;
 use passquorum_domain::ports::epoch_marks::EpochMarkStore;
 use passquorum_domain::ports::logon_state::{AccountObstacles, ExpectedState, LogonState};
 use passquorum_domain::ports::{
-    Directory, DirectoryError, DirectoryErrorKind, ObjectQuery, PasswordCheck, PasswordOwner, ResetOptions,
-    UserCandidate, UserFilter, UserLookup, UserPages,
+    Directory, DirectoryError, DirectoryErrorKind, MissingRights, ObjectQuery, PasswordCheck, PasswordOwner,
+    ResetOptions, UserCandidate, UserFilter, UserLookup, UserPages,
 };
 use passquorum_domain::types::time::Timestamp;
 use passquorum_rules::context::AttributeName;
@@ -224,6 +224,9 @@ impl<H: DomainHost> Directory for MemoryDirectory<H> {
         let new = new.clone();
         self.write(user.guid, WriteKind::ResetPassword(new.clone()), move |user, policy, now| {
             user.ensure_writable()?;
+            if options.first_used(&user.missing_rights).is_some() {
+                return Err(DirectoryErrorKind::AccessDenied);
+            }
             user.set_password(&new, policy, now)?;
             if options.unlock {
                 user.unlock();
@@ -298,9 +301,19 @@ impl<H: DomainHost> Directory for MemoryDirectory<H> {
         .await
     }
 
-    async fn may_reset_password(&self, user: &UserRef) -> Result<bool, DirectoryError> {
-        let guid = user.guid;
-        self.read("read rights", ReadKind::Plain, move |domain, _| Ok(!domain.user(guid)?.is_read_only)).await
+    async fn missing_rights(&self, users: &[UserRef]) -> Result<MissingRights, DirectoryError> {
+        let guids: Vec<_> = users.iter().map(|user| user.guid).collect();
+        self.read("read rights", ReadKind::Plain, move |domain, _| {
+            let rights = guids.into_iter().filter_map(|guid| {
+                let user = domain.user(guid).ok()?;
+                Some((
+                    guid,
+                    if user.is_read_only { ResetOptions::ALL.rights() } else { user.missing_rights.clone() },
+                ))
+            });
+            Ok(rights.collect())
+        })
+        .await
     }
 
     async fn may_change_password(&self, user: &UserRef) -> Result<bool, DirectoryError> {

@@ -30,7 +30,9 @@ impl LdapPool {
         let started = Instant::now();
         let controllers = self.controller_list.by_preference(preference).await;
         for (index, controller) in controllers.iter().enumerate() {
-            if started.elapsed() >= FAILOVER_TIMEOUT {
+            // However long the first controller has kept a read waiting, a second gets its turn.
+            let is_second_for_read = index == 1 && is_read(operation) && !controller.is_last_resort();
+            if started.elapsed() >= FAILOVER_TIMEOUT && !is_second_for_read {
                 break;
             }
             // A firewall that has dropped one idle connection may have dropped all.
@@ -73,6 +75,10 @@ impl LdapPool {
         }
         Err(error)
     }
+}
+
+fn is_read(operation: &str) -> bool {
+    matches!(operation.split(' ').next(), Some("find" | "read" | "list" | "search"))
 }
 
 /// Whether to try the next controller: this one has changed nothing, and has given no verdict.

@@ -9,12 +9,12 @@ use passquorum_async_methods::async_methods;
 use passquorum_domain::authentication::secret::Password;
 use passquorum_domain::directory::{
     AccountStatus, AccountUse, AdSite, DistinguishedName, DomainLockout, DomainPasswordAges,
-    DomainPasswordRules, LockoutPolicy, ObjectGuid, UserRecord,
+    DomainPasswordRules, LockoutPolicy, ObjectGuid, UserRecord, UserRef,
 };
 use passquorum_domain::policy::scope::ScopeMemberships;
 use passquorum_domain::ports::logon_state::AccountObstacles;
 use passquorum_domain::ports::{
-    DirectoryErrorKind, PasswordCheck, PasswordOwner, ResetOptions, RightsQuery, RightsReport,
+    DirectoryErrorKind, MissingRights, PasswordCheck, PasswordOwner, ResetOptions, RightsQuery, RightsReport,
 };
 use passquorum_domain::types::ids::ConnectionId;
 use passquorum_domain::types::time::Timestamp;
@@ -144,8 +144,12 @@ pub(crate) trait LdapDialect: TestAccounts + Send + Sync {
         guid: ObjectGuid,
     ) -> Result<(), LdapRequestError>;
 
-    async fn may_reset_password(&self, _: &LdapConnection, _: ObjectGuid) -> Result<bool, LdapRequestError> {
-        Ok(true)
+    async fn missing_rights(
+        &self,
+        _: &LdapConnection,
+        _: &[UserRef],
+    ) -> Result<MissingRights, LdapRequestError> {
+        Ok(MissingRights::new())
     }
 
     async fn may_change_password(

@@ -262,6 +262,19 @@ async fn a_controller_that_falls_silent_passes_a_read_on() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn a_list_that_gets_no_page_goes_on_to_the_second_controller() {
+    let is_page = |request: &LdapRequest| request.has(b"1.2.840.113556.1.4.319") && !request.base.is_empty();
+    let first = FakeController::start(Vec::new(), move |request| {
+        vec![if is_page(request) { Act::Silence } else { Act::Send(honest(request)) }]
+    });
+    let second = FakeController::start(Vec::new(), move |request| {
+        vec![Act::Send(if is_page(request) { page_end(request.id, "") } else { honest(request) })]
+    });
+    let (first, second) = (first.await, second.await);
+    assert_eq!(directory(&[&first, &second]).list_users(&UserFilter::default()).await.err(), None);
+}
+
+#[tokio::test(start_paused = true)]
 async fn a_read_survives_a_firewall_that_drops_all_idle_connections() {
     for count in 1..=3 {
         let mut controllers = Vec::new();

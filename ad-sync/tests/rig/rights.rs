@@ -9,7 +9,9 @@ use crate::samba::settings;
 use crate::untidy::a_hardened_domain_conforms;
 use passquorum_ad_sync::{ProfileAttributes, ldaps};
 use passquorum_domain::config::LdapsSettings;
+use passquorum_domain::directory::UserRef;
 use passquorum_domain::directory::{AdSite, LoginName};
+use passquorum_domain::ports::{AccessRight, ResetOptions};
 use passquorum_domain::ports::{Directory, RightStatus, RightsQuery, RightsReport};
 use passquorum_domain::types::ids::RealmId;
 use std::net::Ipv4Addr;
@@ -91,6 +93,14 @@ async fn a_short_attribute_and_the_global_catalog_are_reported(samba: &DomainCon
     }
 }
 
+async fn missing_rights(directory: &dyn Directory, user: &UserRef) -> Vec<AccessRight> {
+    directory.missing_rights(std::slice::from_ref(user)).await.unwrap().remove(&user.guid).unwrap()
+}
+
+async fn may_reset(directory: &dyn Directory, user: &UserRef) -> bool {
+    !missing_rights(directory, user).await.contains(&AccessRight::ResetPassword)
+}
+
 /// The right is never granted for one user, and denied for the other.
 async fn writable_attributes_do_not_imply_a_reset(samba: &DomainController, directory: &dyn Directory) {
     let database = samba.database();
@@ -103,10 +113,10 @@ async fn writable_attributes_do_not_imply_a_reset(samba: &DomainController, dire
             .modify(&format!("dn: {entry}\nchangetype: add\nobjectClass: user\nsAMAccountName: {name}\n"))
             .await;
         let user = one(directory, name).await.user;
-        assert_eq!(directory.may_reset_password(&user).await.unwrap(), unit == "People", "{name}");
+        assert_eq!(may_reset(directory, &user).await, unit == "People", "{name}");
         let object = format!("--objectdn={entry}");
         samba.tool("samba-tool", &["dsacl", "set", "-H", &database, &object, sddl]).await;
-        assert!(!directory.may_reset_password(&user).await.unwrap(), "{name}");
+        assert!(!may_reset(directory, &user).await, "{name}");
     }
 }
 
@@ -161,9 +171,9 @@ async fn the_script_grants_what_was_missing_and_no_more() {
     policies_that_the_account_may_not_list_are_reported(&samba).await;
 
     let user = one(directory.as_ref(), "alice").await.user;
-    assert!(!directory.may_reset_password(&user).await.unwrap());
+    assert_eq!(missing_rights(&*directory, &user).await, ResetOptions::ALL.rights());
     samba.run_script(SCRIPT).await;
-    assert!(directory.may_reset_password(&user).await.unwrap());
+    assert_eq!(missing_rights(&*directory, &user).await, []);
     let after = report(pushing(&samba).as_ref()).await;
     assert!(after.is_complete(), "{:?}", after.checks);
     assert!(unseen(&after) && after.protected.is_empty(), "{after:?}");

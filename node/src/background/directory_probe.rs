@@ -4,7 +4,7 @@
 
 use crate::host::data_dir::DataDir;
 use crate::host::env::SystemClock;
-use crate::host::{bounded_file, secret_file};
+use crate::host::saved_value::SavedValue;
 use crate::realm::bind_pause::SavedPauses;
 use crate::realm::directories::{RealmDirectories, board_source};
 use futures::StreamExt as _;
@@ -17,7 +17,6 @@ use passquorum_domain::types::finding_code::FindingCode;
 use passquorum_domain::types::ids::{ConnectionId, NodeId};
 use passquorum_domain::types::time::{Span, Timestamp};
 use std::collections::BTreeMap;
-use std::path::PathBuf;
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -35,8 +34,7 @@ pub(crate) struct DirectoryProber {
     directories: Arc<RealmDirectories>,
     /// A probe compares the host's clock, which a drill leaves alone.
     drill_offset_ms: i64,
-    pause_file: PathBuf,
-    saved: SavedPauses,
+    saved: SavedValue<SavedPauses>,
     watched: BTreeMap<ConnectionId, WatchedConnection>,
 }
 
@@ -96,12 +94,9 @@ impl WatchedConnection {
 impl DirectoryProber {
     /// Restores the pauses at once, before anything binds.
     pub(crate) fn new(directories: Arc<RealmDirectories>, data: &DataDir, drill_offset_ms: i64) -> Self {
-        let pause_file = data.path().join("bind-pause.json");
-        // A lost file costs one more bind.
-        let bytes = bounded_file::read(&pause_file).unwrap_or_default();
-        let saved: SavedPauses = serde_json::from_slice(&bytes).unwrap_or_default();
-        directories.pauses.restore(saved.clone());
-        Self { directories, drill_offset_ms, pause_file, saved, watched: BTreeMap::new() }
+        let saved = SavedValue::load(data, "bind-pause.json");
+        directories.pauses.restore(saved.get());
+        Self { directories, drill_offset_ms, saved, watched: BTreeMap::new() }
     }
 
     pub(crate) async fn run(mut self) {
@@ -125,7 +120,7 @@ impl DirectoryProber {
                 for watched in self.watched.values() {
                     self.publish(watched);
                 }
-                self.save_pauses(&connections).await;
+                self.saved.save(self.directories.pauses.save(&connections)).await;
             }
             tokio::select! {
                 Some((connection, probe)) = running.next() => self.record(&connection, &probe),
@@ -248,19 +243,6 @@ impl DirectoryProber {
         }
         let what = format!("No node can use the directory {alias}.");
         Some(Finding::new(FindingCode::DirectoryDown, what, cause.remedy.clone()).about(alias.clone()))
-    }
-
-    async fn save_pauses(&mut self, connections: &[DomainConnection]) {
-        let current = self.directories.pauses.save(connections);
-        if current == self.saved {
-            return;
-        }
-        let Ok(bytes) = serde_json::to_vec(&current) else { return };
-        self.saved = current;
-        let path = self.pause_file.clone();
-        if let Ok(Err(error)) = tokio::task::spawn_blocking(move || secret_file::write(&path, &bytes)).await {
-            tracing::warn!(%error, "cannot save the pause of binds; after a restart this node may bind once more");
-        }
     }
 }
 

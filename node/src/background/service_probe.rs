@@ -3,11 +3,9 @@
 
 use crate::keys::keyring::Keyring;
 use futures::future::join_all;
-use passquorum_domain::email::EmailDeliveryError;
 use passquorum_domain::ports::{Leadership, ServiceCheckFailure};
-use passquorum_domain::projections::findings::{Finding, FindingCode};
+use passquorum_domain::projections::findings::{Effect, Finding, FindingCode};
 use passquorum_domain::projections::mail;
-use passquorum_domain::state::RealmState;
 use passquorum_domain::state::instance::NodeRole;
 use passquorum_domain::types::finding_board::FindingBoard;
 use passquorum_domain::types::health_report::BindObservation;
@@ -65,13 +63,22 @@ impl ServiceProbe {
             board.set_reaches_mail(reaches_mail(records.values()));
             let mut findings = Vec::new();
             if is_leader {
-                findings.extend(records.values().filter_map(|record| record.finding.clone()));
+                let has_radius = records.values().any(|record| record.is_radius && record.finding.is_none());
+                findings.extend(records.values().filter_map(|record| {
+                    let finding = record.finding.clone()?;
+                    // One server is enough.
+                    Some(if record.is_radius && has_radius {
+                        finding.with_effect(Effect::None)
+                    } else {
+                        finding
+                    })
+                }));
                 let state = consensus.local_state();
                 let email = state.config().and_then(|config| config.general.email.as_ref());
                 mail::mark_outage(&mut findings, email.map_or(0, |email| email.servers.len()));
                 if findings.iter().all(|finding| finding.code != FindingCode::MailFailing) {
                     findings.extend(
-                        outbox_finding(&state, &board, self.ports.now())
+                        mail::outbox_finding(&state, &board, self.ports.now())
                             .or_else(|| mail::stuck_finding(&state, self.ports.now())),
                     );
                 }
@@ -137,6 +144,7 @@ fn settings_digest(service: OutsideService<'_>) -> [u8; 32] {
 #[derive(Default)]
 struct ServiceRecord {
     is_mail: bool,
+    is_radius: bool,
     due_at: Option<Instant>,
     has_failed: bool,
     finding: Option<Finding>,
@@ -152,6 +160,7 @@ impl ServiceRecord {
         check: impl Future<Output = Result<(), ServiceCheckFailure>>,
     ) {
         self.is_mail = matches!(service, OutsideService::Mail(_));
+        self.is_radius = matches!(service, OutsideService::Radius(_));
         if self.due_at.is_some_and(|due_at| Instant::now() < due_at) {
             return;
         }
@@ -182,18 +191,6 @@ impl ServiceRecord {
         self.finding = finding;
         self.due_at = Some(Instant::now() + delay);
     }
-}
-
-/// What only a real email shows, such as a server that does not relay.
-fn outbox_finding(state: &RealmState, board: &FindingBoard, now: Timestamp) -> Option<Finding> {
-    state.config()?.general.email.as_ref()?;
-    let error = state.outbox_failure(now)?;
-    let remedy = "See them with passquorum mail queue. Once the server works, passquorum mail retry sends one at once.";
-    let mut finding = Finding::new(FindingCode::MailFailing, format!("Emails are waiting: {error}."), remedy);
-    if matches!(error, EmailDeliveryError::Deferred(_)) {
-        finding.impact = "These emails are late. Their addresses may be wrong.".to_owned();
-    }
-    Some(finding.about("outbox").with_diagnostic(&board.diagnostic(&error.to_string())))
 }
 
 #[cfg(test)]

@@ -1,7 +1,7 @@
 //! Checks a node's disk and store. The checks change nothing and need no running node.
 
 use super::data_dir::DataDir;
-use passquorum_domain::projections::findings::{FULL_DISK_IMPACT, Finding, FindingCode, Severity};
+use passquorum_domain::projections::findings::{Effect, FULL_DISK_IMPACT, Finding, FindingCode, Severity};
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_storage::StoreError;
 use passquorum_storage::snapshot::verify_snapshots;
@@ -72,6 +72,7 @@ fn space_finding(data: &DataDir, space: DiskSpace) -> Option<Finding> {
     }
     if space.free < FULL_DISK_BYTES {
         finding.impact = FULL_DISK_IMPACT.to_owned();
+        finding.set_effect(Effect::StopsWrites);
     }
     Some(finding.about("disk"))
 }
@@ -131,7 +132,7 @@ mod tests {
             (0, 220, Some(Severity::Bad)),
         ] {
             let finding = space_finding(&data, DiskSpace { free: free << 20, size: size << 20 });
-            assert_eq!(finding.as_ref().is_some_and(|finding| finding.impact == FULL_DISK_IMPACT), free == 0);
+            assert_eq!(finding.as_ref().is_some_and(Finding::stops_writes), free == 0);
             assert_eq!(finding.map(|finding| finding.severity), expected, "{free} of {size} MiB");
         }
     }

@@ -1,4 +1,5 @@
-//! Watches the way in: trusted load balancers that fall silent or refuse this node's certificate, and untrusted ones at their limit.
+//! Watches what only this node sees of load balancers: trusted ones that check it or refuse its certificate, and untrusted ones at
+//! their limit.
 //!
 //! Times count ticks of a second, so that a host that was frozen blames no balancer.
 
@@ -17,15 +18,11 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
 const TICK: Duration = Duration::from_secs(1);
-/// Fewer health checks may be an operator's.
-const MIN_CHECKS: u32 = 10;
-const MAX_CHECK_INTERVAL: u64 = 60;
-const MIN_SILENCE: u64 = 30;
+/// A health check or a failed handshake counts this long.
+const BALANCER_LIFE: u64 = 60;
 const MIN_FAILED_HANDSHAKES: u32 = 5;
 const MIN_REFUSALS: u32 = 10;
 const REFUSAL_LIFE: u64 = 300;
-/// A balancer that is silent for this long while another works was probably replaced.
-const RETIREMENT: u64 = 3600;
 const MAX_ADDRESSES: usize = 64;
 
 pub(crate) struct BalancerWatch {
@@ -36,45 +33,11 @@ pub(crate) struct BalancerWatch {
 #[derive(Default)]
 struct WatchState {
     now: u64,
-    balancers: BTreeMap<IpAddr, BalancerRecord>,
+    checked_at: Option<u64>,
+    /// For trusted addresses: how many have failed since the last request, and when the last.
+    handshakes: BTreeMap<IpAddr, (u32, u64)>,
     /// For untrusted addresses that forward requests: how many were refused, and when the last.
     refusals: BTreeMap<IpAddr, (u32, u64)>,
-}
-
-#[derive(Default)]
-struct BalancerRecord {
-    seen_at: u64,
-    checked_at: u64,
-    check_interval: u64,
-    checks: u32,
-    failed_handshakes: u32,
-}
-
-impl BalancerRecord {
-    fn is_regular(&self) -> bool {
-        self.checks >= MIN_CHECKS
-    }
-
-    fn finding(&self, address: IpAddr, now: u64) -> Option<Finding> {
-        let (problem, remedy) = if self.failed_handshakes >= MIN_FAILED_HANDSHAKES {
-            (
-                "fails its TLS handshakes",
-                "Give it the present CA (keys/authority.crt of a node), check which name it expects, and reload it.",
-            )
-        } else if self.is_regular() && now - self.seen_at > MIN_SILENCE.max(3 * self.check_interval) {
-            (
-                "has stopped its health checks",
-                "Check that it runs, and the firewall between it and the node. If it is retired, remove it from site.trusted_proxies and restart the node.",
-            )
-        } else {
-            return None;
-        };
-        let what = format!(
-            "The load balancer {address} {problem}. If it reaches no node, users get {}.",
-            ErrorCode::NoNode
-        );
-        Some(Finding::new(FindingCode::BalancerLost, what, remedy).about(address.to_string()))
-    }
 }
 
 impl BalancerWatch {
@@ -90,44 +53,25 @@ impl BalancerWatch {
         self.trusted.iter().any(|network| network.contains(address))
     }
 
-    fn update(&self, address: IpAddr, change: impl FnOnce(&mut BalancerRecord)) {
-        if !self.is_trusted(address) {
-            return;
-        }
-        let mut state = self.lock();
-        let now = state.now;
-        if let Some(record) = bounded_entry(&mut state.balancers, address) {
-            record.seen_at = now;
-            change(record);
-        }
-    }
-
     pub(crate) fn record_failed_handshake(&self, address: IpAddr) {
-        self.update(address.to_canonical(), |record| {
-            record.failed_handshakes = record.failed_handshakes.saturating_add(1)
-        });
+        let address = address.to_canonical();
+        if self.is_trusted(address) {
+            let WatchState { now, handshakes, .. } = &mut *self.lock();
+            count(handshakes, address, *now);
+        }
     }
 
-    fn record_request(&self, address: IpAddr, is_passed_check: bool) {
-        self.update(address, |record| {
-            record.failed_handshakes = 0;
-            let interval = record.seen_at - record.checked_at;
-            if is_passed_check && interval > 0 {
-                record.checked_at = record.seen_at;
-                record.check_interval = interval.min(MAX_CHECK_INTERVAL);
-                record.checks =
-                    if interval > MAX_CHECK_INTERVAL { 1 } else { record.checks.saturating_add(1) };
-            }
-        });
+    fn record_request(&self, address: IpAddr, is_check: bool) {
+        if self.is_trusted(address) {
+            let mut state = self.lock();
+            state.handshakes.remove(&address);
+            state.checked_at = is_check.then_some(state.now).or(state.checked_at);
+        }
     }
 
     fn record_refusal(&self, address: IpAddr) {
-        let mut state = self.lock();
-        let now = state.now;
-        if let Some((count, at)) = bounded_entry(&mut state.refusals, address) {
-            *count = count.saturating_add(1);
-            *at = now;
-        }
+        let WatchState { now, refusals, .. } = &mut *self.lock();
+        count(refusals, address, *now);
     }
 
     /// Returns the findings, and whether the health checks of some balancer arrive.
@@ -135,21 +79,11 @@ impl BalancerWatch {
         let mut state = self.lock();
         state.now += 1;
         let now = state.now;
-        let has_balancer = state
-            .balancers
-            .iter()
-            .any(|(address, record)| record.is_regular() && record.finding(*address, now).is_none());
-        state.balancers.retain(|_, record| {
-            let silence = now - record.seen_at;
-            if record.is_regular() {
-                !has_balancer || silence <= RETIREMENT
-            } else {
-                silence <= MAX_CHECK_INTERVAL
-            }
-        });
+        let has_balancer = state.checked_at.is_some_and(|at| now - at <= BALANCER_LIFE);
+        state.handshakes.retain(|_, (_, at)| now - *at <= BALANCER_LIFE);
         state.refusals.retain(|_, (_, at)| now - *at <= REFUSAL_LIFE);
-        let mut findings: Vec<_> =
-            state.balancers.iter().filter_map(|(address, record)| record.finding(*address, now)).collect();
+        let refusing = state.handshakes.iter().filter(|(_, (count, _))| *count >= MIN_FAILED_HANDSHAKES);
+        let mut findings: Vec<_> = refusing.map(|(address, _)| handshake_finding(*address)).collect();
         if let Some((address, (count, _))) = state.refusals.iter().max_by_key(|(_, refusals)| refusals.0)
             && *count >= MIN_REFUSALS
         {
@@ -174,8 +108,21 @@ impl BalancerWatch {
     }
 }
 
-fn bounded_entry<T: Default>(map: &mut BTreeMap<IpAddr, T>, address: IpAddr) -> Option<&mut T> {
-    if map.len() < MAX_ADDRESSES { Some(map.entry(address).or_default()) } else { map.get_mut(&address) }
+fn count(counts: &mut BTreeMap<IpAddr, (u32, u64)>, address: IpAddr, now: u64) {
+    if counts.len() < MAX_ADDRESSES || counts.contains_key(&address) {
+        let (count, at) = counts.entry(address).or_default();
+        (*count, *at) = (count.saturating_add(1), now);
+    }
+}
+
+fn handshake_finding(address: IpAddr) -> Finding {
+    let what = format!(
+        "The load balancer {address} fails its TLS handshakes. If it reaches no node, users get {}.",
+        ErrorCode::NoNode
+    );
+    let remedy =
+        "Give it the present CA (keys/authority.crt of a node), check which name it expects, and reload it.";
+    Finding::new(FindingCode::BalancerLost, what, remedy).about(address.to_string())
 }
 
 fn untrusted_finding(address: IpAddr) -> Finding {
@@ -198,8 +145,8 @@ pub(crate) async fn observe(
     let is_forwarded = request.headers().contains_key("x-forwarded-for");
     let response = next.run(request).await;
     if let Some(peer) = peer {
-        // A visitor's request for /ready must not make a proxy that sends no checks look silent later.
-        watch.record_request(peer, is_check && !is_forwarded && response.status().is_success());
+        // A visitor's request for /ready is no check by the proxy.
+        watch.record_request(peer, is_check && !is_forwarded);
         if is_forwarded && response.status() == StatusCode::TOO_MANY_REQUESTS && !watch.is_trusted(peer) {
             watch.record_refusal(peer);
         }
@@ -216,21 +163,14 @@ mod tests {
     const VISITOR: IpAddr = IpAddr::V4(Ipv4Addr::new(192, 0, 2, 2));
 
     #[test]
-    fn only_a_trusted_address_with_regular_checks_is_missed() {
-        for (address, checks, is_missed) in
-            [(BALANCER, MIN_CHECKS, true), (BALANCER, 2, false), (VISITOR, MIN_CHECKS, false)]
-        {
+    fn a_check_by_a_trusted_address_counts_for_a_minute_and_its_end_is_no_finding() {
+        for (address, is_trusted) in [(BALANCER, true), (VISITOR, false)] {
             let watch = BalancerWatch::new(vec![BALANCER.into()]);
-            for _ in 0..checks {
-                watch.tick();
-                watch.record_request(address, true);
-            }
-            for _ in 0..MIN_SILENCE {
-                assert_eq!(watch.tick(), (Vec::new(), is_missed));
-            }
-            assert_eq!(watch.tick().0.len(), usize::from(is_missed));
             watch.record_request(address, true);
-            assert_eq!(watch.tick(), (Vec::new(), is_missed));
+            for _ in 0..BALANCER_LIFE {
+                assert_eq!(watch.tick(), (Vec::new(), is_trusted));
+            }
+            assert_eq!(watch.tick(), (Vec::new(), false));
         }
     }
 

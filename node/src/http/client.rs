@@ -251,7 +251,7 @@ pub(crate) async fn dial(host: &str, port: u16) -> io::Result<TcpStream> {
     dial_any((host, port)).await
 }
 
-async fn dial_any(server: impl ToSocketAddrs) -> io::Result<TcpStream> {
+pub(crate) async fn dial_any(server: impl ToSocketAddrs) -> io::Result<TcpStream> {
     let mut last_error = io::Error::new(io::ErrorKind::NotFound, "its host has no address");
     for address in lookup_host(server).await? {
         match timeout(CONNECT_TIMEOUT, TcpStream::connect(address)).await {

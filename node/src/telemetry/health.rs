@@ -3,6 +3,7 @@
 //! A node is ready if it [keeps up](Consensus::is_keeping_up) with the realm, holds the realm key if its role needs it, and is not
 //! stopping. A DMZ node keeps up only while a connected voter is ready.
 
+mod change_log;
 mod collector;
 
 pub(crate) use collector::host_findings;
@@ -15,6 +16,7 @@ use axum::extract::State;
 use axum::response::{IntoResponse, Response};
 use axum::routing::get;
 use axum::{Json, Router};
+use change_log::ChangeLog;
 use collector::FindingCollector;
 use http::StatusCode;
 use passquorum_ad_sync::mirror::MirrorStatus;
@@ -22,7 +24,7 @@ use passquorum_domain::config::RealmConfig;
 use passquorum_domain::ports::{BreachList, CaFingerprint, Clock as _, ClusterStatus, Consensus};
 use passquorum_domain::projections::controllers::DomainControllers;
 use passquorum_domain::projections::factors;
-use passquorum_domain::projections::findings::{self, Finding, FindingCode};
+use passquorum_domain::projections::findings::{self, Assessment, Finding, FindingCode, VerdictState};
 use passquorum_domain::projections::zones::ZoneLoss;
 use passquorum_domain::rate_limit::RefusalCounters;
 use passquorum_domain::state::instance::{Instance, NodeRole};
@@ -38,6 +40,8 @@ use std::time::Duration;
 use tokio::sync::watch;
 use tokio::time::sleep;
 
+/// The answer to `/live`.
+pub(crate) const ALIVE: &str = "alive\n";
 const COLLECT_INTERVAL: Duration = Duration::from_secs(1);
 const DISK_REASON: &str = "the disk hangs or fails (PQ-DISK-FAILED)";
 const ROLLBACK_REASON: &str = "the voters were rolled back (PQ-ROLLED-BACK)";
@@ -223,20 +227,26 @@ impl HealthChecker {
     /// The status, after the board was brought up to date.
     #[must_use]
     pub fn status(&self) -> NodeStatus {
-        let status = self.collect_findings();
-        let findings = findings::current(self.consensus.as_ref());
-        let verdict = findings::verdict(&findings, &status.cluster, self.consensus.as_ref());
-        NodeStatus { verdict: verdict.summary.to_owned(), evidence: verdict.evidence, findings, ..status }
+        self.status_with_verdict().0
     }
 
-    /// Keeps the board up to date and logs changes of readiness, until it is dropped.
+    pub(crate) fn status_with_verdict(&self) -> (NodeStatus, VerdictState) {
+        let status = self.collect_findings();
+        let Assessment { findings, verdict } = findings::assess(self.consensus.as_ref());
+        let summary = verdict.state.summary().to_owned();
+        (NodeStatus { verdict: summary, evidence: verdict.evidence, findings, ..status }, verdict.state)
+    }
+
+    /// Keeps the board up to date and logs changes of readiness, findings and verdict, until it is dropped.
     pub(crate) async fn run_collector(self: Arc<Self>) {
         let mut was_ready = false;
+        let mut changes = ChangeLog::default();
         loop {
             let readiness = self.readiness_in(&self.collect_findings().cluster);
             if std::mem::replace(&mut was_ready, readiness.ready) != readiness.ready {
                 tracing::info!("the node is {readiness}");
             }
+            changes.update(&findings::assess(self.consensus.as_ref()));
             sleep(COLLECT_INTERVAL).await;
         }
     }
@@ -374,7 +384,7 @@ fn evaluate_readiness(status: &ClusterStatus, conditions: NodeConditions) -> Rea
 /// The health checks for load balancers. They are open to everyone and reveal nothing about the realm.
 pub fn probe_router(health: Arc<HealthChecker>) -> Router {
     Router::new()
-        .route("/live", get(|| async { "alive\n" }))
+        .route("/live", get(|| async { ALIVE }))
         .route("/ready", get(show_readiness))
         .with_state(health)
 }

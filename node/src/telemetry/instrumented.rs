@@ -3,7 +3,6 @@
 
 use crate::telemetry::metrics::{Metrics, SUCCESS_LABEL};
 use crate::telemetry::otlp;
-use crate::telemetry::reset_watch::ResetWatch;
 use passquorum_async_methods::async_methods;
 use passquorum_domain::authentication::lockout::AttemptVerdict;
 use passquorum_domain::authentication::secret::Password;
@@ -22,10 +21,10 @@ use passquorum_domain::ports::directory_probe::DirectoryProbe;
 use passquorum_domain::ports::discovery::DiscoveredDomain;
 use passquorum_domain::ports::logon_state::{ExpectedState, LogonState};
 use passquorum_domain::ports::{
-    Clock, ClusterStatus, ConnectionPoints, Consensus, Consistency, ContainerError, ControllerCheck,
-    Directory, DirectoryError, DirectoryProvider, ObjectQuery, PasswordCheck, PasswordOwner, ProposeError,
-    PushReport, ReadError, ResetOptions, RightsQuery, RightsReport, SelfTestListener, SelfTestRequest,
-    StorageContainer, UserCandidate, UserFilter, UserLookup, UserPages,
+    ClusterStatus, ConnectionPoints, Consensus, Consistency, ContainerError, ControllerCheck, Directory,
+    DirectoryError, DirectoryProvider, MissingRights, ObjectQuery, PasswordCheck, PasswordOwner,
+    ProposeError, PushReport, ReadError, ResetOptions, RightsQuery, RightsReport, SelfTestListener,
+    SelfTestRequest, StorageContainer, UserCandidate, UserFilter, UserLookup, UserPages,
 };
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::command::{Action, Command};
@@ -152,8 +151,6 @@ impl Consensus for InstrumentedConsensus {
 /// Calls to the realm's directories.
 pub(crate) struct InstrumentedDirectories {
     pub(crate) inner: Arc<dyn DirectoryProvider>,
-    pub(crate) consensus: Arc<dyn Consensus>,
-    pub(crate) clock: Arc<dyn Clock>,
     pub(crate) metrics: Arc<Metrics>,
 }
 
@@ -161,9 +158,7 @@ pub(crate) struct InstrumentedDirectories {
 impl DirectoryProvider for InstrumentedDirectories {
     async fn open(&self, connection: ConnectionId) -> Result<Arc<dyn Directory>, DirectoryError> {
         let inner = self.inner.open(connection).await?;
-        let resets =
-            ResetWatch { connection, consensus: Arc::clone(&self.consensus), clock: Arc::clone(&self.clock) };
-        Ok(Arc::new(InstrumentedDirectory { inner, resets, metrics: Arc::clone(&self.metrics) }))
+        Ok(Arc::new(InstrumentedDirectory { inner, metrics: Arc::clone(&self.metrics) }))
     }
 
     async fn open_draft(&self, connection: &DomainConnection) -> Result<Arc<dyn Directory>, DirectoryError> {
@@ -221,7 +216,6 @@ impl DirectoryProvider for InstrumentedDirectories {
 
 struct InstrumentedDirectory {
     inner: Arc<dyn Directory>,
-    resets: ResetWatch,
     metrics: Arc<Metrics>,
 }
 
@@ -379,9 +373,7 @@ impl Directory for InstrumentedDirectory {
         new: &Password,
         options: ResetOptions,
     ) -> Result<(), DirectoryError> {
-        let result = self.measure("reset-password", self.inner.reset_password(user, new, options)).await;
-        self.resets.record_reset(user, result.as_ref().err());
-        result
+        self.measure("reset-password", self.inner.reset_password(user, new, options)).await
     }
 
     async fn change_password(
@@ -417,8 +409,8 @@ impl Directory for InstrumentedDirectory {
         self.measure("logon-state", self.inner.logon_state(user, expected)).await
     }
 
-    async fn may_reset_password(&self, user: &UserRef) -> Result<bool, DirectoryError> {
-        self.measure("may-reset-password", self.inner.may_reset_password(user)).await
+    async fn missing_rights(&self, users: &[UserRef]) -> Result<MissingRights, DirectoryError> {
+        self.measure("may-reset-password", self.inner.missing_rights(users)).await
     }
 
     async fn may_change_password(&self, user: &UserRef) -> Result<bool, DirectoryError> {
@@ -475,11 +467,7 @@ impl Directory for InstrumentedDirectory {
     }
 
     async fn check_rights(&self, query: &RightsQuery) -> Result<Option<RightsReport>, DirectoryError> {
-        let report = self.measure("rights", self.inner.check_rights(query)).await?;
-        if report.as_ref().is_some_and(RightsReport::is_complete) {
-            self.resets.record_passed_check();
-        }
-        Ok(report)
+        self.measure("rights", self.inner.check_rights(query)).await
     }
 
     fn push_report(&self) -> Option<PushReport> {

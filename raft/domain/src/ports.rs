@@ -51,7 +51,7 @@ pub use key_admin::{CaRequest, CompanyCa, KeyAdmin, KeyAdminError};
 pub use leadership::{LeaderRead, LeaderReads, Leadership};
 pub use object_query::{ObjectKind, ObjectQuery};
 pub use points::{ConnectionPoints, PointsError};
-pub use rights::{AccessRight, RightCheck, RightStatus, RightsQuery, RightsReport};
+pub use rights::{AccessRight, MissingRights, RightCheck, RightStatus, RightsQuery, RightsReport};
 pub use role_change::RoleChange;
 pub use selftest::{SelfTestListener, SelfTestOutcome, SelfTestRequest, SelfTestResult};
 pub use services::{

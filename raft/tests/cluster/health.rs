@@ -83,7 +83,10 @@ async fn an_upgrade_is_reported_while_it_can_be_finished() {
     let mut rig = Rig::three().await;
     let learner = rig.join(NodeRole::SiteLearner, Disk::memory()).await.0;
     let is_reported = |rig: &Rig, id| {
-        findings::current(&*rig.node(id)).iter().any(|finding| finding.code == FindingCode::UpgradeUnfinished)
+        findings::assess(&*rig.node(id))
+            .findings
+            .iter()
+            .any(|finding| finding.code == FindingCode::UpgradeUnfinished)
     };
     exchange_until(&rig, || is_reported(&rig, learner).then_some(())).await;
     let silent = rig.crash(NodeId(3)).await;

@@ -1,12 +1,10 @@
 //! The state that all handlers of a node's sites share. It is cheap to clone.
 
 pub mod discovery_cache;
-mod provider_failures;
 pub mod script_runs;
 pub mod search_index;
 pub mod server_health;
 pub mod source_limits;
-mod step_failures;
 mod visitor_addresses;
 
 use crate::hashing::HashingPool;
@@ -19,7 +17,6 @@ use passquorum_domain::config::RealmConfig;
 use passquorum_domain::types::language::Language;
 use passquorum_factors::oauth::AccessTokenCache;
 use passquorum_reports::DayCounter;
-use provider_failures::ProviderFailures;
 use script_runs::ScriptRuns;
 use search_index::SearchIndexCache;
 use server_health::ServerHealth;
@@ -27,7 +24,6 @@ use source_limits::SourceLimits;
 use std::ops::Deref;
 use std::sync::{Arc, Mutex, PoisonError, Weak};
 use std::time::Duration;
-use step_failures::StepFailures;
 use tokio::time::Instant;
 use visitor_addresses::VisitorAddresses;
 
@@ -48,8 +44,6 @@ pub struct AppInner {
     pub search_indexes: SearchIndexCache,
     pub domain_lockouts: DomainLockouts,
     pub(crate) visitor_addresses: VisitorAddresses,
-    pub(crate) provider_failures: ProviderFailures,
-    pub(crate) step_failures: StepFailures,
     /// The languages under the configuration that was last asked for.
     locales: Arc<Mutex<(Weak<RealmConfig>, Locales)>>,
     /// Held while this node takes a census for a page.
@@ -81,8 +75,6 @@ impl App {
             provider_tokens: AccessTokenCache::default(),
             day_counter: Arc::default(),
             visitor_addresses: VisitorAddresses::default(),
-            provider_failures: ProviderFailures::default(),
-            step_failures: StepFailures::default(),
             script_runs,
             radius_health,
             search_indexes,

@@ -25,6 +25,7 @@ pub mod methods;
 pub mod nodes;
 pub mod notify;
 pub mod offline;
+mod outcomes;
 pub mod passwords;
 pub mod personal_data;
 pub mod ports;

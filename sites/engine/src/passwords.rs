@@ -5,6 +5,7 @@ pub mod breaches;
 pub mod common_passwords;
 pub mod explanation;
 mod history;
+pub(crate) mod reset_write;
 pub mod rule_texts;
 pub mod what_if;
 

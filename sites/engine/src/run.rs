@@ -398,6 +398,10 @@ impl<'a> RunContext<'a> {
         self.run_config.is_authenticated(self.progress)
     }
 
+    pub(crate) fn idle_deadline(&self) -> Timestamp {
+        self.run_config.idle_deadline(self.progress, self.app.ports.now())
+    }
+
     /// Whether an earlier step has accepted a passcode, or a link for a first password.
     pub(crate) fn has_passcode(&self) -> bool {
         let earlier = self.run_config.earlier_activities(self.progress);

@@ -14,7 +14,9 @@ use axum::response::Response;
 use diagram::ClusterDiagram;
 use passquorum_domain::ports::MemberRole;
 use passquorum_domain::projections::controllers::DomainControllers;
-use passquorum_domain::projections::findings::{self, Finding, FindingCode, LAG_THRESHOLD, Severity};
+use passquorum_domain::projections::findings::{
+    self, Finding, FindingCode, LAG_THRESHOLD, Severity, VerdictState,
+};
 use passquorum_domain::projections::spare_voters::describe_spare_voters;
 use passquorum_domain::projections::zones::ZoneLoss;
 use passquorum_domain::state::RealmState;
@@ -137,20 +139,19 @@ pub(super) fn build_overview(context: &AdminContext) -> ClusterOverview {
         role_label(state, id, member.map_or(MemberRole::Learner, |member| member.role))
     };
     let controllers = DomainControllers::from_state(state);
-    let mut found = findings::current(consensus.as_ref());
+    let findings::Assessment { findings: mut found, verdict } = findings::assess(consensus.as_ref());
     // A node withdraws this note only after its next rehearsal.
     found.retain(|finding| finding.code != FindingCode::NobodyRegistered || !has_registration(state));
-    let verdict = findings::verdict(&found, status, consensus.as_ref());
     if !may_view_realm(context) {
         found = found.into_iter().filter_map(redact_for_policy_administrator).collect();
     }
     ClusterOverview {
-        verdict: verdict.summary,
-        verdict_mark: match verdict.severity() {
-            None => ("good", '✓'),
-            Some(Severity::Note) => ("", '?'),
-            Some(Severity::Warning) => ("warn", '!'),
-            Some(Severity::Bad) => ("bad", '✕'),
+        verdict: verdict.state.summary(),
+        verdict_mark: match verdict.state {
+            VerdictState::CanReset => ("good", '✓'),
+            VerdictState::Unknown | VerdictState::Unchecked => ("", '?'),
+            VerdictState::SomeCannotReset => ("warn", '!'),
+            VerdictState::CannotReset | VerdictState::NotInService => ("bad", '✕'),
         },
         evidence: if may_view_realm(context) { verdict.evidence } else { String::new() },
         quorum: status.quorum,

@@ -29,7 +29,7 @@ mod verbs;
 
 pub(crate) use bundles::signed;
 pub(crate) use consensus::{FakeConsensus, Quorum};
-pub(crate) use directory::{Controller, FakeDirectory, FakeHost, FakeUser};
+pub(crate) use directory::{Controller, FakeDirectory, FakeHost, FakeUser, Refusal};
 pub(crate) use extensions::FakeExtensions;
 pub(crate) use history::FakeHistory;
 pub(crate) use host::{FakeBreaches, FakeClock, FakeVault};
@@ -133,7 +133,7 @@ impl World {
             is_alone: Mutex::new(false),
             behind: Mutex::default(),
             term: Mutex::new(1),
-            board: Arc::default(),
+            board: Mutex::default(),
         });
         let vault = Arc::new(FakeVault(AtomicU64::new(0)));
         Self {

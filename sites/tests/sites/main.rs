@@ -28,6 +28,7 @@ mod factors;
 mod fakes;
 mod flows;
 mod guards;
+mod health;
 mod helpdesk;
 mod helpdesk_tasks;
 mod history;

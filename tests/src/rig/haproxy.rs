@@ -1,5 +1,6 @@
 //! HAProxy in front of the nodes (`ops/rig/haproxy.sh`), with the shipped configuration.
 
+use std::net::{Ipv4Addr, SocketAddr};
 use std::path::Path;
 
 use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
@@ -16,7 +17,7 @@ const ACTIVE: usize = 17;
 #[derive(Debug)]
 pub struct HaProxy {
     script: Script,
-    port: u16,
+    address: SocketAddr,
 }
 
 impl HaProxy {
@@ -32,7 +33,20 @@ impl HaProxy {
         nodes: &[String; 3],
         node_authority: &Path,
     ) -> Result<Self, RigError> {
-        Self::with_names(dir, port, nodes, None, node_authority).await
+        Self::start_at(dir, (Ipv4Addr::LOCALHOST, port).into(), nodes, node_authority).await
+    }
+
+    /// As [`Self::as_shipped`], on another address of this host.
+    ///
+    /// # Errors
+    /// [`RigError::Failed`] with the script's output.
+    pub async fn start_at(
+        dir: &Path,
+        address: SocketAddr,
+        nodes: &[String; 3],
+        node_authority: &Path,
+    ) -> Result<Self, RigError> {
+        Self::with_names(dir, address, nodes, None, node_authority).await
     }
 
     /// As [`Self::as_shipped`], but each node's certificate must name its id, as in earlier releases.
@@ -47,31 +61,38 @@ impl HaProxy {
     ) -> Result<Self, RigError> {
         let addresses = nodes.each_ref().map(|(_, address)| address.clone());
         let names = nodes.each_ref().map(|(id, _)| format!("node-{id}.passquorum"));
-        Self::with_names(dir, port, &addresses, Some(names.join(" ")), node_authority).await
+        Self::with_names(
+            dir,
+            (Ipv4Addr::LOCALHOST, port).into(),
+            &addresses,
+            Some(names.join(" ")),
+            node_authority,
+        )
+        .await
     }
 
     async fn with_names(
         dir: &Path,
-        port: u16,
+        address: SocketAddr,
         nodes: &[String; 3],
         names: Option<String>,
         node_authority: &Path,
     ) -> Result<Self, RigError> {
         let mut settings = vec![
-            ("RIG_LISTEN", format!("127.0.0.1:{port}")),
-            ("RIG_PLAIN", format!("127.0.0.1:{}", port + 1)),
+            ("RIG_LISTEN", address.to_string()),
+            ("RIG_PLAIN", format!("{}:{}", address.ip(), address.port() + 1)),
             ("RIG_NODES", nodes.join(" ")),
             ("RIG_NODE_CA", node_authority.display().to_string()),
         ];
         settings.extend(names.map(|names| ("RIG_NODE_NAMES", names)));
-        let haproxy = Self { script: Script::new("haproxy.sh", dir, settings), port };
+        let haproxy = Self { script: Script::new("haproxy.sh", dir, settings), address };
         haproxy.script.run("up").await?;
         Ok(haproxy)
     }
 
     /// The address that browsers open, without a trailing slash.
     pub fn url(&self) -> String {
-        format!("https://127.0.0.1:{}", self.port)
+        format!("https://{}", self.address)
     }
 
     /// The CA of its certificate, in PEM.

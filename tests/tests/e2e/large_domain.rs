@@ -140,6 +140,37 @@ impl Company {
         result
     }
 
+    /// Prints how long the first verdict takes after a start of all nodes, and a missing right after it was taken away.
+    async fn time_verdicts(&mut self) {
+        let cluster = &mut self.world.realm.cluster;
+        for node in 1..=3 {
+            cluster.kill9(node).await.unwrap();
+        }
+        for node in 1..=3 {
+            cluster.launch(node).unwrap();
+        }
+        self.await_verdict("after a start", "Users can reset").await;
+        let dir = self.world.domain.dir().display();
+        let deny_reset = tokio::process::Command::new("samba-tool")
+            .args(["dsacl", "set", "-H", &format!("{dir}/private/sam.ldb"), &format!("--configfile={dir}/etc/smb.conf")])
+            .arg(format!("--objectdn=OU=People,{BASE}"))
+            .arg("--sddl=(OD;CIIO;CR;00299570-246d-11d0-a768-00aa006e0529;bf967aba-0de6-11d0-a285-00aa003049e2;AU)")
+            .output();
+        assert!(deny_reset.await.unwrap().status.success());
+        self.await_verdict("without a right", "may not reset passwords of users in OU=People").await;
+    }
+
+    async fn await_verdict(&self, name: &str, words: &str) {
+        let started_at = Instant::now();
+        let shows = || async {
+            wait::last(Duration::from_secs(1)).await;
+            let status = self.world.realm.passquorum_within(LIMIT, 1, &["status"]).await.ok()?;
+            status.lines().take(2).any(|line| line.contains(words)).then_some(())
+        };
+        wait::until(words, LIMIT * 2, shows).await.unwrap();
+        eprintln!("the verdict {name}: {:.0?}", started_at.elapsed());
+    }
+
     async fn run_tasks(&self, node: u64, tasks: &[&str]) {
         for task in tasks {
             self.run(node, &["tasks", "run", task]).await;
@@ -206,7 +237,7 @@ async fn set_up() -> Company {
 
 #[tokio::test]
 async fn no_job_costs_more_than_two_listings() {
-    let company = set_up().await;
+    let mut company = set_up().await;
     for name in ["alice", "bob"] {
         Visitor::new().register(&company.world.base(1), name, &seeded_password(name), ANSWERS).await;
     }
@@ -294,6 +325,7 @@ async fn no_job_costs_more_than_two_listings() {
     };
     company.measure("nine resets beside a report, a count and statistics", 3, together).await;
     company.measure("three idle nodes", 1, wait::last(IDLE_TIME)).await;
+    company.time_verdicts().await;
     assert!(
         with_one <= MAX_RESET_REQUESTS && with_ten == with_one,
         "a reset takes {with_one} and {with_ten} requests"

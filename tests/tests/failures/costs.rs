@@ -48,7 +48,7 @@ pub(crate) async fn compare_rehearsals(dir: PathBuf) {
     eprintln!("{measured}");
     // One probe of each node may fall on either side of a period's end.
     assert!(without[0] > 0.0 && with[0] - without[0] < 0.6, "{measured}");
-    assert!((10.0..=60.0).contains(&(with[1] - without[1])), "{measured}");
+    assert!(without[1] < with[1] && with[1] <= 30.0, "{measured}");
 }
 
 /// Binds and searches a minute for each of three voters.

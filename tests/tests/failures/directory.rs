@@ -83,17 +83,6 @@ pub(crate) const ROWS: &[Row] = &[
         fix: |w| Box::pin(modify_account(w, "accountExpires", 0)),
     },
     Row {
-        name: "the access account may not write passwords",
-        rig: Rig::OpenLdap,
-        quick: false,
-        code: "resets-refused",
-        remedy: "directory check",
-        ask: &[1, 4],
-        resets_work: false,
-        cause: |w| Box::pin(refuse_resets(w, DENY_PASSWORDS)),
-        fix: |w| Box::pin(allow_resets(w, "delete: olcAccess\nolcAccess: {0}")),
-    },
-    Row {
         name: "the LDAP server is read-only",
         rig: Rig::OpenLdap,
         quick: false,
@@ -116,8 +105,6 @@ pub(crate) const ROWS: &[Row] = &[
         fix: |w| Box::pin(set_scope(w, "People")),
     },
 ];
-
-const DENY_PASSWORDS: &str = "add: olcAccess\nolcAccess: {0}to attrs=userPassword by self write by * auth";
 
 async fn refuse_resets(world: &World, change: &str) {
     for name in ["bob", "carol"] {

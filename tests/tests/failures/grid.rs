@@ -95,8 +95,8 @@ async fn run_cell(cell: &Cell, dir: &Path) -> String {
     let mut realm = GridRealm::start(dir).await;
     realm.configure(needs_email).await;
     realm.prepare_hosts(matches!(cell.fault, Fault::FullDisk | Fault::HungDisk)).await;
-    let proxy = realm.start_proxy().await;
-    let users = Users::register(&realm, proxy.url(), needs_email).await;
+    let url = realm.start_proxy().await;
+    let users = Users::register(&realm, url, needs_email).await;
     eventually("resets pass before the fault", || async {
         let failures = users.reset().await.failures;
         require(failures.is_empty(), failures.join("\n"))
@@ -115,7 +115,8 @@ async fn observe(cell: &Cell, realm: &GridRealm, users: &Users) -> String {
     let asked: Vec<u64> = NODES.into_iter().filter(|node| !is_local || !cell.nodes.contains(node)).collect();
     let mut report = Vec::new();
     let mut is_late = false;
-    if !is_local {
+    // OpenLDAP does not show its rights, so only real resets find that fault.
+    if !is_local && !matches!(cell.fault, Fault::PartRefused | Fault::Nothing | Fault::UrlBlocked) {
         let searches = realm.count_searches();
         is_late = wait::within("a warning", VERDICT_TIMEOUT, await_warning(realm, &asked)).await.is_err();
         let seconds = caused_at.elapsed().as_secs();

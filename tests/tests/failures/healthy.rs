@@ -1,7 +1,8 @@
-//! A healthy realm under load and a flood of wrong answers, through a rolling restart and an election.
+//! A healthy realm under load and a flood of wrong answers, through a rolling restart and an election; and two servers behind nginx.
 
 use crate::harness::{Rig, World, eventually, places, require, users};
-use passquorum_tests::wait;
+use passquorum_tests::rig::proxy::ReverseProxy;
+use passquorum_tests::{ports, wait};
 use reqwest::{Client, RequestBuilder};
 use serde_json::Value;
 use std::path::PathBuf;
@@ -64,6 +65,51 @@ pub(crate) async fn watch(dir: PathBuf) {
         found = first_alarm(&client, &sites, &[]) => panic!("under load: {found}"),
     }
     assert!(written.load(Ordering::Relaxed) > 100, "the realm was not under load");
+}
+
+/// nginx sends no health checks, and no node reaches the URL of the DMZ.
+pub(crate) async fn watch_two_servers(dir: PathBuf) {
+    let mut world = World::start(&dir, Rig::OpenLdap).await;
+    let client = world.client.clone();
+    let sites = [1, 2, 4].map(|node| world.site(node).to_owned());
+    let port = ports::block(3).unwrap();
+    let (url, dmz_url) =
+        (format!("https://127.0.0.1:{port}/pwreset"), format!("https://127.0.0.1:{}", port + 2));
+    world.lead(1).await;
+    for line in ["remove 3", "set-role 2 site-learner", &format!("set-url 4 {dmz_url}")] {
+        world.run(1, &["node"].into_iter().chain(line.split(' ')).collect::<Vec<_>>(), "").await;
+    }
+    for (node, site) in [1, 2].into_iter().zip(&sites) {
+        world.cluster.terminate(node).await.unwrap();
+        world.edit_settings(node, site, &url);
+        world.edit_settings(node, "trusted_proxies = []", "trusted_proxies = [\"127.0.0.1\"]");
+        world.cluster.restart(node).await.unwrap();
+        let command = ["node", "set-url", &node.to_string(), &url];
+        eventually("the URL is changed", || world.try_run(1, &command, "")).await;
+    }
+    world.run(1, &["node", "set-standby", "2"], "").await;
+    let addresses = [0, 1, 1].map(|index| sites[index].trim_start_matches("https://").to_owned());
+    let ca = world.data(1).join("keys/authority.crt");
+    let _proxy = ReverseProxy::start("nginx", &dir.join("nginx"), port, &addresses, &ca).await.unwrap();
+    eventually("only the URL of the DMZ is not checked", || async {
+        let status = world.try_run(1, &["status"], "").await?;
+        require(status.contains(&format!("has reached it yet: {dmz_url}\n")), &status)
+    })
+    .await;
+
+    let restarts = async {
+        for (node, other) in [(2, 1), (1, 2)] {
+            world.cluster.terminate(node).await.unwrap();
+            wait::last(STEADY_LOAD).await;
+            await_green(&world, other).await;
+            world.cluster.restart(node).await.unwrap();
+            await_green(&world, node).await;
+        }
+    };
+    tokio::select! {
+        () = restarts => {}
+        found = first_alarm(&client, &sites, WHILE_A_NODE_IS_DOWN) => panic!("during the restarts: {found}"),
+    }
 }
 
 async fn check_green(world: &World, node: u64) -> Result<(), String> {

@@ -57,12 +57,18 @@ fn run_chosen(mut rows: Vec<&'static Row>, choice: &str) -> Vec<String> {
     rows.sort_by_key(|row| (Reverse(row.rig), row.quick));
     let mut crowded = vec![
         Job::new("a controller gets at most four binds a minute for each node", costs::count_binds),
-        Job::new("rehearsals add no bind and at most 60 searches a minute", costs::compare_rehearsals),
+        Job::new(
+            "rehearsals add no bind, and a node sends at most 30 searches a minute",
+            costs::compare_rehearsals,
+        ),
         Job::new("the commands of the runbooks work", runbooks::follow_all),
     ];
     crowded.extend(rows.into_iter().map(Job::from_row));
     // A crowded machine would cause true findings, and distort the times.
-    let mut quiet = vec![Job::new("a healthy realm raises no false finding", healthy::watch)];
+    let mut quiet = vec![
+        Job::new("a healthy realm raises no false finding", healthy::watch),
+        Job::new("two healthy servers behind nginx raise no false finding", healthy::watch_two_servers),
+    ];
     for part in choice.split('|').filter(|_| choice != "all") {
         assert!(crowded.iter().chain(&quiet).any(|job| job.name.contains(part)), "no name contains {part:?}");
     }

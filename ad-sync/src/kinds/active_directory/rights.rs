@@ -12,7 +12,7 @@ use super::security::{
     self, AccessDecision, CONTROL_ACCESS, DESCRIPTOR_ATTR, LIST_CHILDREN, READ_PROPERTY, SecurityDescriptor,
     Sid,
 };
-use crate::connection::{LdapConnection, LdapEntry, filter, guid_dn};
+use crate::connection::{LdapConnection, LdapEntry, filter};
 use crate::error::LdapRequestError;
 use crate::users::attributes::required_reads;
 use crate::users::dialect::{LdapDialect, ResponseOrigin, RightsCheckParams};
@@ -21,14 +21,17 @@ use crate::users::profile::ProfileAttributes;
 use crate::users::versions::{self, AttributeNumber};
 use futures::future::join_all;
 use ldap3::Scope;
-use passquorum_domain::directory::{AdSite, DistinguishedName, ObjectGuid};
-use passquorum_domain::ports::{AccessRight, RightCheck, RightStatus, RightsReport, UserLookup};
+use passquorum_domain::directory::{AdSite, DistinguishedName, UserRef};
+use passquorum_domain::ports::{
+    AccessRight, MissingRights, ResetOptions, RightCheck, RightStatus, RightsReport, UserLookup,
+};
 use passquorum_domain::types::ids::RealmId;
 use std::collections::BTreeSet;
 use uuid::{Uuid, uuid};
 
 /// The most users to check in one place.
 const SAMPLE_SIZE: i32 = 50;
+const USERS_PER_SEARCH: u8 = 100;
 /// User-Force-Change-Password, which administrators know as *Reset Password*.
 pub(crate) const RESET_PASSWORD_RIGHT: Uuid = uuid!("00299570-246d-11d0-a768-00aa006e0529");
 const CONNECTION_POINT_CLASS: Uuid = uuid!("28630ec1-41d5-11d1-a9c1-0000f80367c1");
@@ -51,7 +54,7 @@ pub(crate) async fn check(
 ) -> Result<RightsReport, LdapRequestError> {
     let attributes = ["tokenGroups", "configurationNamingContext", versions::SCHEMA_CONTEXT_ATTR];
     let root = connection.read("", filter::ANY_OBJECT, &attributes).await?;
-    let token = root.iter().flat_map(|root| root.values("tokenGroups")).map(<[u8]>::to_vec).collect();
+    let token = parse_token(root.as_ref());
     let schema = root.as_ref().and_then(|root| root.text(versions::SCHEMA_CONTEXT_ATTR)).unwrap_or_default();
     let mut inspector = RightsInspector {
         required_reads: identify_required_reads(connection, schema, params).await?,
@@ -109,23 +112,48 @@ pub(crate) async fn check(
     Ok(inspector.report)
 }
 
-/// False if the user's access control list withholds *Reset Password*, which no right to write an attribute implies.
-pub(crate) async fn may_reset(
+/// The rights of a reset that the account lacks on each user, judged as in [`check`].
+pub(crate) async fn find_missing(
     connection: &LdapConnection,
-    guid: ObjectGuid,
-) -> Result<bool, LdapRequestError> {
-    let (dn, controls) = (guid_dn(guid), vec![security::dacl_control()]);
-    let attributes = [DESCRIPTOR_ATTR];
-    let found =
-        connection.search_with_controls(&dn, Scope::Base, filter::USER, &attributes, 1, controls).await?;
-    let Some(user) = found.first() else { return Ok(true) };
-    let root = connection.read("", filter::ANY_OBJECT, &["tokenGroups"]).await?;
-    let token: BTreeSet<Sid> =
-        root.iter().flat_map(|root| root.values("tokenGroups")).map(<[u8]>::to_vec).collect();
-    let descriptor = user.values(DESCRIPTOR_ATTR).first().copied().and_then(SecurityDescriptor::parse);
-    let decision =
-        descriptor.map(|rights| rights.check_access(&token, CONTROL_ACCESS, &[RESET_PASSWORD_RIGHT]));
-    Ok(token.is_empty() || decision != Some(AccessDecision::Denied))
+    users: &[UserRef],
+) -> Result<MissingRights, LdapRequestError> {
+    let token = parse_token(connection.read("", filter::ANY_OBJECT, &["tokenGroups"]).await?.as_ref());
+    let attributes = ["objectGUID", DESCRIPTOR_ATTR, ALLOWED_ATTRIBUTES_ATTR];
+    let mut missing = MissingRights::new();
+    for batch in users.chunks(USERS_PER_SEARCH.into()) {
+        let filter = filter::among(connection.schema(), batch.iter().map(|user| user.guid), filter::USER);
+        let (limit, controls) = (USERS_PER_SEARCH.into(), vec![security::dacl_control()]);
+        let search = connection.search_with_controls(
+            connection.domain(),
+            Scope::Subtree,
+            &filter,
+            &attributes,
+            limit,
+            controls,
+        );
+        for user in search.await? {
+            let mut rights = ResetOptions::ALL.rights();
+            rights.retain(|right| match right {
+                AccessRight::Write(attribute) => !has_value(&user, ALLOWED_ATTRIBUTES_ATTR, attribute),
+                _ => {
+                    decide(&token, &user, CONTROL_ACCESS, &[RESET_PASSWORD_RIGHT])
+                        == Some(AccessDecision::Denied)
+                }
+            });
+            missing.extend(user.guid().map(|guid| (guid, rights)));
+        }
+    }
+    Ok(missing)
+}
+
+fn parse_token(root: Option<&LdapEntry>) -> BTreeSet<Sid> {
+    root.iter().flat_map(|root| root.values("tokenGroups")).map(<[u8]>::to_vec).collect()
+}
+
+/// `None` if the account may not read the access control list, or its own groups.
+fn decide(token: &BTreeSet<Sid>, entry: &LdapEntry, mask: u32, objects: &[Uuid]) -> Option<AccessDecision> {
+    let descriptor = entry.values(DESCRIPTOR_ATTR).first().copied().and_then(SecurityDescriptor::parse)?;
+    (!token.is_empty()).then(|| descriptor.check_access(token, mask, objects))
 }
 
 /// Leaves out what the configuration names and the schema lacks, since no right can be granted on that.
@@ -362,19 +390,14 @@ impl RightsInspector<'_> {
     }
 
     fn right_status(&mut self, entry: &LdapEntry, mask: u32, objects: &[Uuid]) -> RightStatus {
-        let descriptor = entry.values(DESCRIPTOR_ATTR).first().copied().and_then(SecurityDescriptor::parse);
-        match descriptor {
-            Some(descriptor) if !self.token.is_empty() => {
-                match descriptor.check_access(&self.token, mask, objects) {
-                    AccessDecision::Allowed => RightStatus::Held,
-                    AccessDecision::Denied => RightStatus::Missing,
-                    AccessDecision::Conditional => {
-                        self.conditional_dn.get_or_insert_with(|| entry.dn().to_owned());
-                        RightStatus::Unknown
-                    }
-                }
+        match decide(&self.token, entry, mask, objects) {
+            Some(AccessDecision::Allowed) => RightStatus::Held,
+            Some(AccessDecision::Denied) => RightStatus::Missing,
+            Some(AccessDecision::Conditional) => {
+                self.conditional_dn.get_or_insert_with(|| entry.dn().to_owned());
+                RightStatus::Unknown
             }
-            _ => RightStatus::Unknown,
+            None => RightStatus::Unknown,
         }
     }
 

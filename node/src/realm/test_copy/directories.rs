@@ -15,8 +15,9 @@ use passquorum_domain::ports::discovery::DiscoveredDomain;
 use passquorum_domain::ports::logon_state::{ExpectedState, LogonState};
 use passquorum_domain::ports::{
     ConnectionPoints, ContainerError, Directory, DirectoryError, DirectoryErrorKind, DirectoryProvider,
-    ObjectQuery, PasswordCheck, PasswordOwner, ResetOptions, RetrySafety, RightsQuery, RightsReport,
-    SelfTestListener, SelfTestRequest, StorageContainer, UserCandidate, UserFilter, UserLookup, UserPages,
+    MissingRights, ObjectQuery, PasswordCheck, PasswordOwner, ResetOptions, RetrySafety, RightsQuery,
+    RightsReport, SelfTestListener, SelfTestRequest, StorageContainer, UserCandidate, UserFilter, UserLookup,
+    UserPages,
 };
 use passquorum_domain::types::ids::ConnectionId;
 use passquorum_domain::types::time::Timestamp;
@@ -264,8 +265,8 @@ impl Directory for ReadOnlyDirectory {
         self.read(self.inner.logon_state(user, expected)).await
     }
 
-    async fn may_reset_password(&self, user: &UserRef) -> Result<bool> {
-        self.read(self.inner.may_reset_password(user)).await
+    async fn missing_rights(&self, users: &[UserRef]) -> Result<MissingRights> {
+        self.read(self.inner.missing_rights(users)).await
     }
 
     async fn may_change_password(&self, user: &UserRef) -> Result<bool> {

@@ -89,8 +89,6 @@ impl NodeComponents<'_> {
             consensus: Arc::clone(self.consensus),
             directories: Arc::new(InstrumentedDirectories {
                 inner: directories,
-                consensus: Arc::clone(self.consensus),
-                clock: Arc::clone(&env.clock),
                 metrics: Arc::clone(self.metrics),
             }),
             vault: Arc::clone(self.keyring) as _,
@@ -248,6 +246,7 @@ impl NodeComponents<'_> {
             backup_scheduler,
             rehearser: sites.rehearser(),
             notice_ports,
+            data: self.config.data.clone(),
             email_sender: self.email_sender(),
             webhook_sender,
             service_probe,

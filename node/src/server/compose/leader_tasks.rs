@@ -9,9 +9,10 @@ use crate::background::email::EmailSender;
 use crate::background::epoch_watch::EpochWatcher;
 use crate::background::history::NodeHistory;
 use crate::background::mirror_monitor::MonitoredMirror;
-use crate::background::rehearsal;
 use crate::background::service_probe::ServiceProbe;
 use crate::background::webhooks::WebhookSender;
+use crate::background::{failure_streaks, rehearsal, site_probe};
+use crate::host::data_dir::DataDir;
 use crate::host::shutdown::ShutdownSignal;
 use passquorum_sites::DailyTasks;
 use passquorum_sites_engine::configuration::{notices, tracking};
@@ -33,6 +34,7 @@ pub(super) struct LeaderTasks {
     /// Runs whether or not the node leads.
     pub(super) rehearser: Rehearser,
     pub(super) notice_ports: Ports,
+    pub(super) data: DataDir,
     pub(super) email_sender: EmailSender,
     pub(super) webhook_sender: WebhookSender,
     pub(super) service_probe: ServiceProbe,
@@ -52,6 +54,7 @@ impl LeaderTasks {
             backup_scheduler,
             rehearser,
             notice_ports,
+            data,
             email_sender,
             webhook_sender,
             service_probe,
@@ -62,6 +65,10 @@ impl LeaderTasks {
         tasks.spawn(named_task("the mirror", run_until_stopped(mirror.run(), stop.clone())));
         tasks.spawn(named_task("the daily tasks", run_until_stopped(daily.run(), stop.clone())));
         tasks.spawn(named_task("the backups", run_until_stopped(backup_scheduler.run(), stop.clone())));
+        let streaks = failure_streaks::run(notice_ports.clone(), data.clone());
+        tasks.spawn(named_task("the failed requests", run_until_stopped(streaks, stop.clone())));
+        let sites = site_probe::run(Arc::clone(&notice_ports.consensus), data);
+        tasks.spawn(named_task("the site URLs", run_until_stopped(sites, stop.clone())));
         let objects = tracking::keep_updated(notice_ports.clone());
         tasks.spawn(named_task("the groups and OUs", run_until_stopped(objects, stop.clone())));
         let markers = MarkerPublisher::new(notice_ports.clone()).run();

@@ -11,7 +11,7 @@ use metrics_exporter_prometheus::PrometheusBuilder;
 use passquorum_ad_sync::mirror::MirrorStatus;
 use passquorum_domain::ports::{Clock as _, MemberRole};
 use passquorum_domain::projections::controllers::DomainControllers;
-use passquorum_domain::projections::findings::{Finding, Severity};
+use passquorum_domain::projections::findings::{Finding, Severity, VerdictState};
 use passquorum_domain::rate_limit::LimitKind;
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::controllers::EnforcementStatus;
@@ -22,9 +22,10 @@ use passquorum_domain::types::time::Timestamp;
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
-const GAUGE_HELP: [(&str, &str); 48] = [
+const GAUGE_HELP: [(&str, &str); 49] = [
     ("pq_build_info", "Always 1; the label is the program's version."),
     ("pq_ready", "1 when the node should get traffic, as /ready says."),
+    ("pq_verdict", "1 for the verdict of passquorum status, and 0 for its other states."),
     ("pq_finding", "1 for each finding of passquorum status, by code, severity and affected node."),
     (
         "pq_expiry_timestamp_seconds",
@@ -139,7 +140,8 @@ pub(crate) fn render(metrics: &Metrics, health: &HealthChecker, context: &Scrape
 }
 
 fn record_consensus(health: &HealthChecker) {
-    let node_status = health.status();
+    let (node_status, verdict) = health.status_with_verdict();
+    record_verdict(verdict);
     let status = &node_status.cluster;
     let local = status.members.iter().find(|member| member.id == status.node);
     set_gauge("pq_ready", u64::from(health.readiness().is_ready()));
@@ -202,6 +204,19 @@ fn record_consensus(health: &HealthChecker) {
     node_status.controllers.iter().for_each(record_controllers);
     record_users(&state);
     counter!("pq_audit_records_total").absolute(state.totals().audit_seq);
+}
+
+fn record_verdict(verdict: VerdictState) {
+    use VerdictState::{CanReset, CannotReset, NotInService, SomeCannotReset, Unchecked, Unknown};
+    for (state, is_current) in [
+        ("can-reset", verdict == CanReset),
+        ("some-cannot-reset", verdict == SomeCannotReset),
+        ("cannot-reset", verdict == CannotReset),
+        ("not-in-service", verdict == NotInService),
+        ("unknown", matches!(verdict, Unknown | Unchecked)),
+    ] {
+        gauge!("pq_verdict", "state" => state).set(u8::from(is_current));
+    }
 }
 
 fn record_finding(finding: &Finding) {

@@ -166,6 +166,8 @@ pub struct OutboxCount {
 }
 
 impl QueuedEmail {
+    /// Greylisting or a limit per minute explains this many failed attempts.
+    pub(crate) const MAX_ORDINARY_FAILURES: u32 = 2;
     /// After this time a notice is no longer sent.
     pub const NOTICE_LIFETIME: Span = Span::hours(24);
     /// The maximum number of waiting emails.
@@ -210,7 +212,10 @@ impl QueuedEmail {
     /// When a server last refused it, unless that was for a missing mailbox. An expired email counts until its end.
     #[must_use]
     pub fn refused_at(&self) -> Option<Timestamp> {
-        let is_refused = matches!(self.tries.last_error, Some(EmailDeliveryError::Relay(_)));
+        let is_refused = match self.tries.last_error {
+            Some(EmailDeliveryError::Deferred(_)) => self.attempts > Self::MAX_ORDINARY_FAILURES,
+            error => matches!(error, Some(EmailDeliveryError::Relay(_) | EmailDeliveryError::Account)),
+        };
         self.closed_at().or_else(|| self.last_attempt_at()).filter(|_| is_refused)
     }
 

@@ -15,7 +15,7 @@ use crate::policy::profile::{DirectoryProfile, ProfileValue};
 use crate::policy::scope::ScopeMemberships;
 use crate::policy::workflow::UserAttribute;
 use crate::ports::ObjectQuery;
-use crate::ports::rights::{RightsQuery, RightsReport};
+use crate::ports::rights::{MissingRights, RightsQuery, RightsReport};
 use crate::types::time::Timestamp;
 use passquorum_async_methods::async_methods;
 use passquorum_rules::context::AttributeName;
@@ -68,7 +68,7 @@ pub struct UserCandidate {
 }
 
 /// How a reset leaves the account.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct ResetOptions {
     /// Also clear `lockoutTime`. OpenLDAP and 389 unlock at every reset.
     pub unlock: bool,
@@ -248,9 +248,10 @@ pub trait Directory: Send + Sync {
         })
     }
 
-    /// False only if the access account is known to lack the right to reset this user's password.
-    async fn may_reset_password(&self, _: &UserRef) -> Result<bool, DirectoryError> {
-        Ok(true)
+    /// The rights of a reset that the access account is known to lack on each of these users. It takes one search for many users.
+    /// Users are left out if they do not exist, or if the directory does not show its rights.
+    async fn missing_rights(&self, _: &[UserRef]) -> Result<MissingRights, DirectoryError> {
+        Ok(MissingRights::new())
     }
 
     /// Whether the user may change their own password. Always true in directories without rights.

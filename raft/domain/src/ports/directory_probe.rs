@@ -8,7 +8,7 @@ use crate::types::time::{Span, Timestamp};
 use crate::types::utc;
 
 /// With a larger offset, no code of an authenticator app passes at the first try.
-const MAX_CLOCK_OFFSET: Span = Span::seconds(60);
+const MAX_CLOCK_OFFSET: Span = Span::seconds(30);
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ControllerFailure {

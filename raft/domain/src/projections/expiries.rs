@@ -2,7 +2,7 @@
 
 use crate::state::RealmState;
 use crate::state::instance::Instance;
-use crate::types::finding::{Finding, FindingCode, Severity};
+use crate::types::finding::{Effect, Finding, FindingCode, Severity};
 use crate::types::health_report::{Expiry, ExpiryKind};
 use crate::types::time::{Span, Timestamp};
 use crate::types::utc;
@@ -33,7 +33,11 @@ pub fn expiring_finding(expiry: &Expiry, state: &RealmState, now: Timestamp) -> 
     if *kind == ExpiryKind::CaCertificate && *at <= now {
         let message = "The certificate of the realm's CA has expired, so nodes can no longer connect.";
         let remedy = "Restore the latest backup with passquorum restore and its option --new-ca; what changed after that backup is lost.";
-        return Some(Finding::new(FindingCode::CertificateExpired, message, remedy).about("CA"));
+        return Some(
+            Finding::new(FindingCode::CertificateExpired, message, remedy)
+                .about("CA")
+                .with_effect(Effect::None),
+        );
     }
     let period = if *kind == ExpiryKind::CaCertificate { CA_WARNING_PERIOD } else { WARNING_PERIOD };
     if *at <= now || at.since(now) > period {
@@ -49,6 +53,9 @@ pub fn expiring_finding(expiry: &Expiry, state: &RealmState, now: Timestamp) -> 
         ),
         ExpiryKind::ControllerCertificate => {
             ("The certificate of the controller", "Renew the certificate on that controller.")
+        }
+        ExpiryKind::SiteCertificate if subject.starts_with("https://") => {
+            ("The certificate for browsers of", "Renew it on the load balancer or proxy at that address.")
         }
         ExpiryKind::SiteCertificate => (
             "The certificate for browsers of",

@@ -1,14 +1,15 @@
 //! Problems of a cluster as one node sees it, and their remedies. The Admin site and the command line show the same
 //! words.
 //!
-//! [`findings()`] follows from a [`ClusterStatus`] alone. [`current`] adds what the nodes have found.
+//! [`findings()`] follows from a [`ClusterStatus`] alone. [`assess`] adds what the nodes have found, and the verdict.
 
+mod effects;
 mod summary;
 mod verdict;
 
-pub use crate::types::finding::{FULL_DISK_IMPACT, Finding, FindingCode, Severity};
-pub use summary::current;
-pub use verdict::{RealmVerdict, reset_policies, verdict};
+pub use crate::types::finding::{Effect, FULL_DISK_IMPACT, Finding, FindingCode, Severity};
+pub use summary::{Assessment, assess};
+pub use verdict::{RealmVerdict, VerdictState, reset_policies};
 
 use crate::ports::{ClusterStatus, MemberRole, MemberStatus, UpgradeStatus};
 use crate::state::instance::NodeRole;

@@ -13,8 +13,6 @@ const MAX_AWAITED_LIFETIME: Span = Span::hours(2);
 const MAX_PER_WINDOW: u64 = QueuedEmail::MAX_CLOSED as u64 / 2;
 /// How many refusals within a minute, with no success since, pause bulk email.
 const MAX_REFUSALS: usize = 3;
-/// Greylisting or a limit per minute explains this many failed attempts.
-const MAX_ORDINARY_FAILURES: u32 = 2;
 /// Fewer refusals may be due to these users' addresses, or to one email's content.
 const MIN_REFUSED_USERS: usize = 3;
 const REFUSAL_MEMORY: Span = Span::hours(1);
@@ -34,7 +32,12 @@ impl RealmState {
     pub fn next_email(&self, now: Timestamp) -> Option<&QueuedEmail> {
         let settings = self.config()?.general.email.as_ref()?;
         let email = self.outbox.values().filter(|email| email.is_due(now)).min_by_key(|email| {
-            (self.email_priority(email), email.attempts > MAX_ORDINARY_FAILURES, email.not_after, email.id)
+            (
+                self.email_priority(email),
+                email.attempts > QueuedEmail::MAX_ORDINARY_FAILURES,
+                email.not_after,
+                email.id,
+            )
         })?;
         let per_minute = settings.max_per_minute.map(u64::from);
         let per_day = settings.max_per_day.map(u64::from);
@@ -60,7 +63,7 @@ impl RealmState {
                 | EmailDeliveryError::Unanswered
                 | EmailDeliveryError::Relay(_) => false,
                 EmailDeliveryError::Deferred(_) => {
-                    email.attempts > MAX_ORDINARY_FAILURES
+                    email.attempts > QueuedEmail::MAX_ORDINARY_FAILURES
                         && !email.has_unfinished_attempt()
                         && last_sent_at < Some(email.queued_at)
                 }
@@ -76,7 +79,7 @@ impl RealmState {
 
     /// The last refusal, if the emails of several users in a row got one. It holds until an email to one of those users is accepted, since
     /// a server may refuse only some addresses.
-    fn refusal_for_several_users(&self, now: Timestamp) -> Option<EmailDeliveryError> {
+    pub(crate) fn refusal_for_several_users(&self, now: Timestamp) -> Option<EmailDeliveryError> {
         let mut emails: Vec<_> = self.outbox.values().collect();
         emails.sort_by_key(|email| email.queued_at);
         let (mut in_a_row, mut affected): (BTreeSet<KeyedHash>, BTreeSet<KeyedHash>) = Default::default();
@@ -147,7 +150,7 @@ impl RealmState {
             };
             // Its next attempt must not find the server's limit used up again.
             if self.email_priority(email) == EmailPriority::Awaited
-                && email.attempts <= MAX_ORDINARY_FAILURES
+                && email.attempts <= QueuedEmail::MAX_ORDINARY_FAILURES
                 && is_within(at, email.next_retry_delay(), now)
             {
                 return true;

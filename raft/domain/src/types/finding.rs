@@ -1,14 +1,15 @@
 //! One problem of the realm or of a node: what is wrong, what users notice, and what to do.
 
 pub use super::finding_code::{FindingCode, Severity};
+pub use super::finding_effect::Effect;
 
 use super::ids::NodeId;
-use serde::{Deserialize, Serialize};
+use serde::{Deserialize, Deserializer, Serialize};
 use std::collections::BTreeSet;
 
 const MAX_DIAGNOSTIC_CHARS: usize = 300;
 const MAX_TEXT_CHARS: usize = 2000;
-/// Tells a full disk from one that is nearly full.
+/// Nodes of 0.4 tell a full disk from one that is nearly full by these words.
 pub const FULL_DISK_IMPACT: &str = "The disk is full, so the next change may stop the node.";
 
 /// One problem. Its code, node and subject identify it.
@@ -33,6 +34,14 @@ pub struct Finding {
     /// The server's own words.
     #[serde(default)]
     pub diagnostic: String,
+    /// Set where code and severity do not decide it: read [`Self::effect`]. Only nodes exchange it.
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "read_known_effect")]
+    pub effect: Option<Effect>,
+}
+
+/// An effect of a newer program leaves the decision to the code.
+fn read_known_effect<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<Effect>, D::Error> {
+    Ok(serde_json::from_value(serde_json::Value::deserialize(deserializer)?).ok())
 }
 
 impl Finding {
@@ -48,6 +57,7 @@ impl Finding {
             impact: code.impact().to_owned(),
             remedy: remedy.into(),
             diagnostic: String::new(),
+            effect: None,
         }
     }
 
@@ -73,10 +83,45 @@ impl Finding {
         Self { diagnostic: diagnostic.trim().to_owned(), ..self }
     }
 
-    /// Whether it says that its node's disk has failed or is full.
+    #[must_use]
+    pub fn with_effect(self, effect: Effect) -> Self {
+        Self { effect: Some(effect), ..self }
+    }
+
+    pub fn set_effect(&mut self, effect: Effect) {
+        self.effect = Some(effect);
+    }
+
+    #[must_use]
+    pub fn effect(&self) -> Effect {
+        self.effect.clone().unwrap_or_else(|| match (self.code.effect(), self.severity) {
+            (effect @ (Effect::NotInService | Effect::StopsWrites), _)
+            | (effect @ (Effect::StopsNode | Effect::StopsFactor(_)), Severity::Warning)
+            | (effect, Severity::Bad) => effect,
+            _ => Effect::None,
+        })
+    }
+
+    /// Nodes of 0.4 send no effects. They tell these apart by the impact, which therefore keeps its words.
+    pub(super) fn infer_older_effect(&mut self) {
+        let has_usual_impact = self.impact == self.code.impact();
+        let inferred = match self.code {
+            _ if self.impact == FULL_DISK_IMPACT => Effect::StopsWrites,
+            FindingCode::MailFailing if has_usual_impact && self.subject == "outbox" => {
+                Effect::StopsEmailCodes
+            }
+            FindingCode::ProviderFailing if has_usual_impact => Effect::StopsSome,
+            FindingCode::ResetsRefused if has_usual_impact && self.severity == Severity::Bad => {
+                Effect::StopsSome
+            }
+            _ => return,
+        };
+        self.effect.get_or_insert(inferred);
+    }
+
     #[must_use]
     pub fn stops_writes(&self) -> bool {
-        self.code == FindingCode::DiskFailed || self.impact == FULL_DISK_IMPACT
+        self.effect() == Effect::StopsWrites
     }
 
     pub(super) fn key(&self) -> FindingKey {
@@ -116,6 +161,13 @@ mod tests {
     fn a_finding_of_the_earlier_release_reads() {
         let finding: Finding = serde_json::from_str(r#"{"severity":"bad","what":"a","remedy":"b"}"#).unwrap();
         assert_eq!((finding.code, finding.severity), (FindingCode::Other, Severity::Bad));
+    }
+
+    #[test]
+    fn an_effect_of_a_newer_program_leaves_the_decision_to_the_code() {
+        let text =
+            r#"{"code":"no-quorum","severity":"bad","what":"a","remedy":"b","effect":{"stops-moon":1}}"#;
+        assert_eq!(serde_json::from_str::<Finding>(text).unwrap().effect(), Effect::StopsAll);
     }
 
     #[test]

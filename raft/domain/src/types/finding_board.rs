@@ -2,11 +2,10 @@
 //!
 //! The board is not replicated, so it works without a quorum. It reads no clock: [`FindingBoard::advance`] ages it.
 
-use super::finding::{Finding, FindingCode, FindingKey, Severity, merge_findings};
-use super::health_report::{
-    BindObservation, Expiry, HealthMessage, HealthReport, RelayedReport, ResetObservation,
-};
-use super::ids::{ConnectionId, NodeId, PolicyId};
+use super::failure_streak::{FailureStreak, UserFailure};
+use super::finding::{Finding, FindingCode, FindingKey, merge_findings};
+use super::health_report::{BindObservation, Expiry, HealthMessage, HealthReport, RelayedReport};
+use super::ids::{ConnectionId, KeyedHash, NodeId, PolicyId};
 use super::time::{Span, Timestamp};
 use std::collections::{BTreeMap, BTreeSet};
 use std::mem;
@@ -17,9 +16,7 @@ const MAX_REPORT_AGE: Span = Span::seconds(15);
 const AGE_TOLERANCE: Span = Span::seconds(2);
 const MAX_BINDS: usize = 256;
 const MAX_EVENTS: usize = 256;
-/// Fewer accounts may have reasons of their own, such as being protected.
-const REFUSED_ACCOUNTS_THRESHOLD: usize = 3;
-const REFUSAL_LIFE: Span = Span::minutes(30);
+const STREAKS_SOURCE: &str = "streaks";
 
 /// What this node knows about the health of the realm.
 #[derive(Debug, Default)]
@@ -40,8 +37,9 @@ struct BoardState {
     unanswered: BTreeSet<NodeId>,
     /// Those of all nodes. They outlast reports, since a pause must hold after its node has stopped.
     binds: BTreeMap<[u8; 32], BindObservation>,
-    /// Those of all nodes. The node that saw the newest refusal holds its finding.
-    resets: BTreeMap<String, ResetObservation>,
+    /// Those of all nodes, by subject.
+    streaks: BTreeMap<String, FailureStreak>,
+    site_urls: BTreeMap<String, bool>,
     peers: BTreeMap<NodeId, PeerReport>,
     has_changed: bool,
 }
@@ -197,41 +195,74 @@ impl FindingBoard {
         self.lock().binds.get(credential).cloned()
     }
 
-    /// Raises `finding`, whose subject is the alias. It is bad once several accounts were refused in a row, on any nodes.
-    pub fn record_refused_reset(
-        &self,
-        mut finding: Finding,
-        account: [u8; 16],
-        lacks_right: bool,
-        now: Timestamp,
-    ) {
+    pub fn set_site_urls(&self, site_urls: BTreeMap<String, bool>) {
         let mut state = self.lock();
-        let recent = state.resets.get(&finding.subject).filter(|last| now.since(last.at) < REFUSAL_LIFE);
-        let mut refused = recent.map(|last| last.refused.clone()).unwrap_or_default();
-        if refused.len() < REFUSED_ACCOUNTS_THRESHOLD {
-            refused.insert(account);
+        state.has_changed |= state.site_urls != site_urls;
+        state.site_urls = site_urls;
+    }
+
+    pub fn record_failure(&self, failure: UserFailure, now: Timestamp) {
+        let subject = failure.finding.subject.clone();
+        self.lock()
+            .streaks
+            .entry(subject.clone())
+            .or_insert_with(|| FailureStreak::new(failure.finding.clone()));
+        self.change_streak(&subject, now, |streak| streak.add_failure(failure, now));
+    }
+
+    pub fn record_success(&self, subject: &str, user: KeyedHash, now: Timestamp) {
+        self.change_streak(subject, now, |streak| streak.add_success(user, now));
+    }
+
+    /// The user's task has ended, so a failure that they might have overcome counts now.
+    pub fn confirm_failure(&self, subject: &str, user: KeyedHash, now: Timestamp) {
+        self.change_streak(subject, now, |streak| streak.confirm(user, now));
+    }
+
+    /// Ends the refusals for lack of a right, once a check has found the missing right. The check also sees the repair.
+    pub fn explain_refused_rights(&self, alias: &str, now: Timestamp) {
+        if self.refused_for_rights_at(alias).is_some() {
+            self.change_streak(alias, now, FailureStreak::clear);
         }
-        if refused.len() >= REFUSED_ACCOUNTS_THRESHOLD {
-            finding.severity = Severity::Bad;
-            finding.what.push_str(" It refused several accounts in a row.");
-            // Rights differ between accounts. A rehearsal shows whether they are missing for all.
-            if !lacks_right {
-                finding.impact = "Users of this directory cannot reset.".to_owned();
+    }
+
+    /// When the directory last refused a reset for lack of a right, on any node.
+    #[must_use]
+    pub fn refused_for_rights_at(&self, alias: &str) -> Option<Timestamp> {
+        self.lock().streaks.get(alias).filter(|streak| streak.lacks_right).map(|streak| streak.changed_at)
+    }
+
+    fn change_streak(&self, subject: &str, now: Timestamp, change: impl FnOnce(&mut FailureStreak)) {
+        let mut state = self.lock();
+        let Some(streak) = state.streaks.get_mut(subject) else { return };
+        let before = streak.clone();
+        change(streak);
+        if *streak != before {
+            // Another node's clock may be ahead.
+            streak.changed_at = now.max(before.changed_at.plus(Span(1)));
+            state.has_changed = true;
+        }
+        drop(state);
+        self.judge_streaks(now);
+    }
+
+    /// Takes in those that another node has sent, or that this one has saved.
+    pub fn merge_streaks(&self, streaks: BTreeMap<String, FailureStreak>) {
+        let mut state = self.lock();
+        for (subject, streak) in streaks {
+            if state.streaks.get(&subject).is_none_or(|held| held.changed_at < streak.changed_at) {
+                state.streaks.insert(subject, streak);
             }
         }
-        state.record_own_reset(&finding.subject, ResetObservation { at: now, refused, lacks_right });
-        state.events.insert(finding.key(), TimedFinding { finding, time_left: REFUSAL_LIFE });
     }
 
-    /// Ends the directory's finding about refused resets, on all nodes.
-    pub fn clear_refused_resets(&self, alias: &str, now: Timestamp) {
-        self.lock().record_own_reset(alias, ResetObservation { at: now, ..ResetObservation::default() });
-    }
-
-    /// Whether the directory refused its latest reset for lack of a right.
-    #[must_use]
-    pub fn lacks_reset_right(&self, alias: &str) -> bool {
-        self.lock().resets.get(alias).is_some_and(|last| last.lacks_right)
+    /// Brings their findings up to date.
+    pub fn judge_streaks(&self, now: Timestamp) {
+        let mut state = self.lock();
+        state.streaks.retain(|_, streak| now < streak.ends_at);
+        let findings = state.streaks.values().filter_map(|streak| streak.finding(now)).collect();
+        drop(state);
+        self.set(STREAKS_SOURCE, findings);
     }
 
     /// This node's report.
@@ -245,7 +276,8 @@ impl FindingBoard {
             reach: state.reach.clone(),
             unanswered: state.unanswered.clone(),
             binds: state.binds.values().cloned().collect(),
-            resets: state.resets.clone(),
+            streaks: state.streaks.clone(),
+            site_urls: state.site_urls.clone(),
             rehearsals: state.rehearsals.clone(),
             has_balancer: state.has_balancer,
             reaches_mail: state.reaches_mail,
@@ -322,12 +354,10 @@ impl FindingBoard {
     pub fn receive(&self, sender: NodeId, message: HealthMessage) {
         let HealthMessage { mut report, relayed } = message;
         report.sanitize();
+        self.merge_streaks(mem::take(&mut report.streaks));
         let mut state = self.lock();
         for bind in mem::take(&mut report.binds) {
             state.record_bind(bind);
-        }
-        for (alias, reset) in mem::take(&mut report.resets) {
-            state.record_reset(alias, reset);
         }
         state.peers.insert(sender, PeerReport { report, age: Span(0), is_relayed: false });
         for RelayedReport { node, age, report } in relayed {
@@ -346,24 +376,6 @@ impl BoardState {
 
     fn reported_findings(&self) -> impl Iterator<Item = &Finding> {
         self.own_findings().chain(self.peers.values().flat_map(|peer| &peer.report.findings))
-    }
-
-    fn record_own_reset(&mut self, alias: &str, mut reset: ResetObservation) {
-        if let Some(last) = self.resets.get(alias) {
-            // Another node's clock may be ahead.
-            reset.at = reset.at.max(last.at.plus(Span(1)));
-        }
-        self.record_reset(alias.to_owned(), reset);
-    }
-
-    fn record_reset(&mut self, alias: String, reset: ResetObservation) {
-        let last = self.resets.get(&alias);
-        if last.is_some_and(|last| last.at >= reset.at) {
-            return;
-        }
-        self.has_changed |= !reset.refused.is_empty() || last.is_some_and(|last| !last.refused.is_empty());
-        self.events.remove(&(FindingCode::ResetsRefused, None, alias.clone()));
-        self.resets.insert(alias, reset);
     }
 
     fn record_bind(&mut self, bind: BindObservation) {

@@ -1,5 +1,7 @@
-//! The table of findings: the code of each, how bad it usually is, and what users notice.
+//! The table of findings: the code of each, how bad it usually is, what users notice, and its effect on resets.
 
+use super::finding_effect::Effect;
+use crate::policy::workflow::Factor;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use std::fmt;
 
@@ -22,7 +24,7 @@ const FORWARDED_IMPACT: &str = "Users notice nothing while another node reaches 
 const CERTIFICATE_IMPACT: &str = "Users get a certificate warning, or do not reach this node.";
 
 macro_rules! finding_codes {
-    ($($(#[$attribute:meta])* $variant:ident, $name:literal, $severity:ident, $impact:expr;)*) => {
+    ($($(#[$attribute:meta])* $variant:ident, $name:literal, $severity:ident, $impact:expr $(, $effect:expr)?;)*) => {
         /// The kind of a finding. Monitoring systems compare the names, so they never change.
         #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default)]
         pub enum FindingCode {
@@ -54,30 +56,39 @@ macro_rules! finding_codes {
                     $(Self::$variant => $impact,)*
                 }
             }
+
+            /// The effect of a serious finding that sets no other.
+            pub(super) fn effect(self) -> Effect {
+                use Effect::*;
+                match self {
+                    $($(Self::$variant => $effect,)?)*
+                    _ => None,
+                }
+            }
         }
     };
 }
 
 finding_codes! {
-    NoQuorum, "no-quorum", Bad, "Users cannot reset on nodes that reach no majority.";
-    LeaderUnreachable, "leader-unreachable", Bad, NODE_IMPACT;
-    NoVoter, "no-voter", Bad, NODE_IMPACT;
+    NoQuorum, "no-quorum", Bad, "Users cannot reset on nodes that reach no majority.", StopsAll;
+    LeaderUnreachable, "leader-unreachable", Bad, NODE_IMPACT, StopsAll;
+    NoVoter, "no-voter", Bad, NODE_IMPACT, StopsAll;
     NotMember, "not-member", Bad, NODE_IMPACT;
-    NotWelcomed, "not-welcomed", Bad, NODE_IMPACT;
-    ClockSkew, "clock-skew", Bad, NODE_IMPACT;
+    NotWelcomed, "not-welcomed", Bad, NODE_IMPACT, StopsNode;
+    ClockSkew, "clock-skew", Bad, NODE_IMPACT, StopsNode;
     NodeUnresponsive, "node-unresponsive", Warning, NODE_IMPACT;
     NodeNotReached, "node-not-reached", Warning, NODE_IMPACT;
-    NodeBehind, "node-behind", Warning, "Steps on this node may be slow or fail. Load balancers avoid it while it is not ready.";
+    NodeBehind, "node-behind", Warning, "Steps on this node may be slow or fail. Load balancers avoid it while it is not ready.", StopsNode;
     NoSpareVoter, "no-spare-voter", Warning, NO_IMPACT;
     NodeStopping, "node-stopping", Note, "Load balancers send users to the other nodes.";
     NodeUnknown, "node-unknown", Note, "It is not known what users notice on this node.";
     NodeNotReporting, "node-not-reporting", Note, "It is not known what users notice on this node.";
     VoterCount, "voter-count", Note, NO_IMPACT;
     UpgradeUnfinished, "upgrade-unfinished", Note, NO_IMPACT;
-    SetupUnfinished, "setup-unfinished", Note, "No user is served yet.";
-    KeysUnavailable, "keys-unavailable", Bad, NODE_IMPACT;
-    BreachListMissing, "breach-list-missing", Bad, "New passwords under that policy are refused on this node.";
-    CertificateExpired, "certificate-expired", Bad, CERTIFICATE_IMPACT;
+    SetupUnfinished, "setup-unfinished", Note, "No user is served yet.", NotInService;
+    KeysUnavailable, "keys-unavailable", Bad, NODE_IMPACT, StopsAll;
+    BreachListMissing, "breach-list-missing", Bad, "New passwords under that policy are refused on this node.", StopsAll;
+    CertificateExpired, "certificate-expired", Bad, CERTIFICATE_IMPACT, StopsAll;
     CertificateNotYetValid, "certificate-not-yet-valid", Warning, CERTIFICATE_IMPACT;
     CertificateUnused, "certificate-unused", Warning, "Users notice nothing until the node restarts.";
     NodeCertificateExpired, "node-certificate-expired", Bad, NODE_IMPACT;
@@ -91,7 +102,7 @@ finding_codes! {
     UnusableText, "unusable-text", Note, "Users get the built-in text instead.";
     IdlePolicy, "idle-policy", Note, "The users for whom the policy is meant may not be served.";
     MissingGroup, "missing-group", Note, "Some users may not be served, and some administrators or operators may lack their role.";
-    MissingScope, "missing-scope", Note, "The users of these groups and OUs may not be served.";
+    MissingScope, "missing-scope", Note, "The users of these groups and OUs may not be served.", StopsPolicy;
     ReusedName, "reused-name", Warning, "Members of the new object get no access through it, and may be unable to reset.";
     StrictLockout, "strict-lockout", Note, "All users get fewer password attempts on the sites, or wait longer.";
     SharedId, "shared-id", Note, "Users with duplicate ids cannot use their methods.";
@@ -103,36 +114,36 @@ finding_codes! {
     StaffUnprotected, "staff-unprotected", Note, "Ordinary users notice nothing.";
     OpenObjection, "open-objection", Note, "These users cannot use their suspended methods.";
     NoApprover, "no-approver", Note, "The helpdesk may be unable to help callers who have no method.";
-    DirectoryDown, "directory-down", Bad, DIRECTORY_IMPACT;
-    BindRefused, "bind-refused", Bad, DIRECTORY_IMPACT;
-    ResetsRefused, "resets-refused", Note, "The resets of these accounts fail at the last step.";
-    RehearsalFailed, "rehearsal-failed", Bad, "Users of this policy cannot reset on this node.";
+    DirectoryDown, "directory-down", Bad, DIRECTORY_IMPACT, StopsDirectory;
+    BindRefused, "bind-refused", Bad, DIRECTORY_IMPACT, StopsDirectory;
+    ResetsRefused, "resets-refused", Note, "The resets of these accounts fail at the last step.", StopsDirectory;
+    RehearsalFailed, "rehearsal-failed", Bad, "Users of this policy cannot reset on this node.", StopsPolicy;
     RehearsalSlow, "rehearsal-slow", Note, "Users may wait long for each page.";
     NobodyRegistered, "nobody-registered", Note, "Users who have not registered need the helpdesk for a reset.";
-    StepsFailing, "steps-failing", Bad, "Resets that need this step fail.";
+    StepsFailing, "steps-failing", Bad, "Resets that need this step fail.", StopsSome;
     BalancerLost, "balancer-lost", Warning, "Users of this load balancer do not reach this node.";
     UntrustedProxy, "untrusted-proxy", Warning, "If it is a load balancer, all its users share one limit, and are refused now.";
-    ControllerClock, "controller-clock", Warning, "If the node's clock is the wrong one, valid codes from authenticator apps are rejected.";
+    ControllerClock, "controller-clock", Warning, "If the node's clock is the wrong one, valid codes from authenticator apps are rejected.", StopsFactor(Factor::App);
     DirectoryUnreachable, "directory-unreachable", Warning, FORWARDED_IMPACT;
     DirectoryTls, "directory-tls", Warning, FORWARDED_IMPACT;
     DirectoryLookup, "directory-lookup", Warning, FORWARDED_IMPACT;
     ControllerDown, "controller-down", Note, "Users notice nothing while another controller answers.";
-    Superseded, "superseded", Bad, NODE_IMPACT;
+    Superseded, "superseded", Bad, NODE_IMPACT, StopsAll;
     NewerEpochSeen, "newer-epoch-seen", Bad, "Resets may fail halfway, and removed methods may work again.";
     NoEpochMark, "no-epoch-mark", Note, NO_IMPACT;
-    RolledBack, "rolled-back", Bad, "New registrations are gone, and removed methods and used codes work again.";
+    RolledBack, "rolled-back", Bad, "New registrations are gone, and removed methods and used codes work again.", StopsNode;
     OldClusterRunning, "old-cluster-running", Warning, "Resets may fail if a load balancer still uses the old nodes.";
     OldDisk, "old-disk", Warning, NODE_IMPACT;
     Diverged, "diverged", Warning, NODE_IMPACT;
-    TestCopy, "test-copy", Note, "This copy changes no password and sends no message.";
+    TestCopy, "test-copy", Note, "This copy changes no password and sends no message.", NotInService;
     Repaired, "repaired", Note, "Clients may have used the changed values until the repair.";
     FileDamaged, "file-damaged", Bad, "This node fails once it needs the file, at its next start at the latest.";
-    DiskFailed, "disk-failed", Bad, NODE_IMPACT;
+    DiskFailed, "disk-failed", Bad, NODE_IMPACT, StopsWrites;
     DiskLow, "disk-low", Warning, "Users notice nothing until the disk is full.";
     InboundBlocked, "inbound-blocked", Warning, NODE_IMPACT;
     HistoryDamaged, "history-damaged", Warning, "Users notice nothing. Reports may be wrong.";
     SnapshotRewritten, "snapshot-rewritten", Note, NO_IMPACT;
-    MailFailing, "mail-failing", Warning, "Users get no codes and no notifications by email.";
+    MailFailing, "mail-failing", Warning, "Users get no codes and no notifications by email.", StopsEmailCodes;
     ProviderFailing, "provider-failing", Warning, "Users cannot use the methods of this provider.";
     ConnectedSystemFailing, "connected-system-failing", Warning, "New passwords do not reach this system.";
     BackupFailing, "backup-failing", Warning, NO_IMPACT;
@@ -145,26 +156,6 @@ finding_codes! {
 }
 
 impl FindingCode {
-    /// Whether resets fail where this finding is [`Severity::Bad`].
-    #[must_use]
-    pub fn stops_resets(self) -> bool {
-        matches!(
-            self,
-            Self::NoQuorum
-                | Self::LeaderUnreachable
-                | Self::NoVoter
-                | Self::KeysUnavailable
-                | Self::BreachListMissing
-                | Self::DirectoryDown
-                | Self::BindRefused
-                | Self::ResetsRefused
-                | Self::RehearsalFailed
-                | Self::StepsFailing
-                | Self::MissingScope
-                | Self::Superseded
-        )
-    }
-
     /// Whether it says why a node does not answer.
     pub(crate) fn explains_silence(self) -> bool {
         matches!(

@@ -1,11 +1,13 @@
 //! What a node tells the others about its health, and what of that may cross the border of the DMZ.
 
-use super::finding::{Finding, FindingCode, Severity, sanitize_text};
+use super::failure_streak::FailureStreak;
+use super::finding::{Effect, Finding, FindingCode, Severity, sanitize_text};
 use super::ids::{ConnectionId, NodeId, PolicyId};
 use super::time::{Span, Timestamp};
 use serde::{Deserialize, Serialize};
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
+use std::mem;
 
 /// The largest encoded report.
 pub(super) const MAX_REPORT_BYTES: usize = 32 * 1024;
@@ -23,24 +25,16 @@ pub struct HealthReport {
     pub unanswered: BTreeSet<NodeId>,
     /// The newest bind with each credential that the node knows of.
     pub binds: Vec<BindObservation>,
-    /// By alias: the newest that the node knows of.
-    pub resets: BTreeMap<String, ResetObservation>,
+    /// By subject: the newest that the node knows of.
+    pub streaks: BTreeMap<String, FailureStreak>,
+    /// Whether each site URL that the node has ever reached still answers.
+    pub site_urls: BTreeMap<String, bool>,
     /// How long ago a rehearsal passed on the node. `None` for a policy in which it found nobody to try.
     pub rehearsals: BTreeMap<PolicyId, Option<Span>>,
     /// Whether the health checks of a trusted load balancer arrive.
     pub has_balancer: bool,
     /// Whether some mail server passes the node's test. Other voters test only while none passes the leader's.
     pub reaches_mail: Option<bool>,
-}
-
-/// How the latest resets in one directory ended.
-#[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
-pub struct ResetObservation {
-    pub at: Timestamp,
-    /// The ids of the first few accounts that were refused in a row.
-    pub refused: BTreeSet<[u8; 16]>,
-    /// Whether the last one was refused for lack of a right.
-    pub lacks_right: bool,
 }
 
 /// A date on which something stops working.
@@ -115,28 +109,9 @@ impl BindObservation {
 impl HealthReport {
     /// Drops the least urgent items until the report fits [`MAX_REPORT_BYTES`].
     pub(super) fn truncate(self) -> Self {
-        let Self {
-            ready,
-            mut findings,
-            mut expiries,
-            reach,
-            unanswered,
-            mut binds,
-            resets,
-            rehearsals,
-            has_balancer,
-            reaches_mail,
-        } = self;
-        let base = Self {
-            ready,
-            reach,
-            unanswered,
-            resets,
-            rehearsals,
-            has_balancer,
-            reaches_mail,
-            ..Self::default()
-        };
+        let mut base = self;
+        let (mut findings, mut expiries, mut binds) =
+            (mem::take(&mut base.findings), mem::take(&mut base.expiries), mem::take(&mut base.binds));
         binds.sort_by_key(|bind| Reverse(bind.relevant_until()));
         findings.sort_by_key(|finding| finding.severity);
         expiries.sort_by_key(|expiry| expiry.at);
@@ -149,6 +124,7 @@ impl HealthReport {
 
     pub(super) fn sanitize(&mut self) {
         self.findings.iter_mut().for_each(Finding::sanitize);
+        self.findings.iter_mut().for_each(Finding::infer_older_effect);
         for expiry in &mut self.expiries {
             expiry.subject = sanitize_text(&expiry.subject);
         }
@@ -157,7 +133,7 @@ impl HealthReport {
     /// Removes what a DMZ node must not read.
     pub(super) fn redact_for_dmz(&mut self) {
         self.binds.clear();
-        self.resets.clear();
+        self.streaks.clear();
         for finding in &mut self.findings {
             finding.diagnostic.clear();
             if finding.code == FindingCode::SharedId {
@@ -170,12 +146,13 @@ impl HealthReport {
     /// An attacker may control a DMZ node, so it is believed only about itself, and cannot lower the verdict.
     pub(super) fn restrict_to_dmz_node(self, node: NodeId) -> Self {
         let findings = self.findings.into_iter().filter(|finding| {
-            // These two lower the verdict at any severity.
+            // Nodes of 0.4, to which this report is relayed, take these two for the verdict at any severity.
             finding.node == Some(node)
                 && !matches!(finding.code, FindingCode::SetupUnfinished | FindingCode::TestCopy)
         });
         let cap = |finding: Finding| Finding {
             severity: finding.severity.max(Severity::Warning),
+            effect: Some(Effect::None),
             // Operators run what a remedy says on voters, so they must see who wrote it.
             remedy: format!("DMZ node {node} advises: {}", finding.remedy),
             ..finding

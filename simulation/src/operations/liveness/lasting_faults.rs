@@ -6,7 +6,7 @@ use crate::context::{FaultOrder, SimContext};
 use crate::link_pattern::LinkPattern;
 use itertools::Itertools as _;
 use passquorum_domain::ports::Consensus as _;
-use passquorum_domain::types::finding::{FULL_DISK_IMPACT, Finding, FindingCode};
+use passquorum_domain::types::finding::{Effect, Finding, FindingCode};
 use passquorum_domain::types::ids::NodeId;
 use passquorum_storage::engine::WriteFault;
 use rand::RngExt as _;
@@ -110,10 +110,9 @@ impl LastingFaults {
             let finding = match fault {
                 NodeFault::Stopped => continue,
                 NodeFault::HungDisk => Finding::new(FindingCode::DiskFailed, "", ""),
-                NodeFault::FullDisk => Finding {
-                    impact: FULL_DISK_IMPACT.to_owned(),
-                    ..Finding::new(FindingCode::DiskLow, "", "")
-                },
+                NodeFault::FullDisk => {
+                    Finding::new(FindingCode::DiskLow, "", "").with_effect(Effect::StopsWrites)
+                }
             };
             drop(node.run_job(|ports| async move {
                 ports.cluster.board().set("disk", vec![finding.on(ports.node)])

@@ -10,7 +10,9 @@ use crate::offline;
 use crate::offline::{
     CHALLENGE_FIELD, COMPUTER_FIELD, OfflineChallenge, OfflineRequester, PendingResponse, PreparedResponse,
 };
+use crate::passwords::reset_write::ResetWrite;
 use crate::passwords::{AcceptedPassword, CONTRADICTORY_RULES, UserRules};
+use crate::run::RunSubject;
 use crate::run::{RunContext, StepResult, TicketedOutcome, prepare_change};
 use crate::visitor::FormData;
 use crate::visitor::step_form::{Legend, StepField, StepFieldGroup, StepForm, TextInputKind};
@@ -121,8 +123,15 @@ impl ActivityHandler for ResetPassword {
         let delivery = context.prepare_delivery(&new, context.connected_accounts().await?).await?;
         let options = ResetOptions { unlock: self.unlock, must_change: self.must_change };
         let ports = context.app.ports.clone();
+        let write = ResetWrite {
+            user,
+            subject: context.subject(),
+            options,
+            is_privileged: matches!(&context.progress.subject, RunSubject::User { basis: Some(basis), .. } if !basis.is_ordinary),
+            task_ends_at: Some(context.idle_deadline()),
+        };
         let set_password = async move {
-            accepted.set_with(directory.reset_password(&user, &new, options), &ports, &*directory).await?;
+            accepted.set_with(write.run(&ports, &*directory, &new), &ports, &*directory).await?;
             Ok(offline::commit_response(pending, &ports).await)
         };
         let ticketed = prepare_change(context, TicketKind::Reset, set_password).await?;

@@ -9,8 +9,9 @@ use passquorum_domain::config::connected_systems::ConnectedSystem;
 use passquorum_domain::config::factors::{MessageProvider, OidcIssuer};
 use passquorum_domain::config::{DomainConnection, RealmConfig};
 use passquorum_domain::email::SmtpServer;
+use passquorum_domain::policy::workflow::Factor;
 use passquorum_domain::ports::ServiceCheckFailure;
-use passquorum_domain::projections::findings::{Finding, FindingCode};
+use passquorum_domain::projections::findings::{Effect, Finding, FindingCode};
 use passquorum_domain::types::address::HostPort;
 use passquorum_domain::types::ids::ConnectionId;
 use passquorum_domain::types::sealed::KeyPurpose;
@@ -105,9 +106,14 @@ impl<'a> OutsideService<'a> {
             "Check the server and the route to it, or correct its settings"
         };
         let what = format!("The {subject} cannot be used: {}.", failure.cause);
-        Finding::new(code, what, format!("{action} on the page {place}."))
-            .about(subject)
-            .with_diagnostic(&failure.diagnostic)
+        let finding = Finding::new(code, what, format!("{action} on the page {place}."));
+        let effect = match self {
+            Self::Provider(provider) => Effect::StopsFactor(Factor::Provider(provider.name.clone())),
+            Self::Issuer(issuer) => Effect::StopsFactor(Factor::Identity(issuer.name.clone())),
+            Self::Radius(_) => Effect::StopsFactor(Factor::Radius),
+            Self::Mail(_) | Self::System(_) => Effect::None,
+        };
+        finding.about(subject).with_effect(effect).with_diagnostic(&failure.diagnostic)
     }
 }
 

@@ -16,6 +16,7 @@ use crate::offline;
 use crate::offline::spelling::SpelledResponse;
 use crate::offline::{OfflineChallenge, OfflineRequester, PreparedResponse};
 use crate::passwords::AcceptedPassword;
+use crate::passwords::reset_write::ResetWrite;
 use crate::run::{PasswordDelivery, TicketedOutcome};
 use crate::visitor::FormData;
 use passquorum_domain::authentication::secret::Password;
@@ -164,10 +165,10 @@ pub(crate) async fn reset_password(
     let descriptor = TaskDescriptor { kind: TicketKind::Reset, task, template: EmailTemplate::HelpdeskReset };
     let ports = submission.context.app.ports.clone();
     let password = new_password.clone();
+    let (subject, is_privileged) = (submission.user.subject, submission.user.standing.is_privileged());
+    let write = ResetWrite { user: user_ref, subject, options, is_privileged, task_ends_at: None };
     let work = async move {
-        accepted
-            .set_with(directory.reset_password(&user_ref, &new_password, options), &ports, &*directory)
-            .await?;
+        accepted.set_with(write.run(&ports, &*directory, &new_password), &ports, &*directory).await?;
         Ok(offline::commit_response(pending, &ports).await)
     };
     let (main_ticket, ticketed) = submission.prepare_ticketed(descriptor, work)?;

@@ -1,7 +1,7 @@
 //! The facts about one user that decide whether they can reset, from the directory or from a listing.
 
 use super::profile_store::StoredProfile;
-use super::reset_rules::ResetRules;
+use super::reset_rules::{ResetRules, reset_options};
 use crate::error::AppError;
 use crate::methods::factor_status::{self, FactorStatus};
 use crate::methods::{self, FactorOwner, credentials};
@@ -19,6 +19,7 @@ use passquorum_domain::policy::methods::ListedMethod;
 use passquorum_domain::policy::profile::RequirementsDigest;
 use passquorum_domain::policy::qa::QaProfile;
 use passquorum_domain::policy::workflow::{AuthenticationMethods, CodeAddress, Factor};
+use passquorum_domain::ports::ResetOptions;
 use passquorum_domain::state::RealmState;
 use passquorum_domain::types::ids::KeyedHash;
 use std::collections::BTreeSet;
@@ -77,8 +78,11 @@ impl<'p> ResetFacts<'p> {
             let requirement = standing::privileged_requirement(ports, rules.config, user, step).await?;
             privileged_steps.push(requirement.is_some());
         }
-        let (may_change_password, is_delegated) =
-            try_join(directory.may_change_password(user), directory.may_reset_password(user)).await?;
+        let rights = directory.missing_rights(std::slice::from_ref(user));
+        let (may_change_password, missing) = try_join(directory.may_change_password(user), rights).await?;
+        let options = reset_options(rules.config, rules.policy).unwrap_or_default();
+        let options = ResetOptions { unlock: options.unlock && record.status.locked, ..options };
+        let is_delegated = missing.values().all(|missing| options.first_used(missing).is_none());
         let private = PrivateAddress::find(ports, subject, stored);
         let is_address_second_method = match &private {
             Some(private) if rules.config.takes_private_address(rules.policy) => {

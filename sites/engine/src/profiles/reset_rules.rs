@@ -7,6 +7,7 @@ use passquorum_domain::policy::safeguards::Location;
 use passquorum_domain::policy::workflow::{
     Activity, AuthenticationMethod, AuthenticationMethods, CodeAddress, WorkflowKind,
 };
+use passquorum_domain::ports::ResetOptions;
 use passquorum_domain::state::RealmState;
 use passquorum_domain::types::time::Timestamp;
 
@@ -78,4 +79,16 @@ fn to_choice(activity: Activity) -> Option<AuthenticationMethods> {
         _ => return None,
     };
     Some(AuthenticationMethods::any_of(vec![method]))
+}
+
+/// What the policy's reset does besides setting the password. `None` if it sets none.
+pub(crate) fn reset_options(config: &RealmConfig, policy: &ManagementPolicy) -> Option<ResetOptions> {
+    let workflow = policy.workflow(WorkflowKind::ForgotPassword)?;
+    let steps = config.expand_activities(policy, workflow, Location::Inside, Timestamp(0));
+    steps.into_iter().find_map(|step| match step {
+        Activity::ResetPassword(reset) => {
+            Some(ResetOptions { unlock: reset.unlock, must_change: reset.must_change })
+        }
+        _ => None,
+    })
 }

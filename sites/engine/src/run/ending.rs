@@ -64,6 +64,9 @@ pub async fn end(app: &App, progress: &RunProgress) -> Result<(), AppError> {
         return Ok(());
     }
     let subject = progress.subject.hash();
+    for connection in run_config.config().user_connections() {
+        app.ports.consensus.board().confirm_failure(&connection.alias, subject, app.ports.now());
+    }
     let actor = if run_config.is_authenticated(progress) { Actor::User(subject) } else { Actor::Anonymous };
     let session = progress.session_id(&app.ports)?;
     let site = Site::SelfService;

@@ -13,6 +13,7 @@ use crate::error::field_errors::{FieldErrors, RejectedForm};
 use crate::first_password;
 use crate::locale::Texts;
 use crate::methods::calls::NUMBER_FIELD;
+use crate::outcomes;
 use crate::ports::request_state;
 use crate::run::{self, NextStep, RunConfig, RunContext, RunOutcome, RunProgress};
 use crate::visitor::session::{SealedCookie, SealedRun, store};
@@ -337,11 +338,11 @@ impl Engine {
             Ok(NextStep::End(RunOutcome::Unknown)) => &unknown,
             Ok(NextStep::Fail(error)) | Err(error) => error,
             Ok(NextStep::Advance(_) | NextStep::End(_)) => {
-                return self.0.step_failures.record_success(&self.0.ports, step);
+                return outcomes::record_success(&self.0.ports, step, progress.subject.hash());
             }
         };
         let is_verified = run_config.is_authenticated(progress);
-        self.0.step_failures.record_error(&self.0.ports, step, progress.subject.hash(), is_verified, error);
+        outcomes::record_step_error(&self.0.ports, step, progress.subject.hash(), is_verified, error);
     }
 
     /// Runs a step. As long as the user has not proved who they are, it ends at the time grid.

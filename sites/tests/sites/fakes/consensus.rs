@@ -47,7 +47,7 @@ pub(crate) struct FakeConsensus {
     pub(super) behind: Mutex<Option<Arc<RealmState>>>,
     /// The term in which this node leads.
     pub(crate) term: Mutex<u64>,
-    pub(super) board: Arc<FindingBoard>,
+    pub(super) board: Mutex<Arc<FindingBoard>>,
 }
 
 impl FakeConsensus {
@@ -55,6 +55,12 @@ impl FakeConsensus {
 
     pub(crate) fn set_quorum(&self, quorum: Quorum) {
         *lock(&self.quorum) = quorum;
+    }
+
+    /// Keeps of the board what a node saves.
+    pub(crate) fn restart(&self) {
+        let saved = std::mem::take(&mut *lock(&self.board)).own().streaks;
+        lock(&self.board).merge_streaks(saved);
     }
 
     /// Freezes this node's local state, as if replication lagged.
@@ -196,7 +202,7 @@ impl Consensus for FakeConsensus {
     }
 
     fn board(&self) -> Arc<FindingBoard> {
-        Arc::clone(&self.board)
+        Arc::clone(&lock(&self.board))
     }
 
     fn node_id(&self) -> NodeId {

@@ -7,7 +7,7 @@ use super::realm::dn;
 use super::{FakeClock, lock};
 use passquorum_ad_sync::memory::{
     DirectoryEvent, DomainHost, MemoryDirectory, MemoryDomain, MemoryPolicy, MemoryResult, MemoryUser,
-    ReadKind, WriteKind,
+    ReadKind, WriteKind, to_error,
 };
 use passquorum_async_methods::async_methods;
 use passquorum_domain::directory::*;
@@ -34,12 +34,28 @@ pub(crate) enum Controller {
     Fails(DirectoryErrorKind),
 }
 
+/// The answer to one kind of request about these users.
+#[derive(Clone)]
+pub(crate) struct Refusal {
+    pub(crate) operation: &'static str,
+    pub(crate) reason: DirectoryErrorKind,
+    pub(crate) users: Vec<String>,
+}
+
+impl Refusal {
+    /// The server has answered, so the error has a code.
+    fn to_error(&self) -> DirectoryError {
+        DirectoryError { ad_code: Some(1), ..to_error("dc1.example.com", self.operation, self.reason) }
+    }
+}
+
 pub(crate) type FakeUser = MemoryUser;
 pub(crate) type FakeDirectory = MemoryDirectory<FakeHost>;
 
 pub(crate) struct FakeHost {
     domain: Mutex<MemoryDomain>,
     controller: Mutex<Controller>,
+    refusal: Mutex<Option<Refusal>>,
     bind_answer: Mutex<Option<Result<PasswordCheck, DirectoryError>>>,
     /// Happens just before the next read of memberships.
     pub(crate) pending_event: Mutex<Option<DirectoryEvent>>,
@@ -85,6 +101,7 @@ impl FakeHost {
         }
         MemoryDirectory(Self {
             domain: Mutex::new(domain),
+            refusal: Mutex::default(),
             bind_answer: Mutex::default(),
             pending_event: Mutex::default(),
             controller: Mutex::new(Controller::Up),
@@ -173,6 +190,14 @@ impl FakeHost {
         *lock(&self.controller) = controller;
     }
 
+    pub(crate) fn refuse(&self, refusal: Refusal) {
+        *lock(&self.refusal) = Some(refusal);
+    }
+
+    fn refusal(&self, operation: &str) -> Option<Refusal> {
+        lock(&self.refusal).clone().filter(|refusal| refusal.operation == operation)
+    }
+
     pub(crate) fn user(&self, account: &str) -> FakeUser {
         self.domain().user_named(account).cloned().unwrap()
     }
@@ -239,7 +264,21 @@ impl DomainHost for FakeHost {
         if let Some(event) = lock(&self.pending_event).take_if(|_| operation == "read groups") {
             domain.apply(&event);
         }
-        action(&mut domain, NOW).map_err(|reason| Self::error(operation, reason, RetrySafety::Pointless))
+        let Some(refusal) = self.refusal(operation) else {
+            return action(&mut domain, NOW)
+                .map_err(|reason| Self::error(operation, reason, RetrySafety::Pointless));
+        };
+        if let ReadKind::Lookup { name: LoginName::Account { account, .. }, .. } = &kind
+            && refusal.users.contains(account)
+        {
+            return Err(refusal.to_error());
+        }
+        // Only the action knows whom it reads, so those users are hidden from it.
+        let users = domain.users.clone();
+        domain.users.retain(|user| !refusal.users.contains(&user.record.account));
+        let result = action(&mut domain, NOW).map_err(|_| refusal.to_error());
+        domain.users = users;
+        result
     }
 
     async fn write<F>(&self, guid: ObjectGuid, kind: WriteKind, action: F) -> Result<(), DirectoryError>
@@ -256,6 +295,11 @@ impl DomainHost for FakeHost {
         let refused = |reason| Self::error(operation, reason, RetrySafety::Pointless);
         let mut domain = self.domain();
         let (user, policy) = domain.user_mut(guid).map_err(refused)?;
+        if let Some(refusal) =
+            self.refusal(operation).filter(|refusal| refusal.users.contains(&user.record.account))
+        {
+            return Err(refusal.to_error());
+        }
         let mut controller = lock(&self.controller);
         let reason = match *controller {
             Controller::Remembers => Some(DirectoryErrorKind::PasswordPolicy),

@@ -84,25 +84,8 @@ async fn code_from_a_failed_message_is_rejected() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn failed_messages_raise_a_finding_until_one_is_sent() {
-    use passquorum_domain::projections::findings::FindingCode;
-    let (world, played) = world("provider:sms");
-    let node = world.node("n1");
-    for (status, is_reported) in [(Some(402), false), (Some(402), false), (Some(402), true), (None, false)] {
-        played.script().broken = status;
-        world.clock.forward(Span::days(1));
-        let mut browser = Browser::new(node.clone());
-        start(&mut browser, "forgot-password", "alice").await;
-        browser.post(STEP, &SEND).await;
-        played::pass(Span::seconds(30)).await;
-        let findings = world.ports().consensus.board().list();
-        assert_eq!(findings.iter().any(|finding| finding.code == FindingCode::ProviderFailing), is_reported);
-    }
-}
-
-#[tokio::test(start_paused = true)]
-async fn failed_texts_to_three_users_lower_the_verdict_only_in_an_outage() {
-    use passquorum_domain::projections::findings::FindingCode;
+async fn failed_texts_to_three_users_lower_the_verdict_in_an_outage_until_one_of_them_gets_one() {
+    use passquorum_domain::projections::findings::{self, VerdictState};
     for (status, is_outage) in
         [(400, false), (404, false), (401, true), (402, true), (429, true), (503, true)]
     {
@@ -114,24 +97,28 @@ async fn failed_texts_to_three_users_lower_the_verdict_only_in_an_outage() {
                 user.record.email = Some(number.into());
             });
         }
-        played.script().broken = Some(status);
-        let node = world.node("n1");
-        for name in ["alice", "bob", "olga"] {
-            let mut browser = Browser::new(node.clone());
+        world.consensus.set_quorum(Quorum::Whole);
+        let send_to = async |name, broken| {
+            played.script().broken = broken;
+            world.clock.forward(Span::minutes(1));
+            let mut browser = Browser::new(world.node("n1"));
             start(&mut browser, "forgot-password", name).await;
             browser.post(STEP, &SEND).await;
             played::pass(Span::seconds(30)).await;
+            let consensus = world.ports().consensus;
+            let is_partial = findings::assess(&*consensus).verdict.state == VerdictState::SomeCannotReset;
+            (consensus.board().list().len(), is_partial)
+        };
+        for name in ["alice", "alice", "bob"] {
+            assert_eq!(send_to(name, Some(status)).await, (0, false));
         }
-        let findings = world.ports().consensus.board().list();
-        let finding = findings.iter().find(|finding| finding.code == FindingCode::ProviderFailing).unwrap();
-        // The verdict counts only a finding that has the impact of its code.
-        assert_eq!(finding.impact == finding.code.impact(), is_outage, "{status}");
+        assert_eq!(send_to("olga", Some(status)).await, (1, is_outage), "{status}");
+        assert_eq!(send_to("bob", None).await, (0, false));
     }
 }
 
 #[tokio::test(start_paused = true)]
-async fn mistyped_numbers_are_no_outage_of_the_provider() {
-    use passquorum_domain::projections::findings::FindingCode;
+async fn mistyped_numbers_raise_no_finding() {
     let (world, played) = world("provider:sms");
     let password = Activity::AuthenticateWithPassword(PasswordAuthentication {});
     world.set_steps(vec![password, registration(), reset()]);
@@ -147,9 +134,7 @@ async fn mistyped_numbers_are_no_outage_of_the_provider() {
         browser.post(STEP, &[("add-phone", "on")]).await;
         browser.post(STEP, &[("number", "+49 171 3920099")]).await;
     }
-    let findings = world.ports().consensus.board().list();
-    let finding = findings.iter().find(|finding| finding.code == FindingCode::ProviderFailing).unwrap();
-    assert_ne!(finding.impact, finding.code.impact());
+    assert_eq!(world.ports().consensus.board().list(), []);
 }
 
 #[tokio::test(start_paused = true)]

@@ -4,6 +4,7 @@ use super::dns;
 use super::realm::{GridRealm, LDAPS_PORT, NODES, SMTP_PORT};
 use passquorum_tests::faults::api::PORT;
 use passquorum_tests::faults::disk::{self, FrozenDisk};
+use passquorum_tests::faults::network::CLIENTS;
 use passquorum_tests::rig::ldap::{BASE, SERVICE_PASSWORD};
 use serde_json::json;
 
@@ -23,14 +24,17 @@ const HOST_FAULTS: [(&str, Fault); 4] = [
     ("process frozen", Fault::FrozenProcess),
     ("clock ahead", Fault::ClockAhead),
 ];
-const MISTAKES: [(&str, Fault); 6] = [
-    ("no mistake", Fault::Nothing),
-    ("wrong password", Fault::WrongPassword),
-    ("user filter", Fault::UserFilter),
-    ("wrong OU", Fault::WrongOu),
-    ("workflow off", Fault::WorkflowOff),
-    ("password rules", Fault::PasswordRules),
+const REALM_FAULTS: [(&str, Fault); 7] = [
+    ("saved: no mistake", Fault::Nothing),
+    ("saved: wrong password", Fault::WrongPassword),
+    ("saved: user filter", Fault::UserFilter),
+    ("saved: wrong OU", Fault::WrongOu),
+    ("way in: balancer dead, nodes restarted", Fault::DeadBalancer),
+    ("way in: URL that no node reaches", Fault::UrlBlocked),
+    ("part: passwords refused", Fault::PartRefused),
 ];
+/// Three users in a row of each round.
+const DENY_PART: &str = "add: olcAccess\nolcAccess: {0}to dn.regex=\"^uid=user0[012678],\" attrs=userPassword by self write by * auth";
 
 #[derive(Clone, Copy)]
 pub(super) enum Link {
@@ -60,8 +64,9 @@ pub(super) enum Fault {
     WrongPassword,
     UserFilter,
     WrongOu,
-    WorkflowOff,
-    PasswordRules,
+    DeadBalancer,
+    UrlBlocked,
+    PartRefused,
 }
 
 pub(super) struct Cell {
@@ -72,11 +77,8 @@ pub(super) struct Cell {
 
 impl Cell {
     pub(super) fn all() -> Vec<Self> {
-        let mut cells = Vec::from(MISTAKES.map(|(name, fault)| Self {
-            name: format!("saved: {name}"),
-            fault,
-            nodes: &NODES,
-        }));
+        let mut cells =
+            Vec::from(REALM_FAULTS.map(|(name, fault)| Self { name: name.to_owned(), fault, nodes: &NODES }));
         for (target, nodes) in TARGETS {
             for (link_name, link) in LINKS {
                 for (cut_name, cut) in CUTS {
@@ -116,10 +118,9 @@ impl Cell {
             Fault::WrongOu => {
                 realm.set_in_policy("/scope/0/allowed_ous/0", json!(format!("ou=Groups,{BASE}"))).await
             }
-            Fault::WorkflowOff => realm.set_in_policy("/workflows/0/enabled", json!(false)).await,
-            Fault::PasswordRules => {
-                realm.set_in_policy("/password_rules", json!([{ "Length": { "min": 4, "max": 6 } }])).await
-            }
+            Fault::DeadBalancer => realm.lose_proxy_and_restart().await,
+            Fault::UrlBlocked => realm.set_site_url(&format!("https://{CLIENTS}:18445")).await,
+            Fault::PartRefused => realm.directory.configure(DENY_PART).await.unwrap(),
         }
         Vec::new()
     }

@@ -35,6 +35,7 @@ pub(super) struct GridRealm {
     pub(super) nodes: Nodes,
     pub(super) directory: LdapServer,
     pub(super) mail: Arc<SmtpServer>,
+    pub(super) proxy: Option<HaProxy>,
     dir: PathBuf,
 }
 
@@ -49,7 +50,7 @@ impl GridRealm {
         let is_previous = std::env::var("PASSQUORUM_GRID_PREVIOUS").is_ok_and(|value| value == "yes");
         let program = if is_previous { cluster::previous_binary() } else { cluster::binary() };
         let (nodes, _) = Nodes::start_with(program.unwrap(), dir, network, 3).await.unwrap();
-        Self { nodes, directory, mail, dir: dir.to_owned() }
+        Self { nodes, directory, mail, proxy: None, dir: dir.to_owned() }
     }
 
     pub(super) async fn configure(&self, needs_email: bool) {
@@ -84,10 +85,40 @@ impl GridRealm {
         }
     }
 
-    pub(super) async fn start_proxy(&self) -> HaProxy {
+    /// Returns its URL, which becomes that of every node.
+    pub(super) async fn start_proxy(&mut self) -> String {
         let sites = NODES.map(|node| format!("{}:{PORT}", network::address(node)));
         let ca = self.nodes.data(1).join("keys/authority.crt");
-        HaProxy::as_shipped(&self.dir.join("haproxy"), 18443, &sites, &ca).await.unwrap()
+        let address = format!("{CLIENTS}:18443").parse().unwrap();
+        let url = self
+            .proxy
+            .insert(HaProxy::start_at(&self.dir.join("haproxy"), address, &sites, &ca).await.unwrap())
+            .url();
+        self.set_site_url(&url).await;
+        url
+    }
+
+    pub(super) async fn set_site_url(&self, url: &str) {
+        for node in NODES {
+            self.run(&["node", "set-url", &node.to_string(), url], None).await;
+        }
+    }
+
+    /// Waits for the verdict to change, so that a restart has something to forget.
+    pub(super) async fn lose_proxy_and_restart(&mut self) {
+        self.proxy.take().unwrap().stop().await.unwrap();
+        eventually("no verdict is green", || async {
+            let verdicts = self.verdicts(&NODES).await;
+            require(!verdicts.iter().any(|verdict| is_green(verdict)), verdicts.join("; "))
+        })
+        .await;
+        for node in NODES {
+            self.nodes.cluster.kill9(node).await.unwrap();
+        }
+        for node in NODES {
+            self.nodes.cluster.launch(node).unwrap();
+        }
+        self.await_start().await;
     }
 
     pub(super) async fn await_start(&self) {
@@ -110,7 +141,8 @@ impl GridRealm {
                 .filter(|member| member["role"] == "voter")
                 .count();
             let are_green = self.verdicts(&NODES).await.iter().all(|verdict| is_green(verdict));
-            require(status["leader"] == 1 && voters == 3 && are_green, &status)
+            let is_checked = !status["evidence"].to_string().contains("Not checked");
+            require(status["leader"] == 1 && voters == 3 && are_green && is_checked, &status)
         })
         .await;
     }

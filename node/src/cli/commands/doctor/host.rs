@@ -56,8 +56,10 @@ pub(super) fn check_certificates(data: &DataDir, status: &NodeStatus) -> Vec<Doc
     let nodes = status.cluster.members.iter().map(|member| {
         (format!("of {} (node {})", member.name, member.id), status.certificates.get(&member.id).copied())
     });
-    let others =
-        [("for browsers".to_owned(), status.site_certificate), ("of the realm's CA".to_owned(), ca_expiry)];
+    let others = [
+        ("that this node presents".to_owned(), status.site_certificate),
+        ("of the realm's CA".to_owned(), ca_expiry),
+    ];
     // A node with a wrong clock judges no dates.
     let dates = nodes.chain(others).filter(|_| status.cluster.clock_fit).filter_map(|(label, expiry)| {
         Some(

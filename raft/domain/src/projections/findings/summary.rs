@@ -1,26 +1,35 @@
-//! The one list of findings that every display shows.
+//! The one list of findings and the one verdict that every display shows.
 
-use super::verdict::{PARTIAL_IMPACT, PARTIAL_RESET_IMPACT, reset_policies};
-use super::{Finding, FindingCode, Severity, findings, node_label};
+use super::verdict::{RealmVerdict, holds_keys, judge_effects, judge_tests};
+use super::{Finding, FindingCode, Severity, effects, findings, node_label};
 use crate::ports::{ClusterStatus, Consensus, MemberRole, MemberStatus};
 use crate::types::feature_level::FeatureLevel;
 use crate::types::finding::merge_findings;
 use crate::types::finding_board::FindingBoard;
 
-/// The findings of the whole realm as this node knows them, the worst first. It needs no quorum.
+pub struct Assessment {
+    /// The worst first. A red verdict has an error among them, and a partial one at least a warning.
+    pub findings: Vec<Finding>,
+    pub verdict: RealmVerdict,
+}
+
+/// The health of the whole realm as this node knows it. It needs no quorum.
 #[must_use]
-pub fn current(consensus: &dyn Consensus) -> Vec<Finding> {
-    let mut all = combine(consensus.status(), &consensus.board());
-    let state = consensus.local_state();
-    if let Some(config) = state.config() {
-        let aliases: Vec<_> = config.user_connections().map(|connection| connection.alias.as_str()).collect();
-        mark_partial_outage(&mut all, &aliases);
-        let policies: Vec<_> = config.policies.iter().map(|policy| policy.name.as_str()).collect();
-        mark_partial(&mut all, &[FindingCode::MissingScope], &policies);
-        let rehearsed: Vec<_> = reset_policies(config).map(|policy| policy.name.as_str()).collect();
-        mark_partial(&mut all, &[FindingCode::RehearsalFailed], &rehearsed);
+pub fn assess(consensus: &dyn Consensus) -> Assessment {
+    let (status, board, state) = (consensus.status(), consensus.board(), consensus.local_state());
+    let mut all = combine(status.clone(), &board);
+    let mut ready = board.peers();
+    ready.insert(status.node, board.own());
+    let has_directory = ready.values().any(|report| report.reach.values().any(|works| *works));
+    ready.retain(|node, report| report.ready && holds_keys(&status, *node));
+    let config = state.config().map(AsRef::as_ref);
+    if let Some(config) = config {
+        effects::resolve(&mut all, config, &status, &ready);
     }
-    all
+    let verdict = judge_effects(&mut all, &status, &ready)
+        .unwrap_or_else(|| judge_tests(config, &status, &ready, has_directory));
+    let findings = all.into_iter().map(|finding| Finding { effect: None, ..finding }).collect();
+    Assessment { findings: merge_findings(findings), verdict }
 }
 
 fn combine(mut status: ClusterStatus, board: &FindingBoard) -> Vec<Finding> {
@@ -111,42 +120,17 @@ fn with_remedy_of_cause(symptom: &Finding, all: &[Finding]) -> Finding {
     Finding { remedy: cause.unwrap_or(symptom).remedy.clone(), ..symptom.clone() }
 }
 
-fn mark_partial_outage(all: &mut [Finding], aliases: &[&str]) {
-    mark_partial(
-        all,
-        &[FindingCode::DirectoryDown, FindingCode::BindRefused, FindingCode::ResetsRefused],
-        aliases,
-    );
-}
-
-fn mark_partial(all: &mut [Finding], codes: &[FindingCode], subjects: &[&str]) {
-    let is_outage = |finding: &Finding| finding.severity == Severity::Bad && codes.contains(&finding.code);
-    let has_failed =
-        |subject: &&str| all.iter().any(|finding| is_outage(finding) && finding.subject == *subject);
-    if !subjects.iter().all(has_failed) {
-        for finding in all.iter_mut().filter(|finding| is_outage(finding)) {
-            finding.impact = match finding.code {
-                FindingCode::ResetsRefused if finding.impact == finding.code.impact() => continue,
-                FindingCode::ResetsRefused | FindingCode::MissingScope | FindingCode::RehearsalFailed => {
-                    PARTIAL_RESET_IMPACT.to_owned()
-                }
-                _ => PARTIAL_IMPACT.to_owned(),
-            };
-        }
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
     use crate::projections::findings::tests::status;
-    use crate::projections::findings::verdict::{ReadyNodes, known_failure};
-    use crate::types::finding::FULL_DISK_IMPACT;
+    use crate::projections::findings::verdict::ReadyNodes;
+    use crate::types::finding::Effect;
     use crate::types::health_report::HealthReport;
     use crate::types::ids::NodeId;
 
     fn summary(findings: &[Finding], ready: &ReadyNodes) -> Option<&'static str> {
-        known_failure(findings, &status(3), ready).map(|verdict| verdict.summary)
+        judge_effects(&mut findings.to_vec(), &status(3), ready).map(|verdict| verdict.state.summary())
     }
 
     fn finding(code: FindingCode) -> Finding {
@@ -175,7 +159,7 @@ mod tests {
     #[test]
     fn disks_are_named_if_they_keep_a_majority_from_being_a_quorum() {
         let low = |id: u64| finding(FindingCode::DiskLow).with_severity(Severity::Bad).on(NodeId(id));
-        let full = |id: u64| Finding { impact: FULL_DISK_IMPACT.to_owned(), ..low(id) };
+        let full = |id: u64| low(id).with_effect(Effect::StopsWrites);
         let hung = |id: u64| finding(FindingCode::DiskFailed).on(NodeId(id));
         let remedy = |silent: &[usize], findings: Vec<Finding>| {
             let mut status = ClusterStatus { quorum: false, ..status(3) };
@@ -191,45 +175,13 @@ mod tests {
     }
 
     #[test]
-    fn one_failed_directory_of_two_affects_some_users() {
-        let verdict_with = |aliases: &[&str]| {
-            let mut all = [finding(FindingCode::BindRefused).about("CORP")];
-            mark_partial_outage(&mut all, aliases);
-            summary(&all, &ReadyNodes::new())
-        };
-        assert_eq!(verdict_with(&["CORP"]), Some("Users cannot reset"));
-        assert_eq!(verdict_with(&["CORP", "LAB"]), Some("Some users cannot reset"));
-    }
-
-    #[test]
     fn a_working_balancer_makes_up_for_one_node() {
-        for (code, node, otherwise) in [
-            (FindingCode::BalancerLost, 2, "Users cannot reset"),
-            (FindingCode::LeaderUnreachable, 3, "Some users cannot reset"),
-        ] {
-            let verdicts = [true, false].map(|has_balancer| {
-                let first = HealthReport { has_balancer, ..HealthReport::default() };
-                let ready = ReadyNodes::from([(NodeId(1), first), (NodeId(2), HealthReport::default())]);
-                summary(&[finding(code).on(NodeId(node))], &ready)
-            });
-            assert_eq!(verdicts, [None, Some(otherwise)]);
-        }
-    }
-
-    #[test]
-    fn a_missing_right_for_three_accounts_affects_some_users() {
-        for (lacks_right, expected) in [(true, "Some users cannot reset"), (false, "Users cannot reset")] {
-            let board = FindingBoard::default();
-            for account in 1..=3 {
-                board.record_refused_reset(
-                    finding(FindingCode::ResetsRefused),
-                    [account; 16],
-                    lacks_right,
-                    Default::default(),
-                );
-            }
-            assert_eq!(summary(&board.list(), &ReadyNodes::new()), Some(expected));
-        }
+        let verdicts = [true, false].map(|has_balancer| {
+            let ready =
+                ReadyNodes::from([(NodeId(1), HealthReport { has_balancer, ..HealthReport::default() })]);
+            summary(&[finding(FindingCode::LeaderUnreachable).on(NodeId(3))], &ready)
+        });
+        assert_eq!(verdicts, [None, Some("Some users cannot reset")]);
     }
 
     #[test]

@@ -1,6 +1,7 @@
 //! Tests of the board.
 
 use super::*;
+use crate::types::finding::{Effect, FULL_DISK_IMPACT, Severity};
 use crate::types::health_report::MAX_REPORT_BYTES;
 
 const NOW: Timestamp = Timestamp(1000);
@@ -11,26 +12,40 @@ fn finding(code: FindingCode) -> Finding {
 }
 
 #[test]
-fn refused_resets_count_by_account_across_nodes_until_one_works() {
-    let refuse = |board: &FindingBoard, account: u8| {
-        board.record_refused_reset(
-            finding(FindingCode::ResetsRefused).about("CORP"),
-            [account; 16],
-            true,
-            NOW,
-        );
+fn failures_count_by_user_across_nodes_until_one_of_those_users_passes() {
+    let refuse = |board: &FindingBoard, user: u8| {
+        let refusal = finding(FindingCode::ResetsRefused).about("CORP").with_severity(Severity::Bad);
+        board.record_failure(UserFailure::new(KeyedHash([user; 32]), refusal, NOW), NOW);
         board.list()[0].severity
     };
     let first = FindingBoard::default();
     let second = FindingBoard::default();
-    assert_eq!([1, 1, 1, 2].map(|account| refuse(&first, account)), [Severity::Note; 4]);
+    assert_eq!([1, 1, 1, 2].map(|user| refuse(&first, user)), [Severity::Note; 4]);
     second.receive(NodeId(1), first.response());
     assert_eq!(refuse(&second, 3), Severity::Bad);
-    assert!(second.response().redact_for_dmz().report.resets.is_empty());
+    assert!(second.response().redact_for_dmz().report.streaks.is_empty());
     first.receive(NodeId(2), second.response());
-    first.clear_refused_resets("CORP", NOW);
+    first.record_success("CORP", KeyedHash([3; 32]), NOW);
     second.receive(NodeId(1), first.response());
+    second.judge_streaks(NOW);
     assert!(second.list().is_empty());
+}
+
+#[test]
+fn the_sentences_of_the_release_before_keep_their_effects() {
+    let with_impact = |code, impact: &str| Finding { impact: impact.to_owned(), ..finding(code) };
+    for (older, effect) in [
+        (with_impact(FindingCode::DiskLow, FULL_DISK_IMPACT), Effect::StopsWrites),
+        (finding(FindingCode::MailFailing).about("outbox"), Effect::StopsEmailCodes),
+        (with_impact(FindingCode::MailFailing, "These emails are late.").about("outbox"), Effect::None),
+        (finding(FindingCode::ProviderFailing), Effect::StopsSome),
+        (with_impact(FindingCode::ProviderFailing, "Few users are affected so far."), Effect::None),
+        (finding(FindingCode::ResetsRefused).with_severity(Severity::Bad), Effect::StopsSome),
+    ] {
+        let board = FindingBoard::default();
+        board.receive(NodeId(2), board_with(vec![older]).response());
+        assert_eq!(board.list()[0].effect(), effect);
+    }
 }
 
 fn board_with(findings: Vec<Finding>) -> FindingBoard {

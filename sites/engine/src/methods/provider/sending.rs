@@ -8,6 +8,7 @@ use crate::error::AppError;
 use crate::locale::{Message, MessageKey, Texts};
 use crate::methods::exchanges::ExchangeRunner;
 use crate::methods::{IdentityClaim, MethodOutcome};
+use crate::outcomes;
 use passquorum_domain::authentication::email_code::EmailCodeText;
 use passquorum_domain::authentication::exchange::ExchangeKind;
 use passquorum_domain::authentication::method_attempt::GuessableMethod;
@@ -62,7 +63,7 @@ impl ProviderMethod<'_> {
     ) -> Result<(), AppError> {
         let attempt = self.check_limits(claim, id).await?;
         let mut lookup = RecipientLookup::new(claim.owner(), self.0).await?;
-        // A mistyped number must not lower the verdict.
+        // A mistyped number says nothing about the provider.
         let user = to.is_none().then_some(claim.subject);
         lookup.number_override = to.map(|to| (None, to)).or(lookup.number_override);
         let client = self.client(claim.app)?;
@@ -72,7 +73,7 @@ impl ProviderMethod<'_> {
         // An administrator's own message has no translations.
         let texts = if self.0.message.is_empty() { &claim.texts } else { &claim.app.texts_in(None) };
         let language = voice_language(texts.language());
-        let (ports, failures) = (claim.app.ports.clone(), claim.app.provider_failures.clone());
+        let ports = claim.app.ports.clone();
         let work = async move {
             let mut recipient = lookup.resolve().await.map_err(directory_cause)?;
             if let Ok(ProviderRecipient { values, .. }) = &mut recipient {
@@ -80,9 +81,9 @@ impl ProviderMethod<'_> {
                 let result = client
                     .start(values, code.as_ref().map_or("", EmailCodeText::expose), &default_message)
                     .await;
-                // Any visitor can name users whom the provider refuses.
-                let user = user.filter(|_| !result.as_ref().is_err_and(ProviderError::may_concern_recipient));
-                failures.record(&ports, &client.provider.name, user, result.is_ok());
+                if let Some(user) = user {
+                    outcomes::record_message(&ports, &client.provider.name, user, result.as_ref().err());
+                }
                 values.reference = result.map_err(|error| provider_cause(&client, &error))?;
             }
             Ok(SendRecord { provider: client.provider.name, recipient, attempt })
@@ -191,10 +192,10 @@ pub(crate) async fn send_text(
         language: voice_language(texts.language()),
         ..ProviderVariables::default()
     };
-    let (ports, failures) = (app.ports.clone(), app.provider_failures.clone());
+    let (ports, user) = (app.ports.clone(), exchanges.subject);
     let work = async move {
         let result = client.start(&values, &secret, &texts.format(&message)).await;
-        failures.record(&ports, &client.provider.name, None, result.is_ok());
+        outcomes::record_message(&ports, &client.provider.name, user, result.as_ref().err());
         result.map(drop).map_err(|error| provider_cause(&client, &error))
     };
     exchanges.start(id, ExchangeKind::MessageAfterProof, work).await?;

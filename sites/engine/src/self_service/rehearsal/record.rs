@@ -1,124 +1,122 @@
-//! Tells a broken policy from one user's own obstacle: after a failure, the last user who passed is tried again.
+//! Tells a broken policy from one user's own obstacle, and chooses whom to try next.
 
-use super::sample::{SampledUser, UserSample};
+use super::sample::{Fitness, SampledUsers};
 use super::trial::TrialOutcome;
 use crate::error::AppError;
 use crate::request_log::elapsed_ms;
-use passquorum_domain::projections::findings::{Finding, FindingCode, Severity};
-use passquorum_domain::state::RealmState;
+use passquorum_domain::directory::UserRef;
+use passquorum_domain::projections::findings::{Effect, Finding, FindingCode, Severity};
 use passquorum_domain::types::ids::KeyedHash;
 use passquorum_domain::types::time::Span;
+use std::collections::BTreeSet;
+use std::time::Duration;
 use tokio::time::Instant;
 
-const MIN_FAILURES: u32 = 2;
-/// While nobody has passed, a few refusals in a row may be chance.
-const MIN_FIRST_REFUSALS: u32 = 5;
+/// Fewer rehearsals in a row may fail by chance.
+const MIN_MISSES: usize = 5;
+/// Fewer users may have reasons of their own.
+const MIN_USERS: usize = 3;
 const NOT_SERVED: &str = "their logon names match no policy, so they are treated as unknown users";
-const LOST_METHODS: &str = "since a change of the configuration, their methods are not enough";
+const LOST_METHODS: &str = "those who have registered have too few methods for it";
 const REMEDY: &str = "Look one of these users up on the Admin site. Run passquorum directory check for missing rights, and passquorum config history for recent changes.";
-
-/// The last user who passed, preferably with enough methods.
-#[derive(Clone, Copy)]
-struct ReferenceUser {
-    subject: KeyedHash,
-    /// The revision of the configuration under which their methods were enough.
-    verified_under: Option<u64>,
-}
 
 #[derive(Default)]
 pub(super) struct PolicyRecord {
-    pub(super) sample: UserSample,
     pub(super) list_error: Option<AppError>,
-    pub(super) due_at: Option<Instant>,
-    reference: Option<ReferenceUser>,
-    is_reference_next: bool,
-    prefers_registered: bool,
-    passed_at: Option<Instant>,
-    failures: u32,
-    /// The latest of them.
+    pub(super) tried_at: Option<Instant>,
+    has_lost_methods: bool,
+    /// The place of the next user in the sample.
+    turn: usize,
+    /// Rehearsals in a row that did not pass.
+    misses: usize,
+    /// Those whom a fault has stopped. Only their own rehearsal shows its end.
+    stopped: BTreeSet<KeyedHash>,
+    is_retry: bool,
+    /// The latest.
     failure: Option<TrialOutcome>,
+    passed_at: Option<Instant>,
 }
 
 impl PolicyRecord {
-    pub(super) fn next_user(&mut self, state: &RealmState) -> Option<SampledUser> {
-        let reference = self.reference.and_then(|user| self.sample.find(user.subject));
-        self.reference = self.reference.filter(|_| reference.is_some());
-        if let Some(index) = reference.filter(|_| self.is_reference_next) {
-            return self.sample.rotate(index);
+    /// After a pass the next of the fittest users has their turn, and after a miss anybody.
+    pub(super) fn next_user(
+        &mut self,
+        sample: &SampledUsers,
+        with_too_few: usize,
+    ) -> Option<(KeyedHash, UserRef)> {
+        self.tried_at = Some(Instant::now());
+        self.has_lost_methods = sample.best() == Some(Fitness::Unregistered) && with_too_few >= MIN_USERS;
+        let users: Vec<_> =
+            sample.users.iter().map(|((_, subject), user)| (*subject, user.clone())).collect();
+        self.stopped.retain(|stopped| users.iter().any(|(subject, _)| subject == stopped));
+        if users.is_empty() {
+            (self.misses, self.failure, self.passed_at) = (MIN_MISSES, None, None);
+            return None;
         }
-        // Only a rehearsal shows who has answers, so the others get every second turn. They also confirm a first failure.
-        self.prefers_registered = !self.prefers_registered && self.failures != 1;
-        let registered = self.sample.find_registered(state).filter(|_| self.prefers_registered);
-        self.sample.rotate(registered.unwrap_or(0))
+        let stopped = self.stopped.iter().cycle().nth(self.turn);
+        self.is_retry = stopped.is_some() && !self.is_retry && !self.is_unsettled();
+        if self.is_retry {
+            return users.into_iter().find(|(subject, _)| Some(subject) == stopped);
+        }
+        let fittest = sample.users.keys().filter(|(fitness, _)| Some(*fitness) == sample.best()).count();
+        let place = self.turn % if self.misses == 0 { fittest } else { users.len() };
+        self.turn = place + 1;
+        users.into_iter().nth(place)
     }
 
-    pub(super) fn add(&mut self, user: &SampledUser, outcome: TrialOutcome, revision: u64) {
-        let subject = user.subject;
-        let is_reference = self.reference.is_some_and(|user| user.subject == subject);
-        let verified_under = self.reference.and_then(|user| user.verified_under);
-        self.is_reference_next = !is_reference;
+    pub(super) fn add(&mut self, user: KeyedHash, outcome: TrialOutcome) {
         match outcome {
-            TrialOutcome::Passed { has_methods: false }
-                if verified_under.is_some_and(|then| then != revision) =>
-            {
-                if self.sample.registered.contains(&subject) {
-                    self.add_failure(TrialOutcome::Refused(LOST_METHODS));
+            TrialOutcome::Postponed => return,
+            TrialOutcome::Passed => {
+                if self.stopped.contains(&user) {
+                    self.stopped.clear();
                 }
+                self.failure = self.failure.take().filter(|_| !self.stopped.is_empty());
+                (self.misses, self.passed_at) = (0, Some(Instant::now()));
+                return;
             }
-            TrialOutcome::Passed { has_methods } => {
-                if has_methods || is_reference || verified_under.is_none() {
-                    self.reference =
-                        Some(ReferenceUser { subject, verified_under: has_methods.then_some(revision) });
-                }
-                self.sample.registered.extend(has_methods.then_some(subject));
-                self.is_reference_next = false;
-                self.passed_at = Some(Instant::now());
-                self.failures = 0;
-            }
-            TrialOutcome::NotServed if self.reference.is_some() => {
-                self.add_failure(TrialOutcome::Refused(NOT_SERVED))
-            }
-            TrialOutcome::Skipped | TrialOutcome::NotServed => {
-                if is_reference || (self.reference.is_none() && !self.has_refusal()) {
-                    self.forget_results();
-                }
-            }
-            TrialOutcome::Postponed => {}
-            TrialOutcome::Refused(_) | TrialOutcome::Failed(_) => self.add_failure(outcome),
+            TrialOutcome::Faulted(_) => drop(self.stopped.insert(user)),
+            _ => drop(self.stopped.remove(&user)),
+        }
+        self.misses = self.misses.saturating_add(usize::from(!self.is_retry));
+        // Privileged accounts are skipped where others are refused, so they do not disprove a refusal.
+        if !matches!(outcome, TrialOutcome::Skipped) {
+            self.failure = Some(outcome);
+        }
+        if self.misses >= MIN_MISSES {
+            self.passed_at = None;
         }
     }
 
-    /// Privileged accounts are skipped where others are refused, so they do not disprove a refusal.
-    fn has_refusal(&self) -> bool {
-        self.failures > 0 && !self.has_fault()
+    pub(super) fn idle_time(&self) -> Duration {
+        self.tried_at.map_or(Duration::MAX, |at| at.elapsed())
     }
 
-    fn has_fault(&self) -> bool {
-        matches!(&self.failure, Some(TrialOutcome::Failed(error)) if error.http_status() >= 500)
+    /// Whether more rehearsals must show what a miss means.
+    pub(super) fn is_unsettled(&self) -> bool {
+        (1..MIN_MISSES).contains(&self.misses)
     }
 
-    fn add_failure(&mut self, outcome: TrialOutcome) {
-        self.failures = self.failures.saturating_add(1);
-        self.failure = Some(outcome);
+    /// Whether the users may have left the policy since they were listed. It holds once before a failure is reported.
+    pub(super) fn needs_new_listing(&self) -> bool {
+        self.misses == MIN_MISSES - 2 && matches!(self.failure, None | Some(TrialOutcome::NotServed))
     }
 
-    pub(super) fn forget_results(&mut self) {
-        self.reference = None;
-        self.passed_at = None;
-        self.failures = 0;
+    pub(super) fn is_failing(&self) -> bool {
+        self.has_lost_methods
+            || (self.failure.is_some() && (self.misses >= MIN_MISSES || self.stopped.len() >= MIN_USERS))
     }
 
-    /// Whether somebody has passed, or there was nobody to try.
-    pub(super) fn has_result(&self) -> bool {
-        self.passed_at.is_some() || self.failures == 0
-    }
-
-    pub(super) fn age(&self) -> Option<Span> {
-        self.passed_at.map(|at| Span(elapsed_ms(at)))
+    /// How long ago somebody passed. The inner `None` says that there was nobody to try.
+    pub(super) fn result(&self) -> Option<Option<Span>> {
+        let age = self.passed_at.map(|at| Span(elapsed_ms(at)));
+        (age.is_some() || self.misses >= MIN_MISSES).then_some(age)
     }
 
     pub(super) fn finding(&self, policy: &str) -> Option<Finding> {
-        if let Some(error) = self.list_error.as_ref().filter(|_| self.passed_at.is_none()) {
+        if let Some(error) =
+            self.list_error.as_ref().filter(|_| self.passed_at.is_none() && !self.is_failing())
+        {
             let what = format!(
                 "The users of the policy {policy} cannot be listed for a rehearsal ({}).",
                 error.code
@@ -126,21 +124,24 @@ impl PolicyRecord {
             let finding = error_finding(what, error).about(policy).with_severity(Severity::Note);
             return Some(Finding { impact: FindingCode::Other.impact().to_owned(), ..finding });
         }
-        let failure = self.failure.as_ref()?;
-        let threshold =
-            if self.has_fault() || self.reference.is_some() { MIN_FAILURES } else { MIN_FIRST_REFUSALS };
-        if self.failures < threshold {
-            return None;
-        }
-        let start = format!("A reset fails for users of the policy {policy}");
-        let finding = match failure {
-            TrialOutcome::Failed(error) => error_finding(format!("{start} with {}.", error.code), error),
-            TrialOutcome::Refused(reason) => {
-                Finding::new(FindingCode::RehearsalFailed, format!("{start}: {reason}."), REMEDY)
+        let is_partial = !self.has_lost_methods && self.misses < MIN_MISSES;
+        let start = format!(
+            "A reset fails for {}users of the policy {policy}",
+            if is_partial { "some " } else { "" }
+        );
+        let refusal =
+            |reason| Finding::new(FindingCode::RehearsalFailed, format!("{start}: {reason}."), REMEDY);
+        let finding = match self.failure.as_ref() {
+            _ if !self.is_failing() => return None,
+            _ if self.has_lost_methods => refusal(LOST_METHODS),
+            Some(TrialOutcome::Faulted(error) | TrialOutcome::Blocked(error)) => {
+                error_finding(format!("{start} with {}.", error.code), error)
             }
-            _ => return None,
+            Some(TrialOutcome::Refused(reason)) => refusal(reason),
+            _ => refusal(NOT_SERVED),
         };
-        Some(finding.about(policy))
+        let finding = finding.about(policy);
+        Some(if is_partial { finding.with_effect(Effect::StopsSome) } else { finding })
     }
 }
 

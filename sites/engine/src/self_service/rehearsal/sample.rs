@@ -1,110 +1,125 @@
-//! The users of one policy with whom a node rehearses.
+//! The users with whom a node tests resets. It prefers those who can reset, so accounts that never register are left alone.
 
 use crate::error::AppError;
 use crate::ports::Ports;
-use crate::ports::listings::ListedAccount;
-use crate::users;
-use crate::users::listing::{self, Freshness};
-use crate::users::objects::ListedMemberships;
-use passquorum_domain::config::{DomainConnection, RealmConfig};
-use passquorum_domain::directory::UserRef;
-use passquorum_domain::policy::ManagementPolicy;
+use crate::profiles::survey::{SurveyedUser, UserSurvey};
+use passquorum_domain::directory::{DistinguishedName, UserRef};
+use passquorum_domain::policy::safeguards::Location;
 use passquorum_domain::policy::scope::{ScopeDecision, UserScope};
-use passquorum_domain::state::RealmState;
-use passquorum_domain::state::outcome::Rejection;
-use passquorum_domain::types::ids::KeyedHash;
-use std::collections::{BTreeMap, BTreeSet, VecDeque};
-use std::sync::Arc;
-use std::time::Duration;
-use tokio::time::Instant;
+use passquorum_domain::projections::findings::reset_policies;
+use passquorum_domain::types::ids::{ConnectionId, KeyedHash, PolicyId};
+use std::collections::{BTreeMap, BTreeSet};
 
-const SAMPLE_LIFE: Duration = Duration::from_secs(3600);
-const EMPTY_SAMPLE_LIFE: Duration = Duration::from_secs(300);
-/// Of each directory.
-const MAX_USERS: usize = 1000;
-/// Every node takes samples, and any listing will do for them.
-const FRESHNESS: Freshness = Freshness::Resting(2000);
+/// Of each policy, and of each OU.
+const MAX_USERS: usize = 20;
 
-#[derive(Clone)]
-pub(super) struct SampledUser {
-    pub(super) user: UserRef,
-    pub(super) subject: KeyedHash,
+/// How much a user's reset says about those of the others, the most first.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Fitness {
+    CanReset,
+    NeedsWorkMailbox,
+    Unregistered,
+    /// The account itself is in the way, for example without an address for a required notification.
+    Obstructed,
+    Privileged,
+    /// The policy allows and denies the user.
+    Denied,
 }
+
+/// The fittest users of a group. The order of the hashes mixes accounts that the directory lists together.
+#[derive(Default)]
+pub(super) struct SampledUsers {
+    pub(super) users: BTreeMap<(Fitness, KeyedHash), UserRef>,
+    /// Of the whole group.
+    pub(super) size: usize,
+}
+
+impl SampledUsers {
+    fn add(&mut self, fitness: Fitness, user: &SurveyedUser<'_>) {
+        self.size += 1;
+        self.users.insert((fitness, user.subject), user.listing.user(user.account));
+        if self.users.len() > MAX_USERS {
+            self.users.pop_last();
+        }
+    }
+
+    pub(super) fn best(&self) -> Option<Fitness> {
+        self.users.keys().next().map(|(fitness, _)| *fitness)
+    }
+}
+
+/// The users of one OU and policy.
+pub(super) type Units = BTreeMap<(DistinguishedName, PolicyId), SampledUsers>;
 
 #[derive(Default)]
 pub(super) struct UserSample {
-    queue: VecDeque<SampledUser>,
-    /// Those who had enough methods in a rehearsal.
-    pub(super) registered: BTreeSet<KeyedHash>,
-    sources: Vec<(DomainConnection, UserScope)>,
-    expires_at: Option<Instant>,
+    pub(super) by_policy: BTreeMap<PolicyId, SampledUsers>,
+    pub(super) by_unit: BTreeMap<(ConnectionId, Fitness), Units>,
+    /// How many users of each policy have a method, but not enough.
+    pub(super) with_too_few: BTreeMap<PolicyId, usize>,
 }
 
 impl UserSample {
-    /// Lists users again if the sample is old, or the policy's scope has changed. After an error the old sample stays.
-    pub(super) async fn refresh(
-        &mut self,
-        ports: &Ports,
-        state: &RealmState,
-        policy: &ManagementPolicy,
-    ) -> Result<(), AppError> {
-        let config = state.config().ok_or(Rejection::NoRealm)?;
-        let sources = sources(config, policy).unwrap_or_default();
-        if sources == self.sources && self.expires_at > Some(Instant::now()) {
-            return Ok(());
-        }
-        self.sources = sources;
-        self.expires_at = (!self.queue.is_empty()).then(|| Instant::now() + EMPTY_SAMPLE_LIFE);
-        // The order of the hashes mixes accounts that the directory lists together, such as those of services.
-        let mut found = BTreeMap::new();
-        for (connection, scope) in &self.sources {
-            let listing = listing::get_configured(ports, config, connection.id, FRESHNESS).await?;
-            let memberships = ListedMemberships::new(&listing, config);
-            // A group that denies everybody, or a scope that cannot be decided, must show as a failure.
-            let scope = UserScope { denied_groups: Vec::new(), ..scope.clone() };
-            let may_be_served = |account: &&Arc<ListedAccount>| {
-                !account.status.is_closed()
-                    && !matches!(
-                        scope.decide(&memberships.of(account)),
+    pub(super) async fn take(ports: &Ports, survey: &UserSurvey<'_>) -> Result<Self, AppError> {
+        let scopes = reset_policies(survey.config).flat_map(|policy| {
+            policy
+                .scope
+                .iter()
+                .map(|scope| (policy.id, UserScope { denied_groups: Vec::new(), ..scope.clone() }))
+        });
+        let scopes: Vec<_> = scopes.collect();
+        let mut sample = Self::default();
+        // A policy that denies everybody must show as a failure, unless another policy serves some of them.
+        let mut has_served_users = BTreeSet::new();
+        let add = |user: SurveyedUser<'_>| {
+            if user.account.status.is_closed() {
+                return;
+            }
+            for (policy, scope) in
+                scopes.iter().filter(|(_, scope)| scope.connection == user.listing.connection.id)
+            {
+                if has_served_users.contains(policy)
+                    || matches!(
+                        scope.decide(user.memberships),
                         ScopeDecision::Denied(_) | ScopeDecision::NotNamed
                     )
-            };
-            for account in listing.accounts.iter().filter(may_be_served).take(MAX_USERS) {
-                let user = listing.user(account);
-                let subject = users::subject(ports, &user)?;
-                found.insert(subject, SampledUser { user, subject });
+                {
+                    continue;
+                }
+                if user.reset.is_some() {
+                    has_served_users.insert(*policy);
+                } else if !user.standing.is_privileged() {
+                    sample.by_policy.entry(*policy).or_default().add(Fitness::Denied, &user);
+                }
             }
+            sample.add_served(&user);
+        };
+        survey.for_each(ports, add).await?;
+        for (_, sampled) in
+            sample.by_policy.iter_mut().filter(|(policy, _)| has_served_users.contains(*policy))
+        {
+            sampled.users.retain(|(fitness, _), _| *fitness != Fitness::Denied);
         }
-        self.expires_at =
-            Some(Instant::now() + if found.is_empty() { EMPTY_SAMPLE_LIFE } else { SAMPLE_LIFE });
-        self.registered.retain(|subject| found.contains_key(subject));
-        self.queue = found.into_values().collect();
-        Ok(())
+        Ok(sample)
     }
 
-    pub(super) fn has_registered_user(&self) -> bool {
-        !self.registered.is_empty()
+    fn add_served(&mut self, user: &SurveyedUser<'_>) {
+        let Some(reset) = &user.reset else { return };
+        let (policy, ability) = (reset.rules.policy.id, &reset.ability);
+        let fitness = match ability {
+            _ if user.standing.is_privileged() => Fitness::Privileged,
+            _ if ability.obstacle.is_some() => Fitness::Obstructed,
+            _ if ability.can_reset(Location::Inside) => Fitness::CanReset,
+            _ if ability.needs_work_mailbox => Fitness::NeedsWorkMailbox,
+            _ => Fitness::Unregistered,
+        };
+        self.by_policy.entry(policy).or_default().add(fitness, user);
+        if fitness == Fitness::Unregistered && reset.facts.has_factor() {
+            *self.with_too_few.entry(policy).or_default() += 1;
+        }
+        if let Some(unit) = user.account.dn.parent().filter(|_| fitness <= Fitness::Unregistered) {
+            let units = self.by_unit.entry((user.listing.connection.id, fitness)).or_default();
+            units.entry((unit, policy)).or_default().add(fitness, user);
+        }
     }
-
-    pub(super) fn find(&self, subject: KeyedHash) -> Option<usize> {
-        self.queue.iter().position(|user| user.subject == subject)
-    }
-
-    pub(super) fn find_registered(&self, state: &RealmState) -> Option<usize> {
-        self.queue.iter().position(|user| {
-            self.registered.contains(&user.subject) || state.credentials(user.subject).next().is_some()
-        })
-    }
-
-    /// Returns a user, and moves them to the end of the queue.
-    pub(super) fn rotate(&mut self, index: usize) -> Option<SampledUser> {
-        let user = self.queue.remove(index)?;
-        self.queue.push_back(user.clone());
-        Some(user)
-    }
-}
-
-fn sources(config: &RealmConfig, policy: &ManagementPolicy) -> Option<Vec<(DomainConnection, UserScope)>> {
-    let scopes = policy.scope.iter().filter(|scope| scope.allows_any());
-    scopes.map(|scope| Some((config.connection(scope.connection)?.clone(), scope.clone()))).collect()
 }

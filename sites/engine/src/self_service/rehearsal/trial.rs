@@ -1,4 +1,4 @@
-//! Takes one user through a reset: the lookup of their name, the dry run of their workflow, and the right to set the password.
+//! Takes one user through a reset: the lookup of their name, and the dry run of their workflow.
 
 use crate::app::App;
 use crate::error::AppError;
@@ -22,30 +22,32 @@ use passquorum_rules::context::AttributeName;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-const LACKS_RIGHT: &str = "the service account may not set their passwords (PQ-DIRECTORY-REFUSED)";
 const NO_VALID_PASSWORD: &str =
     "the password rules of the policy and the directory together need more characters than they allow";
 
 pub(super) enum TrialOutcome {
     /// Every step works. The user may still have to register.
-    Passed {
-        has_methods: bool,
-    },
+    Passed,
     /// This account says nothing about the others.
     Skipped,
-    /// The node is busy, which visitors can cause.
+    /// The node is busy, which visitors can cause, or waits for a leader.
     Postponed,
     NotServed,
     Refused(&'static str),
-    Failed(Box<AppError>),
+    /// A step does not let this user pass.
+    Blocked(Box<AppError>),
+    /// The node, the directory or a service has failed.
+    Faulted(Box<AppError>),
 }
 
 pub(super) fn run<'a>(app: &'a App, user: &'a UserRef) -> BoxFuture<'a, TrialOutcome> {
     Box::pin(async move {
         match request_state::scope(crate::users::share_reads(Box::pin(try_reset(app, user)))).await {
             Ok(outcome) => outcome,
-            Err(error) if error.code == ErrorCode::Busy => TrialOutcome::Postponed,
-            Err(error) => TrialOutcome::Failed(Box::new(error)),
+            Err(error) if matches!(error.code, ErrorCode::Busy | ErrorCode::NoQuorum) => {
+                TrialOutcome::Postponed
+            }
+            Err(error) => TrialOutcome::Faulted(Box::new(error)),
         }
     })
 }
@@ -100,15 +102,9 @@ async fn try_reset(app: &App, user: &UserRef) -> Result<TrialOutcome, AppError> 
         visitor,
         can_start: true,
     };
-    let mut outcome = judge_steps(simulate_run(app, request, &app.texts_in(None)).await?)?;
-    if matches!(outcome, TrialOutcome::Passed { .. })
-        && !ports.directories.open(user.connection).await?.may_reset_password(&user).await?
-    {
-        outcome = TrialOutcome::Refused(LACKS_RIGHT);
-    }
+    let outcome = judge_steps(simulate_run(app, request, &app.texts_in(None)).await?)?;
     // Staff and protected accounts are often refused by design.
-    let counts =
-        basis.is_some_and(|basis| basis.is_ordinary) || matches!(outcome, TrialOutcome::Passed { .. });
+    let counts = basis.is_some_and(|basis| basis.is_ordinary) || matches!(outcome, TrialOutcome::Passed);
     Ok(if counts { outcome } else { TrialOutcome::Skipped })
 }
 
@@ -133,7 +129,6 @@ fn is_change(activity: &Activity) -> bool {
 }
 
 fn judge_steps(steps: Vec<DryRunStep>) -> Result<TrialOutcome, AppError> {
-    let mut has_methods = true;
     let mut lacks_input = false;
     for step in steps {
         // Later scripts may need what the user enters in a custom activity.
@@ -150,11 +145,9 @@ fn judge_steps(steps: Vec<DryRunStep>) -> Result<TrialOutcome, AppError> {
         };
         if error.http_status() >= 500 {
             return Err(error);
-        } else if step.activity.authenticates() {
-            has_methods = false;
-        } else if is_custom || is_change(&step.activity) {
-            return Ok(TrialOutcome::Failed(Box::new(error)));
+        } else if !step.activity.authenticates() && (is_custom || is_change(&step.activity)) {
+            return Ok(TrialOutcome::Blocked(Box::new(error)));
         }
     }
-    Ok(TrialOutcome::Passed { has_methods })
+    Ok(TrialOutcome::Passed)
 }

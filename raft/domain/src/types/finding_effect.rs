@@ -1,0 +1,27 @@
+//! What a finding means for resets. The verdict follows from these effects alone.
+
+use crate::policy::workflow::Factor;
+use serde::{Deserialize, Serialize};
+
+/// An effect holds on the finding's node, or on all nodes if the finding has none.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Effect {
+    None,
+    /// Nothing has failed, but the realm is not meant to reset yet.
+    NotInService,
+    /// The node is not ready, which stops resets if no other node is.
+    StopsNode,
+    /// The node's disk has failed or is full.
+    StopsWrites,
+    StopsEmailCodes,
+    StopsFactor(Factor),
+    /// The users of the directory that the subject names.
+    StopsDirectory,
+    /// The users of the policy that the subject names.
+    StopsPolicy,
+    /// The users of the site URL that the subject names.
+    StopsSite,
+    StopsSome,
+    StopsAll,
+}
