@@ -10,7 +10,7 @@ use crate::{admin, api};
 use http::{HeaderMap, HeaderValue, Request, Uri, header};
 use passquorum_domain::state::audit::Site;
 use passquorum_domain::types::time::Timestamp;
-use passquorum_sites_engine::audit::note::split_detail;
+use passquorum_sites_engine::audit::note::{AuditNote, split_detail};
 use passquorum_sites_engine::error::AppError;
 use passquorum_sites_engine::locale::Texts;
 use passquorum_sites_engine::notify::objection_link;
@@ -53,6 +53,7 @@ pub fn cookies(data: &[u8]) {
     let detail = split_detail(data);
     if let Ok(text) = str::from_utf8(data) {
         assert_eq!(detail, (text.to_owned(), None), "no note can imitate facts");
+        audit_note(text);
         drop((
             decode_sealed(text),
             store::parse_reference(text),
@@ -70,6 +71,15 @@ pub fn cookies(data: &[u8]) {
     if let Some(staff) = parse_unexpired::<StaffSession>(data, Timestamp(0)) {
         let _ = staff.actor();
     }
+}
+
+/// Reads the text as a note, and writes it as a name that somebody typed.
+fn audit_note(text: &str) {
+    let note = AuditNote(text);
+    drop((note.logon_names(), note.operator(), note.author(), note.requester_logon_name(note.head())));
+    let origin = std::net::IpAddr::from([192, 0, 2, 1]).into();
+    assert_eq!(AuditNote(&AuditNote::visit(text, origin)).logon_names(), [text]);
+    assert_eq!(AuditNote(&AuditNote::sign_in(&text, origin)).sign_in_name(), Some(text));
 }
 
 /// Parses the bytes as the headers that carry the caller's token, source address, codings and preconditions, and as the request's URL.

@@ -1,5 +1,6 @@
 //! What a second person reads about a request for approval, and how they decide it. Staff and managers share this.
 
+use crate::audit::note::AuditNote;
 use crate::error::AppError;
 use crate::locale::text::{TASK_NOT_OFFERED, task_label};
 use crate::locale::{Message, MessageKey, Texts};
@@ -175,7 +176,7 @@ impl PendingApproval {
             }
             ApprovalDecision::Deny => Action::Approval(ApprovalChange::Deny(self.id)),
         };
-        let note = format!("{}, by {actor_name}: requested by {}", self.name, self.operator);
+        let note = AuditNote::decision(&self.name, actor_name, &self.operator);
         commit(ports, actor, action, &note).await
     }
 }

@@ -8,6 +8,7 @@ pub mod management;
 pub mod spelling;
 
 use crate::app::App;
+use crate::audit::note::AuditNote;
 use crate::error::AppError;
 use crate::error::field_errors::FieldErrors;
 use crate::locale::{Message, MessageKey};
@@ -140,7 +141,7 @@ pub async fn prepare_response(
     password: &Password,
     problems: &mut FieldErrors,
 ) -> Result<Option<PreparedResponse>, AppError> {
-    let note = format!("{}, for the computer {}", requester.note, challenge.0);
+    let note = AuditNote(&requester.note).for_computer(&challenge.0);
     match compute_response(app, &requester, challenge, password, &note).await? {
         Ok(prepared) => Ok(Some(prepared)),
         Err(refusal) => {

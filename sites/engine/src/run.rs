@@ -29,6 +29,7 @@ mod ticket;
 pub(crate) mod update;
 mod values;
 
+use crate::audit::note::AuditNote;
 pub(crate) use ability::describe_ability;
 pub use attempt::count_attempt;
 use delivered_password::DeliveredPassword;
@@ -460,7 +461,7 @@ impl<'a> RunContext<'a> {
 
     /// The note for the audit: the typed name and the origin.
     pub fn audit_note(&self) -> String {
-        format!("{:?} from {}", self.progress.login_name, self.origin)
+        AuditNote::visit(&self.progress.login_name, self.origin)
     }
 
     pub(crate) fn remaining_activities(&self) -> &[Activity] {

@@ -22,6 +22,7 @@ use passquorum_domain::state::audit::Actor;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::Revision;
 use passquorum_domain::types::time::Timestamp;
+use passquorum_sites_engine::audit::note::AuditNote;
 use passquorum_sites_engine::configuration::history::{
     self, RestoreRevisionError, RevisionSummary, UndoRevisionError,
 };
@@ -74,8 +75,8 @@ impl RevisionRow {
         };
         let actor = stored.and_then(|stored| stored.origin.as_ref()).map(|origin| &origin.actor);
         let comment = entry.comment();
-        let summary = match comment.and_then(|comment| comment.split_once(", by ")) {
-            Some((action, _)) if action.starts_with("Undid ") || action.starts_with("Rolled back ") => {
+        let summary = match comment.and_then(|comment| AuditNote(comment).task_subject()) {
+            Some(action) if action.starts_with("Undid ") || action.starts_with("Rolled back ") => {
                 format!("{action}. {summary}")
             }
             _ => summary,
@@ -99,8 +100,8 @@ fn author_name(state: &RealmState, actor: &Actor, names: &OperatorNames, comment
     }
     match actor {
         Actor::Administrator(_) | Actor::Helpdesk(_) | Actor::User(_) => comment
-            .and_then(|comment| comment.trim_end_matches(FAILED_TEST_REMARK).rsplit_once(", by "))
-            .map_or("An administrator", |(_, name)| name)
+            .and_then(|comment| AuditNote(comment.trim_end_matches(FAILED_TEST_REMARK)).author())
+            .unwrap_or("An administrator")
             .to_owned(),
         Actor::ApiToken(id) => state
             .api_token(*id)

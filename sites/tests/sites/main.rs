@@ -5,6 +5,7 @@ mod admin_forms;
 mod api;
 mod around;
 mod audit;
+mod audit_notes;
 mod authorities;
 mod breach;
 mod browser;

@@ -1,4 +1,9 @@
-//! The parts of audit notes: what staff type, such as a reason or a ticket number, and the facts that are sealed beside them.
+//! The parts of audit notes: the names in them, what staff type, such as a reason or a ticket number, and the facts that are sealed
+//! beside them.
+
+mod names;
+
+pub use names::AuditNote;
 
 use crate::ports::Ports;
 use passquorum_domain::authentication::grant::MethodId;

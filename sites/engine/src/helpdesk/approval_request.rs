@@ -5,6 +5,7 @@ use super::outcome::{HelpdeskOutcome, TaskReport};
 use super::person_status::PersonStatus;
 use super::staff_approvers::{ApproverSearch, StaffApprover};
 use crate::approvals::{self, ApprovalDetails, MANAGER_PATH};
+use crate::audit::note::AuditNote;
 use crate::error::AppError;
 use crate::error::field_errors::FieldErrors;
 use crate::locale::text::task_label;
@@ -90,7 +91,7 @@ pub(super) async fn request(
         user: user.record.user.clone(),
         logon_name: user.name.clone(),
         display_name: user.record.display_name.clone(),
-        operator: format!("{} ({})", context.staff.display_name, user.operator),
+        operator: AuditNote::requester(&context.staff.display_name, &user.operator),
         manager: manager.map(|manager| manager.record.display_name),
         reason,
         staff: staff.iter().flatten().map(StaffApprover::name).collect(),

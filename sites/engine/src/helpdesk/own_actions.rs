@@ -4,6 +4,7 @@ use super::history::{HISTORY_TIMEOUT, OperatorNames, RecordDeduplicator, UserHis
 use super::operator::OperatorContext;
 use super::person_status::logon_name;
 use crate::audit::audit_text;
+use crate::audit::note::AuditNote;
 use crate::error::AppError;
 use crate::ports::Ports;
 use crate::staff::sign_in;
@@ -54,8 +55,7 @@ pub async fn load(context: &OperatorContext) -> Result<OwnActions, AppError> {
     for entry in &entries {
         let Some(subject) = entry.subject.filter(|subject| seen.insert(*subject)) else { continue };
         let actions: Vec<_> = entries.iter().filter(|action| action.subject == Some(subject)).collect();
-        let noted_name =
-            actions.iter().find_map(|action| Some(action.note.as_deref()?.split_once(", by ")?.0));
+        let noted_name = actions.iter().find_map(|action| AuditNote(action.note.as_deref()?).task_subject());
         for name in [noted_name, logon_names.get(subject).map(String::as_str)] {
             let Some(name) = name.and_then(|name| LoginName::parse(name).ok()) else { continue };
             let Some(record) = find_visible(ports, config, &operator, &name, subject).await? else {

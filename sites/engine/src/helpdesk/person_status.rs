@@ -6,7 +6,7 @@ use super::caller;
 use super::caller::{CallerStatus, OperatorCallerPair};
 use super::objection::ObjectionStatus;
 use super::operator::OperatorContext;
-use crate::audit::note::with_ticket;
+use crate::audit::note::{AuditNote, with_ticket};
 use crate::connected_systems::{self, SystemAccount};
 use crate::notify;
 use crate::passwords::age::PasswordDates;
@@ -451,10 +451,9 @@ impl OperatorContext {
         step.into_action(user.basis.clone(), self.app.ports.consensus.local_state().level())
     }
 
-    /// The note for the audit: the user, the operator, and any program and ticket. The history reads the operator's name from it.
+    /// The note for the audit: the user, the operator, and any program and ticket.
     pub fn audit_note(&self, user: &PersonStatus) -> String {
-        let mut note = format!("{}, by {}", user.name, self.staff.display_name);
-        note.extend(self.visitor.origin().via.map(|client| format!(" by way of {client}")));
+        let note = AuditNote::task(&user.name, &self.staff.display_name, self.visitor.origin().via);
         with_ticket(&note, user.ticket_number.as_deref())
     }
 }

@@ -7,6 +7,7 @@
 use super::person_status::logon_name;
 use crate::app::search_index::{SearchHit, SearchIndexCache};
 use crate::app::{App, search_index};
+use crate::audit::note::AuditNote;
 use crate::error::AppError;
 use crate::locale::MessageKey;
 use crate::ports::Ports;
@@ -121,7 +122,7 @@ pub async fn list_users(
             Some(member)
         }
     };
-    let note = format!("{:?}, by {}", text.trim(), staff.display_name);
+    let note = AuditNote::search(text.trim(), &staff.display_name);
     ports.record_audit(staff.actor(), AuditEvent::PeopleSearched, None, &note).await?;
     let sees_all_policies = match &operator {
         Some(operator) => operator.is_in(&config.helpdesk).await?,

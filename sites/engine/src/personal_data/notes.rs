@@ -3,6 +3,7 @@
 
 use super::PlaceItem;
 use super::person::Person;
+use crate::audit::note::AuditNote;
 use crate::error::AppError;
 use crate::helpdesk::history::parse_operator;
 use crate::ports::Ports;
@@ -72,12 +73,12 @@ impl PersonNotes {
         visit_notes(ports, Vec::new(), None, |entry, note| {
             let is_own = [entry.subject, entry.actor.person()].contains(&Some(subject));
             let is_sign_in = entry.subject.is_some_and(|key| person.removal.sign_in_keys.contains(&key));
-            let verdict = if is_own || is_sign_in || matcher.has_operator_name(entry, note) {
+            let verdict = if is_own || is_sign_in || matcher.has_operator_name(entry, AuditNote(note)) {
                 Some(true)
             } else {
                 matcher.match_logon_name(entry, note)
             };
-            let visitor = note.split(": ").next().unwrap_or(note);
+            let visitor = AuditNote(note).head();
             if entry.event == "attempt.check" {
                 for key in refusals.remove(visitor).unwrap_or_default() {
                     if key.1.since(entry.at) < Span::minutes(1)
@@ -207,38 +208,19 @@ impl MentionMatcher {
         if !may_name_caller && entry.subject.is_some_and(|user| !self.decoys.contains(&user)) {
             return None;
         }
-        let note = note.replace("\\\\", "\\");
-        let fields = name_fields(&note);
+        let fields = AuditNote(note).logon_names();
         let named = self.names.iter().filter(|(name, _)| fields.iter().any(|field| eq_folded(name, field)));
         named.map(|(_, period)| period.contains(&entry.at)).max()
     }
 
-    fn has_operator_name(&self, entry: &HistoryEntry, note: &str) -> bool {
+    fn has_operator_name(&self, entry: &HistoryEntry, note: AuditNote<'_>) -> bool {
         let mut names = entry.subject.and_then(|caller| self.callers.get(&caller)).into_iter().flatten();
         names.any(|name| {
             // The caller's steps in a call repeat the operator's note.
-            let is_in_call = parse_operator(entry).is_none()
-                && note
-                    .split_once(", by ")
-                    .and_then(|(_, rest)| rest.strip_prefix(name.as_str()))
-                    .is_some_and(|rest| {
-                        rest.is_empty() || rest.starts_with([':', ',']) || rest.starts_with(" by way of ")
-                    });
-            // A decision has the requester's display name and logon name.
-            let requester = note
-                .split_once(&format!(": requested by {name} ("))
-                .and_then(|(_, rest)| rest.strip_suffix(')'));
+            let is_in_call = parse_operator(entry).is_none() && note.operator() == Some(name);
+            let requester = note.requester_logon_name(name);
             is_in_call
                 || requester.is_some_and(|logon| self.names.iter().any(|(own, _)| eq_folded(own, logon)))
         })
     }
-}
-
-/// Where notes have logon names: at their start, and in the list of `profiles unregister`. Other words do not count, since an account
-/// may be called `ticket` or `admin`.
-fn name_fields(note: &str) -> Vec<&str> {
-    let start = note.split(" from ").next().and_then(|start| start.split([',', ':']).next());
-    let list = note.split_once(": users ").or_else(|| note.split_once(", the first of them "));
-    let listed = list.into_iter().flat_map(|(_, names)| names.split(", "));
-    start.into_iter().chain(listed).map(|name| name.trim_matches('"')).collect()
 }

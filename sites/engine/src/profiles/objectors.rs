@@ -1,5 +1,6 @@
 //! Names the users whose objection is open, or has recently alerted the administrators.
 
+use crate::audit::note::AuditNote;
 use crate::methods::grants;
 use crate::ports::Ports;
 use passquorum_domain::authentication::grant::MaskedAccount;
@@ -73,10 +74,9 @@ async fn read_name(ports: &Ports, subject: KeyedHash, account: MaskedAccount) ->
     Some(ports.local_config()?.logon_name(user.connection, &record.account))
 }
 
-/// The note of an objection begins with the name in quotation marks.
 fn find_audited_name(ports: &Ports, state: &RealmState, subject: KeyedHash) -> Option<String> {
     let record =
         state.audit_of(subject).find(|record| matches!(record.event, AuditEvent::Objected { .. }))?;
     let note = ports.vault.open(KeyPurpose::AuditDetail, &[], state.readable_detail(record)?).ok()?;
-    String::from_utf8_lossy(&note).split('"').nth(1).map(str::to_owned)
+    AuditNote(&String::from_utf8_lossy(&note)).quoted_name()
 }

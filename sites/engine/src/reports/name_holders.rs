@@ -1,5 +1,6 @@
 //! The people who have had a name, by the census and by the records of the history.
 
+use crate::audit::note::AuditNote;
 use crate::error::AppError;
 use crate::ports::Ports;
 use crate::users;
@@ -77,8 +78,7 @@ impl HeldName {
             names.insert(key, Self { is_in_census: true, ..Self::new(user.subject, user.name, user.seen) });
         }
         visit_notes(ports, NAMING_EVENTS.to_vec(), None, |entry, note| {
-            let Some((subject, name)) = parse_holder(entry, note) else { return };
-            let name = name.replace("\\\\", "\\");
+            let Some((subject, name)) = parse_holder(entry, AuditNote(note)) else { return };
             let is_rename = entry.event == RENAME_EVENT;
             // A former name may have been passed on since the daily census before.
             let at = if is_rename { entry.at.minus(Span::days(1)) } else { entry.at };
@@ -106,14 +106,16 @@ impl HeldName {
 }
 
 /// A typed name counts only after a proof, since a name that nobody has gets a subject too.
-fn parse_holder<'n>(entry: &HistoryEntry, note: &'n str) -> Option<(KeyedHash, &'n str)> {
+fn parse_holder(entry: &HistoryEntry, note: AuditNote<'_>) -> Option<(KeyedHash, String)> {
     let (subject, name) = match entry.actor {
-        _ if entry.event == RENAME_EVENT => (entry.subject?, note),
+        _ if entry.event == RENAME_EVENT => (entry.subject?, note.0.to_owned()),
         _ if entry.outcome != EventOutcome::Success => return None,
-        Actor::User(user) if entry.event == "session.sign-in" => (user, note.split_once(" from ")?.0),
-        Actor::User(user) => (user, note.strip_prefix('"')?.split_once("\" from ")?.0),
+        Actor::User(user) if entry.event == "session.sign-in" => (user, note.sign_in_name()?.to_owned()),
+        Actor::User(user) => (user, note.quoted_name()?),
         // The subject of an attempt may be the key of a counter.
-        Actor::Helpdesk(_) if entry.event != "attempt.check" => (entry.subject?, note.split_once(", by ")?.0),
+        Actor::Helpdesk(_) if entry.event != "attempt.check" => {
+            (entry.subject?, note.task_subject()?.to_owned())
+        }
         _ => return None,
     };
     (!name.is_empty()).then_some((subject, name))

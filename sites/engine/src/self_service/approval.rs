@@ -53,7 +53,7 @@ pub(super) async fn submit(context: &RunContext<'_>, form: &FormData) -> Result<
     let id = form.text(REQUEST_FIELD).and_then(|id| id.parse().ok());
     let pending = list(context).await?;
     let approval = pending.iter().find(|approval| Some(approval.id) == id).ok_or_else(approvals::not_open)?;
-    let name = format!("{:?} from {}", context.progress.login_name, context.origin);
+    let name = context.audit_note();
     let state = context.app.ports.request_state().await?;
     if decision == ApprovalDecision::Approve && !has_established_method(context, &state).await? {
         return Err(AppError::new(ErrorCode::Forbidden).with_message(WEAK_METHOD));

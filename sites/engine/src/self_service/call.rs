@@ -3,6 +3,7 @@
 //! Invariant: an unknown name, a user without a call and a wrong number take the same commands and get the same error.
 
 use super::outcome::EndPage;
+use crate::audit::note::AuditNote;
 use crate::error::AppError;
 use crate::locale::{MessageKey, Texts, text};
 use crate::methods::calls::{self, CallTerms};
@@ -35,7 +36,7 @@ pub(super) async fn enter_number(
     let run = progress.session_id(ports)?;
     let secret = calls::hash_number(ports, subject, number)?;
     let step = CallStep::Enter { secret, run };
-    let detail = ports.seal_detail(&format!("{:?} from {origin}", progress.login_name))?;
+    let detail = ports.seal_detail(&AuditNote::visit(&progress.login_name, origin))?;
     ports.commit_with_detail(Actor::Anonymous, Action::Call(subject, step), Some(detail)).await?;
     let state = ports.current_state().await?;
     if state.call(subject, ports.now()).is_none_or(|call| call.run != Some(run)) {

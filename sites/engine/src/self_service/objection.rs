@@ -1,6 +1,7 @@
 //! Commits a user's "This was not me". It works without the directory. The visitor learns only whether it just alerted.
 
 use crate::attempt::limits;
+use crate::audit::note::AuditNote;
 use crate::error::AppError;
 use crate::locale::MessageKey;
 use crate::methods::{credential_emails, grants, method_id, revocation};
@@ -44,7 +45,7 @@ pub(super) async fn submit(ports: &Ports, visitor: &Visitor, form: &FormData) ->
         state.is_recovery_notice(subject, *notified_at, &used.clone().unwrap_or_default(), ports.now());
     let alerts = objection_link::compose_alerts(ports, config, user, record.as_ref(), only_alerts)?;
     let name = record.map_or_else(|| user.guid.to_string(), |record| record.account);
-    let note = format!("{name:?} from {origin}");
+    let note = AuditNote::visit(&name, origin);
     let objection = NewObjection { subject, notified_at: *notified_at, is_staff: false, alerts };
     if only_alerts {
         return alert(ports, &state, objection, &note).await.map(|()| true);

@@ -5,6 +5,7 @@ use super::admission::check_start_limit;
 use super::tasks::PERSON_FIELD;
 use crate::activity::{CaptchaCheck, StepView};
 use crate::app::App;
+use crate::audit::note::AuditNote;
 use crate::error::AppError;
 use crate::error::field_errors::FieldErrors;
 use crate::locale::text;
@@ -52,7 +53,7 @@ pub(super) async fn search(app: &App, visitor: &Visitor, form: &FormData) -> Res
         return Ok(SearchOutcome::Check { view: StepView::for_captcha(&check, Some(form))?, problems });
     }
     check_start_limit(app, &state, config, origin)?;
-    let note = format!("{input:?} from {origin}");
+    let note = AuditNote::visit(input, origin);
     ports.record_audit(Actor::Anonymous, AuditEvent::PeopleSearched, None, &note).await?;
     find_people(app, config, settings, &query, visitor.browser()).await
 }

@@ -25,7 +25,7 @@ pub use session_check::{
 use std::collections::BTreeSet;
 use uuid::Uuid;
 
-use crate::audit::note::seal_with_facts;
+use crate::audit::note::{AuditNote, seal_with_facts};
 use crate::error::AppError;
 use crate::locale::MessageKey;
 use crate::ports::Ports;
@@ -76,7 +76,7 @@ pub async fn authorize(
     let hashes = claimed_groups.as_deref().map(|groups| GroupHash::for_groups(ports, groups)).transpose()?;
     let proof = SignInProof { at: ports.now(), method, second_factor: None, passed: None, claimed: hashes };
     let member = GroupMember { matches, claimed_groups };
-    let note = format!("{name} from {origin}, {proof}");
+    let note = format!("{}, {proof}", AuditNote::sign_in(&name, origin));
     let (staff, lacks_factor) = build_session(ports, config, site, &member, proof.clone(), &note).await?;
     if lacks_factor {
         let policy = lockout_policy(config, &member.matches).await?;

@@ -2,7 +2,7 @@
 //! used. The list contains no secret.
 
 use crate::audit::audit_text;
-use crate::audit::note::split_detail;
+use crate::audit::note::{AuditNote, split_detail};
 use crate::ports::Ports;
 use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::{Actor, AuditEvent};
@@ -129,12 +129,10 @@ fn creator_name(ports: &Ports, state: &RealmState, actor: &Actor) -> String {
     name.unwrap_or_else(|| audit_text::describe_actor(actor))
 }
 
-/// Reads the name from the audit note of a sign-in, which has the form "NAME from SOURCE".
 fn last_sign_in_name(ports: &Ports, state: &RealmState, person: KeyedHash) -> Option<String> {
     let mut records = state.audit_of(person);
     let signed_in = records.find(|record| matches!(record.event, AuditEvent::SignedIn(_)))?;
     let detail = ports.vault.open(KeyPurpose::AuditDetail, &[], state.readable_detail(signed_in)?).ok()?;
     let (note, _) = split_detail(&detail);
-    let (name, _) = note.rsplit_once(" from ")?;
-    Some(name.to_owned())
+    AuditNote(&note).sign_in_name().map(str::to_owned)
 }

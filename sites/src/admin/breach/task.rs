@@ -14,6 +14,7 @@ use passquorum_domain::state::bulk_task::{BulkStatus, BulkTask};
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::BulkTaskId;
 use passquorum_domain::types::time::Timestamp;
+use passquorum_sites_engine::audit::note::AuditNote;
 use passquorum_sites_engine::error::AppError;
 use passquorum_sites_engine::helpdesk::history::OperatorNames;
 use passquorum_sites_engine::ports::Ports;
@@ -57,8 +58,7 @@ impl BulkTaskSummary {
             let names = OperatorNames::resolve_people(ports, state, person.into_iter().collect()).await;
             if let Some(name) = person.and_then(|person| names.get(person)) {
                 // The note begins with the display name.
-                let name_len = note.find(": ").unwrap_or(note.len());
-                note.replace_range(..name_len, name);
+                note.replace_range(..AuditNote(&note).head().len(), name);
             }
             self.decisions.push((label, decision.at, note));
         }

@@ -15,6 +15,7 @@ use passquorum_domain::config::{ConfigProblem, RealmConfig, diff_configs, summar
 use passquorum_domain::state::outcome::Rejection;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::Revision;
+use passquorum_sites_engine::audit::note::AuditNote;
 use passquorum_sites_engine::configuration::editing::{
     self, ConfigEdit, DraftEdit, EditError, EditSource, PasswordOrigin,
 };
@@ -200,7 +201,7 @@ impl AdminContext {
             return Ok(EditOutcome::Unconfirmed(Box::new(self.preview_plan(current, next, plan).await?)));
         }
         let remark = if edit.saves_anyway { FAILED_TEST_REMARK } else { "" };
-        let note = format!("{note}, by {}{remark}", self.staff.display_name);
+        let note = AuditNote::task(note, &self.staff.display_name, None) + remark;
         validated.commit(ports, self.staff.actor(), &note).await.map(EditOutcome::Saved)
     }
 }

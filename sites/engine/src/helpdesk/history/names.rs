@@ -2,6 +2,7 @@
 
 use super::HISTORY_TIMEOUT;
 use crate::audit::audit_text;
+use crate::audit::note::AuditNote;
 use crate::locale::{Message, MessageKey};
 use crate::ports::Ports;
 use passquorum_domain::config::PersonalData;
@@ -85,11 +86,13 @@ impl OperatorNames {
             };
             if unnamed.remove(person) {
                 let note = audit_text::history_entry(&*ports.vault, &state.flatten_record(record)).note;
-                let is_staff_note = note.as_deref().is_some_and(|note| !note.starts_with('"'));
-                if is_staff_note && record.event == AuditEvent::AttemptSucceeded {
+                let Some(note) = note.as_deref().map(AuditNote) else { continue };
+                let quoted = note.quoted_name();
+                if quoted.is_none() && record.event == AuditEvent::AttemptSucceeded {
                     counter_keys.insert(*person);
                 }
-                let name = note.as_deref().and_then(parse_login_name).map(|name| add_domain(state, name));
+                let name =
+                    quoted.or(note.sign_in_name().map(str::to_owned)).map(|name| add_domain(state, name));
                 names.extend(name.map(|name| (*person, personal_data.account_name(&name).into_owned())));
             }
         }
@@ -164,20 +167,9 @@ pub(super) fn role_label(actor: &Actor) -> MessageKey {
     }
 }
 
-/// The operator of a task and their display name, from a note that begins as `Desk::note` writes it. A logon name has no comma, so
-/// nothing that somebody typed stands before the name.
+/// The operator of a task and their display name.
 pub(crate) fn parse_operator(entry: &HistoryEntry) -> Option<(KeyedHash, &str)> {
     let Actor::Helpdesk(operator) = entry.actor else { return None };
     entry.subject.filter(|subject| *subject != operator)?;
-    let (_, rest) = entry.note.as_deref()?.split_once(", by ")?;
-    let name = [": ", " by way of ", ", for the computer "]
-        .into_iter()
-        .try_fold(rest, |name, end| name.split(end).next())?;
-    Some((operator, name))
-}
-
-/// The name in a note such as `jdoe from 192.0.2.1`. The Self-Service site quotes it.
-fn parse_login_name(note: &str) -> Option<String> {
-    let (name, _) = note.split_once(" from ")?;
-    Some(name.trim_matches('"').replace("\\\\", "\\"))
+    Some((operator, AuditNote(entry.note.as_deref()?).operator()?))
 }

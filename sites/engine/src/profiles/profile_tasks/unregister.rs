@@ -5,6 +5,7 @@ use super::{
     ProfileAction, ProfileOutcome, ProfileTaskError, ProfileWrite, ProgressListener, TaskContext,
     UserProblem, batches, logon_name, to_user_failure,
 };
+use crate::audit::note::AuditNote;
 use crate::error::AppError;
 use crate::methods::credential_emails;
 use crate::ports::Ports;
@@ -50,15 +51,7 @@ pub enum RemovalSelection {
 impl RemovalSelection {
     fn describe(&self) -> String {
         match self {
-            // The audit keeps its records for long, so a long list is shortened.
-            Self::Users(users) if users.len() > MAX_NAMES_IN_AUDIT => {
-                format!(
-                    "{} users, the first of them {}",
-                    users.len(),
-                    users.iter().take(MAX_NAMES_IN_AUDIT).cloned().collect::<Vec<_>>().join(", ")
-                )
-            }
-            Self::Users(users) => format!("users {}", users.join(", ")),
+            Self::Users(users) => AuditNote::user_list(users),
             Self::Group(group) => format!("members of {group}"),
             Self::Below(below) => format!("below {below}"),
             Self::Leavers { .. } => "people who have left".to_owned(),
@@ -78,9 +71,6 @@ struct UnregisterRun<'a> {
     /// The users whose email could not be queued with the removal.
     unnotified: Mutex<Vec<ObjectGuid>>,
 }
-
-/// The most users that the audit record names.
-const MAX_NAMES_IN_AUDIT: usize = 20;
 
 /// Removes the profiles. A profile that cannot be decrypted may belong to another realm, so it stays unless `remove_unreadable` is set. A
 /// selection without users leaves no audit record.

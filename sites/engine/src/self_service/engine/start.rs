@@ -1,6 +1,7 @@
 //! Starts a run for a login name or from a link.
 
 use crate::app::App;
+use crate::audit::note::AuditNote;
 use crate::error::AppError;
 use crate::first_password::{self, NewAccount};
 use crate::locale::{MessageKey, Texts, text};
@@ -206,6 +207,6 @@ async fn audit_not_served(
     name: &LoginName,
     reason: NotServedReason,
 ) -> Result<(), AppError> {
-    let note = format!("{name} from {origin}: {}", reason.as_str());
+    let note = format!("{}: {}", AuditNote::sign_in(name, origin), reason.as_str());
     app.ports.record_audit(Actor::Anonymous, AuditEvent::NotServed(Site::SelfService), None, &note).await
 }

@@ -4,6 +4,7 @@
 
 use super::{IdentifiedUser, SignInDecision, authorize, record_refusal};
 use crate::attempt::limits;
+use crate::audit::note::AuditNote;
 use crate::error::AppError;
 use crate::methods::exchanges::ExchangeRunner;
 use crate::ports::Ports;
@@ -117,7 +118,8 @@ async fn identify_user(
             continue;
         };
         let name = format!("{}@{}", matches.first.record.account, realm.to_uppercase());
-        let is_new = consume_authenticator(ports, &client, &matches, format!("{name} from {origin}")).await?;
+        let is_new =
+            consume_authenticator(ports, &client, &matches, AuditNote::sign_in(&name, origin)).await?;
         return Ok(if is_new { Ok((name, matches)) } else { Err(KerberosSignInError::Replayed(name)) });
     }
     Ok(Err(cause))

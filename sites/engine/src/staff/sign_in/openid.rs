@@ -6,6 +6,7 @@
 use super::{IdentifiedUser, PendingSignIn, SignInDecision, authorize, record_refusal};
 use crate::app::App;
 use crate::attempt::limits;
+use crate::audit::note::AuditNote;
 use crate::error::AppError;
 use crate::locale::MessageKey;
 use crate::methods::exchanges::ExchangeRunner;
@@ -141,7 +142,9 @@ impl AuthorizationRequest {
         let name = format!("{:?}", response.value);
         let UserMatch::One(matches) = provider.find_owner(ports, &config, response.value).await? else {
             let note = format!(
-                "{name} from {note}: no account has this value in {}, or several have",
+                "{} at the issuer {}: no account has this value in {}, or several have",
+                AuditNote::sign_in(&name, origin),
+                self.issuer.as_str(),
                 provider.issuer.attribute
             );
             let error = AppError::new(ErrorCode::Forbidden).with_message(MessageKey("sign-in-no-role"));

@@ -9,6 +9,7 @@ use super::{
 };
 use crate::app::App;
 use crate::attempt::{AttemptIds, Claimant, UncountedAttempt, failure, limits};
+use crate::audit::note::AuditNote;
 use crate::error::AppError;
 use crate::error::field_errors::FieldErrors;
 use crate::locale::{MessageKey, Texts, text};
@@ -60,7 +61,7 @@ pub async fn sign_in(
     let source = visitor.origin();
     let source_count = limits::count_source(ports, source).await?;
     let config = ports.current_config().await?;
-    let note = format!("{name} from {source}");
+    let note = AuditNote::sign_in(name, source);
     let lookup = users::find_staff(ports, &config, name).await?;
     let matches = match lookup {
         // Wrong passwords would lock the access account in the domain, and the realm would lose its directory.

@@ -13,6 +13,7 @@ use super::{
 };
 use crate::app::App;
 use crate::attempt::limits;
+use crate::audit::note::AuditNote;
 use crate::error::AppError;
 use crate::error::field_errors::FieldErrors;
 use crate::locale::{MessageKey, Texts};
@@ -159,12 +160,8 @@ impl PendingSignIn {
     /// Records in the audit that the user cannot give a second factor, and returns the failure to show.
     async fn refuse(&self, ports: &Ports, visitor: &Visitor, error: AppError) -> AppError {
         let proof_note = self.first.as_ref().map(|first| format!(", {first}")).unwrap_or_default();
-        let note = format!(
-            "{} from {}{proof_note}: {}",
-            self.name,
-            visitor.origin(),
-            SignInRefusal::NoSecondFactor.as_str()
-        );
+        let visitor = AuditNote::sign_in(&self.name, visitor.origin());
+        let note = format!("{visitor}{proof_note}: {}", SignInRefusal::NoSecondFactor.as_str());
         record_refusal(ports, self.site, &note, error).await
     }
 
@@ -354,7 +351,7 @@ impl SignInContext<'_> {
                 SignInProof { at, method: SignInMethod::Passkey, second_factor: None, passed, claimed: None }
             }
         };
-        let note = format!("{} from {}, {proof}", pending.name, self.visitor.origin());
+        let note = format!("{}, {proof}", AuditNote::sign_in(&pending.name, self.visitor.origin()));
         let state = ports.current_state().await?;
         let basis = pending.basis(&ports, &state)?;
         if !state.basis_holds(GrantKind::Session, &basis) {
@@ -420,7 +417,7 @@ impl SignInContext<'_> {
             operator: None,
             origin,
             request: self.visitor.request_id(),
-            note: format!("{} from {origin}: {factor}", pending.name),
+            note: format!("{}: {factor}", AuditNote::sign_in(&pending.name, origin)),
             texts: self.texts.clone(),
         })
     }
