@@ -34,7 +34,7 @@ pub enum StoreError {
         detail: String,
     },
     /// The operating system refused an operation.
-    #[error("{operation} {} failed: {source}; check the disk (space, health, permissions), then restart", path.display())]
+    #[error("{operation} {} failed: {source}; {}, then restart", path.display(), io_remedy(.source))]
     Io {
         operation: &'static str,
         /// The file or directory.
@@ -47,6 +47,15 @@ pub enum StoreError {
     /// A value cannot be stored, or a peer breaks the rules for sending a snapshot.
     #[error("refused: {0}")]
     Refused(String),
+}
+
+fn io_remedy(error: &io::Error) -> &'static str {
+    // ENFILE and EMFILE, which have no `ErrorKind`.
+    if matches!(error.raw_os_error(), Some(23 | 24)) {
+        "raise the limit of open files"
+    } else {
+        "check the disk (space, health, permissions)"
+    }
 }
 
 impl StoreError {

@@ -79,6 +79,17 @@ mod tests {
     }
 
     #[test]
+    fn a_lack_of_file_descriptors_does_not_blame_the_disk() {
+        for number in [23, 24] {
+            let source = io::Error::from_raw_os_error(number);
+            let error = passquorum_storage::StoreError::Io { operation: "open", path: "log".into(), source };
+            let finding = to_finding(NodeId(2), &passquorum_raft::format_with_code(&error));
+            assert!(finding.what.ends_with("raise the limit of open files, then restart"), "{finding:?}");
+            assert!(finding.remedy.contains("LimitNOFILE"), "{finding:?}");
+        }
+    }
+
+    #[test]
     fn the_reason_is_kept_until_it_is_cleared() {
         let folder = tempfile::tempdir().unwrap();
         let data = DataDir::new(folder.path());

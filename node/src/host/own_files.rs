@@ -110,6 +110,9 @@ pub(crate) fn storage_remedy(code: ErrorCode, message: &str) -> &'static str {
          `passquorum replace` on a voter, and `passquorum rejoin` with its token on this host."
     } else if has(Errno::ROFS) {
         "Read in the kernel's log why the disk is read-only. Mount it for writing, then start the node again."
+    } else if has(Errno::MFILE) || has(Errno::NFILE) {
+        "Raise the limit of open files (LimitNOFILE in the systemd unit, ulimit -n, or the host's fs.file-max), or lower \
+         site.connections. Then start the node again."
     } else if has(Errno::IO) {
         "Read the kernel's log and repair the disk, then start the node again."
     } else {
