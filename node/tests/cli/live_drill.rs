@@ -1,6 +1,7 @@
 //! Drills on a real realm: which are allowed, which are refused, and how they stop early.
 
 use crate::golden::hold_drill;
+use crate::host::Host;
 use crate::program::{Ran, command, run};
 use crate::realm::{Realm, until};
 use reqwest::Method;
@@ -173,6 +174,21 @@ async fn live_drills_leave_the_realm_as_it_was() {
     assert!(short.err.contains("nothing was done") && short.err.contains("does not answer"), "{}", short.err);
     assert_eq!(realm.get(2, "mine").await, "stays");
     assert_eq!(realm.stop().await, 0);
+}
+
+#[tokio::test]
+async fn two_servers_can_drill_a_restore_and_learn_what_it_did_not_test() {
+    let folder = tempfile::tempdir().unwrap();
+    let voter = Host::create(folder.path(), "voter", "init");
+    let _voter_process = voter.start().await;
+    let standby = Host::create(folder.path(), "standby", &voter.invite("join", "site-learner"));
+    let _standby_process = standby.start().await;
+    voter.must("node set-standby 2");
+
+    let ran = drill_when_healthy("restore-backup", voter.dir.to_str().unwrap(), &["--yes"]).await;
+    assert_eq!(ran.code, 0, "{}{}", ran.err, ran.out);
+    let untested = serde_json::from_str::<Value>(&ran.out).unwrap()["not_tested"].to_string();
+    assert!(untested.contains("resets") && untested.contains("your backup files"), "{untested}");
 }
 
 #[tokio::test]
