@@ -4,6 +4,25 @@
 groups:
   - name: passquorum-findings
     rules:
+      # A node that is cut off says cannot-reset for itself. While another node serves, only some users are affected.
+      - alert: PassquorumVerdict
+        expr: >-
+          max(pq_verdict{state="cannot-reset"}) == 1
+          unless max(pq_verdict{state=~"can-reset|some-cannot-reset"}) == 1
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: Users cannot reset their passwords.
+          remedy: Run `passquorum status` on a voter for the cause and the fix.
+      - alert: PassquorumVerdict
+        expr: >-
+          max(pq_verdict{state=~"cannot-reset|some-cannot-reset"}) == 1
+          and max(pq_verdict{state=~"can-reset|some-cannot-reset"}) == 1
+        for: 1m
+        labels: { severity: warning }
+        annotations:
+          summary: Some users cannot reset their passwords.
+          remedy: Run `passquorum status` for the cause and the fix, on a node whose pq_verdict is not can-reset.
       # Every node reports the whole realm's findings, so the rules merge them.
       - alert: PassquorumFinding
         expr: max by (code, affected) (pq_finding{severity="bad"})
@@ -31,14 +50,13 @@ groups:
 
   - name: passquorum-cluster
     rules:
-      - alert: PassquorumNoQuorum
-        # Where no node can be scraped there is no value to compare.
-        expr: (max(pq_raft_has_leader) or vector(0)) == 0
+      - alert: PassquorumNoNodeScraped
+        expr: absent(pq_ready)
         for: 30s
         labels: { severity: critical }
         annotations:
-          summary: No node reports a leader with a majority, so users cannot reset passwords (PQ-NO-QUORUM); or Prometheus can scrape no node.
-          remedy: Start the stopped nodes or repair the network between them. `passquorum status` on any node names them.
+          summary: Prometheus can scrape no node. Either all are down, or no other alert about them can fire.
+          remedy: Run `passquorum status` on a node's host. If the nodes run, the page Targets of Prometheus shows why it cannot read them.
       - alert: PassquorumNodeDown
         expr: up{job="passquorum"} == 0
         for: 1m
@@ -46,27 +64,6 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} is down, or Prometheus cannot scrape it."
           remedy: Look at `systemctl status passquorum` and the log of that host. If the host is lost, `passquorum replace NODE`.
-      - alert: PassquorumNodeNotReady
-        expr: pq_ready == 0
-        for: 2m
-        labels: { severity: warning }
-        annotations:
-          summary: "{{ $labels.instance }} is not ready and gets no traffic."
-          remedy: Its /ready page and `systemctl status passquorum` show the reason.
-      - alert: PassquorumMemberSilent
-        expr: pq_raft_member_answers == 0 and on (instance) pq_raft_is_leader == 1
-        for: 1m
-        labels: { severity: warning }
-        annotations:
-          summary: Node {{ $labels.member }} does not answer the leader.
-          remedy: Start it, or repair the network to it. If its host is lost, `passquorum replace {{ $labels.member }}`.
-      - alert: PassquorumMemberBehind
-        expr: pq_raft_member_lag_entries > 1000 and on (instance) pq_raft_is_leader == 1
-        for: 5m
-        labels: { severity: warning }
-        annotations:
-          summary: Node {{ $labels.member }} is {{ $value }} entries behind the leader.
-          remedy: Check the disk and the network of that node, and read its log.
       - alert: PassquorumApplyLag
         expr: pq_raft_apply_lag_entries > 1000
         for: 2m
@@ -75,18 +72,23 @@ groups:
           summary: "{{ $labels.instance }} has {{ $value }} entries in its log that it has not applied."
           remedy: Check its processor load and its disk.
       - alert: PassquorumLeaderChangesOften
+        # A rolling restart or a drill also moves the leadership several times, but then it ends.
         expr: max(changes(pq_raft_term[15m])) > 4
+        for: 30m
         labels: { severity: warning }
         annotations:
-          summary: The realm elected a leader {{ $value }} times within a quarter of an hour.
+          summary: The leader keeps changing, {{ $value }} times in the last quarter of an hour.
           remedy: Check the nodes that led for a slow disk or a network that loses packets. If neither can be fixed, raise raft.election_min_ms.
       - alert: PassquorumFewVoters
-        expr: max(pq_raft_voters) < 3
+        # One voter and a running standby are a supported layout. DMZ nodes, which export pq_perimeter_voters, cannot take over.
+        expr: >-
+          max(pq_raft_voters) < 3
+          unless (max(pq_raft_voters) == 1 and count(pq_raft_voters unless pq_perimeter_voters) > 1)
         for: 10m
         labels: { severity: warning }
         annotations:
           summary: The realm has {{ $value }} voters; the failure of one stops it.
-          remedy: Let more nodes join with `passquorum token create --role voter`.
+          remedy: Start the standby, if there is one. Otherwise let more nodes join with `passquorum token create --role voter`.
       - alert: PassquorumStateUnchecked
         expr: pq_raft_applied_index - pq_state_checked_index > 20000
         for: 15m
@@ -97,35 +99,6 @@ groups:
 
   - name: passquorum-host
     rules:
-      - alert: PassquorumClockWrong
-        expr: pq_clock_fit == 0
-        for: 1m
-        labels: { severity: critical }
-        annotations:
-          summary: The clock of {{ $labels.instance }} is too far from the majority's (PQ-CLOCK-SKEW).
-          remedy: Correct the clock, for example with NTP. The node cannot lead until then.
-      - alert: PassquorumClockDrifts
-        expr: abs(pq_clock_ahead_seconds) > 5
-        for: 5m
-        labels: { severity: warning }
-        annotations:
-          summary: The clock of {{ $labels.instance }} is {{ $value }} s ahead of the others'.
-          remedy: Check its NTP service now. At 30 s the node can no longer lead.
-      - alert: PassquorumCertificateEnds
-        expr: pq_certificate_expiry_timestamp_seconds - time() < 14 * 86400
-        labels: { severity: warning }
-        annotations:
-          summary: The certificate ({{ $labels.certificate }}) of {{ $labels.instance }} expires in {{ $value | humanizeDuration }}.
-          remedy: >-
-            The node renews its own certificates; read its log to see why it did not. If node.toml sets site.certificate, renew
-            the certificate `site` yourself and replace the files that site.certificate and site.key name.
-      - alert: PassquorumDiskFills
-        expr: pq_data_free_bytes / pq_data_size_bytes < 0.1
-        for: 5m
-        labels: { severity: warning }
-        annotations:
-          summary: The data disk of {{ $labels.instance }} has only {{ $value | humanizePercentage }} free space.
-          remedy: Free some space. A node stops with PQ-DISK-FAILED when its disk is full; confirmed data is not lost.
       - alert: PassquorumStateGrows
         expr: pq_state_bytes > 7 * 2^30
         for: 1h
@@ -185,46 +158,6 @@ groups:
         annotations:
           summary: Changes in the directory ({{ $labels.kind }}) ended without an answer; they may or may not have happened.
           remedy: Find the changes in the audit. Ask each user to try the new password, and check the domain controller.
-      - alert: PassquorumMirrorFails
-        expr: max(pq_mirror_failing) == 1 or max(pq_points_failing) == 1
-        for: 5m
-        labels: { severity: warning }
-        annotations:
-          summary: The mirror or the service connection points for legacy clients cannot be written.
-          remedy: "`passquorum status` on the leader shows the reason."
-      - alert: PassquorumControllerRefusesEverything
-        expr: max by (controller) (pq_controller_state{state="refuses-everything"}) == 1
-        labels: { severity: critical }
-        annotations:
-          summary: The domain controller {{ $labels.controller }} refuses every password.
-          remedy: Run `passquorum-agent status` there. It fails closed, or Samba's check program is missing.
-      - alert: PassquorumControllerDoesNotEnforce
-        expr: max by (controller) (pq_controller_state{state="does-not-enforce"}) == 1
-        labels: { severity: warning }
-        annotations:
-          summary: The domain controller {{ $labels.controller }} does not enforce the password rules.
-          remedy: Run `passquorum-agent status` there, or install the agent and the filter.
-      - alert: PassquorumControllerAgentStopped
-        expr: max by (controller) (pq_controller_agent_runs) == 0
-        labels: { severity: warning }
-        annotations:
-          summary: The agent on {{ $labels.controller }} does not run, so changes of password rules do not reach it.
-          remedy: Start the service passquorum-agent there.
-      - alert: PassquorumControllerHasOldRules
-        # Replication between sites takes up to three hours by default. Shorten this if yours is faster.
-        expr: max by (controller) (pq_controller_state{state="old-rules"}) == 1
-        for: 4h
-        labels: { severity: warning }
-        annotations:
-          summary: The domain controller {{ $labels.controller }} runs old password rules.
-          remedy: Run `passquorum-agent status` there, and check the domain's replication.
-      - alert: PassquorumPasswordRulesFail
-        expr: max by (domain) (pq_controller_rules_failing) == 1
-        for: 5m
-        labels: { severity: warning }
-        annotations:
-          summary: The controllers of {{ $labels.domain }} do not get the present password rules.
-          remedy: "`passquorum passwords controllers` shows the reason."
       - alert: PassquorumMailWaits
         expr: max(pq_mail_most_attempts) > 5 or max(pq_mail_waiting) > 500
         for: 5m
@@ -232,13 +165,6 @@ groups:
         annotations:
           summary: Mails are waiting. The mail servers refuse them, or are too slow.
           remedy: "`passquorum mail queue` lists the mails. The leader's log shows what each mail server answered."
-      - alert: PassquorumWebhookFails
-        expr: max by (webhook) (pq_webhook_failing) == 1
-        for: 15m
-        labels: { severity: warning }
-        annotations:
-          summary: The webhook {{ $labels.webhook }} does not accept messages. It will miss records that leave the audit in the meantime.
-          remedy: See Webhooks on the Admin site for the reason, and the leader's log for details.
       - alert: PassquorumNoBackup
         expr: max(pq_backup_current) == 0
         for: 1h

@@ -10,82 +10,160 @@ tests:
     interval: 10s
     input_series:
       - { series: 'up{job="passquorum", instance="n1"}', values: "1x60" }
-      - { series: 'pq_raft_has_leader{instance="n1"}', values: "1x60" }
-      - { series: 'pq_raft_is_leader{instance="n1"}', values: "1x60" }
       - { series: 'pq_raft_voters{instance="n1"}', values: "3x60" }
-      - { series: 'pq_raft_member_answers{instance="n1", member="2"}', values: "1x60" }
+      - { series: 'pq_verdict{instance="n1", state="can-reset"}', values: "1x60" }
+      - { series: 'pq_verdict{instance="n1", state="cannot-reset"}', values: "0x60" }
       - { series: 'pq_ready{instance="n1"}', values: "1x60" }
-      - { series: 'pq_certificate_expiry_timestamp_seconds{instance="n1", certificate="node"}', values: "5000000x60" }
       - { series: 'pq_tickets_closed_total{instance="n1", kind="reset", result="unknown"}', values: "0x60" }
     alert_rule_test:
       - { eval_time: 9m, alertname: PassquorumNodeDown }
-      - { eval_time: 9m, alertname: PassquorumNoQuorum }
-      - { eval_time: 9m, alertname: PassquorumMemberSilent }
-      - { eval_time: 9m, alertname: PassquorumNodeNotReady }
+      - { eval_time: 9m, alertname: PassquorumNoNodeScraped }
+      - { eval_time: 9m, alertname: PassquorumVerdict }
       - { eval_time: 9m, alertname: PassquorumFewVoters }
-      - { eval_time: 9m, alertname: PassquorumCertificateEnds }
       - { eval_time: 9m, alertname: PassquorumUnknownOutcomes }
 
-  - name: a lost quorum wakes somebody up though one node still believes in a leader for a moment
-    interval: 10s
-    input_series:
-      - { series: 'pq_raft_has_leader{instance="n1"}', values: "1 1 1 0x30" }
-      - { series: 'pq_raft_has_leader{instance="n2"}', values: "1 0x32" }
-    alert_rule_test:
-      - { eval_time: 40s, alertname: PassquorumNoQuorum }
-      - eval_time: 1m30s
-        alertname: PassquorumNoQuorum
-        exp_alerts:
-          - exp_labels: { severity: critical }
-            exp_annotations:
-              summary: No node reports a leader with a majority, so users cannot reset passwords (PQ-NO-QUORUM); or Prometheus can scrape no node.
-              remedy: Start the stopped nodes or repair the network between them. `passquorum status` on any node names them.
-
-  - name: nodes of which none can be scraped are no sound realm
-    interval: 10s
-    input_series:
-      - { series: 'up{job="passquorum", instance="n1"}', values: "0x30" }
-      - { series: 'up{job="passquorum", instance="n2"}', values: "0x30" }
-    alert_rule_test:
-      - eval_time: 1m
-        alertname: PassquorumNoQuorum
-        exp_alerts:
-          - exp_labels: { severity: critical }
-            exp_annotations:
-              summary: No node reports a leader with a majority, so users cannot reset passwords (PQ-NO-QUORUM); or Prometheus can scrape no node.
-              remedy: Start the stopped nodes or repair the network between them. `passquorum status` on any node names them.
-
-  - name: only the leader's word on a silent member counts
-    interval: 10s
-    input_series:
-      - { series: 'pq_raft_is_leader{instance="n1"}', values: "1x30" }
-      - { series: 'pq_raft_is_leader{instance="n2"}', values: "0x30" }
-      - { series: 'pq_raft_member_answers{instance="n1", member="3"}', values: "0x30" }
-      - { series: 'pq_raft_member_answers{instance="n2", member="1"}', values: "0x30" }
-    alert_rule_test:
-      - eval_time: 2m
-        alertname: PassquorumMemberSilent
-        exp_alerts:
-          - exp_labels: { severity: warning, instance: n1, member: "3" }
-            exp_annotations:
-              summary: Node 3 does not answer the leader.
-              remedy: Start it, or repair the network to it. If its host is lost, `passquorum replace 3`.
-
-  - name: a certificate that ends and a change without an answer are told of
+  - name: a red verdict is critical after a minute, also while a node has none yet
     interval: 1m
     input_series:
-      - { series: 'pq_certificate_expiry_timestamp_seconds{instance="n1", certificate="node"}', values: "864600x10" }
+      - { series: 'pq_verdict{instance="n1", state="can-reset"}', values: "1 0x4 1" }
+      - { series: 'pq_verdict{instance="n1", state="cannot-reset"}', values: "0 1x4 0" }
+      - { series: 'pq_verdict{instance="n2", state="can-reset"}', values: "0x6" }
+      - { series: 'pq_verdict{instance="n2", state="unknown"}', values: "1x6" }
+    alert_rule_test:
+      - { eval_time: 1m30s, alertname: PassquorumVerdict }
+      - eval_time: 2m
+        alertname: PassquorumVerdict
+        exp_alerts:
+          - exp_labels: { severity: critical }
+            exp_annotations:
+              summary: Users cannot reset their passwords.
+              remedy: Run `passquorum status` on a voter for the cause and the fix.
+      - { eval_time: 6m, alertname: PassquorumVerdict }
+
+  - name: a node that is cut off is a warning, whether the others serve all users or some
+    interval: 1m
+    input_series:
+      - { series: 'pq_verdict{instance="n1", state="can-reset"}', values: "1x2 0x2" }
+      - { series: 'pq_verdict{instance="n1", state="some-cannot-reset"}', values: "0x2 1x2" }
+      - { series: 'pq_verdict{instance="n1", state="cannot-reset"}', values: "0x5" }
+      - { series: 'pq_verdict{instance="dmz", state="can-reset"}', values: "0x5" }
+      - { series: 'pq_verdict{instance="dmz", state="cannot-reset"}', values: "1x5" }
+    alert_rule_test:
+      - eval_time: 2m
+        alertname: PassquorumVerdict
+        exp_alerts:
+          - exp_labels: { severity: warning }
+            exp_annotations:
+              summary: Some users cannot reset their passwords.
+              remedy: Run `passquorum status` for the cause and the fix, on a node whose pq_verdict is not can-reset.
+      - eval_time: 5m
+        alertname: PassquorumVerdict
+        exp_alerts:
+          - exp_labels: { severity: warning }
+            exp_annotations:
+              summary: Some users cannot reset their passwords.
+              remedy: Run `passquorum status` for the cause and the fix, on a node whose pq_verdict is not can-reset.
+
+  - name: a partial verdict is a warning
+    interval: 1m
+    input_series:
+      - { series: 'pq_verdict{instance="n1", state="some-cannot-reset"}', values: "1x2" }
+      - { series: 'pq_verdict{instance="n1", state="cannot-reset"}', values: "0x2" }
+    alert_rule_test:
+      - { eval_time: 30s, alertname: PassquorumVerdict }
+      - eval_time: 2m
+        alertname: PassquorumVerdict
+        exp_alerts:
+          - exp_labels: { severity: warning }
+            exp_annotations:
+              summary: Some users cannot reset their passwords.
+              remedy: Run `passquorum status` for the cause and the fix, on a node whose pq_verdict is not can-reset.
+
+  - name: a test copy or an unfinished set-up is silent
+    interval: 1m
+    input_series:
+      - { series: 'pq_verdict{instance="n1", state="not-in-service"}', values: "1x5" }
+      - { series: 'pq_verdict{instance="n1", state="can-reset"}', values: "0x5" }
+      - { series: 'pq_verdict{instance="n1", state="some-cannot-reset"}', values: "0x5" }
+      - { series: 'pq_verdict{instance="n1", state="cannot-reset"}', values: "0x5" }
+    alert_rule_test:
+      - { eval_time: 5m, alertname: PassquorumVerdict }
+
+  - name: it is critical once the last node cannot be scraped
+    interval: 1m
+    input_series:
+      - { series: 'pq_ready{instance="n1"}', values: "1 stale" }
+      - { series: 'pq_ready{instance="n2"}', values: "0x2 stale" }
+    alert_rule_test:
+      - { eval_time: 2m, alertname: PassquorumNoNodeScraped }
+      - eval_time: 4m
+        alertname: PassquorumNoNodeScraped
+        exp_alerts:
+          - exp_labels: { severity: critical }
+            exp_annotations:
+              summary: Prometheus can scrape no node. Either all are down, or no other alert about them can fire.
+              remedy: Run `passquorum status` on a node's host. If the nodes run, the page Targets of Prometheus shows why it cannot read them.
+
+  - name: a voter and its standby are enough, but not a voter and a DMZ node
+    interval: 1m
+    input_series:
+      - { series: 'pq_raft_voters{instance="n1"}', values: "1x40" }
+      - { series: 'pq_raft_voters{instance="n2"}', values: "1x20 stale" }
+      - { series: 'pq_raft_voters{instance="dmz"}', values: "1x40" }
+      - { series: 'pq_perimeter_voters{instance="dmz"}', values: "1x40" }
+    alert_rule_test:
+      - { eval_time: 20m, alertname: PassquorumFewVoters }
+      - eval_time: 40m
+        alertname: PassquorumFewVoters
+        exp_alerts:
+          - exp_labels: { severity: warning }
+            exp_annotations:
+              summary: The realm has 1 voters; the failure of one stops it.
+              remedy: Start the standby, if there is one. Otherwise let more nodes join with `passquorum token create --role voter`.
+
+  - name: two voters are too few
+    interval: 1m
+    input_series:
+      - { series: 'pq_raft_voters{instance="n1"}', values: "2x20" }
+      - { series: 'pq_raft_voters{instance="n2"}', values: "2x20" }
+    alert_rule_test:
+      - eval_time: 20m
+        alertname: PassquorumFewVoters
+        exp_alerts:
+          - exp_labels: { severity: warning }
+            exp_annotations:
+              summary: The realm has 2 voters; the failure of one stops it.
+              remedy: Start the standby, if there is one. Otherwise let more nodes join with `passquorum token create --role voter`.
+
+  # Five voters hand over and take back the leadership within ten minutes. Two drills follow.
+  - name: a rolling restart and live drills are no unstable leadership
+    interval: 1m
+    input_series:
+      - { series: 'pq_raft_term{instance="n1"}', values: "1+1x10 11 12 13 13 14 15x45" }
+    alert_rule_test:
+      - { eval_time: 10m, alertname: PassquorumLeaderChangesOften }
+      - { eval_time: 20m, alertname: PassquorumLeaderChangesOften }
+      - { eval_time: 26m, alertname: PassquorumLeaderChangesOften }
+      - { eval_time: 36m, alertname: PassquorumLeaderChangesOften }
+
+  - name: a leader that changes every two minutes is told of
+    interval: 1m
+    input_series:
+      - { series: 'pq_raft_term{instance="n1"}', values: "1 1 2 2 3 3 4 4 5 5 6 6 7 7 8 8 9 9 10 10 11 11 12 12 13 13 14 14 15 15 16 16 17 17 18 18 19 19 20 20 21 21 22 22 23 23" }
+    alert_rule_test:
+      - eval_time: 45m
+        alertname: PassquorumLeaderChangesOften
+        exp_alerts:
+          - exp_labels: { severity: warning }
+            exp_annotations:
+              summary: The leader keeps changing, 7 times in the last quarter of an hour.
+              remedy: Check the nodes that led for a slow disk or a network that loses packets. If neither can be fixed, raise raft.election_min_ms.
+
+  - name: a change without an answer is told of
+    interval: 1m
+    input_series:
       - { series: 'pq_tickets_closed_total{instance="n1", kind="reset", result="unknown"}', values: "0 0 1x10" }
     alert_rule_test:
-      - eval_time: 10m
-        alertname: PassquorumCertificateEnds
-        exp_alerts:
-          - exp_labels: { severity: warning, instance: n1, certificate: node }
-            exp_annotations:
-              summary: The certificate (node) of n1 expires in 10d 0h 0m 0s.
-              remedy: >-
-                The node renews its own certificates; read its log to see why it did not. If node.toml sets site.certificate,
-                renew the certificate `site` yourself and replace the files that site.certificate and site.key name.
       - eval_time: 10m
         alertname: PassquorumUnknownOutcomes
         exp_alerts:
@@ -93,23 +171,6 @@ tests:
             exp_annotations:
               summary: Changes in the directory (reset) ended without an answer; they may or may not have happened.
               remedy: Find the changes in the audit. Ask each user to try the new password, and check the domain controller.
-
-  - name: a controller that does not enforce the password rules is named once, and one that does is not
-    interval: 10s
-    input_series:
-      - { series: 'pq_controller_state{instance="n1", controller="dc1", state="does-not-enforce"}', values: "0x6" }
-      - { series: 'pq_controller_state{instance="n1", controller="dc2", state="does-not-enforce"}', values: "1x6" }
-      - { series: 'pq_controller_state{instance="n2", controller="dc2", state="does-not-enforce"}', values: "1x6" }
-      - { series: 'pq_controller_state{instance="n1", controller="dc1", state="old-rules"}', values: "1x6" }
-    alert_rule_test:
-      - { eval_time: 1m, alertname: PassquorumControllerHasOldRules }
-      - eval_time: 1m
-        alertname: PassquorumControllerDoesNotEnforce
-        exp_alerts:
-          - exp_labels: { severity: warning, controller: dc2 }
-            exp_annotations:
-              summary: The domain controller dc2 does not enforce the password rules.
-              remedy: Run `passquorum-agent status` there, or install the agent and the filter.
 
   - name: a state near its maximum is told of, and a smaller one is not
     interval: 1m

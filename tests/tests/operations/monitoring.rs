@@ -102,8 +102,8 @@ async fn prometheus_reads_every_node_and_finds_each_metric_that_alerts_and_dashb
         promtool(&monitor, &["check", "metrics"], &metrics);
         let reported = metric_names(&metrics);
         for (file, text) in [("alerts.yml", &alerts), ("passquorum.json", &dashboard)] {
-            // Only a realm with domain controllers has their metrics. The end-to-end test of controllers looks for them.
-            let expected = named(text).into_iter().filter(|name| !name.starts_with("pq_controller_"));
+            // Only a DMZ node has this one.
+            let expected = named(text).into_iter().filter(|name| *name != "pq_perimeter_voters");
             // A healthy realm has no finding. The suite of failures looks for those.
             let expected = expected.filter(|name| *name != "pq_finding");
             let missing: Vec<_> = expected.filter(|name| !reported.contains(name)).collect();
@@ -126,11 +126,11 @@ async fn prometheus_reads_every_node_and_finds_each_metric_that_alerts_and_dashb
         let rules: Vec<Value> =
             groups.iter().flat_map(|group| group["rules"].as_array().cloned()).flatten().collect();
         // This alert is active from before the first scrape until the next evaluation.
-        let no_quorum = rules.iter().find(|rule| rule["name"] == "PassquorumNoQuorum")?;
-        let has_quorum = no_quorum["state"] == "inactive";
-        (has_quorum && rules.iter().all(|rule| rule["health"] != "unknown")).then_some(rules)
+        let no_node = rules.iter().find(|rule| rule["name"] == "PassquorumNoNodeScraped")?;
+        let has_scraped = no_node["state"] == "inactive";
+        (has_scraped && rules.iter().all(|rule| rule["health"] != "unknown")).then_some(rules)
     };
-    let rules = wait::until("Prometheus has evaluated every alert and sees a quorum", LIMIT, evaluated)
+    let rules = wait::until("Prometheus has evaluated every alert since its first scrape", LIMIT, evaluated)
         .await
         .unwrap();
     assert!(rules.len() > 20, "{rules:?}");
