@@ -1,5 +1,8 @@
 //! Runs in which an operator changes the realm itself. Each script orders crashes and partitions into the middle of its steps, and
 //! repeats a step until it succeeds.
+//!
+//! The operations call the functions that the command line uses, with keys in memory. A recovery may lose writes, so in that scenario
+//! the clients start only after it.
 
 mod liveness;
 mod mark;

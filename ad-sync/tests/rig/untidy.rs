@@ -1,4 +1,7 @@
 //! Runs the conformance suite on a hardened domain, on OpenLDAP as Debian installs it, and on a provider with a consumer.
+//!
+//! The service account has only the rights that `directory delegate` grants. Not tested are users outside the delegated OU and expired
+//! passwords on the hardened domain, what needs a password policy on Debian's OpenLDAP, and listing the consumer first.
 
 use crate::connections::{PLAIN, open, people, rights, selftest};
 use crate::domain_controller::{BASE, DomainController};

@@ -1,5 +1,9 @@
 //! After random faults, some faults stay. Each majority of the voters that can write and reach one another must then commit, and
 //! keep its leader. No node may report a quorum unless a write through it commits.
+//!
+//! Seeds 0 to 95 are all patterns of cut links among three and five voters, up to symmetry and with the leader in each place. Later
+//! seeds draw cuts, one-way links, stopped voters, hung and full disks, and a change of roles. The script reports a bad disk in its
+//! node's name.
 
 mod lasting_faults;
 

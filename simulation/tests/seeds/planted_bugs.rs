@@ -1,4 +1,5 @@
-//! Each planted bug must be caught by the invariant that is meant for it.
+//! Each planted bug must be caught by the invariant that is meant for it. Each test begins with a seed that catches its bug. If that
+//! seed no longer does, the test tries later seeds and prints the one to use instead.
 
 use crate::program::simulate;
 use passquorum_simulation::injected_bug::InjectedBug;

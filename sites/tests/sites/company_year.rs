@@ -1,4 +1,11 @@
 //! A company's year: employees who do only what pages, emails and the helpdesk tell them must get back into their accounts.
+//!
+//! With reluctant employees, the totals of the dashboard and the reports must match what really happened every four weeks, and the
+//! calls must stay within a budget.
+//!
+//! With obedient employees, everybody who needs an invitation gets one within three days, "can this user reset?" matches a real
+//! reset, every refusal names a next step that works, and no emailed code expires in the queue. `PASSQUORUM_EMPLOYEES` sets their
+//! number. Over five years with leavers, namesakes and rehires, no old method may work, and the state must stop growing.
 
 #![expect(clippy::unwrap_used, clippy::indexing_slicing, reason = "what a test reads must be there")]
 

@@ -1,5 +1,8 @@
 //! Checks the layout of every linked page and of the pages of the tasks, and runs axe-core on them: in a large realm, on
 //! a desktop and a phone, light and dark.
+//!
+//! It fails if a page or control extends beyond a window of 1280 or 390 pixels, if a column is narrower than a word of up to
+//! 20 characters, or if axe-core finds a violation.
 
 mod large_realm;
 

@@ -194,6 +194,7 @@ async fn a_scheduled_backup_brings_apps_passkeys_answers_and_the_history_to_new_
     let browser = Browser::start(&screenshots(), Viewport::Desktop, Scripts::Allowed).await.unwrap();
     browser.add_authenticator().await.unwrap();
     let app_key = register_app_and_passkey(&browser, &site).await;
+    // With this variable, the test first writes more audit records than the nodes replicate.
     let is_long = std::env::var_os("PASSQUORUM_LONG_HISTORY").is_some();
     if is_long {
         overflow_audit_window(&Api::of(&world, 1)).await;

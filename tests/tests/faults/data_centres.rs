@@ -1,4 +1,7 @@
 //! A lost site, a replaced CA, and two servers that switch or restart, each under a load of real resets.
+//!
+//! Every acknowledged password must work. The CA test allows no failed request, but pauses the load while it kills a follower or
+//! restarts HAProxy.
 
 use crate::resets::ResetLoad;
 use crate::scenario::sandboxed;

@@ -1,4 +1,7 @@
 //! One follower runs but gets no entries. Resets through HAProxy and through a DMZ node must pass again.
+//!
+//! The test needs a loop device. If you kill it while the follower's file system is frozen, that node ends only after
+//! `fsfreeze --unfreeze` in its mount namespace.
 
 use crate::data_centres::start_proxy;
 use crate::resets::ResetLoad;

@@ -1,4 +1,6 @@
 //! Every kind of grant against every event, for each person involved and at each entrance. Only a loss of trust ends a grant.
+//!
+//! A failure lists all wrong cells of this matrix. It runs only at the newest feature level.
 
 mod erasure;
 mod events;

@@ -1,4 +1,12 @@
 //! The analysis of the ways in, against the engine: an attacker with some assets tries every task of a random realm.
+//!
+//! The attacker holds up to three things, and also registers with a manager's password, objects to every notice, writes a phone
+//! number into the directory, and uses custom workflows and old sessions. `policy audit` must name every attack that works, and
+//! nobody else may set the password of staff or a protected account. An honest owner who has lost the password and all methods must
+//! get back in with the help that the pages name.
+//!
+//! That each named attack really works is checked only for apps and recovery codes. Links for a first password, scripts and SCIM
+//! are not covered.
 
 mod attacker;
 mod configuration;

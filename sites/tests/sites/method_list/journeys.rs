@@ -1,4 +1,6 @@
 //! Whole journeys from the start page to the last, with every recommendation on: how many pages and words they take.
+//!
+//! Every built-in task runs with each preset, at work, at home and at the logon screen. A page that asks for nothing fails.
 
 use super::from_home::{HOME, recommended_for};
 use super::*;
