@@ -4,7 +4,7 @@
 Each node listens behind a relay on loopback that delays every byte. `leader` and `follower` are two of three voters at three sites;
 `learner` is a site learner far from the only voter. `ms` is the median of three resets by questions. `commits_ms` is the time without
 a delay plus the round trips of the commits, rounded up to the time grid where that applies. `with_reads_ms` also allows for the reads of
-docs/distance.md. PROGRAMS=FOLDER measures a program that is built already.
+docs/data-centres.md. PROGRAMS=FOLDER measures a program that is built already.
 """
 
 import argparse

@@ -53,8 +53,7 @@ struct ManualView {
     query: String,
     manual_results: Vec<ManualResult>,
     html: String,
-    /// The name and title of each page.
-    topics: Vec<(&'static str, &'static str)>,
+    outline_html: String,
 }
 
 /// Shows the page that `on` names, or the page about that part of the site. With `q` it shows search results: unlike the search for
@@ -72,17 +71,18 @@ pub(super) async fn show_page(
     if query.is_empty() {
         let name = params.text("on").unwrap_or("");
         let name = HELP_PAGES.iter().find(|(_, paths)| paths.contains(&name)).map_or(name, |(page, _)| *page);
-        let find_page = |name: &str| manual.iter().find(|page| links::page_name(page) == name);
-        let topic = find_page(name).or_else(|| find_page(DEFAULT_PAGE));
+        let topic = links::find_page(manual, name).or_else(|| links::find_page(manual, DEFAULT_PAGE));
         let topic = topic.ok_or_else(|| AppError::new(ErrorCode::NotFound))?;
         title = markdown::title(topic.text);
         html = markdown::to_html(topic.text, &|link| links::resolve(manual, topic, link));
     } else {
         manual_results = search::find_sections(manual, &query, MAX_RESULTS);
     }
-    let topics = manual.iter().map(|topic| (links::page_name(topic), markdown::title(topic.text))).collect();
+    let outline_html = links::find_page(manual, "contents").map_or_else(String::new, |contents| {
+        markdown::to_html(&markdown::outline(contents.text), &|link| links::resolve(manual, contents, link))
+    });
     let page = context.page_layout(title)?;
-    render(&ManualView { page, menu_path: "/admin/manual", query, manual_results, html, topics })
+    render(&ManualView { page, menu_path: "/admin/manual", query, manual_results, html, outline_html })
 }
 
 pub(super) async fn serve_file(

@@ -38,7 +38,9 @@ async fn every_link_of_every_page_leads_to_its_heading_or_file() {
     let world = realm();
     let mut browser = reader(&world, "root", MANUAL).await;
     let start = browser.get("/admin/manual").await;
-    let urls = urls_between(&start.html, "<ul class=\"topics\">", "</ul>");
+    let listed = urls_between(&start.html, "<div class=\"topics\">", "</div>");
+    let mut urls = vec!["/admin/manual?on=contents"];
+    urls.extend(listed.iter().map(|url| url.trim_end_matches('#')));
     assert_eq!(urls.len(), MANUAL.len());
     let mut pages = BTreeMap::new();
     for url in urls.iter().copied() {
@@ -65,6 +67,36 @@ async fn every_link_of_every_page_leads_to_its_heading_or_file() {
         };
         assert!(is_there, "{url}: {link} leads nowhere");
     }
+}
+
+#[tokio::test]
+async fn the_list_of_pages_nests_like_the_contents() {
+    let world = realm();
+    let html = reader(&world, "root", MANUAL).await.get("/admin/manual").await.html;
+    let (_, outline) = html.split_once("<div class=\"topics\">").unwrap();
+    let depth = |item: &str| {
+        let (before, _) = outline.split_once(item).unwrap();
+        before.matches("<ul>").count() - before.matches("</ul>").count()
+    };
+    let items = ["Get started", "on=clients#", "on=linux-client#", "on=login-screen#"];
+    assert_eq!(items.map(depth), [1, 2, 3, 4]);
+}
+
+#[tokio::test]
+async fn the_name_of_a_moved_page_opens_the_page_that_its_note_names() {
+    let world = realm();
+    let mut browser = reader(&world, "root", MANUAL).await;
+    let mut moved = 0;
+    for entry in std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../docs")).unwrap() {
+        let path = entry.unwrap().path();
+        let text = std::fs::read_to_string(&path).unwrap_or_default();
+        let Some((_, link)) = text.split_once("\nMoved to [") else { continue };
+        let name = path.file_stem().unwrap().to_str().unwrap();
+        let page = browser.get(&format!("/admin/manual?on={name}")).await;
+        assert_eq!(page.heading(), link.split_once("](").unwrap().0, "{name}");
+        moved += 1;
+    }
+    assert!(moved > 0, "no page has the note");
 }
 
 #[tokio::test]

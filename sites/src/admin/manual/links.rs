@@ -2,12 +2,25 @@
 
 use passquorum_sites_engine::ports::ManualPage;
 
+/// Released pages that are now part of another, each with that page.
+const MOVED_PAGES: [(&str, &str); 3] =
+    [("distance", "data-centres"), ("proofs", "factors"), ("side-by-side", "legacy-clients")];
+
 /// The name of a page in URLs, such as `install` or `ops/runbooks/upgrade`.
 pub(super) fn page_name(page: &ManualPage) -> &'static str {
-    match page.path {
+    path_to_name(page.path)
+}
+
+fn path_to_name(path: &str) -> &str {
+    match path {
         "docs/README.md" => "contents",
         path => path.trim_start_matches("docs/").trim_end_matches(".md"),
     }
+}
+
+pub(super) fn find_page<'m>(manual: &'m [ManualPage], name: &str) -> Option<&'m ManualPage> {
+    let name = MOVED_PAGES.iter().find(|(former, _)| *former == name).map_or(name, |(_, page)| *page);
+    manual.iter().find(|page| page_name(page) == name)
 }
 
 pub(super) fn section_url(page: &ManualPage, anchor: &str) -> String {
@@ -37,6 +50,5 @@ pub(super) fn resolve(manual: &[ManualPage], page: &ManualPage, link: &str) -> O
     if find_file(manual, name).is_some() {
         return Some(format!("/admin/manual/{name}"));
     }
-    let path = parts.join("/");
-    manual.iter().find(|target| target.path == path).map(|target| section_url(target, anchor))
+    find_page(manual, path_to_name(&parts.join("/"))).map(|target| section_url(target, anchor))
 }

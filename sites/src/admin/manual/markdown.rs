@@ -16,6 +16,18 @@ pub(super) fn title(page: &str) -> &str {
     page.lines().next().unwrap_or_default().trim_start_matches("# ")
 }
 
+/// The contents as a page with one nested list: the chapters, and below each the links to its pages without their descriptions.
+pub(super) fn outline(contents: &str) -> String {
+    let items = contents.lines().filter_map(|line| match line.strip_prefix("## ") {
+        Some(chapter) => Some(format!("\n- **{chapter}**")),
+        None if line.trim_start().starts_with("- [") => {
+            line.split_once(')').map(|(link, _)| format!("\n  {link})"))
+        }
+        None => None,
+    });
+    items.collect()
+}
+
 fn parse_body(page: &str) -> Parser<'_> {
     Parser::new_ext(page.split_once('\n').map_or("", |(_, text)| text), Options::ENABLE_TABLES)
 }

@@ -43,7 +43,7 @@ async fn each_step_of_a_reset_waits_for_a_fixed_number_of_rounds() {
         rounds(&mut browser, STEP, &[("new", new), ("confirm", new)]).await,
     ];
     assert_eq!(world.directory.user("alice").password, new);
-    assert_eq!(counts, [[2, 1], [1, 1], [5, 1], [4, 0]], "docs/distance.md explains each");
+    assert_eq!(counts, [[2, 1], [1, 1], [5, 1], [4, 0]], "docs/data-centres.md explains each");
 }
 
 #[tokio::test(start_paused = true)]
