@@ -1,6 +1,8 @@
 //! Finds words in the notes of audit records. Notes are stored encrypted, so the node compares them, not the database.
 
-/// A note must contain every word, in any case and order. Without words every record matches.
+use passquorum_text::fold_case;
+
+/// A note must contain every word, in any case and order. Quotation marks around a word do not count. Without words every record matches.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct NoteFilter(Vec<String>);
 
@@ -11,7 +13,9 @@ impl NoteFilter {
     #[must_use]
     pub fn new(text: &str) -> Self {
         let text: String = text.trim().chars().take(Self::MAX_LEN).collect();
-        Self(text.split_whitespace().map(str::to_lowercase).collect())
+        let text = fold_case(&text);
+        let words = text.split_whitespace().map(|word| word.trim_matches(['"', '\'', '«', '»']));
+        Self(words.filter(|word| !word.is_empty()).map(str::to_owned).collect())
     }
 
     #[must_use]
@@ -22,8 +26,6 @@ impl NoteFilter {
     #[must_use]
     pub fn matches(&self, note: Option<&str>) -> bool {
         self.is_empty()
-            || note
-                .map(str::to_lowercase)
-                .is_some_and(|note| self.0.iter().all(|word| note.contains(word.as_str())))
+            || note.map(fold_case).is_some_and(|note| self.0.iter().all(|word| note.contains(word.as_str())))
     }
 }

@@ -14,7 +14,9 @@ async fn audit_and_reports_find_notes_with_all_the_words() {
     for url in
         ["/admin/audit?", "/admin/reports/show?report=audit&", "/admin/reports/show?report=user-actions&"]
     {
-        for (words, is_found) in [("HILDA+bob", true), ("hilda+INC-4711", false)] {
+        for (words, is_found) in
+            [("HILDA+bob", true), ("%22hilda%22+%E2%80%8B%EF%BC%A2ob", true), ("hilda+INC-4711", false)]
+        {
             let page = browser.get(&format!("{url}words={words}")).await;
             assert_eq!(page.status, StatusCode::OK, "{url}");
             assert_eq!(page.html.contains("bob, by Hilda Help"), is_found, "{url}{words}");

@@ -48,7 +48,7 @@ const OURS: &[(&str, &[&str])] = &[
         ],
     ),
     ("passquorum-history", &["passquorum-domain"]),
-    ("passquorum-reports", &["passquorum-domain"]),
+    ("passquorum-reports", &["passquorum-domain", "passquorum-text"]),
     ("passquorum-factors", &["passquorum-domain", "passquorum-text"]),
     (
         "passquorum-sites-engine",
