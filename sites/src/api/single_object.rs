@@ -17,10 +17,11 @@ const TIME_LIMIT: Duration = Duration::from_secs(50);
 /// In these lists a line has only the new items. Any other field replaces that of the line before.
 const GROWING_LISTS: [&str; 5] = ["problems", "warnings", "people", "users", "results"];
 
-/// Other preferences are ignored, as RFC 7240 demands.
+/// Other preferences and all parameters are ignored, as RFC 7240 demands.
 pub(super) fn is_preferred(headers: &HeaderMap) -> bool {
     let values = headers.get_all(PREFER).into_iter().filter_map(|value| value.to_str().ok());
-    values.flat_map(|value| value.split(',')).any(|name| name.trim().eq_ignore_ascii_case("single-object"))
+    let mut names = values.flat_map(|value| value.split(',')).filter_map(|item| item.split(';').next());
+    names.any(|name| name.trim().eq_ignore_ascii_case("single-object"))
 }
 
 pub(super) async fn collect(response: Response) -> Response {

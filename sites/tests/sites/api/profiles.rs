@@ -457,7 +457,8 @@ async fn a_script_can_ask_for_one_object_and_a_true_status() {
     let api = Api::new();
     let unregister = async |users: Vec<&str>| {
         let body = json!({ "domain": "EXAMPLE", "who": { "users": users } }).to_string();
-        api.call("POST", "/api/v1/profiles/unregister", &[("prefer", "wait=9, single-object")], body).await
+        api.call("POST", "/api/v1/profiles/unregister", &[("prefer", "wait=9, single-object; x=1")], body)
+            .await
     };
     let answer = unregister(vec!["alice"]).await;
     assert_eq!((answer.status.as_u16(), counts(&answer.json())), (200, [1, 0, 1, 0]));
