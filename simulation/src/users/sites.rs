@@ -138,6 +138,7 @@ impl SimulatedSites {
             Arc::clone(&keyring),
             Arc::clone(&ports.clock),
             Arc::clone(&ports.entropy),
+            std::path::PathBuf::new(),
         ));
         let bundles = Arc::new(RealmBundles { consensus: Arc::clone(&consensus), certifier });
         let mut vault: Arc<dyn Vault> = keyring;

@@ -37,6 +37,9 @@ pub(super) async fn put_schedule(
     if let Some((field, remedy)) = schedule.find_problem() {
         return Err(ApiError::bad_input(field, remedy));
     }
+    if ports.backups.is_in_data_dir(&schedule.folder) {
+        return Err(ApiError::bad_input("folder", "use a folder outside the node's data directory"));
+    }
     replace_schedule(&ports, caller, Some(schedule)).await
 }
 

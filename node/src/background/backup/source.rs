@@ -20,6 +20,7 @@ use passquorum_domain::types::sealed::KeyPurpose;
 use passquorum_history::HistoryExport;
 use passquorum_raft::{Cluster, MemberProgress};
 use std::io::{self, Write};
+use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore, mpsc};
@@ -37,6 +38,7 @@ pub struct RealmBackups {
     keyring: Arc<Keyring>,
     clock: Arc<dyn Clock>,
     entropy: Arc<dyn Entropy>,
+    data_dir: PathBuf,
     history: Option<Arc<NodeHistory>>,
     /// Allows one backup at a time.
     semaphore: Arc<Semaphore>,
@@ -50,8 +52,17 @@ impl RealmBackups {
         keyring: Arc<Keyring>,
         clock: Arc<dyn Clock>,
         entropy: Arc<dyn Entropy>,
+        data_dir: PathBuf,
     ) -> Self {
-        Self { cluster, keyring, clock, entropy, history: None, semaphore: Arc::new(Semaphore::new(1)) }
+        Self {
+            cluster,
+            keyring,
+            clock,
+            entropy,
+            data_dir,
+            history: None,
+            semaphore: Arc::new(Semaphore::new(1)),
+        }
     }
 
     pub(crate) fn with_history(self, history: Arc<NodeHistory>) -> Self {
@@ -155,6 +166,10 @@ impl RealmBackups {
 
 #[async_methods]
 impl BackupService for RealmBackups {
+    fn is_in_data_dir(&self, folder: &str) -> bool {
+        super::is_inside(Path::new(folder), &self.data_dir).unwrap_or(false)
+    }
+
     async fn start_backup(
         &self,
         actor: Actor,

@@ -135,6 +135,7 @@ impl NodeComponents<'_> {
             Arc::clone(self.keyring),
             Arc::clone(&self.env.clock),
             Arc::clone(&self.env.entropy),
+            self.config.data.path().to_owned(),
         )
     }
 

@@ -58,6 +58,9 @@ pub trait BackupService: Send + Sync {
         actor: crate::state::audit::Actor,
         recipient: &str,
     ) -> Result<Vec<u8>, BackupError>;
+
+    /// Whether a folder is in this node's data directory, where the node writes no backups.
+    fn is_in_data_dir(&self, folder: &str) -> bool;
 }
 
 /// A backup that is under way, piece by piece.

@@ -143,6 +143,10 @@ impl NodeAdmission for Verbs {
 /// The recipient `good` gets a backup in two pieces. For `breaks` it fails after the first.
 #[async_methods]
 impl BackupService for Verbs {
+    fn is_in_data_dir(&self, _: &str) -> bool {
+        false
+    }
+
     async fn start_backup(
         &self,
         _: Actor,
