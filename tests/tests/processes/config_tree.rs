@@ -232,7 +232,7 @@ async fn a_tree_that_is_stale_or_wrong_changes_nothing_and_says_why() {
     edit(&mine, "helpdesk.toml", "    { connection = \"NONE\", group = \"CN=x\" },\n", "");
     let refused = demo.on(1, "plan", &mine, &[]).await;
     assert_eq!(refused.code, 1);
-    assert!(refused.err.contains("general.toml:4: session: use 60 to 28800 seconds"), "{}", refused.err);
+    assert!(refused.err.contains("general.toml:4: session: use 1m to 8h"), "{}", refused.err);
     assert_eq!(demo.shown(1, &[]).await["revision"], 3);
     demo.cluster.stop().await.unwrap();
 }

@@ -126,6 +126,18 @@ fn an_object_without_a_name_goes_by_its_kind_or_its_position() {
 }
 
 #[test]
+fn a_patch_takes_the_names_that_trees_and_warnings_show() {
+    let config = parts::realm(1);
+    let (id, alias) = (config.connections[0].id.to_string(), config.connections[0].alias.as_str());
+    let patched = |connection: &str, workflow: &str| {
+        let helpdesk = json!({ "-": { "connection": connection, "group": "CN=Desk,DC=corp" } });
+        let policy = json!({ "workflows": { workflow: { "hidden": true } }, "scope": { connection: null } });
+        config.with_patch(&json!({ "helpdesk": helpdesk, "policies": { "Everyone": policy } })).unwrap()
+    };
+    assert_eq!(patched(alias, "Set up password recovery"), patched(&id, "Register"));
+}
+
+#[test]
 fn a_group_that_is_listed_twice_can_be_removed() {
     let mut config = config();
     config.helpdesk = vec![config.administrators[0].members(); 2];

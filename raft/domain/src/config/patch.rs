@@ -7,6 +7,7 @@
 
 use super::identity::ObjectIdentity;
 use super::{ConfigProblem, RealmConfig};
+use passquorum_text::find_by_name;
 use serde_json::{Map, Value, json};
 use std::collections::BTreeSet;
 
@@ -20,13 +21,32 @@ impl RealmConfig {
         if patch.get("revision").is_some() {
             return Err(problem("revision", "leave it out, or send it in the header If-Match"));
         }
-        let mut merge = Merge::default();
+        let patch = &self.with_connection_ids(patch);
+        let mut merge = Merge::new(self);
         let next = merge.apply(self, patch)?;
-        if !merge.uses_position && Merge::default().apply(&next, patch).is_ok_and(|again| again != next) {
+        if !merge.uses_position && Merge::new(&next).apply(&next, patch).is_ok_and(|again| again != next) {
             let message = "sent again, this patch would change other objects, since its keys would then mean them; use ids";
             return Err(problem(&common_path(patch), message));
         }
         Ok(next)
+    }
+
+    /// Lets a patch name a connection by its alias, as a tree does.
+    fn with_connection_ids(&self, patch: &Value) -> Value {
+        let member = |(key, value): (&String, &Value)| {
+            let alias = value.as_str().filter(|_| key == "connection");
+            let found = alias
+                .and_then(|alias| find_by_name(&self.connections, |connection| &connection.alias, alias));
+            (
+                key.clone(),
+                found.map_or_else(|| self.with_connection_ids(value), |connection| json!(connection.id)),
+            )
+        };
+        match patch {
+            Value::Object(members) => Value::Object(members.iter().map(member).collect()),
+            Value::Array(items) => items.iter().map(|item| self.with_connection_ids(item)).collect(),
+            other => other.clone(),
+        }
     }
 
     /// Includes sections that are not serialised while they have their defaults, so that a patch can set one of their fields.
@@ -63,14 +83,23 @@ fn common_path(patch: &Value) -> String {
     only.map_or_else(String::new, |(name, value)| format!(".{name}{}", common_path(value)))
 }
 
-#[derive(Default)]
 struct Merge {
+    /// Names that trees and warnings show, each with what the document has in its place.
+    synonyms: Vec<(String, String)>,
     uses_position: bool,
     /// The JSON pointer of each list that got an item, and its length before.
     extended: Vec<(String, usize)>,
 }
 
 impl Merge {
+    fn new(config: &RealmConfig) -> Self {
+        let aliases =
+            config.connections.iter().map(|connection| (connection.alias.clone(), connection.id.to_string()));
+        let workflows = config.policies.iter().flat_map(|policy| &policy.workflows);
+        let titles = workflows.map(|workflow| (workflow.display_name().to_owned(), workflow.name.clone()));
+        Self { synonyms: aliases.chain(titles).collect(), uses_position: false, extended: Vec::new() }
+    }
+
     fn apply(&mut self, config: &RealmConfig, patch: &Value) -> Result<RealmConfig, ConfigProblem> {
         let parse = |document| {
             serde_json::from_value(document).map_err(|error| problem(&common_path(patch), &error.to_string()))
@@ -153,7 +182,11 @@ impl Merge {
 
     /// The position of the item with this key, and those of its duplicates.
     fn find_items(&mut self, items: &[Value], key: &str, path: &str) -> Result<Vec<usize>, ConfigProblem> {
+        let synonym = find_by_name(&self.synonyms, |(shown, _)| shown, key)
+            .map(|(_, stored)| ObjectIdentity::from_key(stored));
         let wanted = ObjectIdentity::from_key(key);
+        let is_known = items.iter().any(|item| ObjectIdentity::of(item).likeness(&wanted).is_some());
+        let wanted = synonym.filter(|_| !is_known).unwrap_or(wanted);
         let likeness = |item| ObjectIdentity::of(item).likeness(&wanted);
         let Some(best) = items.iter().filter_map(likeness).min() else {
             let is_anonymous = |item| ObjectIdentity::of(item).is_anonymous();

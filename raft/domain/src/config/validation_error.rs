@@ -11,6 +11,7 @@ use crate::directory::DirectoryKind;
 use crate::email::EmailTemplateError;
 use crate::policy::helpdesk::CallerQuestions;
 use crate::policy::workflow::{CustomActivityError, WorkflowConfigError};
+use crate::types::time::Span;
 use serde::{Deserialize, Serialize};
 use std::fmt;
 
@@ -93,6 +94,14 @@ pub(super) fn range_error(min: u64, max: u64, unit: LimitUnit) -> ValidationErro
     ValidationError::Between { min, max, unit }
 }
 
+/// Times are written as they must be typed, since the API reads a bare number as milliseconds.
+fn describe_range(min: u64, max: u64, unit: LimitUnit) -> String {
+    match unit {
+        LimitUnit::Seconds => format!("{} to {}", Span::seconds(min), Span::seconds(max)),
+        _ => format!("{min} to {max} {unit}"),
+    }
+}
+
 fn question_kind_name(questions: CallerQuestions) -> &'static str {
     match questions {
         CallerQuestions::Mandatory => "mandatory",
@@ -120,7 +129,7 @@ pub enum ValidationError {
         max: usize,
     },
     /// A number out of its bounds.
-    #[error("use {min} to {max} {unit}")]
+    #[error("use {}", describe_range(*min, *max, *unit))]
     Between {
         #[serde(rename = "least")]
         min: u64,
