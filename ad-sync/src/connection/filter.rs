@@ -189,7 +189,12 @@ pub(crate) fn object_search(schema: &LdapSchema, query: &ObjectQuery) -> String 
         ObjectKind::Group => schema.groups,
         ObjectKind::Ou => schema.containers,
     };
-    format!("(&{class}({name}={wildcard}{}{wildcard}))", escape(&query.name))
+    let term = |attribute: &str| format!("({attribute}={wildcard}{}{wildcard})", escape(&query.name));
+    if query.kind == ObjectKind::Group && schema.is_microsoft() {
+        // Windows shows a group by its logon name, which may differ.
+        return format!("(&{class}{})", any_of([name, "sAMAccountName"].into_iter().map(term)));
+    }
+    format!("(&{class}{})", term(name))
 }
 
 pub(crate) fn point_by_name(name: &str) -> String {

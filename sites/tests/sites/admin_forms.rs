@@ -98,6 +98,8 @@ async fn suggestions_go_to_editors_only_and_a_directory_that_is_down_is_no_empty
         ("OU", "use", "OU=Users,DC=example,DC=com"),
         ("user", "ames", r#"{"value":"EXAMPLE\\alice","name":"Alice Ames"}"#),
         ("group", "a", "[]"),
+        ("group", "example\\staff", "CN=Staff"),
+        ("group", "OTHER\\staff", "[]"),
     ] {
         let page = root.submit("/admin/lookup", &[("kind", kind), ("text", text)]).await;
         assert!(page.html.contains(found), "{kind} {text}: {}", page.html);

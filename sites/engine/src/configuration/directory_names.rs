@@ -11,7 +11,9 @@ use passquorum_domain::config::{
 use passquorum_domain::directory::DistinguishedName;
 use passquorum_domain::policy::password_policy::PasswordPolicy;
 use passquorum_domain::policy::workflow::Activity;
-use passquorum_domain::ports::{Directory, DirectoryError, DirectoryErrorKind, UserFilter};
+use passquorum_domain::ports::{
+    Directory, DirectoryError, DirectoryErrorKind, ObjectKind, ObjectQuery, UserFilter,
+};
 use passquorum_domain::state::known_objects::KnownObjects;
 use passquorum_domain::types::ids::ConnectionId;
 use passquorum_rules::rule;
@@ -21,6 +23,7 @@ use tokio::time::timeout;
 
 /// How long a check waits for the directory at most.
 const LOOKUP_TIMEOUT: Duration = Duration::from_secs(5);
+const MAX_NAMESAKES: u32 = 100;
 
 struct ReferencedEntry {
     /// Such as `group`.
@@ -102,6 +105,17 @@ async fn check_names(
             }
         }
     }
+    // A container such as CN=Users is named like a group, so only the directory can tell them apart.
+    let mut groups_as_ous = Vec::new();
+    for ReferencedEntry { kind, name, .. } in &entries {
+        if *kind == "OU"
+            && name.as_str().to_lowercase().starts_with("cn=")
+            && let Some(value) = name.first_value()
+        {
+            let query = ObjectQuery { kind: ObjectKind::Group, name: value, is_exact: true };
+            groups_as_ous.extend(directory.search_objects(&query, MAX_NAMESAKES).await?);
+        }
+    }
     let entry_warnings = entries.into_iter().filter_map(|ReferencedEntry { kind, name, used_by }| {
         if let Some(description) = replaced.get(&name) {
             return Some(format!("{name}, which {used_by} uses, {description}"));
@@ -113,6 +127,9 @@ async fn check_names(
             return Some(format!(
                 "{name}, which {used_by} uses, is not a group whose members the service account of {alias} can read. Name a group, such as a groupOfNames, or grant that right."
             ));
+        }
+        if kind == "OU" && groups_as_ous.iter().any(|group| group.is_same(&name)) {
+            return Some(format!("{name}, which {used_by} uses as an OU, is a group, so it matches no user. Enter it under groups."));
         }
         let ou = known.present_name(&name);
         let is_outside = kind == "OU" && base.as_ref().is_some_and(|base| !ou.is_within(base) && !base.is_within(ou));

@@ -1,14 +1,23 @@
 //! Finds a group or OU by its short name.
 
 use crate::ports::Ports;
-use passquorum_domain::config::RealmConfig;
+use passquorum_domain::config::{DomainConnection, RealmConfig};
 use passquorum_domain::directory::{DistinguishedName, PersonQuery};
 use passquorum_domain::ports::{DirectoryError, ObjectKind, ObjectQuery};
 use passquorum_domain::types::ids::ConnectionId;
-use passquorum_text::read_pasted_name;
+use passquorum_text::{eq_folded, read_pasted_name};
 
 /// For each domain.
 const MAX_CANDIDATES: u32 = 10;
+
+/// In the domain CORP, `CORP\Finance` means `Finance`.
+#[must_use]
+pub fn query_for(domain: &DomainConnection, kind: ObjectKind, text: &str, is_exact: bool) -> ObjectQuery {
+    let parts =
+        text.split_once('\\').filter(|(alias, name)| eq_folded(alias, &domain.alias) && !name.is_empty());
+    let name = parts.map_or(text, |(_, name)| name).chars().take(PersonQuery::MAX_LEN).collect();
+    ObjectQuery { kind, name, is_exact }
+}
 
 /// The only object with exactly this name. A part of a name is never taken: a wrong group could get a role.
 pub async fn find_unique(
@@ -22,17 +31,18 @@ pub async fn find_unique(
         ObjectKind::Group => "group",
         ObjectKind::Ou => "OU",
     };
-    let domains: Vec<ConnectionId> = match connection {
-        Some(id) => vec![id],
-        None => config.user_connections().map(|domain| domain.id).collect(),
+    let domains: Vec<&DomainConnection> = match connection {
+        Some(id) => config.connection(id).into_iter().collect(),
+        None => config.user_connections().collect(),
     };
     let domains = domains.as_slice();
     let find = |name: String, is_exact| async move {
-        let query = ObjectQuery { kind, name: name.chars().take(PersonQuery::MAX_LEN).collect(), is_exact };
         let mut found = Vec::new();
         for domain in domains {
-            found
-                .extend(ports.directories.open(*domain).await?.search_objects(&query, MAX_CANDIDATES).await?);
+            let query = query_for(domain, kind, &name, is_exact);
+            found.extend(
+                ports.directories.open(domain.id).await?.search_objects(&query, MAX_CANDIDATES).await?,
+            );
         }
         Ok::<_, DirectoryError>(found)
     };

@@ -13,11 +13,11 @@ use axum::Json;
 use futures::future::join_all;
 use passquorum_domain::config::{DomainConnection, RealmConfig};
 use passquorum_domain::directory::{DistinguishedName, PersonQuery};
-use passquorum_domain::ports::{DirectoryError, ObjectKind, ObjectQuery};
+use passquorum_domain::ports::{DirectoryError, ObjectKind};
 use passquorum_sites_engine::error::AppError;
 use passquorum_sites_engine::ports::Ports;
 use passquorum_sites_engine::staff::permission::Permission;
-use passquorum_sites_engine::users::short_names::find_unique;
+use passquorum_sites_engine::users::short_names::{find_unique, query_for};
 use passquorum_sites_engine::visitor::FormData;
 use passquorum_text::read_pasted_name;
 use serde::Serialize;
@@ -64,11 +64,12 @@ pub(crate) async fn suggest_for_kinds(
         _ => return Err(AppError::bad_input("The request does not specify what to search for.").into()),
     };
     let text = form.text("text").unwrap_or("").trim();
-    // The limits of a search for users suit groups and OUs too.
-    let Ok(person_query) = PersonQuery::parse(text) else { return Ok(Json(Vec::new())) };
+    // One letter would match nearly everything.
+    if text.chars().nth(1).is_none() {
+        return Ok(Json(Vec::new()));
+    }
     let config = ports.current_config().await?;
-    let searches =
-        lookup.domains(&config).map(|domain| search_domain(ports, domain, lookup, text, &person_query));
+    let searches = lookup.domains(&config).map(|domain| search_domain(ports, domain, lookup, text));
     let mut found = merge_results(join_all(searches).await).map_err(AppError::from)?;
     found.sort_by_key(|entry| (entry.name.to_lowercase(), entry.value.to_lowercase()));
     Ok(Json(found))
@@ -86,20 +87,19 @@ async fn search_domain(
     domain: &DomainConnection,
     lookup: LookupKind,
     text: &str,
-    person_query: &PersonQuery,
 ) -> Result<Vec<LookupSuggestion>, DirectoryError> {
     let directory = ports.directories.open(domain.id).await?;
     let LookupKind::Objects(kind, _) = lookup else {
-        let users =
-            directory.search_users(person_query, &[], MAX_SUGGESTIONS).await?.into_iter().map(|found| {
-                LookupSuggestion {
-                    value: format!("{}\\{}", domain.alias, found.record.account),
-                    name: found.record.display_name,
-                }
-            });
+        let Ok(query) = PersonQuery::parse(text) else { return Ok(Vec::new()) };
+        let users = directory.search_users(&query, &[], MAX_SUGGESTIONS).await?.into_iter().map(|found| {
+            LookupSuggestion {
+                value: format!("{}\\{}", domain.alias, found.record.account),
+                name: found.record.display_name,
+            }
+        });
         return Ok(users.collect());
     };
-    let query = |is_exact| ObjectQuery { kind, name: text.to_owned(), is_exact };
+    let query = |is_exact| query_for(domain, kind, text, is_exact);
     let mut found = directory.search_objects(&query(false), MAX_SUGGESTIONS).await?;
     if found.len() >= MAX_SUGGESTIONS as usize {
         // Longer names must not crowd out the one that was typed in full.

@@ -54,6 +54,15 @@ async fn a_dry_run_checks_a_change_and_saves_nothing() {
 }
 
 #[tokio::test]
+async fn a_group_among_the_ous_gets_a_warning() {
+    let api = Api::new();
+    let group = crate::fakes::config().helpdesk.remove(0).group;
+    api.world.directory.edit("alice", |user| user.groups.push(group.clone()));
+    let changed = api.change(&denying(&[group.as_str()])).await.json();
+    assert!(changed["warnings"].to_string().contains("uses as an OU, is a group"), "{changed}");
+}
+
+#[tokio::test]
 async fn missing_ou_is_saved_with_a_warning() {
     let api = Api::new();
     let gone = "OU=Later,DC=example,DC=com";
