@@ -94,6 +94,18 @@ async fn choose(browser: &mut Browser, new: &str) -> Page {
 }
 
 #[tokio::test]
+async fn the_work_mailbox_alone_does_not_finish_a_registration() {
+    let world = world(PolicyPreset::Standard);
+    enable_email(&world, NoticeRecipients::default());
+    crate::identity::configure(&world, |config| {
+        config.policies[0].methods.as_mut().unwrap().offered.push(ListedMethod::EmailCode)
+    });
+    let (mut browser, _) = overview(&world, "alice", "Alice-0ld-Secret").await;
+    let page = browser.post(STEP, &[]).await;
+    assert!(page.html.contains(ADD_MORE), "{}", page.html);
+}
+
+#[tokio::test]
 async fn a_user_of_the_standard_preset_registers_and_resets_and_never_reads_of_questions() {
     let world = world(PolicyPreset::Standard);
     enable_email(&world, NoticeRecipients::default());

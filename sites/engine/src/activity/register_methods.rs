@@ -365,7 +365,9 @@ async fn finish(
 ) -> Result<StepResult, AppError> {
     Ok(if !overview.has_enough() {
         retry_with_error(MessageKey("methods-least").with("count", settings.min_count))
-    } else if settings.goal != RegistrationGoal::Count && !can_pass_list(context).await? {
+    } else if overview.has_only_mailbox()
+        || (settings.goal != RegistrationGoal::Count && !can_pass_list(context).await?)
+    {
         retry_with_error(MessageKey("methods-add-more"))
     } else {
         StepResult::changed()

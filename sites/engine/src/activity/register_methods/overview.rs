@@ -108,6 +108,17 @@ impl<'s> MethodOverview<'s> {
             >= self.settings.min_count.into()
     }
 
+    /// Whether a registration would end with only the work mailbox, which a forgotten password closes.
+    pub(super) fn has_only_mailbox(&self) -> bool {
+        let offered = &self.settings.offered;
+        let takes_email_code =
+            offered.contains(&RegistrableMethod::PrivateAddress) && !self.is_address_supplement;
+        self.settings.goal == RegistrationGoal::PassList
+            && takes_email_code
+            && !self.password_follows
+            && !offered.iter().any(|method| self.is_registered(*method))
+    }
+
     fn is_registered(&self, method: RegistrableMethod) -> bool {
         match method {
             RegistrableMethod::Questions => self.has_answers,
