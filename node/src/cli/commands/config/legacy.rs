@@ -9,7 +9,7 @@ use std::io::Read as _;
 use std::path::Path;
 
 /// What no file can provide.
-const MANUAL_STEPS_HINT: &str = "Enter the following by hand, whatever the files contain: the passwords of service accounts (`connection set` asks for them); \
+const MANUAL_STEPS_HINT: &str = "Enter the following by hand, whatever the files contain: the passwords of service accounts; \
 questions, workflows and password rules (`passquorum policy add`, then the Admin site); the groups of the Admin and Helpdesk \
 sites (`passquorum access set`). Users register again, or you import their answers with `passquorum profiles \
 import`: passquorum cannot read the old profiles.";
@@ -50,11 +50,12 @@ fn format_plan(plan: &ImportPlan) -> String {
         text.push_str(&format!("{title} ({}):\n", items.len()));
         items.iter().for_each(|item| text.push_str(&format_setting(item)));
     }
-    if !plan.connections.is_empty() {
-        text.push_str("Enter each domain, with its password:\n");
-    }
-    for connection in &plan.connections {
-        text.push_str(&format!("  {}\n", connection_command(connection)));
+    for LegacyConnection { domain, profile_attribute, .. } in &plan.connections {
+        text.push_str(&format!(
+            "Connect {domain} in the set-up, with a service account of its own. The old product uses the attribute {}, so choose \
+             another one for profiles.\n",
+            escape_controls(profile_attribute)
+        ));
     }
     text.push_str(MANUAL_STEPS_HINT);
     text
@@ -69,20 +70,5 @@ fn format_setting(item: &LegacySetting) -> String {
         escape_controls(&item.path),
         escape_controls(&item.name),
         escape_controls(&item.note)
-    )
-}
-
-/// The command that enters a connection, quoted for a shell.
-fn connection_command(connection: &LegacyConnection) -> String {
-    let quote = |text: &str| format!("'{}'", escape_controls(text).replace('\'', "'\\''"));
-    let servers = connection.servers.iter().map(|server| format!(" --server {server}")).collect::<String>();
-    let account = connection.account.as_deref().map_or_else(|| "ACCESS-ACCOUNT".to_owned(), quote);
-    format!(
-        "passquorum connection set --id {} --alias {}{servers} --base {} --authorities AUTHORITIES.pem --bind-name {account} \
-         --profile-attribute {}",
-        connection.id,
-        quote(&connection.alias),
-        quote(connection.base.as_str()),
-        quote(&connection.profile_attribute)
     )
 }
