@@ -18,7 +18,6 @@ use crate::host::data_dir::DataDir;
 use passquorum_domain::policy::workflow::Identifier;
 use passquorum_domain::state::placement::Zone;
 use passquorum_domain::types::storage_engine::StorageEngine;
-use passquorum_domain::types::time::Span;
 use std::collections::BTreeMap;
 use std::net::SocketAddr;
 use std::path::PathBuf;
@@ -256,20 +255,6 @@ pub enum LogFormat {
     Json,
 }
 
-/// Parses a time span of the settings or the command line.
-pub(crate) fn parse_span(text: &str) -> Result<Span, String> {
-    let invalid = || "use a number with its unit: 90s, 30m, 24h or 90d".to_owned();
-    let (number, unit) = text.split_at_checked(text.len().saturating_sub(1)).ok_or_else(invalid)?;
-    let number: u64 = number.parse().map_err(|_| invalid())?;
-    match unit {
-        "s" => Ok(Span::seconds(number)),
-        "m" => Ok(Span::minutes(number)),
-        "h" => Ok(Span::hours(number)),
-        "d" => Ok(Span::hours(number.saturating_mul(24))),
-        _ => Err(invalid()),
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -286,14 +271,5 @@ mod tests {
         assert_eq!(url("n1.corp.example:7400", "0.0.0.0:8443"), "https://n1.corp.example:8443");
         assert_eq!(url("[fd00::1]:7400", "[::]:8443"), "https://[fd00::1]:8443");
         assert_eq!(url("n1.corp.example:7400", "10.0.0.1:443"), "https://10.0.0.1:443");
-    }
-
-    #[test]
-    fn spans_need_their_unit() {
-        assert_eq!(parse_span("24h"), Ok(Span::hours(24)));
-        assert_eq!(parse_span("2d"), Ok(Span::hours(48)));
-        for invalid in ["", "h", "24", "-1h", "1w", "1é"] {
-            assert!(parse_span(invalid).is_err(), "{invalid}");
-        }
     }
 }

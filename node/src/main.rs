@@ -12,7 +12,7 @@ const MANUAL_PAGES: &[ManualPage] = passquorum_manual::include_manual!();
 
 fn main() -> ExitCode {
     passquorum_containment::abort_on_panic();
-    let cli = match Cli::from_arguments() {
+    let cli = match Cli::from_arguments(std::env::args_os()) {
         Ok(cli) => cli,
         Err(error) => {
             // If even this cannot be printed, nothing more can be done.

@@ -24,15 +24,17 @@ mod passwords;
 mod person;
 mod policy;
 mod profiles;
+mod realm;
 mod rejoin;
 mod remote;
 mod reports;
 mod restore_ca;
-mod rollback;
 mod safeguards;
 mod spe;
+pub mod spelling;
 mod tasks;
 mod upgrade;
+mod user;
 mod webhooks;
 mod workflows;
 
@@ -43,7 +45,7 @@ pub use backup::{
 };
 pub use breaches::{BreachesCommand, BuildArgs, CheckBreachesArgs, FindArgs};
 pub use checks::{DoctorArgs, StatusArgs};
-pub use config::{ApplyArgs, PlanArgs, RollbackArgs, TreeArgs};
+pub use config::{ApplyArgs, PlanArgs, PlanTreeArgs, RollbackArgs, SetConfigArgs, TreeArgs};
 pub use connected_systems::{CheckSystemArgs, ConnectedSystemCommand, SetSystemArgs, SystemArgs};
 pub use connection::{ConnectionArgs, ConnectionCommand};
 pub use demo::DemoArgs;
@@ -68,33 +70,37 @@ pub use passwords::{AgentSettingsArgs, PasswordsCommand, WhatIfArgs};
 pub use person::{PersonCommand, ShowPersonArgs};
 pub use policy::{ExplainArgs, PolicyArgs, PolicyAuditArgs, PolicyCommand, UsersArgs};
 pub use profiles::{ImportProfilesArgs, MigrateArgs, ProfilesCommand, UnregisterArgs, UserSelectionArgs};
+pub use realm::{AcceptRollbackArgs, RealmCommand};
 pub use rejoin::RejoinArgs;
 pub use remote::RemoteArgs;
 pub use reports::{ReportArgs, ReportsCommand};
 pub use restore_ca::RestoreCaArgs;
-pub use rollback::{AcceptRollbackArgs, RollbackCommand};
 pub use safeguards::SafeguardsArgs;
-pub use spe::{DiagnoseArgs, SpeCommand};
+pub use spe::DiagnoseArgs;
 pub use tasks::{RunTaskArgs, TaskName, TasksCommand};
 pub use upgrade::UpgradeCommand;
+pub use user::UserCommand;
 pub use webhooks::WebhooksCommand;
 pub use workflows::{ExportWorkflowsArgs, ImportWorkflowsArgs, WorkflowsCommand};
 
-use crate::config::{HostPort, SiteUrl, parse_span};
+use crate::config::{HostPort, SiteUrl};
 use clap::{Args, CommandFactory as _, FromArgMatches as _, Parser, Subcommand};
 use passquorum_domain::state::instance::NodeRole;
 use passquorum_domain::state::placement::Zone;
 use passquorum_domain::state::token::ApiScope;
-use passquorum_domain::types::ids::NodeId;
 use passquorum_domain::types::storage_engine::StorageEngine;
 use passquorum_domain::types::time::Span;
 use secrecy::SecretString;
+use std::ffi::OsString;
 use std::path::PathBuf;
 
 /// Self-service password management for Active Directory, as a replicated cluster.
 #[derive(Debug, Parser)]
 #[command(name = "passquorum", version, about, max_term_width = 100, arg_required_else_help = true)]
-#[command(after_help = "Exit codes: 0 done, 1 failed, 2 not now (try again), 64 the command line is wrong.")]
+#[command(
+    after_help = "--json prints a result as one line of JSON. Like the options above, it may come before the command.\n\
+                        Exit codes: 0 done, 1 failed, 2 not now (try again), 64 the command line is wrong."
+)]
 pub struct Cli {
     #[command(flatten)]
     pub remote: RemoteArgs,
@@ -104,10 +110,12 @@ pub struct Cli {
 }
 
 impl Cli {
-    /// Parses the program's arguments. A request for help is an error too.
-    pub fn from_arguments() -> Result<Self, clap::Error> {
-        let matches = help::group_commands(Self::command()).try_get_matches()?;
+    /// Parses a command line, which begins with the program's name. A request for help is an error too.
+    pub fn from_arguments(words: impl IntoIterator<Item = impl Into<OsString>>) -> Result<Self, clap::Error> {
+        let words = spelling::normalize(words.into_iter().map(Into::into).collect());
+        let matches = help::group_commands(Self::command()).try_get_matches_from(words)?;
         let mut cli = Self::from_arg_matches(&matches)?;
+        cli.remote.require_url()?;
         if cli.remote.api_url.is_some() && !remote::uses_api(&matches)? {
             cli.remote.api_url = None;
         }
@@ -124,8 +132,6 @@ pub enum CliCommand {
     Init(InitArgs),
     /// Join this host to a realm, with a token from `token create`.
     Join(JoinArgs),
-    /// Join this stopped node to the realm again, with its settings but fresh data.
-    Rejoin(RejoinArgs),
     /// Run the node in the foreground until SIGTERM or SIGINT.
     Run(DataDirArgs),
     /// Show the realm's health: whether resets work, the nodes, problems and fixes.
@@ -134,44 +140,35 @@ pub enum CliCommand {
                             there is a WARNING, 2 there is an ERROR or the node does not answer, 3 unknown."
     )]
     Status(StatusArgs),
-    /// Show a user's policy and methods, and whether they can reset their password.
-    User(ExplainArgs),
+    /// Show and help one user: policy, methods, temporary access code, personal data.
+    #[command(subcommand, override_usage = "passquorum user <USER>\n       passquorum user <COMMAND>")]
+    #[command(after_help = "To list the users: passquorum report show served-users")]
+    User(UserCommand),
     /// Create, list and revoke join tokens and API tokens.
     #[command(subcommand)]
     Token(TokenCommand),
-    /// List, promote and remove nodes; move leadership.
+    /// List, promote, replace and remove nodes; move leadership.
     #[command(subcommand)]
     Node(NodeCommand),
-    /// Show, rotate and retire the realm's data keys; replace its CA.
+    /// Show, rotate and retire the data keys and those for offline reset; replace the CA.
     #[command(subcommand)]
-    Keys(KeysCommand),
+    Key(KeysCommand),
     /// Set up and test the mail servers; show the emails that are waiting.
     #[command(subcommand)]
     Mail(MailCommand),
     /// Show MFA services (RADIUS, SMS, OpenID Connect); enter their secrets.
     #[command(subcommand)]
-    Factors(FactorsCommand),
-    /// Show the webhooks and syslog servers that get the audit log, such as a SIEM.
-    #[command(subcommand)]
-    Webhooks(WebhooksCommand),
-    /// Show the daily tasks and how many users have registered; run a task now.
-    #[command(subcommand)]
-    Tasks(TasksCommand),
+    Factor(FactorsCommand),
     /// Show a report or the audit log, or save it as a CSV or XLSX file.
     #[command(subcommand)]
-    Reports(ReportsCommand),
-    /// Manage the long-term audit log. For changed settings, see `config history`.
+    Report(ReportsCommand),
+    /// Manage the long-term audit log. For changed settings, see `config revisions`.
     #[command(subcommand)]
     History(HistoryCommand),
-    /// Show or erase a person's data, also that of a deleted account.
-    #[command(subcommand)]
-    Person(PersonCommand),
     /// Show which release each node runs, and finish a rolling upgrade.
     #[command(subcommand)]
     Upgrade(UpgradeCommand),
-    /// Replace a node: create the join token for its successor.
-    Replace(ReplaceArgs),
-    /// Show, export, compare, change and roll back the realm's configuration.
+    /// Show, change, compare and roll back the configuration; turn safeguards on.
     #[command(subcommand)]
     Config(ConfigCommand),
     /// Show and set up the connections to the users' domains.
@@ -180,57 +177,29 @@ pub enum CliCommand {
     /// Change and check the service account; manage service connection points.
     #[command(subcommand)]
     Directory(DirectoryCommand),
-    /// Show, migrate, remove and import users' profiles (security questions).
+    /// Password rules, breached passwords, and other systems that get new passwords.
     #[command(subcommand)]
-    Profiles(ProfilesCommand),
-    /// Show and remove a user's apps and passkeys; issue a temporary access code.
+    Password(PasswordsCommand),
+    /// Troubleshoot the logon screen's link; list and revoke computers for offline reset.
     #[command(subcommand)]
-    Methods(MethodsCommand),
-    /// Build the file in which nodes look up breached passwords.
-    #[command(subcommand)]
-    Breaches(BreachesCommand),
-    /// Explain password rules, and enforce them on domain controllers.
-    #[command(subcommand)]
-    Passwords(PasswordsCommand),
-    /// Set up and check the other systems that get users' new passwords.
-    #[command(subcommand)]
-    ConnectedSystem(ConnectedSystemCommand),
-    /// List and revoke the computers that are enrolled for offline reset.
-    #[command(subcommand)]
-    Computers(ComputersCommand),
-    /// Show, rotate and retire the realm's keys for offline reset.
-    #[command(subcommand)]
-    Offline(OfflineCommand),
-    /// Show, add and audit policies; explain which one applies to a user.
+    Computer(ComputersCommand),
+    /// Show, add and audit policies; copy their workflows to another realm.
     #[command(subcommand)]
     Policy(PolicyCommand),
-    /// Show which recommended safeguards are on, and turn the others on.
-    Safeguards(SafeguardsArgs),
-    /// Show workflows, and copy them to another realm in a signed file.
-    #[command(subcommand)]
-    Workflows(WorkflowsCommand),
     /// Show and set which groups may use the Admin and Helpdesk sites.
     #[command(subcommand)]
     Access(AccessCommand),
-    /// Take, schedule, list and check encrypted backups of the running realm.
+    /// Take, schedule, check and restore encrypted backups.
     Backup(BackupArgs),
-    /// Create a new cluster from a backup, with this host as its first node.
-    Restore(RestoreArgs),
-    /// Create a new cluster from this stopped node, after a majority is lost for good.
-    Recover(RecoverArgs),
-    /// Secure the realm after all voters were reverted to VM or disk snapshots.
+    /// Recover the realm after a disaster, rehearse a failure, or run a daily task.
     #[command(subcommand)]
-    Rollback(RollbackCommand),
-    /// Rehearse a failure on a temporary cluster, and measure how it recovers.
-    Drill(DrillArgs),
-    /// Troubleshoot the reset link at the logon screen (Secure Password Extension).
-    #[command(subcommand)]
-    Spe(SpeCommand),
+    Realm(RealmCommand),
     /// Explain an error code; with --check, look for what is wrong on this host.
     Doctor(DoctorArgs),
     /// Print a tab completion script for your shell.
     Completion(CompletionArgs),
     /// Write a man page for each command.
+    #[command(hide = true)]
     Manual(ManualArgs),
     /// Run one script of a custom activity. Only a node starts this.
     #[command(hide = true)]
@@ -269,9 +238,9 @@ pub struct ObjectArgs {
 /// What a new node needs to know of itself.
 #[derive(Debug, Clone, Args)]
 pub struct NewNodeArgs {
-    /// The node's data directory; created if it does not exist.
+    /// The node's data directory, which is created if it does not exist, and the form of the answer.
     #[command(flatten)]
-    pub local: DataDirArgs,
+    pub output: OutputArgs,
     /// The node's name.
     #[arg(long)]
     pub name: String,
@@ -342,11 +311,11 @@ pub enum TokenCommand {
 /// `token revoke`.
 #[derive(Debug, Clone, Args)]
 pub struct RevokeTokenArgs {
-    /// Which node to ask.
+    /// Which node to ask, and the form of the answer.
     #[command(flatten)]
-    pub local: DataDirArgs,
-    /// The token's id, as `token list` shows it. It is the second part of the token too.
-    pub id: uuid::Uuid,
+    pub output: OutputArgs,
+    /// The token's name or id, as `token list` shows them. The id is the second part of the token too.
+    pub id: String,
     /// Also revoke the tokens that this API token made, directly or through others.
     #[arg(long)]
     pub with_descendants: bool,
@@ -374,7 +343,7 @@ pub struct TokenArgs {
     #[arg(long, value_parser = parse_scope, value_delimiter = ',', requires = "api")]
     pub scope: Vec<ApiScope>,
     /// How long it is valid, such as 30m, 24h or 90d [default: 24h for a node, max_token_days or unlimited for the API]
-    #[arg(long, value_parser = parse_span)]
+    #[arg(long)]
     pub life: Option<Span>,
 }
 
@@ -383,6 +352,8 @@ pub struct TokenArgs {
 pub enum ConfigCommand {
     /// Print the configuration, or a past revision of it, as JSON; its secrets are encrypted.
     Show(ShowArgs),
+    /// Change one setting, such as: config set general.session 20m
+    Set(SetConfigArgs),
     /// Write the configuration to a JSON file, or to a tree: a folder of TOML files for editing and version control.
     Export(ExportArgs),
     /// Replace the configuration with an exported file. A JSON file must be from this realm's current revision; a
@@ -392,22 +363,30 @@ pub enum ConfigCommand {
     Legacy(LegacyArgs),
     /// Preview what `config apply` would change, field by field.
     #[command(after_help = "Exit codes: 0 nothing would change, 2 something would, 1 failed.")]
-    Plan(TreeArgs),
+    Plan(PlanTreeArgs),
+    /// Compare a tree with the configuration. Unlike `config plan` it tests nothing, and needs only the scope read.
+    #[command(after_help = "Exit codes: 0 they are equal, 2 they differ, 1 failed.")]
+    Diff(TreeArgs),
     /// Apply a folder from `config export --tree`, unless the realm's configuration has changed since the export.
     Apply(ApplyArgs),
     /// List the stored revisions: number, time, author, changes and comment.
     #[command(visible_alias = "list")]
-    History(OutputArgs),
+    Revisions(OutputArgs),
     /// Go back to an old revision; this creates a new revision with its contents.
     Rollback(RollbackArgs),
+    /// Show which recommended safeguards are on, and turn the others on.
+    Safeguards(SafeguardsArgs),
+    /// Show the webhooks and syslog servers that get the audit log, such as a SIEM.
+    #[command(subcommand)]
+    Webhook(WebhooksCommand),
 }
 
 /// `config show`.
 #[derive(Debug, Clone, Args)]
 pub struct ShowArgs {
-    /// Which node to ask.
+    /// Which node to ask, and the form of the answer.
     #[command(flatten)]
-    pub local: DataDirArgs,
+    pub output: OutputArgs,
     /// A past revision, as `config history` lists them [default: the current one]
     pub revision: Option<u64>,
 }
@@ -416,9 +395,9 @@ pub struct ShowArgs {
 #[derive(Debug, Clone, Args)]
 #[command(group(clap::ArgGroup::new("into").required(true).args(["file", "tree", "portable"])))]
 pub struct ExportArgs {
-    /// Which node to ask.
+    /// Which node to ask, and the form of the answer.
     #[command(flatten)]
-    pub local: DataDirArgs,
+    pub output: OutputArgs,
     /// The JSON file to write. Its secrets are encrypted.
     pub file: Option<PathBuf>,
     /// The folder for a tree of TOML files; a tree that is already there is replaced. It contains no secrets.
@@ -439,10 +418,6 @@ fn parse_role(text: &str) -> Result<NodeRole, String> {
 fn parse_scope(text: &str) -> Result<ApiScope, String> {
     let by_name = serde_json::from_value(serde_json::Value::String(text.to_owned()));
     by_name.map_err(|_| "use read, labels, config, nodes, backup, profiles, workflows, helpdesk, first-password or reports".to_owned())
-}
-
-fn parse_node_id(text: &str) -> Result<NodeId, String> {
-    text.parse().map(NodeId).map_err(|_| "use a node's number, as `passquorum status` shows it".to_owned())
 }
 
 #[cfg(test)]

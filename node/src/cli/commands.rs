@@ -58,15 +58,14 @@ mod workflows;
 #[cfg(any(test, fuzzing))]
 pub(crate) use {demo::Mailbox, profiles::fuzzing};
 
-use crate::cli::args::{
-    Cli, CliCommand, ConnectionCommand, OutputArgs, PolicyCommand, ProfilesCommand, WebhooksCommand,
-};
+use crate::cli::args::{Cli, CliCommand, ConnectionCommand, OutputArgs, PolicyCommand, RealmCommand};
 use crate::cli::client::{ClientError, RemoteNode};
 use crate::host::data_dir::DataDir;
 use crate::server::compose::StartError;
 use crate::server::supervise::FatalNodeError;
 use objects::ObjectKind;
 use passquorum_domain::config::{DomainConnection, RealmConfig};
+use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::types::time::Timestamp;
 use passquorum_domain::types::utc;
 use passquorum_sites::ManualPage;
@@ -173,53 +172,38 @@ async fn dispatch(cli: Cli, manual: &'static [ManualPage]) -> CliExitCode {
         CliCommand::Demo(args) => demo::run(args).await,
         CliCommand::Init(args) => init::run(args).await,
         CliCommand::Join(args) => join::run(args).await,
-        CliCommand::Rejoin(args) => rejoin::run(&args).await,
         CliCommand::Run(args) => run::run(&args, manual).await,
         CliCommand::Status(args) => return report_exit(status::run(&args).await),
-        CliCommand::User(args) | CliCommand::Profiles(ProfilesCommand::Show(args)) => user::run(&args).await,
+        CliCommand::User(command) => user::run(command).await,
         CliCommand::Token(command) => token::run(command).await,
         CliCommand::Node(command) => node::run(command).await,
-        CliCommand::Keys(command) => keys::run(command).await,
+        CliCommand::Key(command) => keys::run(command).await,
         CliCommand::Mail(command) => mail::run(command).await,
-        CliCommand::Factors(command) => factors::run(command).await,
-        CliCommand::Tasks(command) => tasks::run(command).await,
-        CliCommand::Reports(command) => reports::run(command).await,
+        CliCommand::Factor(command) => factors::run(command).await,
+        CliCommand::Realm(RealmCommand::Task(command)) => tasks::run(command).await,
+        CliCommand::Report(command) => reports::run(command).await,
         CliCommand::History(command) => history::run(command).await,
-        CliCommand::Person(command) => person::run(command).await,
         CliCommand::Upgrade(command) => upgrade::run(command).await,
-        CliCommand::Replace(args) => token::create_replacement_token(&args).await,
         CliCommand::Config(command) => return report_exit(config::run(command).await),
         CliCommand::Connection(ConnectionCommand::List(output)) => ObjectKind::Connection.list(&output).await,
         CliCommand::Connection(ConnectionCommand::Show(args)) => ObjectKind::Connection.show(&args).await,
         CliCommand::Connection(ConnectionCommand::Set(args)) => connection::run(*args).await,
         CliCommand::Directory(command) => directory::run(command).await,
-        CliCommand::Profiles(ProfilesCommand::List(output)) => reports::list_served_users(output).await,
-        CliCommand::Profiles(ProfilesCommand::Migrate(args)) => profiles::migrate(&args).await,
-        CliCommand::Profiles(ProfilesCommand::Unregister(args)) => profiles::unregister(&args).await,
-        CliCommand::Profiles(ProfilesCommand::Import(args)) => profiles::import(&args).await,
-        CliCommand::Methods(command) => profiles::methods::run(command).await,
-        CliCommand::Breaches(command) => return report_exit(breaches::run(&command)),
-        CliCommand::Passwords(command) => passwords::run(command).await,
-        CliCommand::ConnectedSystem(command) => return report_exit(connected_systems::run(command).await),
-        CliCommand::Webhooks(WebhooksCommand::List(output)) => ObjectKind::Webhook.list(&output).await,
-        CliCommand::Webhooks(WebhooksCommand::Show(args)) => ObjectKind::Webhook.show(&args).await,
-        CliCommand::Computers(command) => offline::run_computers(command).await,
-        CliCommand::Offline(command) => offline::run(command).await,
+        CliCommand::Password(command) => return report_exit(passwords::run(command).await),
+        CliCommand::Computer(command) => return report_exit(offline::run_computers(command).await),
         CliCommand::Policy(PolicyCommand::List(output)) => ObjectKind::Policy.list(&output).await,
         CliCommand::Policy(PolicyCommand::Show(args)) => ObjectKind::Policy.show(&args).await,
         CliCommand::Policy(PolicyCommand::Add(args)) => first_steps::add_policy(args).await,
         CliCommand::Policy(PolicyCommand::Audit(args)) => policy_audit::run(&args).await,
-        CliCommand::Policy(PolicyCommand::Explain(args)) => explain::run(&args).await,
         CliCommand::Policy(PolicyCommand::Users(args)) => profiles::count_users(&args).await,
-        CliCommand::Safeguards(args) => safeguards::run(&args).await,
-        CliCommand::Workflows(command) => return report_exit(workflows::run(command).await),
+        CliCommand::Policy(PolicyCommand::Workflow(command)) => {
+            return report_exit(workflows::run(command).await);
+        }
         CliCommand::Access(command) => first_steps::run_access(command).await,
         CliCommand::Backup(args) => backup::run(args).await,
-        CliCommand::Restore(args) => restore::run(args).await,
-        CliCommand::Recover(args) => recover::run(&args).await,
-        CliCommand::Rollback(command) => rollback::run(command).await,
-        CliCommand::Drill(args) => drill::run(args).await,
-        CliCommand::Spe(command) => return report_exit(spe::run(command).await),
+        CliCommand::Realm(RealmCommand::Recover(args)) => recover::run(&args).await,
+        CliCommand::Realm(RealmCommand::AcceptRollback(args)) => rollback::run(args).await,
+        CliCommand::Realm(RealmCommand::Drill(args)) => drill::run(args).await,
         CliCommand::Doctor(args) => return report_exit(doctor::run(&args).await),
         CliCommand::Completion(args) => manual::print_completion(&args),
         CliCommand::Manual(args) => manual::write_man_pages(&args),
@@ -276,23 +260,32 @@ fn print_response<T: DeserializeOwned>(
     render(serde_json::from_value(response)?)?.iter().try_for_each(|line| print_line(&escape_controls(line)))
 }
 
+/// Prints a short result in the form that was asked for.
+fn print_result(as_json: bool, result: &Value, text: &str) -> Result<(), CliError> {
+    if as_json { print_line(&result.to_string()) } else { print_line(text) }
+}
+
+/// Prints a line that the JSON of the result lacks. With `--json` it goes to standard error.
+fn print_note(as_json: bool, line: &str) -> Result<(), CliError> {
+    if !as_json {
+        return print_line(line);
+    }
+    eprint_line(line);
+    Ok(())
+}
+
 fn format_date(at: Timestamp) -> String {
     utc::strftime(at, "%Y-%m-%d").unwrap_or_else(|| "?".to_owned())
 }
 
-/// Finds the domain connection with this alias, in upper or lower case.
-fn find_connection<'a>(config: &'a RealmConfig, alias: &str) -> Result<&'a DomainConnection, CliError> {
-    let found = passquorum_text::find_by_name(&config.connections, |connection| &connection.alias, alias);
-    found.ok_or_else(|| {
-        let aliases: Vec<_> =
-            config.connections.iter().map(|connection| escape_controls(&connection.alias)).collect();
-        let aliases = if aliases.is_empty() {
-            "the realm has none yet; add one with passquorum connection set".to_owned()
-        } else {
-            format!("there are: {}", aliases.join(", "))
-        };
-        CliError::usage(format!("--alias {alias}: no domain connection has this alias; {aliases}"))
-    })
+fn find_connection<'a>(config: &'a RealmConfig, input: &str) -> Result<&'a DomainConnection, CliError> {
+    let id_and_name = |connection: &DomainConnection| [connection.id.to_string(), connection.alias.clone()];
+    show::find_for_option(&config.connections, id_and_name, input, "--domain", "connection set")
+}
+
+fn find_policy<'a>(config: &'a RealmConfig, input: &str) -> Result<&'a ManagementPolicy, CliError> {
+    let id_and_name = |policy: &ManagementPolicy| [policy.id.to_string(), policy.name.clone()];
+    show::find_for_option(&config.policies, id_and_name, input, "--policy", "policy add")
 }
 
 /// The data directory with an absolute path.

@@ -7,7 +7,6 @@ use crate::config::{NodeConfig, file};
 use crate::config_tree::{self, ConfigTree};
 use crate::host::data_dir::DataDir;
 use crate::host::env::SystemEntropy;
-use clap::CommandFactory as _;
 use clap::error::{ContextKind, ContextValue, ErrorKind};
 use passquorum_domain::config::{DirectoryEndpoint, DomainConnection, LdapsSettings, RealmConfig};
 use passquorum_domain::directory::DistinguishedName;
@@ -129,24 +128,44 @@ fn sample_config() -> RealmConfig {
     realm
 }
 
+/// The error of a command line, unless it is only shortened or contains a placeholder.
+fn find_error(line: &str) -> Option<clap::Error> {
+    let argv = shell_words(line).into_iter().take_while(|word| !matches!(word.as_str(), "<" | ">"));
+    let is_placeholder =
+        |value: &str| value.contains('…') || value.chars().all(|character| character.is_ascii_uppercase());
+    Cli::from_arguments(argv).err().filter(|error| {
+        !matches!(error.get(ContextKind::InvalidValue), Some(ContextValue::String(value)) if is_placeholder(value))
+    })
+}
+
 #[test]
 fn each_command_is_one_that_there_is() {
     for example in examples("sh") {
         for line in example.replace("\\\n", " ").lines().map(str::trim) {
             let line = line.strip_prefix("sudo -u passquorum ").unwrap_or(line);
-            if !line.starts_with("passquorum ") {
-                continue;
+            if line.starts_with("passquorum ")
+                && let Some(error) = find_error(line)
+            {
+                panic!("{line}\n{error}");
             }
-            let argv = shell_words(line).into_iter().take_while(|word| !matches!(word.as_str(), "<" | ">"));
-            let Err(error) = Cli::command().try_get_matches_from(argv) else { continue };
-            // Skip examples that are shortened or contain a placeholder.
-            let is_placeholder = |value: &str| {
-                value.contains('…') || value.chars().all(|character| character.is_ascii_uppercase())
-            };
-            let value = error.get(ContextKind::InvalidValue);
-            let is_valid = matches!(value, Some(ContextValue::String(value)) if is_placeholder(value));
-            assert!(is_valid, "{line}\n{error}");
         }
+    }
+}
+
+#[test]
+fn each_command_of_the_released_manual_is_accepted() {
+    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../tests/golden/0e2f6011/manual-commands.txt");
+    for line in fs::read_to_string(path).unwrap().lines() {
+        let Some(error) = find_error(line) else { continue };
+        // Running text names a command without its arguments.
+        let is_mention = matches!(
+            error.kind(),
+            ErrorKind::MissingRequiredArgument
+                | ErrorKind::DisplayHelp
+                | ErrorKind::DisplayHelpOnMissingArgumentOrSubcommand
+                | ErrorKind::DisplayVersion
+        );
+        assert!(is_mention, "{line}\n{error}");
     }
 }
 
@@ -155,7 +174,7 @@ fn each_command_that_the_text_mentions_is_one_that_there_is() {
     let mentioned: Vec<_> = read_pages().iter().flat_map(|page| mentioned_commands(page)).collect();
     assert!(!mentioned.is_empty(), "no page mentions a command");
     for command in mentioned {
-        if let Err(error) = Cli::command().try_get_matches_from(shell_words(&command)) {
+        if let Err(error) = Cli::from_arguments(shell_words(&command)) {
             let is_unknown =
                 matches!(error.kind(), ErrorKind::InvalidSubcommand | ErrorKind::UnknownArgument);
             assert!(!is_unknown, "{command}\n{error}");

@@ -10,10 +10,11 @@ pub use write::render;
 
 use super::{
     AdSite, HostPort, LogFileSettings, LogFormat, LogSettings, NodeConfig, RaftTiming, ServedSite,
-    SiteCertificate, SiteConnectionLimits, SiteUrl, VoterPolicy, parse_span,
+    SiteCertificate, SiteConnectionLimits, SiteUrl, VoterPolicy,
 };
 use crate::host::bounded_file;
 use crate::host::data_dir::DataDir;
+use passquorum_domain::types::time::Span;
 use passquorum_text::add_lookalike_hint;
 use std::collections::BTreeMap;
 use std::net::{IpAddr, SocketAddr};
@@ -199,7 +200,7 @@ fn duration_between(
     message: &'static str,
 ) -> impl Fn(&str) -> Result<Duration, String> {
     move |text| {
-        let span = Duration::from_millis(parse_span(text)?.0);
+        let span = Duration::from_millis(text.parse::<Span>().map_err(|error| error.to_string())?.0);
         if (min..=max).contains(&span) { Ok(span) } else { Err(message.to_owned()) }
     }
 }

@@ -23,6 +23,7 @@ mod doctor;
 mod drill;
 mod earlier;
 mod engines;
+mod grammar;
 mod host;
 mod keys;
 mod live_drill;

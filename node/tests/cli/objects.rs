@@ -22,7 +22,7 @@ fn the_help_has_each_command_in_one_group() {
 
 #[test]
 fn each_kind_of_object_has_list_and_show() {
-    let without_list = ["breaches", "directory", "history", "person", "rollback", "spe", "upgrade"];
+    let without_list = ["directory", "history", "realm", "upgrade", "user"];
     for verb in Cli::command().get_subcommands().filter(|verb| verb.has_subcommands()) {
         let has_both = ["list", "show"].iter().all(|name| verb.find_subcommand(name).is_some());
         assert_eq!(has_both, !without_list.contains(&verb.get_name()), "{verb}");

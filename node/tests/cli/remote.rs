@@ -56,6 +56,73 @@ async fn a_workstation_does_what_its_token_allows() {
 }
 
 #[tokio::test]
+async fn a_reader_finds_the_drift_that_one_setting_makes() {
+    let folder = tempfile::tempdir().unwrap();
+    let realm = Realm::start_with(folder.path(), &["--nodes", "1"]).await;
+    let run = |token: &str, line: &str| run_remote(&realm, folder.path(), token, line);
+    let admin = realm.line["api_token"].as_str().unwrap();
+    let reader = run(admin, "token create --api --name reader --scope read").out;
+    assert_eq!(run(&reader, "config export --tree tree").code, 0);
+    assert_fails(&run(&reader, "config plan tree"), 1, "lacks the scope config");
+
+    let set = "config set policies.everyone.lockout.threshold";
+    assert_eq!(run(admin, &format!("{set} 3 --dry-run")).code, 2);
+    assert_fails(&run(admin, &format!("{set} 1000 --fail-on-warning")), 1, "nothing was changed");
+    assert_fails(&run(admin, "config set general.session 1200"), 1, "use 1m to 8h");
+    assert_fails(&run(admin, "config set general.sesion 20m"), 1, "sesion");
+    assert_eq!(run(&reader, "config diff tree").code, 0);
+
+    assert_eq!(run(admin, &format!("{set} 3 --comment CHG&1")).code, 0);
+    assert!(run(admin, "config revisions").out.contains("CHG&1"));
+    let drift = run(&reader, "config diff tree");
+    assert!(drift.code == 2 && drift.out.contains("threshold: \"3\" -> "), "{drift:?}");
+    assert_eq!(run(&reader, "config diff missing").code, 1);
+}
+
+#[tokio::test]
+async fn names_stand_for_ids_and_options_for_all_commands_stand_on_either_side() {
+    let folder = tempfile::tempdir().unwrap();
+    let realm = Realm::start_with(folder.path(), &["--nodes", "1"]).await;
+    let admin = realm.line["api_token"].as_str().unwrap();
+    let run = |line: &str| run_remote(&realm, folder.path(), admin, line);
+    let json = |line: &str| {
+        let result = run(&format!("--json {line}"));
+        serde_json::from_str::<Value>(&result.out).unwrap_or_else(|_| panic!("{line}: {result:?}"))
+    };
+    let name = json("node show 1")["name"].as_str().unwrap().to_owned();
+    assert_eq!(json(&format!("node set-zone {name} east"))["node"], 1);
+    assert_fails(&run("node set-zone nobody east"), 64, "passquorum node list");
+    assert_fails(&run("user remove-method alice phone"), 64, "passquorum user methods");
+    let domain = json("config show")["connections"][0]["id"].as_str().unwrap().to_owned();
+    assert!(
+        json(&format!("access set --site helpdesk --domain {domain} --group CN=Desk,DC=demo"))["revision"]
+            .is_u64()
+    );
+
+    let reader = run("token create --api --name reader --scope read").out;
+    secret_file::write(&folder.path().join("token"), reader.as_bytes()).unwrap();
+    assert_fails(&run("node set-zone 1 west --api-token-file token"), 1, "lacks the scope nodes");
+    assert!(reader.contains(&json("token revoke READER")["id"].as_str().unwrap().replace('-', "")));
+    assert_fails(&run("node list --api-token-file token"), 1, "unknown, expired or revoked");
+    let local = crate::program::run(&["node", "list", "--api-token-file", "token"]);
+    assert_fails(&local, 64, "need --api-url");
+}
+
+#[tokio::test]
+async fn the_api_refuses_a_backup_folder_in_the_data_directory() {
+    let folder = tempfile::tempdir().unwrap();
+    let realm = Realm::start_with(folder.path(), &["--nodes", "1"]).await;
+    let run = |line: &str| run_remote(&realm, folder.path(), realm.line["api_token"].as_str().unwrap(), line);
+    let recipient = run("backup keygen key").out;
+    let set = format!(
+        "backup schedule set --recipient {} --folder {}/backups",
+        recipient.trim(),
+        realm.data_dir(1)
+    );
+    assert_fails(&run(&set), 1, "outside the node's data directory");
+}
+
+#[tokio::test]
 async fn a_pipeline_applies_a_part_and_stops_at_a_warning() {
     let folder = tempfile::tempdir().unwrap();
     let realm = Realm::start_with(folder.path(), &["--nodes", "1"]).await;

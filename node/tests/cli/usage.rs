@@ -78,12 +78,12 @@ fn a_wrong_command_line_ends_with_64_and_says_what_is_wrong() {
         (&["init", "--name", "x"], "--cluster-address <HOST:PORT>"),
         (&["token", "create"], "--role <ROLE>"),
         (&["token", "create", "--role", "king"], "use voter, site-learner or dmz-learner"),
-        (&["token", "create", "--role", "voter", "--life", "5"], "90s, 30m, 24h or 90d"),
+        (&["token", "create", "--role", "voter", "--life", "5"], "90s, 15m, 24h or 30d"),
         (
             &["token", "create", "--api", "--name", "x", "--scope", "all"],
             "use read, labels, config, nodes, backup, profiles, workflows, helpdesk, first-password or reports",
         ),
-        (&["node", "remove", "first"], "use a node's number"),
+        (&["node", "set-peers", "first=n1:7400"], "use a node's number"),
         (&["node", "set-url", "1", "http://pw.example.com"], "use https://HOST"),
         (&["config", "export"], "<FILE|--tree <TREE>|--portable <FILE>>"),
         (&["config", "export", "f", "--passphrase-file", "p"], "only a portable file is encrypted"),
@@ -101,7 +101,7 @@ fn a_wrong_command_line_ends_with_64_and_says_what_is_wrong() {
             &["directory", "delegate", "--form", "dsacls", "--account", "C\\a", "--ou", "OU=a\"b,DC=c"],
             "cannot be written",
         ),
-        (&["profiles", "unregister", "--alias", "A"], "<--user <NAME>|--group <DN>|--below <DN>>"),
+        (&["profiles", "unregister", "--alias", "A"], "<--user <NAME>|--group <DN>|--ou <DN>>"),
         (&["directory", "delegate", "--form", "openldap", "--account", "svc", "--ou", "ou=a"], "by its DN"),
         (
             &["directory", "delegate", "--form", "389", "--account", "uid=s", "--ou", "ou=a\\,b"],

@@ -1,6 +1,6 @@
 //! `access`: which groups may use the Admin and Helpdesk sites.
 
-use super::{DataDirArgs, OutputArgs};
+use super::OutputArgs;
 use clap::{Args, Subcommand};
 
 /// `access`.
@@ -12,28 +12,20 @@ pub enum AccessCommand {
     /// Replace the groups whose members may use a site.
     Set(AccessArgs),
     /// Print a one-time link to the set-up in the browser, for a realm that has no administrators yet.
-    Link(DataDirArgs),
-    /// Stop protecting a user as an administrator or operator, after you removed their role at the identity provider.
-    ForgetClaim {
-        /// Which node to ask.
-        #[command(flatten)]
-        local: DataDirArgs,
-        /// The user: `DOMAIN\name`, a user principal name, an account name or an email address.
-        user: String,
-    },
+    Link(OutputArgs),
 }
 
 /// `access set`.
 #[derive(Debug, Clone, Args)]
 pub struct AccessArgs {
-    /// Which node to ask.
+    /// Which node to ask, and the form of the answer.
     #[command(flatten)]
-    pub local: DataDirArgs,
+    pub output: OutputArgs,
     /// Which site.
     #[arg(long, value_enum)]
     pub site: SiteRole,
     /// The alias of the domain connection.
-    #[arg(long)]
+    #[arg(long = "domain", alias = "alias")]
     pub alias: String,
     /// A group whose members may use the site; can be repeated.
     #[arg(long = "group", value_name = "DN", required = true)]

@@ -1,6 +1,6 @@
 //! The grammar of sealed files: taking, checking and restoring backups, recovery, and portable configurations.
 
-use super::{DataDirArgs, NewNodeArgs, OutputArgs, RestoreCaArgs};
+use super::{NewNodeArgs, OutputArgs, RestoreCaArgs};
 use crate::keys::sealed_file::Recipient;
 use clap::{Args, Subcommand};
 use passquorum_domain::policy::workflow::Identifier;
@@ -39,6 +39,8 @@ pub enum BackupCommand {
     List(OutputArgs),
     /// Check a whole backup file and show what it contains. Nothing is restored.
     Verify(VerifyArgs),
+    /// Create a new cluster from a backup, with this host as its first node.
+    Restore(Box<RestoreArgs>),
     /// Create a key pair for backups. The file has the private key, which a restore needs. Pass the printed public key
     /// to --recipient.
     Keygen(KeygenArgs),
@@ -145,6 +147,9 @@ pub struct VerifyArgs {
 pub struct KeygenArgs {
     /// The file for the private key, readable by its owner only; an existing file is not overwritten.
     pub file: PathBuf,
+    /// Print one line of JSON.
+    #[arg(long)]
+    pub json: bool,
 }
 
 /// `restore`.
@@ -197,9 +202,9 @@ pub struct RecoverArgs {
 #[derive(Debug, Clone, Args)]
 #[command(group(clap::ArgGroup::new("from").required(true).args(["file", "portable"])))]
 pub struct ImportArgs {
-    /// Which node to ask.
+    /// Which node to ask, and the form of the answer.
     #[command(flatten)]
-    pub local: DataDirArgs,
+    pub output: OutputArgs,
     /// A JSON file of `config export`.
     pub file: Option<PathBuf>,
     /// A file of `config export --portable`.

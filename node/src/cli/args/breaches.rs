@@ -1,9 +1,9 @@
-//! The grammar of `breaches`.
+//! The grammar of `password breach`.
 
 use clap::{Args, Subcommand};
 use std::path::PathBuf;
 
-/// `breaches`.
+/// `password breach`.
 #[derive(Debug, Subcommand)]
 pub enum BreachesCommand {
     /// Check a published list of breached passwords and build the small file in which nodes look passwords up.
@@ -20,11 +20,14 @@ pub struct BuildArgs {
     /// The list: HASH:COUNT on each line, sorted by hash, SHA-1 or NTLM, as Have I Been Pwned publishes it.
     pub list: PathBuf,
     /// The file to write; an existing file is replaced once the new one is complete.
-    #[arg(long, value_name = "FILE")]
+    #[arg(long = "out", alias = "to", value_name = "FILE")]
     pub to: PathBuf,
     /// The list holds passwords instead of hashes, one on each line; counts beside them are ignored.
     #[arg(long)]
     pub words: bool,
+    /// Print one line of JSON.
+    #[arg(long)]
+    pub json: bool,
 }
 
 /// `breaches find`.
@@ -32,6 +35,9 @@ pub struct BuildArgs {
 pub struct FindArgs {
     /// The file that `breaches build` created.
     pub file: PathBuf,
+    /// Print one line of JSON.
+    #[arg(long)]
+    pub json: bool,
 }
 
 /// `breaches check`.

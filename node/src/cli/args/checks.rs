@@ -27,7 +27,7 @@ pub struct StatusArgs {
 )]
 pub struct DoctorArgs {
     /// The error or finding code to explain, such as PQ-NO-QUORUM; without it, every error code is listed.
-    #[arg(conflicts_with_all = ["explain", "check", "json"])]
+    #[arg(conflicts_with_all = ["explain", "check"])]
     pub code: Option<String>,
     /// The same as CODE.
     #[arg(long, value_name = "CODE")]
@@ -38,7 +38,7 @@ pub struct DoctorArgs {
     /// Which node to check.
     #[command(flatten)]
     pub local: DataDirArgs,
-    /// Print the result of --check as one line of JSON.
-    #[arg(long, requires = "check")]
+    /// Print one line of JSON.
+    #[arg(long)]
     pub json: bool,
 }

@@ -30,6 +30,14 @@ pub struct TreeArgs {
     /// Keep this realm's value of a key in those parts, such as scope or helpdesk.groups. May be repeated.
     #[arg(long, value_name = "KEY", requires = "only")]
     pub keep: Vec<String>,
+}
+
+/// `config plan`.
+#[derive(Debug, Clone, Args)]
+pub struct PlanTreeArgs {
+    /// Which tree.
+    #[command(flatten)]
+    pub source: TreeArgs,
     /// Fail and save nothing if the plan has a warning or a failed test.
     #[arg(long)]
     pub fail_on_warning: bool,
@@ -40,7 +48,7 @@ pub struct TreeArgs {
 pub struct ApplyArgs {
     /// Which tree.
     #[command(flatten)]
-    pub tree: TreeArgs,
+    pub tree: PlanTreeArgs,
     /// The reason for the change, in one line, for the history and the audit log.
     #[arg(long)]
     pub comment: Option<String>,
@@ -48,6 +56,26 @@ pub struct ApplyArgs {
     /// Give the current revision.
     #[arg(long, value_name = "REVISION")]
     pub force_revision: Option<u64>,
+}
+
+/// `config set`.
+#[derive(Debug, Clone, Args)]
+pub struct SetConfigArgs {
+    /// Which node to ask, and the form of the answer.
+    #[command(flatten)]
+    pub output: OutputArgs,
+    /// The setting's path in `config show`, such as policies.Finance.lockout.threshold. Give an item of a list by its name, or
+    /// by its id if the name has a dot.
+    pub key: String,
+    /// The new value: JSON, such as 3, true or null, or else a text, such as 20m.
+    #[arg(allow_negative_numbers = true)]
+    pub value: String,
+    /// What to do with the plan.
+    #[command(flatten)]
+    pub plan: PlanArgs,
+    /// The reason for the change, in one line, for the history and the audit log.
+    #[arg(long)]
+    pub comment: Option<String>,
 }
 
 /// `config rollback`.

@@ -1,4 +1,4 @@
-//! The grammar of `connected-system`.
+//! The grammar of `password connected-system`.
 
 use super::{ObjectArgs, OutputArgs};
 use clap::{Args, Subcommand};
@@ -6,7 +6,7 @@ use passquorum_domain::policy::workflow::Identifier;
 use passquorum_domain::webhook::WebhookUrl;
 use std::path::PathBuf;
 
-/// `connected-system`.
+/// `password connected-system`.
 #[derive(Debug, Subcommand)]
 pub enum ConnectedSystemCommand {
     /// Add a directory or a SCIM 2.0 service, or change the one with this name.
@@ -41,7 +41,7 @@ pub struct SetSystemArgs {
     #[arg(long)]
     pub label: String,
     /// The connection to the directory, from `connection set`.
-    #[arg(long, value_name = "ALIAS", required_unless_present = "scim_url", conflicts_with_all = ["scim_url", "token_file", "authorities"])]
+    #[arg(long = "domain", alias = "connection", value_name = "ALIAS", required_unless_present = "scim_url", conflicts_with_all = ["scim_url", "token_file", "authorities"])]
     pub connection: Option<String>,
     /// The base URL of the SCIM service, without /Users.
     #[arg(long, value_name = "URL")]

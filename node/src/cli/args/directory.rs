@@ -1,6 +1,6 @@
 //! The grammar of `directory`.
 
-use super::{DataDirArgs, OutputArgs};
+use super::OutputArgs;
 use clap::{Args, Subcommand, ValueEnum};
 use passquorum_domain::directory::{DirectoryKind, DistinguishedName};
 use std::path::PathBuf;
@@ -16,9 +16,9 @@ pub enum DirectoryCommand {
     /// Transfer the roles and policies of a deleted or renamed group or OU to a new one with the same name.
     Adopt {
         #[command(flatten)]
-        local: DataDirArgs,
+        output: OutputArgs,
         /// The alias of the domain connection.
-        #[arg(long)]
+        #[arg(long = "domain", alias = "alias")]
         alias: String,
         /// The DN in the configuration, or the DN that the object had when it was deleted.
         #[arg(value_parser = parse_dn, required_unless_present = "all", conflicts_with = "all")]
@@ -38,7 +38,7 @@ pub enum DirectoryCommand {
     Delegate(DelegateArgs),
     /// Show and remove the service connection points (SCPs) by which logon screen clients find the Self-Service site.
     #[command(subcommand)]
-    Points(PointsCommand),
+    Point(PointsCommand),
     /// Show or rebuild the mirror: the directory container from which clients read the realm's settings.
     #[command(subcommand)]
     Mirror(MirrorCommand),
@@ -51,7 +51,7 @@ pub struct CheckArgs {
     #[command(flatten)]
     pub output: OutputArgs,
     /// The alias of the domain connection.
-    #[arg(long)]
+    #[arg(long = "domain", alias = "alias")]
     pub alias: String,
     /// Check the rights on users below this OU; can be repeated [default: the OUs that the policies serve]
     #[arg(long, value_name = "DN", value_parser = parse_dn)]
@@ -71,7 +71,7 @@ pub struct SelftestArgs {
     #[command(flatten)]
     pub output: OutputArgs,
     /// The alias of the domain connection.
-    #[arg(long)]
+    #[arg(long = "domain", alias = "alias")]
     pub alias: String,
     /// The OU for the test's users and groups. The service account needs its usual rights there.
     #[arg(long, value_name = "DN", value_parser = parse_dn)]
@@ -105,7 +105,7 @@ pub struct DelegateArgs {
     #[arg(long, value_name = "DN", value_parser = parse_dn, required = true)]
     pub ou: Vec<DistinguishedName>,
     /// The attribute that stores profiles. For openldap and 389 the default is carLicense.
-    #[arg(long, default_value = "comment", value_parser = parse_attribute)]
+    #[arg(long = "profile-attribute", alias = "attribute", default_value = "comment", value_parser = parse_attribute)]
     #[arg(default_value_if("form", "openldap", DirectoryKind::Openldap.default_profile_attribute()))]
     #[arg(default_value_if("form", "389", DirectoryKind::Ds389.default_profile_attribute()))]
     pub attribute: String,
@@ -176,9 +176,9 @@ pub enum PointsCommand {
 /// `directory points remove`.
 #[derive(Debug, Clone, Args)]
 pub struct RemovePointArgs {
-    /// Which node to ask.
+    /// Which node to ask, and the form of the answer.
     #[command(flatten)]
-    pub local: DataDirArgs,
+    pub output: OutputArgs,
     /// Its distinguished name, as `directory points list` shows it.
     pub dn: String,
     /// Do not ask for confirmation.
@@ -192,7 +192,7 @@ pub enum MirrorCommand {
     /// Show where the mirror is, whether it is current, and how large each part is.
     Show(OutputArgs),
     /// Remove the mirror; the leader writes it again within seconds.
-    Rebuild(DataDirArgs),
+    Rebuild(OutputArgs),
 }
 
 /// `directory set-account`. The password is read from standard input, never from the command line.
@@ -202,9 +202,9 @@ pub struct AccountArgs {
     #[command(flatten)]
     pub output: OutputArgs,
     /// The alias of the domain connection.
-    #[arg(long)]
+    #[arg(long = "domain", alias = "alias")]
     pub alias: String,
     /// The service account: DN, UPN or DOMAIN\name [default: the current one]
-    #[arg(long)]
+    #[arg(long = "account", alias = "bind-name")]
     pub bind_name: Option<String>,
 }

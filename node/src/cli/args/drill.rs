@@ -1,6 +1,5 @@
 //! The grammar of `drill`.
 
-use super::parse_span;
 use clap::{Args, ValueEnum};
 use passquorum_domain::types::time::Span;
 use std::path::PathBuf;
@@ -26,7 +25,7 @@ pub struct DrillArgs {
     #[arg(long, requires = "live")]
     pub yes: bool,
     /// With --live: stop the drill and undo it when no write has succeeded for this long.
-    #[arg(long, value_name = "SPAN", default_value = "5s", value_parser = parse_span, requires = "live")]
+    #[arg(long, value_name = "SPAN", default_value = "5s", requires = "live")]
     pub abort_after: Span,
     /// For rolling-upgrade: the path of the earlier release's executable, with which the cluster starts.
     #[arg(long, value_name = "PROGRAM", conflicts_with = "live")]

@@ -1,10 +1,10 @@
-//! The grammar of `factors`.
+//! The grammar of `factor`.
 
 use super::{ObjectArgs, OutputArgs};
 use clap::{Args, Subcommand};
 use std::path::PathBuf;
 
-/// `factors`.
+/// `factor`.
 #[derive(Debug, Subcommand)]
 pub enum FactorsCommand {
     /// List the RADIUS servers, message providers and identity providers.

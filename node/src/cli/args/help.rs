@@ -3,18 +3,14 @@
 use clap::Command;
 use std::fmt::Write as _;
 
-const COMMAND_GROUPS: [(&str, &[&str]); 8] = [
+const COMMAND_GROUPS: [(&str, &[&str]); 7] = [
     ("Get started", &["demo", "init", "join", "run"]),
-    ("Find a problem", &["status", "doctor", "spe"]),
-    ("Help users", &["user", "methods", "profiles", "person", "computers"]),
-    (
-        "Connect other systems",
-        &["connection", "directory", "mail", "factors", "connected-system", "webhooks"],
-    ),
-    ("Configure", &["policy", "workflows", "passwords", "breaches", "access", "safeguards", "config"]),
-    ("See what happened", &["reports", "tasks", "history"]),
-    ("Maintain", &["node", "token", "replace", "upgrade", "keys", "offline", "completion", "manual"]),
-    ("Back up and recover", &["backup", "restore", "recover", "rejoin", "rollback", "drill"]),
+    ("Find a problem", &["status", "doctor"]),
+    ("Help users", &["user", "computer"]),
+    ("Connect other systems", &["connection", "directory", "mail", "factor"]),
+    ("Configure", &["config", "policy", "password", "access"]),
+    ("See what happened", &["report", "history"]),
+    ("Maintain", &["node", "token", "key", "backup", "upgrade", "realm", "completion"]),
 ];
 
 pub(super) fn group_commands(root: Command) -> Command {

@@ -25,9 +25,6 @@ pub enum HistoryCommand {
     },
     /// Check that no entry was changed, added or removed. Exits with 1 if one was.
     Verify(OutputArgs),
-    /// Permanently erase a user's name and notes from the history. For a deleted account, this does the same as `person
-    /// erase`.
-    Erase(EraseArgs),
     /// Copy the history to a PostgreSQL database and use that from then on. Run it again to resume.
     Move(MoveHistoryArgs),
 }

@@ -1,10 +1,10 @@
-//! The grammar of `keys`.
+//! The grammar of `key`.
 
-use super::OutputArgs;
+use super::{OfflineCommand, OutputArgs};
 use clap::{Args, Subcommand};
 use std::path::PathBuf;
 
-/// `keys`.
+/// `key`.
 #[derive(Debug, Subcommand)]
 pub enum KeysCommand {
     /// Show the data keys and how many values in the realm's state each of them still encrypts.
@@ -16,6 +16,9 @@ pub enum KeysCommand {
     Retire(RetireArgs),
     /// Replace the realm's CA without downtime. The nodes first trust both CAs, and wait for --continue.
     RotateCa(RotateCaArgs),
+    /// Show, rotate and retire the realm's keys for offline reset.
+    #[command(subcommand)]
+    Offline(OfflineCommand),
 }
 
 /// `keys rotate-ca`.

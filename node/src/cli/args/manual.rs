@@ -5,7 +5,9 @@ use std::path::PathBuf;
 
 /// `completion`.
 #[derive(Debug, Clone, Args)]
-#[command(after_help = "For the current bash session: source <(passquorum completion bash)")]
+#[command(
+    after_help = "For the current bash session: source <(passquorum completion bash)\nTo write man pages: passquorum manual FOLDER"
+)]
 pub struct CompletionArgs {
     /// The shell that reads the script.
     pub shell: Shell,

@@ -1,20 +1,21 @@
-//! The grammar of `methods`.
+//! The grammar of the commands for a user's methods.
 
 use super::OutputArgs;
 use clap::{Args, Subcommand};
-use uuid::Uuid;
 
-/// `methods`.
+/// A part of `user`.
 #[derive(Debug, Subcommand)]
 pub enum MethodsCommand {
     /// Show the apps, passkeys, phone number and recovery codes of a user.
-    #[command(visible_alias = "show")]
+    #[command(name = "methods")]
     List(ListMethodsArgs),
     /// Remove a user's lost method. If it was their last one, they need a temporary access code to register again.
     /// Works for administrators and operators too.
+    #[command(name = "remove-method")]
     Remove(RemoveMethodsArgs),
     /// Clear a user's "This was not me" report. Their suspended methods work again, so first remove stolen ones. Works
     /// for administrators and operators too.
+    #[command(name = "clear-objection")]
     Clear(ListMethodsArgs),
     /// Issue a temporary access code, with which a user registers their methods again. Works for administrators and
     /// operators too.
@@ -29,15 +30,6 @@ pub enum MethodsCommand {
         /// The number of a ticket in your service desk, for the audit log.
         #[arg(long, value_name = "NUMBER")]
         ticket: Option<String>,
-    },
-    /// List the users who have security questions and nothing else, as CSV.
-    Report {
-        /// Which node does the work, and the form of the answer.
-        #[command(flatten)]
-        output: OutputArgs,
-        /// Instead, list the users whose recovery codes were voided or are used up, with their email addresses.
-        #[arg(long)]
-        no_recovery_codes: bool,
     },
 }
 
@@ -59,9 +51,9 @@ pub struct RemoveMethodsArgs {
     pub output: OutputArgs,
     /// The user: logon name, UPN or email address.
     pub user: String,
-    /// The id of the method, as `methods list` shows it.
+    /// The name or id of the method, as `methods list` shows them.
     #[arg(required_unless_present = "all", conflicts_with = "all")]
-    pub id: Option<Uuid>,
+    pub id: Option<String>,
     /// Remove all of the user's methods. What their profile holds, such as security questions, stays unless it is suspended.
     #[arg(long)]
     pub all: bool,

@@ -1,6 +1,6 @@
-//! The grammar of `node` and `replace`.
+//! The grammar of `node`.
 
-use super::{ObjectArgs, OutputArgs, parse_node_id, parse_role, parse_span};
+use super::{ObjectArgs, OutputArgs, RejoinArgs, parse_role};
 use crate::config::{HostPort, SiteUrl};
 use clap::{Args, Subcommand};
 use passquorum_domain::state::instance::NodeRole;
@@ -26,6 +26,10 @@ pub enum NodeCommand {
     SetUrl(SetUrlArgs),
     /// Permanently remove a node. Its id is never used again.
     Remove(RemoveArgs),
+    /// Replace a node: create the join token for its successor.
+    Replace(ReplaceArgs),
+    /// Join this stopped node to the realm again, with its settings but fresh data.
+    Rejoin(RejoinArgs),
     /// Change the address at which the other nodes reach a node, such as one in the DMZ whose host moved. A node whose
     /// `cluster.address` was changed reports it itself when it starts.
     Move(MoveArgs),
@@ -52,9 +56,8 @@ pub struct NodeArgs {
     /// Which node to ask, and the form of the answer.
     #[command(flatten)]
     pub output: OutputArgs,
-    /// The node's id.
-    #[arg(value_parser = parse_node_id)]
-    pub node: NodeId,
+    /// The node's name or id.
+    pub node: String,
 }
 
 /// `node set-role`.
@@ -77,9 +80,9 @@ pub struct SwitchArgs {
     /// Which node to ask, and the form of the answer.
     #[command(flatten)]
     pub output: OutputArgs,
-    /// The next voter's id.
-    #[arg(long, value_parser = parse_node_id)]
-    pub to: NodeId,
+    /// The next voter's name or id.
+    #[arg(long)]
+    pub to: String,
     /// Switch although a third node is down or behind. That node may then need `rejoin --force`.
     #[arg(long)]
     pub force: bool,
@@ -118,14 +121,14 @@ pub struct MoveArgs {
     pub cluster_address: HostPort,
 }
 
-/// `replace`.
+/// `node replace`.
 #[derive(Debug, Clone, Args)]
 pub struct ReplaceArgs {
     /// The node to replace, such as one whose host is lost. It is removed once the new node has taken over.
     #[command(flatten)]
     pub of: NodeArgs,
     /// How long the token is valid, such as 30m, 24h or 7d.
-    #[arg(long, value_parser = parse_span, default_value = "24h")]
+    #[arg(long, default_value = "24h")]
     pub life: Span,
 }
 
@@ -135,9 +138,9 @@ pub struct TransferArgs {
     /// Which node to ask, and the form of the answer.
     #[command(flatten)]
     pub output: OutputArgs,
-    /// The next leader's id.
-    #[arg(long, value_parser = parse_node_id)]
-    pub to: Option<NodeId>,
+    /// The next leader's name or id.
+    #[arg(long)]
+    pub to: Option<String>,
 }
 
 /// `node set-zone`.
@@ -189,6 +192,8 @@ impl FromStr for PeerAddress {
         let (node, address) =
             text.split_once('=').ok_or("use ID=HOST:PORT, such as 2=n2.corp.example:7400")?;
         let address = address.parse::<HostPort>().map_err(|error| error.to_string())?;
-        Ok(Self { node: parse_node_id(node)?, address })
+        let node =
+            node.parse().map(NodeId).map_err(|_| "use a node's number, as `passquorum status` shows it")?;
+        Ok(Self { node, address })
     }
 }

@@ -1,10 +1,10 @@
-//! The grammar of `computers` and `offline`.
+//! The grammar of `computer` and `key offline`.
 
-use super::{ObjectArgs, OutputArgs};
+use super::{DiagnoseArgs, ObjectArgs, OutputArgs};
 use clap::{Args, Subcommand};
 use passquorum_domain::directory::ComputerName;
 
-/// `computers`.
+/// `computer`.
 #[derive(Debug, Subcommand)]
 pub enum ComputersCommand {
     /// List the enrolled computers: whether offline reset works for each, its client version, when it was last seen,
@@ -16,6 +16,9 @@ pub enum ComputersCommand {
     Revoke(ComputerArgs),
     /// Allow offline reset again for a revoked computer.
     Reinstate(ComputerArgs),
+    /// Follow the steps of a Secure Password Extension client from its settings to the page, and show for each step what was
+    /// found, what is wrong and how to fix it. This changes nothing.
+    Diagnose(Box<DiagnoseArgs>),
 }
 
 /// `computers revoke` and `computers reinstate`.
@@ -29,7 +32,7 @@ pub struct ComputerArgs {
     pub name: ComputerName,
 }
 
-/// `offline`.
+/// `key offline`.
 #[derive(Debug, Subcommand)]
 pub enum OfflineCommand {
     /// Show whether offline reset is on, and the realm's keys for it.

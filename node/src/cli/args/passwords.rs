@@ -1,24 +1,28 @@
-//! The grammar of `passwords`.
+//! The grammar of `password`.
 
-use super::{DataDirArgs, ExplainArgs, ObjectArgs, OutputArgs};
+use super::{BreachesCommand, ConnectedSystemCommand, DataDirArgs, ObjectArgs, OutputArgs};
 use clap::{Args, Subcommand};
 use std::path::PathBuf;
 
-/// `passwords`.
+/// `password`.
 #[derive(Debug, Subcommand)]
 pub enum PasswordsCommand {
     /// List the password policies in order of precedence.
     List(OutputArgs),
     /// Show the settings of one password policy.
     Show(ObjectArgs),
-    /// Show a user's effective password rules, and where each comes from.
-    Explain(ExplainArgs),
     /// Show how many members of a group would get which rules if a tree were applied. Nothing is changed.
     WhatIf(WhatIfArgs),
     /// Show whether each domain controller enforces the rules.
     Controllers(OutputArgs),
     /// Print agent.toml for the controllers of a domain.
     AgentSettings(AgentSettingsArgs),
+    /// Build and search the file in which nodes look up breached passwords.
+    #[command(subcommand)]
+    Breach(BreachesCommand),
+    /// Set up and check the other systems that get users' new passwords.
+    #[command(subcommand)]
+    ConnectedSystem(ConnectedSystemCommand),
 }
 
 /// `passwords what-if`.
@@ -41,6 +45,6 @@ pub struct AgentSettingsArgs {
     #[command(flatten)]
     pub local: DataDirArgs,
     /// The alias of the domain connection.
-    #[arg(long)]
+    #[arg(long = "domain", alias = "alias")]
     pub alias: String,
 }

@@ -1,12 +1,13 @@
-//! The grammar of `person`.
+//! The grammar of the commands for a user's personal data.
 
 use super::{EraseArgs, OutputArgs};
 use clap::{Args, Subcommand};
 
-/// `person`.
+/// A part of `user`.
 #[derive(Debug, Subcommand)]
 pub enum PersonCommand {
     /// Show everything that the realm holds about a person, without secrets.
+    #[command(name = "data")]
     Show(ShowPersonArgs),
     /// Erase a person's methods, name and notes permanently, and list what remains.
     Erase(EraseArgs),

@@ -1,6 +1,6 @@
 //! The grammar of `policy`.
 
-use super::{DataDirArgs, ObjectArgs, OutputArgs};
+use super::{ObjectArgs, OutputArgs, WorkflowsCommand};
 use clap::{Args, Subcommand};
 use passquorum_domain::policy::preset::PolicyPreset;
 
@@ -15,10 +15,11 @@ pub enum PolicyCommand {
     Add(PolicyArgs),
     /// Count the users that each policy serves, and those of them who have registered.
     Users(UsersArgs),
-    /// Show which policy applies to a user, and why.
-    Explain(ExplainArgs),
     /// Show each policy's attack paths: the least that an attacker needs to set a user's password.
     Audit(PolicyAuditArgs),
+    /// Show workflows, and copy them to another realm in a signed file.
+    #[command(subcommand)]
+    Workflow(WorkflowsCommand),
 }
 
 /// `policy audit`.
@@ -46,7 +47,7 @@ pub struct UsersArgs {
     pub names: bool,
 }
 
-/// `policy explain`.
+/// One user.
 #[derive(Debug, Clone, Args)]
 pub struct ExplainArgs {
     /// Where to ask and how to answer.
@@ -59,14 +60,14 @@ pub struct ExplainArgs {
 /// `policy add`.
 #[derive(Debug, Clone, Args)]
 pub struct PolicyArgs {
-    /// Which node to ask.
+    /// Which node to ask, and the form of the answer.
     #[command(flatten)]
-    pub local: DataDirArgs,
+    pub output: OutputArgs,
     /// The policy's name.
     #[arg(long)]
     pub name: String,
     /// The alias of the domain connection.
-    #[arg(long)]
+    #[arg(long = "domain", alias = "alias")]
     pub alias: String,
     /// Apply the policy to the users in and below this OU; can be repeated.
     #[arg(long = "ou", value_name = "DN")]

@@ -1,21 +1,19 @@
-//! The grammar of `profiles`.
+//! The grammar of the commands for many users' profiles.
 
-use super::{ExplainArgs, OutputArgs};
+use super::OutputArgs;
 use clap::{Args, Subcommand};
 use std::path::PathBuf;
 
-/// `profiles`. Each task can be interrupted and run again; it then continues with the remaining profiles.
+/// A part of `user`. Each task can be interrupted and run again; it then continues with the remaining profiles.
 #[derive(Debug, Subcommand)]
 pub enum ProfilesCommand {
-    /// List the users and whether they have registered; the same as `reports show served-users`.
-    List(OutputArgs),
-    /// Show a user's policy and methods; the same as `user`.
-    Show(ExplainArgs),
     /// Move profiles to the connection's current attribute, and encrypt them with the current data key.
+    #[command(name = "migrate-profiles")]
     Migrate(MigrateArgs),
     /// Remove users' security questions and other methods, so that they have to register again.
     Unregister(UnregisterArgs),
     /// Import security questions and answers from a CSV or Excel file, as if each user had registered.
+    #[command(name = "import-profiles")]
     Import(ImportProfilesArgs),
 }
 
@@ -26,7 +24,7 @@ pub struct MigrateArgs {
     #[command(flatten)]
     pub output: OutputArgs,
     /// The alias of the domain connection.
-    #[arg(long)]
+    #[arg(long = "domain", alias = "alias")]
     pub alias: String,
     /// Also accept profiles that passquorum did not write itself, such as after a restore of the directory. Find out first who
     /// changed them: anyone who can write the attribute may have put a user's earlier profile back.
@@ -44,7 +42,7 @@ pub struct UnregisterArgs {
     #[command(flatten)]
     pub output: OutputArgs,
     /// The alias of the domain connection.
-    #[arg(long)]
+    #[arg(long = "domain", alias = "alias")]
     pub alias: String,
     /// Whose profiles.
     #[command(flatten)]
@@ -72,7 +70,7 @@ pub struct UserSelectionArgs {
     #[arg(long, value_name = "DN")]
     pub group: Option<String>,
     /// All users below this object, such as an OU.
-    #[arg(long, value_name = "DN")]
+    #[arg(long = "ou", alias = "below", value_name = "DN")]
     pub below: Option<String>,
 }
 

@@ -8,26 +8,37 @@ use std::path::PathBuf;
 
 /// Each reason with its commands.
 const HOST_ONLY: [(&str, &[&str]); 6] = [
-    ("it starts or creates a node there", &["demo", "drill", "init", "join", "restore", "run"]),
-    ("it changes a stopped node's files", &["node resume", "node set-peers", "recover", "rejoin"]),
-    ("it changes that host's certificate files", &["keys rotate-ca", "node renew"]),
+    ("it starts or creates a node there", &["backup restore", "demo", "init", "join", "realm drill", "run"]),
+    ("it changes a stopped node's files", &["node rejoin", "node resume", "node set-peers", "realm recover"]),
+    ("it changes that host's certificate files", &["key rotate-ca", "node renew"]),
     ("it checks that host's files and network", &["doctor"]),
     ("it tries the directory servers from there", &["connection set"]),
-    ("a rollback makes revoked API tokens valid again", &["rollback accept"]),
+    ("a rollback makes revoked API tokens valid again", &["realm accept-rollback"]),
 ];
 
 #[derive(Debug, Clone, Args)]
+#[command(next_display_order = 900)]
 pub struct RemoteArgs {
     /// Manage the realm remotely at this URL.
-    #[arg(long, value_name = "URL", env = "PASSQUORUM_API_URL", hide_env_values = true)]
+    #[arg(long, global = true, value_name = "URL", env = "PASSQUORUM_API_URL", hide_env_values = true)]
     pub api_url: Option<SiteUrl>,
     /// Trust only these CAs for --api-url.
-    #[arg(long, value_name = "FILE", env = "PASSQUORUM_API_CA_FILE", hide_env_values = true)]
-    #[arg(requires = "api_url")]
+    #[arg(long, global = true, value_name = "FILE", env = "PASSQUORUM_API_CA_FILE", hide_env_values = true)]
     pub api_ca_file: Option<PathBuf>,
     /// Read the API token from this file, not from PASSQUORUM_API_TOKEN.
-    #[arg(long, value_name = "FILE", requires = "api_url")]
+    #[arg(long, global = true, value_name = "FILE")]
     pub api_token_file: Option<PathBuf>,
+}
+
+impl RemoteArgs {
+    /// clap's `requires` does not see an option on the other side of the command.
+    pub(super) fn require_url(&self) -> Result<(), clap::Error> {
+        if self.api_url.is_none() && (self.api_ca_file.is_some() || self.api_token_file.is_some()) {
+            let message = "--api-ca-file and --api-token-file need --api-url or PASSQUORUM_API_URL.\n";
+            return Err(clap::Error::raw(ErrorKind::MissingRequiredArgument, message));
+        }
+        Ok(())
+    }
 }
 
 /// False for a command that asks no node. One that would act on this host in spite of the URL is an error.
@@ -71,35 +82,34 @@ mod tests {
     use clap::{Command, CommandFactory as _};
 
     /// These need no file of the node, and no route that only its socket has.
-    const REMOTE: &str = "access forget-claim|link|list|set
+    const REMOTE: &str = "access link|list|set
         backup
         backup list
         backup schedule off|run|set|show
-        computers list|reinstate|revoke|show
-        config apply|export|history|import|plan|rollback|show
-        connected-system check|list|remove|set|show
+        computer list|reinstate|revoke|show
+        config apply|diff|export|import|plan|revisions|rollback|safeguards|set|show
+        config webhook list|show
         connection list|show
         directory adopt|check|selftest|set-account
         directory mirror rebuild|show
-        directory points list|remove
-        factors list|set-secret|show
-        history erase|expire|move|status|verify
-        keys retire|rotate|status
+        directory point list|remove
+        factor list|set-secret|show
+        history expire|move|status|verify
+        key retire|rotate|status
+        key offline retire|rotate|status
         mail queue|retry|servers|set|test
-        methods clear|first-password|list|passcode|remove|report|withdraw-passcode
-        node list|move|promote|remove|set-role|set-standby|set-tie-breaker|set-url|set-zone|show|switch|transfer-leader
-        offline retire|rotate|status
-        passwords agent-settings|controllers|explain|list|show|what-if
-        person erase|show
-        policy add|audit|explain|list|show|users
-        profiles import|list|migrate|show|unregister
-        replace|safeguards|status|user
-        reports list|show
-        tasks leavers|run|show
+        node list|move|promote|remove|replace|set-role|set-standby|set-tie-breaker|set-url|set-zone|show|switch|transfer-leader
+        password agent-settings|controllers|list|show|what-if
+        password connected-system check|list|remove|set|show
+        policy add|audit|list|show|users
+        policy workflow export|import|list|show
+        realm task leavers|run|show
+        report list|methods|show
+        status
         token create|list|revoke|show
         upgrade finalise|status
-        webhooks list|show
-        workflows export|import|list|show";
+        user clear-objection|data|erase|erase-history|first-password|forget-claim|import-profiles|methods|migrate-profiles
+        user passcode|password-rules|policy|remove-method|show|unregister|withdraw-passcode";
 
     fn commands_with_node(parent: &Command) -> Vec<String> {
         let mut names = Vec::new();

@@ -1,4 +1,4 @@
-//! The grammar of `reports`.
+//! The grammar of `report`.
 
 use super::OutputArgs;
 use clap::builder::PossibleValuesParser;
@@ -6,13 +6,22 @@ use clap::{Args, Subcommand};
 use passquorum_domain::config::ReportKind;
 use std::path::PathBuf;
 
-/// `reports`.
+/// `report`.
 #[derive(Debug, Subcommand)]
 pub enum ReportsCommand {
     /// List the reports, and the values for `reports show --action`.
     List(OutputArgs),
     /// Print a report, or save it as a file. The audit log records that it was read.
     Show(Box<ReportArgs>),
+    /// List the users who have security questions and nothing else, as CSV.
+    Methods {
+        /// Which node does the work, and the form of the answer.
+        #[command(flatten)]
+        output: OutputArgs,
+        /// Instead, list the users whose recovery codes were voided or are used up, with their email addresses.
+        #[arg(long)]
+        no_recovery_codes: bool,
+    },
 }
 
 /// `reports show`.
@@ -49,6 +58,6 @@ pub struct ReportArgs {
     #[arg(long)]
     pub words: Option<String>,
     /// Save the report in this file, whose name ends with .csv or .xlsx.
-    #[arg(long, conflicts_with = "json")]
+    #[arg(long = "out", alias = "file", conflicts_with = "json")]
     pub file: Option<PathBuf>,
 }

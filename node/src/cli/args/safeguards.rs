@@ -1,9 +1,9 @@
-//! The grammar of `safeguards`.
+//! The grammar of `config safeguards`.
 
 use super::OutputArgs;
 use clap::Args;
 
-/// `safeguards`.
+/// `config safeguards`.
 #[derive(Debug, Clone, Args)]
 pub struct SafeguardsArgs {
     /// Where to ask and how to answer.

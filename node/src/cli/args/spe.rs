@@ -1,18 +1,9 @@
-//! The grammar of `spe`.
+//! The grammar of `computer diagnose`.
 
-use super::parse_span;
-use clap::{Args, Subcommand};
+use clap::Args;
 use passquorum_domain::types::time::Span;
 use std::net::SocketAddr;
 use std::path::PathBuf;
-
-/// `spe`.
-#[derive(Debug, Subcommand)]
-pub enum SpeCommand {
-    /// Follow the steps of a Secure Password Extension client from its settings to the page, and show for each step what was
-    /// found, what is wrong and how to fix it. This changes nothing.
-    Diagnose(DiagnoseArgs),
-}
 
 /// `spe diagnose`. The account's password is read from a file or standard input, never from the command line.
 #[derive(Debug, Clone, Args)]
@@ -27,7 +18,7 @@ pub struct DiagnoseArgs {
     #[arg(long = "name-server", value_name = "IP:PORT", requires = "servers")]
     pub name_servers: Vec<SocketAddr>,
     /// The account to sign in with: DN, UPN or DOMAIN\name. Any account of the domain may read.
-    #[arg(long, requires = "servers")]
+    #[arg(long = "account", alias = "bind-name", requires = "servers")]
     pub bind_name: Option<String>,
     /// A file of mode 0600 whose first line is its password; `-` asks for it.
     #[arg(long, value_name = "FILE", default_value = "-")]
@@ -57,7 +48,7 @@ pub struct DiagnoseArgs {
     #[arg(long, value_name = "URL")]
     pub proxy_script: Option<String>,
     /// Ignore service connection points that were not refreshed for this long, such as 48h [default: 24h]
-    #[arg(long, value_parser = parse_span)]
+    #[arg(long)]
     pub max_age: Option<Span>,
     /// Print one line of JSON.
     #[arg(long)]

@@ -1,10 +1,10 @@
-//! The grammar of `tasks`.
+//! The grammar of `realm task`.
 
 use super::OutputArgs;
 use clap::{Args, Subcommand, ValueEnum};
 use serde::Serialize;
 
-/// `tasks`.
+/// `realm task`.
 #[derive(Debug, Subcommand)]
 pub enum TasksCommand {
     /// Show when each task ran, for how many users and with what result, and the last count of users.

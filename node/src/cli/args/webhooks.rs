@@ -1,9 +1,9 @@
-//! The grammar of `webhooks`.
+//! The grammar of `config webhook`.
 
 use super::{ObjectArgs, OutputArgs};
 use clap::Subcommand;
 
-/// `webhooks`.
+/// `config webhook`.
 #[derive(Debug, Subcommand)]
 pub enum WebhooksCommand {
     /// List the webhooks and syslog servers.

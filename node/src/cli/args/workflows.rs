@@ -1,11 +1,11 @@
-//! The grammar of `workflows`.
+//! The grammar of `policy workflow`.
 
 use super::{ObjectArgs, OutputArgs};
 use clap::{Args, Subcommand};
 use passquorum_domain::ports::CaFingerprint;
 use std::path::PathBuf;
 
-/// `workflows`.
+/// `policy workflow`.
 #[derive(Debug, Subcommand)]
 pub enum WorkflowsCommand {
     /// List the workflows of all policies.

@@ -27,6 +27,7 @@ pub(super) async fn run(args: BackupArgs) -> Result<(), CliError> {
     match args.command {
         Some(BackupCommand::List(output)) => schedule::run(BackupScheduleCommand::Show(output)).await,
         Some(BackupCommand::Verify(args)) => verify(&args),
+        Some(BackupCommand::Restore(args)) => super::restore::run(*args).await,
         Some(BackupCommand::Keygen(args)) => keygen(&args),
         Some(BackupCommand::Schedule(command)) => schedule::run(command).await,
         None => match &args.file {
@@ -178,5 +179,6 @@ fn keygen(args: &KeygenArgs) -> Result<(), CliError> {
     }
     let key = WrapKey::generate(&SystemEntropy);
     secret_file::write(&args.file, key_text(&key).as_bytes())?;
-    print_line(&add_recipient_checksum(&Recipient::from_key(&key).to_string()))
+    let recipient = add_recipient_checksum(&Recipient::from_key(&key).to_string());
+    super::print_result(args.json, &json!({ "recipient": recipient }), &recipient)
 }

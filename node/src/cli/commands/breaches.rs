@@ -1,11 +1,12 @@
 //! `breaches`: builds and searches the file in which nodes look up breached passwords.
 
-use super::{CliError, CliExitCode, eprint_line, escape_controls, print_line, secret_input};
+use super::{CliError, CliExitCode, eprint_line, escape_controls, print_line, print_result, secret_input};
 use crate::breaches::{BreachFile, ListFormat, build, check_export};
 use crate::cli::args::{BreachesCommand, BuildArgs, CheckBreachesArgs, FindArgs};
 use passquorum_domain::authentication::secret::Password;
 use passquorum_domain::ports::BreachList as _;
 use secrecy::ExposeSecret as _;
+use serde_json::json;
 use std::fs::File;
 use std::io::{BufReader, IsTerminal as _, Write as _, stderr, stdin};
 
@@ -44,14 +45,20 @@ fn build_list(args: &BuildArgs) -> Result<CliExitCode, CliError> {
              plain SHA-1 or NTLM hashes",
         );
     }
-    print_line(&format!(
-        "{} passwords in {} ({} bytes). Copy it to every node that is not in the DMZ, and name it in their node.toml:\n\
+    let result =
+        json!({ "passwords": summary.passwords, "path": output.to_string_lossy(), "bytes": summary.bytes });
+    print_result(
+        args.json,
+        &result,
+        &format!(
+            "{} passwords in {} ({} bytes). Copy it to every node that is not in the DMZ, and name it in their node.toml:\n\
          [site]\nbreached_passwords = {}",
-        summary.passwords,
-        output.display(),
-        summary.bytes,
-        toml::Value::String(output.display().to_string()),
-    ))?;
+            summary.passwords,
+            output.display(),
+            summary.bytes,
+            toml::Value::String(output.display().to_string()),
+        ),
+    )?;
     Ok(CliExitCode::Success)
 }
 
@@ -59,11 +66,8 @@ fn find_password(args: &FindArgs) -> Result<CliExitCode, CliError> {
     let input = secret_input::read_line("The password, then Enter (it is not shown):")?;
     let password = Password::parse(input.expose_secret().to_owned())?;
     let is_breached = BreachFile(args.file.clone()).contains(&password)?;
-    print_line(if is_breached {
-        "The password is on the list."
-    } else {
-        "The password is not on the list."
-    })?;
+    let text = if is_breached { "The password is on the list." } else { "The password is not on the list." };
+    print_result(args.json, &json!({ "breached": is_breached }), text)?;
     Ok(CliExitCode::Success)
 }
 

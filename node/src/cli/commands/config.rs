@@ -9,8 +9,11 @@ mod tree;
 
 pub(super) use plan::{WARNING_FAILURE, format_differences};
 
-use super::{CliError, CliExitCode, data_dir, escape_controls, input_file, print_line};
-use crate::cli::args::{ConfigCommand, DataDirArgs, ExportArgs, ImportArgs, PlanArgs, ShowArgs};
+use super::objects::ObjectKind;
+use super::{CliError, CliExitCode, data_dir, escape_controls, input_file, print_line, print_result};
+use crate::cli::args::{
+    ConfigCommand, ExportArgs, ImportArgs, OutputArgs, PlanArgs, SetConfigArgs, ShowArgs, WebhooksCommand,
+};
 use crate::cli::client::LocalClient;
 use http::{Method, header};
 use serde_json::{Value, json};
@@ -25,53 +28,86 @@ pub(super) async fn run(command: ConfigCommand) -> Result<CliExitCode, CliError>
         ConfigCommand::Import(ImportArgs { portable: None, open, .. }) if open.is_set() => {
             Err(CliError::usage(ONLY_PORTABLE))
         }
-        ConfigCommand::Show(ShowArgs { local, revision: None }) => {
-            print_line(&fetch_current_json(&local).await?)
+        ConfigCommand::Show(ShowArgs { output, revision }) => {
+            let config = fetch(&output, revision).await?;
+            print_result(output.json, &config, &format!("{config:#}"))
         }
-        ConfigCommand::Show(ShowArgs { local, revision: Some(revision) }) => {
-            print_line(&fetch_pretty_json(&local, &format!("/api/v1/config/revisions/{revision}")).await?)
+        ConfigCommand::Set(args) => return set(&args).await,
+        ConfigCommand::Export(ExportArgs { output, tree: Some(folder), .. }) => {
+            tree::export(&output, &folder).await
         }
-        ConfigCommand::Export(ExportArgs { local, tree: Some(folder), .. }) => {
-            tree::export(&local, &folder).await
-        }
-        ConfigCommand::Export(ExportArgs { local, file: Some(file), .. }) => export(&local, &file).await,
-        ConfigCommand::Export(ExportArgs { local, portable: Some(file), seal, .. }) => {
-            portable::export(&local, &file, &seal).await
+        ConfigCommand::Export(ExportArgs { output, file: Some(file), .. }) => export(&output, &file).await,
+        ConfigCommand::Export(ExportArgs { output, portable: Some(file), seal, .. }) => {
+            portable::export(&output, &file, &seal).await
         }
         ConfigCommand::Export(_) => Err(CliError::usage("name a file, or a folder with --tree")),
-        ConfigCommand::Import(ImportArgs { local, portable: Some(file), open, plan, .. }) => {
-            return portable::import(&local, &file, &open, plan).await;
+        ConfigCommand::Import(ImportArgs { output, portable: Some(file), open, plan, .. }) => {
+            return portable::import(&output, &file, &open, plan).await;
         }
-        ConfigCommand::Import(ImportArgs { local, file: Some(file), plan, .. }) => {
-            return import(&local, &file, plan).await;
+        ConfigCommand::Import(ImportArgs { output, file: Some(file), plan, .. }) => {
+            return import(&output, &file, plan).await;
         }
         ConfigCommand::Import(_) => Err(CliError::usage("name a file")),
         ConfigCommand::Legacy(args) => legacy::run(&args),
         ConfigCommand::Plan(args) => return tree::plan(&args).await,
+        ConfigCommand::Diff(args) => return tree::diff(&args).await,
         ConfigCommand::Apply(args) => tree::apply(&args).await,
-        ConfigCommand::History(args) => history::list(&args).await,
+        ConfigCommand::Revisions(args) => history::list(&args).await,
         ConfigCommand::Rollback(args) => return history::roll_back(&args).await,
+        ConfigCommand::Safeguards(args) => super::safeguards::run(&args).await,
+        ConfigCommand::Webhook(WebhooksCommand::List(output)) => ObjectKind::Webhook.list(&output).await,
+        ConfigCommand::Webhook(WebhooksCommand::Show(args)) => ObjectKind::Webhook.show(&args).await,
     }
     .map(|()| CliExitCode::Success)
 }
 
-async fn fetch_current_json(local: &DataDirArgs) -> Result<String, CliError> {
-    fetch_pretty_json(local, "/api/v1/config").await
+async fn fetch(output: &OutputArgs, revision: Option<u64>) -> Result<Value, CliError> {
+    let suffix = revision.map(|revision| format!("/revisions/{revision}")).unwrap_or_default();
+    Ok(LocalClient::new(data_dir(&output.local.dir)?).get(&format!("/api/v1/config{suffix}")).await?)
 }
 
-async fn fetch_pretty_json(local: &DataDirArgs, path: &str) -> Result<String, CliError> {
-    let config: Value = LocalClient::new(data_dir(&local.dir)?).get(path).await?;
-    Ok(serde_json::to_string_pretty(&config)?)
+async fn export(output: &OutputArgs, file: &std::path::Path) -> Result<(), CliError> {
+    crate::host::secret_file::write(file, format!("{:#}\n", fetch(output, None).await?).as_bytes())?;
+    print_written(output, file)
 }
 
-async fn export(local: &DataDirArgs, file: &std::path::Path) -> Result<(), CliError> {
-    let config = fetch_current_json(local).await?;
-    crate::host::secret_file::write(file, format!("{config}\n").as_bytes())?;
-    print_line(&format!("written to {}", file.display()))
+fn print_written(output: &OutputArgs, file: &std::path::Path) -> Result<(), CliError> {
+    print_result(
+        output.json,
+        &json!({ "path": file.to_string_lossy() }),
+        &format!("written to {}", file.display()),
+    )
+}
+
+async fn set(
+    SetConfigArgs { output, key, value, plan, comment }: &SetConfigArgs,
+) -> Result<CliExitCode, CliError> {
+    let value = serde_json::from_str(value).unwrap_or_else(|_| json!(value));
+    let patch = key.rsplit('.').fold(value, |inner, name| json!({ name: inner })).to_string().into_bytes();
+    let client = LocalClient::new(data_dir(&output.local.dir)?);
+    // What is saved must be what was planned.
+    let revision = fetch(output, None)
+        .await?
+        .get("revision")
+        .map(|revision| format!("\"{revision}\""))
+        .unwrap_or_default();
+    let comment: String =
+        form_urlencoded::byte_serialize(comment.as_deref().unwrap_or_default().as_bytes()).collect();
+    let send = async |dry_run: bool| {
+        let path = format!("/api/v1/config?dry_run={dry_run}&comment={comment}");
+        client.send(Method::PATCH, &path, &[(header::IF_MATCH, &revision)], patch.clone()).await
+    };
+    if plan.needs_dry_run()
+        && let Some(exit) =
+            plan::review(&serde_json::from_slice(send(true).await?.body())?, *plan, output.json)?
+    {
+        return Ok(exit);
+    }
+    plan::print_saved(&serde_json::from_slice(send(false).await?.body())?, "", output.json)
 }
 
 async fn import(
-    local: &DataDirArgs,
+    output: &OutputArgs,
     file: &std::path::Path,
     plan_args: PlanArgs,
 ) -> Result<CliExitCode, CliError> {
@@ -84,16 +120,16 @@ async fn import(
         CliError::usage(format!("{name} has no revision; add the one that `passquorum config show` prints"))
     })?;
     let condition = format!("\"{revision}\"");
-    let client = LocalClient::new(data_dir(&local.dir)?);
+    let client = LocalClient::new(data_dir(&output.local.dir)?);
     if plan_args.needs_dry_run() {
         let request = json!({ "base": revision, "change": { "Replace": config }, "dry_run": true });
         let response: Value = client.post(plan::CHANGES_PATH, &request).await?;
-        if let Some(exit) = plan::review(&response, plan_args, false)? {
+        if let Some(exit) = plan::review(&response, plan_args, output.json)? {
             return Ok(exit);
         }
     }
     let response = client
         .send(Method::PUT, "/api/v1/config", &[(header::IF_MATCH, &condition)], text.into_bytes())
         .await?;
-    plan::print_saved(&serde_json::from_slice(response.body())?, "")
+    plan::print_saved(&serde_json::from_slice(response.body())?, "", output.json)
 }

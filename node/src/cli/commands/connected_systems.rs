@@ -11,7 +11,6 @@ use crate::cli::client::LocalClient;
 use http::{Method, header};
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::config::connected_systems::{ConnectedSystem, LdapTarget, ScimTarget, SystemTarget};
-use passquorum_domain::types::ids::PolicyId;
 use passquorum_domain::webhook::WebhookUrl;
 use passquorum_sites_engine::configuration::connected_systems::{policies_using, target_name};
 use passquorum_sites_engine::configuration::service_secrets::placeholder;
@@ -68,8 +67,8 @@ async fn set(args: &SetSystemArgs) -> Result<(), CliError> {
     let user_attribute = stored.map(|stored| stored.user_attribute);
     let user_attribute =
         option_or_stored("--user-attribute", args.user_attribute.as_deref(), user_attribute)?;
-    let policies =
-        option_values(&args.policies).map(|names| names.map(|name| policy_id(&config, name)).collect());
+    let policies = option_values(&args.policies)
+        .map(|names| names.map(|name| super::find_policy(&config, name).map(|policy| policy.id)).collect());
     let policies: Option<Vec<_>> = policies.transpose()?;
     let target = match &args.scim_url {
         Some(url) => scim_target(args, url, &config, stored.and_then(ConnectedSystem::scim))?,
@@ -100,17 +99,6 @@ fn excluded_groups<T: DeserializeOwned>(
     stored: Option<Vec<T>>,
 ) -> Result<Vec<T>, CliError> {
     option_or_stored("--exclude-group", option_values(&args.excluded_groups).map(Value::from_iter), stored)
-}
-
-fn policy_id(config: &RealmConfig, name: &str) -> Result<PolicyId, CliError> {
-    let found = passquorum_text::find_by_name(&config.policies, |policy| &policy.name, name);
-    let unknown = || {
-        let names = Vec::from_iter(config.policies.iter().map(|policy| policy.name.as_str())).join(", ");
-        CliError::usage(escape_controls(&format!(
-            "--policy {name}: the realm has none of this name; it has [{names}]"
-        )))
-    };
-    Ok(found.ok_or_else(unknown)?.id)
 }
 
 fn ldap_target(

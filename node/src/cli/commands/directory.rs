@@ -23,26 +23,30 @@ pub(super) async fn run(command: DirectoryCommand) -> Result<(), CliError> {
     match command {
         DirectoryCommand::SetAccount(args) => set_account(args).await,
         DirectoryCommand::Check(args) => rights::check(args).await,
-        DirectoryCommand::Adopt { local, alias, dn, all, force } => {
-            let client = LocalClient::new(data_dir(&local.dir)?);
+        DirectoryCommand::Adopt { output, alias, dn, all, force } => {
+            let client = LocalClient::new(data_dir(&output.local.dir)?);
             adopt(
                 &client,
                 &alias,
                 &dn.map_or_else(|| json!({ "all": all }), |dn| json!({ "dn": dn, "force": force })),
+                output.json,
             )
             .await
         }
         DirectoryCommand::Selftest(args) => selftest::run(args).await,
         DirectoryCommand::Delegate(args) => print_delegation_script(&args),
-        DirectoryCommand::Points(command) => legacy::run_points(command).await,
+        DirectoryCommand::Point(command) => legacy::run_points(command).await,
         DirectoryCommand::Mirror(command) => legacy::run_mirror(command).await,
     }
 }
 
-async fn adopt(client: &LocalClient, alias: &str, request: &Value) -> Result<(), CliError> {
+async fn adopt(client: &LocalClient, alias: &str, request: &Value, as_json: bool) -> Result<(), CliError> {
     let config: RealmConfig = client.get("/api/v1/config").await?;
     let path = format!("/api/v1/connections/{}/adopt", find_connection(&config, alias)?.id);
     let response: Value = client.post(&path, request).await?;
+    if as_json {
+        return print_line(&response.to_string());
+    }
     let effects: Vec<String> = serde_json::from_value(response.get("effects").cloned().unwrap_or_default())?;
     if effects.is_empty() {
         return print_line("Nothing was adopted: no deleted group or OU was recreated with the same name");

@@ -8,10 +8,11 @@ mod host;
 mod report;
 mod request;
 
-use super::{CliError, CliExitCode, data_dir, eprint_line, print_line};
+use super::{CliError, CliExitCode, data_dir, eprint_line, print_line, print_result};
 use crate::cli::args::DoctorArgs;
 use passquorum_domain::projections::findings::FindingCode;
 use passquorum_domain::types::error_code::ErrorCode;
+use serde_json::{Value, json};
 
 const FINDINGS_PAGE: &str = include_str!("../../../../docs/findings.md");
 const MAX_TYPOS: usize = 3;
@@ -27,7 +28,9 @@ pub(super) async fn run(args: &DoctorArgs) -> Result<CliExitCode, CliError> {
 
 fn explain(args: &DoctorArgs) -> Result<(), CliError> {
     let Some(query) = args.code.as_ref().or(args.explain.as_ref()) else {
-        ErrorCode::ALL.iter().try_for_each(|code| print_line(&format!("{code}: {}", code.meaning())))?;
+        let codes = Value::from_iter(ErrorCode::ALL.iter().map(|code| (code.as_str(), code.meaning())));
+        let lines: Vec<_> = ErrorCode::ALL.iter().map(|code| format!("{code}: {}", code.meaning())).collect();
+        print_result(args.json, &codes, &lines.join("\n"))?;
         eprint_line(
             "\nWhat to do about a code: passquorum doctor CODE. What is wrong with the realm now: passquorum status; with \
              a domain: passquorum directory check --alias ALIAS",
@@ -35,11 +38,13 @@ fn explain(args: &DoctorArgs) -> Result<(), CliError> {
         return Ok(());
     };
     let name = query.trim().to_lowercase();
-    if let Some(code) = ErrorCode::ALL.iter().find(|code| code.as_str().eq_ignore_ascii_case(&name)) {
-        return print_line(&format!("{code}\n{}\n{}", code.meaning(), code.remedy()));
-    }
-    if let Some(text) = explain_finding(&name) {
-        return print_line(&text);
+    let error = ErrorCode::ALL.iter().find(|code| code.as_str().eq_ignore_ascii_case(&name));
+    let text = error.map(|code| format!("{code}\n{}\n{}", code.meaning(), code.remedy()));
+    if let Some((code, explanation)) =
+        text.or_else(|| explain_finding(&name)).as_ref().and_then(|text| text.split_once('\n'))
+    {
+        let result = json!({ "code": code, "explanation": explanation });
+        return print_result(args.json, &result, &format!("{code}\n{explanation}"));
     }
     let hint = closest_code(&name).map(|code| format!(" (did you mean {code}?)")).unwrap_or_default();
     Err(CliError::usage(format!(

@@ -2,7 +2,7 @@
 //! Everything else is done there. Other commands ask here which of these steps is next.
 
 use super::objects::ObjectKind;
-use super::{CliError, data_dir, eprint_line, escape_controls, find_connection, print_line};
+use super::{CliError, data_dir, eprint_line, escape_controls, find_connection, find_policy, print_result};
 use crate::cli::args::{AccessArgs, AccessCommand, AdminRoleName, PolicyArgs, SiteRole};
 use crate::cli::client::LocalClient;
 use crate::config::{NodeConfig, SiteUrl, file};
@@ -71,11 +71,11 @@ pub(super) async fn print_next_step(client: &LocalClient) {
 }
 
 pub(super) async fn add_policy(args: PolicyArgs) -> Result<(), CliError> {
-    let PolicyArgs { local, name, alias, ous, groups, helpdesk_groups, preset } = args;
+    let PolicyArgs { output, name, alias, ous, groups, helpdesk_groups, preset } = args;
     if ous.is_empty() && groups.is_empty() {
         return Err(CliError::usage("choose the users of the policy with --ou or --group"));
     }
-    let client = LocalClient::new(data_dir(&local.dir)?);
+    let client = LocalClient::new(data_dir(&output.local.dir)?);
     let config: RealmConfig = client.get("/api/v1/config").await?;
     let connection = find_connection(&config, &alias)?.id;
     let scope = UserScope {
@@ -96,7 +96,7 @@ pub(super) async fn add_policy(args: PolicyArgs) -> Result<(), CliError> {
     policy.helpdesk.groups = helpdesk_dns.map(|group| RoleScope { connection, group }).collect();
     let mut factors = (*config.general.factors).clone();
     if let Some(preset) = preset {
-        let site_url = match super::local_data_dir(&local.dir) {
+        let site_url = match super::local_data_dir(&output.local.dir) {
             Some(data) => Some(file::load(&data)?.site_url),
             None => {
                 let status: ClusterStatus = client.get("/api/v1/status").await?;
@@ -117,25 +117,25 @@ pub(super) async fn add_policy(args: PolicyArgs) -> Result<(), CliError> {
             "Without --preset the policy uses security questions. --preset standard offers passkeys and apps.",
         );
     }
-    submit_change(&client, &config, default_policy::change_to_save(&config, policy, factors, false)).await
+    submit_change(
+        &client,
+        &config,
+        default_policy::change_to_save(&config, policy, factors, false),
+        output.json,
+    )
+    .await
 }
 
 pub(super) async fn run_access(command: AccessCommand) -> Result<(), CliError> {
     match command {
         AccessCommand::List(output) => ObjectKind::StaffGroup.list(&output).await,
         AccessCommand::Set(args) => set_access(args).await,
-        AccessCommand::ForgetClaim { local, user } => {
-            let client = LocalClient::new(data_dir(&local.dir)?);
-            let body = json!({ "name": user }).to_string().into_bytes();
-            client.send(http::Method::POST, "/api/v1/users/forget-claim", &[], body).await?;
-            print_line(&format!("the claimed role of {} is forgotten", escape_controls(&user)))
-        }
-        AccessCommand::Link(local) => {
+        AccessCommand::Link(output) => {
             let response: Value =
-                LocalClient::new(data_dir(&local.dir)?).post("/api/v1/setup-link", &json!({})).await?;
+                LocalClient::new(data_dir(&output.local.dir)?).post("/api/v1/setup-link", &json!({})).await?;
             let link = response.get("link").and_then(Value::as_str).unwrap_or_default();
-            print_line(link)?;
-            let node = super::local_data_dir(&local.dir).and_then(|data| file::load(&data).ok());
+            print_result(output.json, &response, link)?;
+            let node = super::local_data_dir(&output.local.dir).and_then(|data| file::load(&data).ok());
             if let Some(advice) = node.and_then(|node| direct_link_advice(&node, link)) {
                 eprint_line(&advice);
             }
@@ -159,14 +159,14 @@ pub(super) fn direct_link_advice(node: &NodeConfig, link: &str) -> Option<String
 }
 
 async fn set_access(args: AccessArgs) -> Result<(), CliError> {
-    let AccessArgs { local, site, alias, groups, role, policies } = args;
+    let AccessArgs { output, site, alias, groups, role, policies } = args;
     if site == SiteRole::Helpdesk && role != AdminRoleName::Full {
         return Err(CliError::usage("--role applies to the Admin site only"));
     }
     if role != AdminRoleName::PolicyAdministrator && !policies.is_empty() {
         return Err(CliError::usage("use --policy only with --role policy-administrator"));
     }
-    let client = LocalClient::new(data_dir(&local.dir)?);
+    let client = LocalClient::new(data_dir(&output.local.dir)?);
     let config: RealmConfig = client.get("/api/v1/config").await?;
     let connection = find_connection(&config, &alias)?.id;
     let scopes = parse_dn_list("--group", &groups)?.into_iter().map(|group| RoleScope { connection, group });
@@ -179,23 +179,11 @@ async fn set_access(args: AccessArgs) -> Result<(), CliError> {
         }
         SiteRole::Helpdesk => ConfigChange::SetHelpdesk(scopes.collect()),
     };
-    submit_change(&client, &config, config_change).await
+    submit_change(&client, &config, config_change, output.json).await
 }
 
 fn admin_role(config: &RealmConfig, role: AdminRoleName, policies: &[String]) -> Result<AdminRole, CliError> {
-    let id = |name: &String| {
-        let found = config.policies.iter().find(|policy| policy.name.eq_ignore_ascii_case(name));
-        found.map(|policy| policy.id).ok_or_else(|| {
-            let policy_names: Vec<_> =
-                config.policies.iter().map(|policy| escape_controls(&policy.name)).collect();
-            let policy_names = if policy_names.is_empty() {
-                "the realm has none yet; add one with passquorum policy add".to_owned()
-            } else {
-                format!("there are: {}", policy_names.join(", "))
-            };
-            CliError::usage(format!("--policy {name}: there is no such policy; {policy_names}"))
-        })
-    };
+    let id = |name: &String| find_policy(config, name).map(|policy| policy.id);
     Ok(match role {
         AdminRoleName::Full => AdminRole::Full,
         AdminRoleName::ReadOnly => AdminRole::ReadOnly,
@@ -218,12 +206,13 @@ async fn submit_change(
     client: &LocalClient,
     config: &RealmConfig,
     change: ConfigChange,
+    as_json: bool,
 ) -> Result<(), CliError> {
     let body = json!({ "base": config.revision, "change": change });
     let response: Value = client.post("/api/v1/config/changes", &body).await?;
     super::print_warnings(&response);
     let revision = response.get("revision").unwrap_or(&Value::Null);
-    print_line(&format!("the configuration is at revision {revision} now"))?;
+    print_result(as_json, &response, &format!("the configuration is at revision {revision} now"))?;
     print_next_step(client).await;
     Ok(())
 }

@@ -1,6 +1,6 @@
 //! `history`: the stores that keep audit records beyond the window.
 
-use super::{CliError, confirm, data_dir, eprint_line, format_date, person, print_response, secret_input};
+use super::{CliError, confirm, data_dir, eprint_line, format_date, print_response, secret_input};
 use crate::cli::args::{HistoryCommand, MoveHistoryArgs, OutputArgs};
 use crate::cli::client::LocalClient;
 use crate::host::bounded_file;
@@ -36,7 +36,6 @@ pub(super) async fn run(command: HistoryCommand) -> Result<(), CliError> {
             })
         }
         HistoryCommand::Verify(output) => verify(&output).await,
-        HistoryCommand::Erase(args) => person::erase(&format!("{HISTORY_PATH}/erase"), &args).await,
         HistoryCommand::Move(args) => move_history(&args).await,
     }
 }

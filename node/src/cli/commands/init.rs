@@ -27,6 +27,9 @@ pub(super) async fn run(args: InitArgs) -> Result<(), CliError> {
     let ca = ca.map(|(certificate, key)| load_ca(certificate, key)).transpose()?;
     let keyring = create_realm(&config, RealmConfig::empty(), ca).await?;
     let link = setup::first_link(&keyring, config.site_url.as_str(), SystemClock.now())?;
+    if args.node.output.json {
+        return print_line(&serde_json::json!({ "node": 1, "link": link }).to_string());
+    }
     let start = config.data.start_command();
     print_line(&format!(
         "this host is now node 1, the first server that runs passquorum; start it with: {start}"

@@ -1,7 +1,7 @@
 //! `join`: makes this host a node of a realm, with a single-use token.
 
 use super::ownership::owned_data_dir;
-use super::{CliError, CliExitCode, print_line, secret_input};
+use super::{CliError, CliExitCode, print_result, secret_input};
 use crate::cli::args::{JoinArgs, NewNodeArgs};
 use crate::cli::discover;
 use crate::cli::join_client::{self, JoinError};
@@ -34,10 +34,15 @@ pub(super) async fn run(args: JoinArgs) -> Result<(), CliError> {
     };
     let grant = join(&config, &servers, &text).await?;
     let start = config.data.start_command();
-    print_line(&format!(
-        "this host is now node {} ({}) of realm {}; start it with: {start}",
-        grant.node, grant.role, grant.realm
-    ))
+    let result = serde_json::json!({ "realm": grant.realm, "node": grant.node, "role": grant.role });
+    print_result(
+        args.node.output.json,
+        &result,
+        &format!(
+            "this host is now node {} ({}) of realm {}; start it with: {start}",
+            grant.node, grant.role, grant.realm
+        ),
+    )
 }
 
 pub(super) fn read_token(argument: &SecretString) -> Result<Zeroizing<String>, CliError> {
@@ -51,7 +56,7 @@ pub(super) fn read_token(argument: &SecretString) -> Result<Zeroizing<String>, C
 
 /// The settings of a new node. Its directory must not contain a node yet.
 pub(super) fn new_node_config(args: &NewNodeArgs) -> Result<NodeConfig, CliError> {
-    let data = owned_data_dir(&args.local.dir)?;
+    let data = owned_data_dir(&args.output.local.dir)?;
     refuse_existing(&data)?;
     refuse_unwritable(&data)?;
     let name = args.name.trim();

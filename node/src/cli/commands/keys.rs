@@ -18,6 +18,7 @@ pub(super) async fn run(command: KeysCommand) -> Result<(), CliError> {
         KeysCommand::Rotate(output) => rotate(&output).await,
         KeysCommand::Retire(args) => retire(&args).await,
         KeysCommand::RotateCa(args) => rotate_ca::run(&args).await,
+        KeysCommand::Offline(command) => super::offline::run(command).await,
     }
 }
 

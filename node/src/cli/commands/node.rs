@@ -4,10 +4,12 @@ mod switch_advice;
 
 use super::ownership::owned_data_dir;
 use super::status::findings::fetch_status;
-use super::{CliError, data_dir, eprint_line, escape_controls, format_date, print_line, print_response};
+use super::{
+    CliError, data_dir, eprint_line, escape_controls, format_date, print_line, print_response, print_result,
+};
 use crate::cli::args::{
-    MoveArgs, NodeArgs, NodeCommand, OutputArgs, RemoveArgs, SetPeersArgs, SetRoleArgs, SetUrlArgs,
-    SwitchArgs,
+    MoveArgs, NodeArgs, NodeCommand, NodeMarkArgs, OutputArgs, RemoveArgs, ReplaceArgs, SetPeersArgs,
+    SetRoleArgs, SetUrlArgs, SwitchArgs,
 };
 use crate::cli::client::LocalClient;
 use crate::config::{HostPort, file};
@@ -30,28 +32,33 @@ pub(super) async fn run(command: NodeCommand) -> Result<(), CliError> {
         NodeCommand::List(output) => list_nodes(&output).await,
         NodeCommand::Show(args) => super::show::run(&args, "node", &["nodes"]).await,
         NodeCommand::Promote(args) => {
-            let path = format!("/api/v1/nodes/{}/promote", args.node);
-            change_node(&args, Method::POST, &path, Vec::new(), "promoted").await
+            let target = Target::find(args).await?;
+            target.change(Method::POST, "/promote", Vec::new(), "promoted").await
         }
         NodeCommand::SetRole(args) => set_role(args).await,
         NodeCommand::Switch(args) => switch_voter(args).await,
-        NodeCommand::SetUrl(SetUrlArgs { of: target, url }) => {
+        NodeCommand::SetUrl(SetUrlArgs { of, url }) => {
+            let target = Target::find(of).await?;
             super::keys::warn_of_forbidden_host(&target.output, target.node, url.as_str()).await;
-            let path = format!("/api/v1/nodes/{}/site-url", target.node);
-            let body = json!({ "url": url });
-            change_node(&target, Method::PUT, &path, body.to_string().into_bytes(), "given its URL").await
+            target.put("/site-url", &json!({ "url": url }), "given its URL").await
         }
-        NodeCommand::Remove(RemoveArgs { of: target, force }) => {
+        NodeCommand::Remove(RemoveArgs { of, force }) => {
+            let target = Target::find(of).await?;
             let query = if force { "?force=true" } else { "" };
-            let path = format!("/api/v1/nodes/{}{query}", target.node);
-            let removal = change_node(&target, Method::DELETE, &path, Vec::new(), "removed");
+            let removal = target.change(Method::DELETE, query, Vec::new(), "removed");
             super::backup_warning::warn_after_removal(&target.output, target.node, removal).await
         }
-        NodeCommand::Move(MoveArgs { of: target, cluster_address }) => {
-            let body = json!({ "cluster_address": cluster_address.to_string() }).to_string();
+        NodeCommand::Replace(ReplaceArgs { of, life }) => {
+            let target = Target::find(of).await?;
+            super::token::create_replacement_token(&target.output, target.node, life).await
+        }
+        NodeCommand::Rejoin(args) => super::rejoin::run(&args).await,
+        NodeCommand::Move(MoveArgs { of, cluster_address }) => {
+            let target = Target::find(of).await?;
             super::keys::warn_of_forbidden_host(&target.output, target.node, cluster_address.as_str()).await;
-            let path = format!("/api/v1/nodes/{}/address", target.node);
-            change_node(&target, Method::PUT, &path, body.into_bytes(), "moved").await?;
+            target
+                .put("/address", &json!({ "cluster_address": cluster_address.to_string() }), "moved")
+                .await?;
             eprint_line(
                 "The address is recorded even if the node does not answer there, so check passquorum status. It must match \
                  `address` under [cluster] in that node's node.toml, or the node may be cut off or move back.",
@@ -60,36 +67,29 @@ pub(super) async fn run(command: NodeCommand) -> Result<(), CliError> {
         }
         NodeCommand::SetPeers(args) => set_peers(args).await,
         NodeCommand::SetZone(args) => {
-            let path = format!("/api/v1/nodes/{}/zone", args.of.node);
+            let target = Target::find(args.of).await?;
             if args.off {
-                return change_node(
-                    &args.of,
-                    Method::DELETE,
-                    &path,
-                    Vec::new(),
-                    "taken out of its data centre",
-                )
-                .await;
+                return target
+                    .change(Method::DELETE, "/zone", Vec::new(), "taken out of its data centre")
+                    .await;
             }
-            let body = json!({ "zone": args.zone }).to_string();
-            change_node(&args.of, Method::PUT, &path, body.into_bytes(), "assigned to its data centre").await
+            target.put("/zone", &json!({ "zone": args.zone }), "assigned to its data centre").await
         }
-        NodeCommand::SetTieBreaker(args) => {
-            let path = format!("/api/v1/nodes/{}/tie-breaker", args.of.node);
-            let body = json!({ "tie_breaker": !args.off }).to_string();
-            let outcome = if args.off { "unmarked as a tie-breaker" } else { "marked as a tie-breaker" };
-            change_node(&args.of, Method::PUT, &path, body.into_bytes(), outcome).await
+        NodeCommand::SetTieBreaker(NodeMarkArgs { of, off }) => {
+            let outcome = if off { "unmarked as a tie-breaker" } else { "marked as a tie-breaker" };
+            Target::find(of).await?.put("/tie-breaker", &json!({ "tie_breaker": !off }), outcome).await
         }
-        NodeCommand::SetStandby(args) => {
-            let path = format!("/api/v1/nodes/{}/standby", args.of.node);
-            let body = json!({ "standby": !args.off }).to_string();
-            let outcome = if args.off { "unmarked as the standby" } else { "marked as the standby" };
-            change_node(&args.of, Method::PUT, &path, body.into_bytes(), outcome).await
+        NodeCommand::SetStandby(NodeMarkArgs { of, off }) => {
+            let outcome = if off { "unmarked as the standby" } else { "marked as the standby" };
+            Target::find(of).await?.put("/standby", &json!({ "standby": !off }), outcome).await
         }
         NodeCommand::Renew(output) => renew_certificate(&output).await,
         NodeCommand::Resume(output) => resume(&output),
         NodeCommand::TransferLeader(args) => {
-            let body = args.to.map_or_else(|| json!({}), |to| json!({ "to": to }));
+            let body = match args.to {
+                Some(to) => json!({ "to": find_node(&args.output, &to).await? }),
+                None => json!({}),
+            };
             let response: Value = client(&args.output)?.post("/api/v1/leader/transfer", &body).await?;
             print_response(&args.output, response, |LeaderTransferResponse { leader }| {
                 Ok(vec![format!("node {leader} is the leader now")])
@@ -103,10 +103,9 @@ fn client(output: &OutputArgs) -> Result<LocalClient, CliError> {
 }
 
 async fn set_role(args: SetRoleArgs) -> Result<(), CliError> {
-    let SetRoleArgs { of: target, role, force } = args;
-    let path = format!("/api/v1/nodes/{}/role?force={force}", target.node);
-    let body = json!({ "role": role }).to_string();
-    change_node(&target, Method::PUT, &path, body.into_bytes(), &format!("made a {role}")).await?;
+    let SetRoleArgs { of, role, force } = args;
+    let target = Target::find(of).await?;
+    target.put(&format!("/role?force={force}"), &json!({ "role": role }), &format!("made a {role}")).await?;
     let local = client(&target.output)?;
     if role != NodeRole::Voter
         && let Ok(status) = fetch_status(&local).await
@@ -119,14 +118,16 @@ async fn set_role(args: SetRoleArgs) -> Result<(), CliError> {
 
 async fn switch_voter(args: SwitchArgs) -> Result<(), CliError> {
     let SwitchArgs { output, to, force } = args;
+    let to = find_node(&output, &to).await?;
     let local = client(&output)?;
     let findings = fetch_status(&local).await.map(|status| status.findings).unwrap_or_default();
     for warning in switch_warnings(&findings, to) {
         eprint_line(&format!("warning: {}", escape_controls(&warning)));
     }
-    let path = format!("/api/v1/nodes/{to}/switch?force={force}");
-    let target = NodeArgs { output, node: to };
-    let result = change_node(&target, Method::POST, &path, Vec::new(), "made the only voter").await;
+    let target = Target { output, node: to };
+    let result = target
+        .change(Method::POST, &format!("/switch?force={force}"), Vec::new(), "made the only voter")
+        .await;
     let Err(mut error) = result else { return Ok(()) };
     let status = fetch_status(&local).await.ok().filter(|status| status.cluster.level >= FeatureLevel::NINTH);
     let hint = status.and_then(|status| switch_advice::half_done_hint(&status.cluster.members, to));
@@ -241,16 +242,44 @@ async fn list_nodes(output: &OutputArgs) -> Result<(), CliError> {
     })
 }
 
-async fn change_node(
-    args: &NodeArgs,
-    method: Method,
-    path: &str,
-    body: Vec<u8>,
-    outcome: &str,
-) -> Result<(), CliError> {
-    client(&args.output)?.send(method, path, &[], body).await?;
-    if args.output.json {
-        return print_line(&json!({ "node": args.node, "done": outcome }).to_string());
+async fn find_node(output: &OutputArgs, input: &str) -> Result<NodeId, CliError> {
+    if let Ok(id) = input.parse() {
+        return Ok(NodeId(id));
     }
-    print_line(&format!("node {} was {outcome}", args.node))
+    let mut nodes: Vec<NodeResponse> = client(output)?.get("/api/v1/nodes?consistency=local").await?;
+    // A node that has joined again has the name of a removed one.
+    nodes.retain(|node| node.removed_at.is_none());
+    Ok(super::show::find_one(&nodes, |node| [node.id.to_string(), node.name.clone()], input, "node list")?.id)
+}
+
+/// The node that a command changes.
+struct Target {
+    output: OutputArgs,
+    node: NodeId,
+}
+
+impl Target {
+    async fn find(NodeArgs { output, node }: NodeArgs) -> Result<Self, CliError> {
+        Ok(Self { node: find_node(&output, &node).await?, output })
+    }
+
+    async fn put(&self, suffix: &str, body: &Value, outcome: &str) -> Result<(), CliError> {
+        self.change(Method::PUT, suffix, body.to_string().into_bytes(), outcome).await
+    }
+
+    async fn change(
+        &self,
+        method: Method,
+        suffix: &str,
+        body: Vec<u8>,
+        outcome: &str,
+    ) -> Result<(), CliError> {
+        let Self { output, node } = self;
+        client(output)?.send(method, &format!("/api/v1/nodes/{node}{suffix}"), &[], body).await?;
+        print_result(
+            output.json,
+            &json!({ "node": node, "done": outcome }),
+            &format!("node {node} was {outcome}"),
+        )
+    }
 }

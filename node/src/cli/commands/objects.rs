@@ -42,12 +42,12 @@ impl ObjectKind {
         match self {
             Self::Connection => "connection",
             Self::Policy => "policy",
-            Self::Workflow => "workflows",
-            Self::PasswordPolicy => "passwords",
-            Self::ConnectedSystem => "connected-system",
-            Self::FactorService => "factors",
+            Self::Workflow => "policy workflow",
+            Self::PasswordPolicy => "password",
+            Self::ConnectedSystem => "password connected-system",
+            Self::FactorService => "factor",
             Self::StaffGroup => "access",
-            Self::Webhook => "webhooks",
+            Self::Webhook => "config webhook",
         }
     }
 
@@ -154,7 +154,7 @@ impl ObjectKind {
     pub(super) async fn show(self, args: &ObjectArgs) -> Result<(), CliError> {
         let objects = self.fetch(&args.output).await?;
         let id_and_name = |object: &NamedObject| [text_at(&object.settings, "id"), object.name.clone()];
-        let object = find_one(&objects, id_and_name, &args.name, self.command())?;
+        let object = find_one(&objects, id_and_name, &args.name, &format!("{} list", self.command()))?;
         if args.output.json {
             return print_line(&serde_json::to_string(object)?);
         }

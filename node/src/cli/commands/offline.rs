@@ -1,6 +1,6 @@
 //! `computers` and `offline`: the computers that are enrolled for offline reset, and the realm's keys for it.
 
-use super::{CliError, data_dir, format_date, print_response};
+use super::{CliError, CliExitCode, data_dir, format_date, print_response};
 use crate::cli::args::{ComputerArgs, ComputersCommand, OfflineCommand, OutputArgs, RetireOfflineKeyArgs};
 use crate::cli::client::LocalClient;
 use http::Method;
@@ -16,15 +16,17 @@ fn client(output: &OutputArgs) -> Result<LocalClient, CliError> {
     Ok(LocalClient::new(data_dir(&output.local.dir)?))
 }
 
-pub(super) async fn run_computers(command: ComputersCommand) -> Result<(), CliError> {
+pub(super) async fn run_computers(command: ComputersCommand) -> Result<CliExitCode, CliError> {
     match command {
         ComputersCommand::List(output) => {
             print_response(&output, client(&output)?.get(COMPUTERS_PATH).await?, format_computers)
         }
-        ComputersCommand::Show(args) => super::show::run(&args, "computers", &["computers"]).await,
+        ComputersCommand::Show(args) => super::show::run(&args, "computer", &["computers"]).await,
         ComputersCommand::Revoke(args) => set_revoked(&args, true).await,
         ComputersCommand::Reinstate(args) => set_revoked(&args, false).await,
+        ComputersCommand::Diagnose(args) => return super::spe::diagnose(*args).await,
     }
+    .map(|()| CliExitCode::Success)
 }
 
 fn format_computers(ComputersResponse { computers }: ComputersResponse) -> Result<Vec<String>, CliError> {

@@ -1,7 +1,7 @@
 //! `passwords`: explains the password rules, and shows and sets up their enforcement on domain controllers.
 
 use super::objects::ObjectKind;
-use super::{CliError, data_dir, escape_controls, find_connection, print_line, print_response};
+use super::{CliError, CliExitCode, data_dir, escape_controls, find_connection, print_line, print_response};
 use crate::cli::args::{AgentSettingsArgs, ExplainArgs, OutputArgs, PasswordsCommand, WhatIfArgs};
 use crate::cli::client::LocalClient;
 use crate::keys::ca::public_key_of_pem;
@@ -15,18 +15,20 @@ use serde_json::json;
 
 const CONTROLLERS_PATH: &str = "/api/v1/passwords/controllers";
 
-pub(super) async fn run(command: PasswordsCommand) -> Result<(), CliError> {
+pub(super) async fn run(command: PasswordsCommand) -> Result<CliExitCode, CliError> {
     match command {
         PasswordsCommand::List(output) => ObjectKind::PasswordPolicy.list(&output).await,
         PasswordsCommand::Show(args) => ObjectKind::PasswordPolicy.show(&args).await,
-        PasswordsCommand::Explain(args) => explain(&args).await,
         PasswordsCommand::WhatIf(args) => what_if(&args).await,
         PasswordsCommand::Controllers(output) => list_controllers(&output).await,
         PasswordsCommand::AgentSettings(args) => print_agent_settings(&args).await,
+        PasswordsCommand::Breach(command) => return super::breaches::run(&command),
+        PasswordsCommand::ConnectedSystem(command) => return super::connected_systems::run(command).await,
     }
+    .map(|()| CliExitCode::Success)
 }
 
-async fn explain(ExplainArgs { output, user }: &ExplainArgs) -> Result<(), CliError> {
+pub(super) async fn explain(ExplainArgs { output, user }: &ExplainArgs) -> Result<(), CliError> {
     let client = LocalClient::new(data_dir(&output.local.dir)?);
     print_response(
         output,

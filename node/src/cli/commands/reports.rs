@@ -1,10 +1,9 @@
 //! `reports`: lists the reports, prints one, or saves it as a file.
 
 use super::{CliError, data_dir, eprint_line, escape_controls, print_line, print_response};
-use crate::cli::args::{OutputArgs, ReportArgs, ReportsCommand};
+use crate::cli::args::{ReportArgs, ReportsCommand};
 use crate::cli::client::LocalClient;
 use crate::host::secret_file;
-use passquorum_domain::config::ReportKind;
 use passquorum_sites::api::types::{ReportResponse, ReportsResponse};
 use serde_json::{Value, json};
 use std::path::Path;
@@ -23,24 +22,10 @@ pub(super) async fn run(command: ReportsCommand) -> Result<(), CliError> {
             })
         }
         ReportsCommand::Show(args) => run_report(*args).await,
+        ReportsCommand::Methods { output, no_recovery_codes } => {
+            super::profiles::methods::print_report(&output, no_recovery_codes).await
+        }
     }
-}
-
-pub(super) async fn list_served_users(output: OutputArgs) -> Result<(), CliError> {
-    run_report(ReportArgs {
-        output,
-        report: ReportKind::ServedUsers.name().to_owned(),
-        from: None,
-        to: None,
-        policy: None,
-        domain: None,
-        ou: None,
-        user: None,
-        action: None,
-        words: None,
-        file: None,
-    })
-    .await
 }
 
 async fn run_report(args: ReportArgs) -> Result<(), CliError> {

@@ -1,7 +1,9 @@
 //! `restore`: makes a new cluster from a backup, with this host as its first node. The new epoch shuts out the nodes
 //! of the earlier cluster. Further nodes join as usual, unless it is a test copy.
 
-use super::{CliError, eprint_line, join, losses, open_file, print_line, restore_ca, running_realm};
+use super::{
+    CliError, eprint_line, join, losses, open_file, print_note, print_result, restore_ca, running_realm,
+};
 use crate::background::backup::Backup;
 use crate::cli::args::RestoreArgs;
 use crate::config::file;
@@ -29,6 +31,7 @@ const NEW_KEY_NOTICE: &str = "the realm creates a new data key when it starts, a
 
 pub(super) async fn run(args: RestoreArgs) -> Result<(), CliError> {
     let config = join::new_node_config(&args.node)?;
+    let note = |line: &str| print_note(args.node.output.json, line);
     let dir = config.data.path().display();
     if config.data.path().read_dir().is_ok_and(|mut entries| entries.next().is_some()) {
         return Err(CliError::usage(format!("{dir} is not empty; empty it, or choose another --dir")));
@@ -78,9 +81,7 @@ pub(super) async fn run(args: RestoreArgs) -> Result<(), CliError> {
     if let Some(zone) = config.initial_zone.clone()
         && !state.place_founder(node, zone, at)
     {
-        print_line(
-            "--zone is ignored below feature level 9; after the upgrade run: passquorum node set-zone",
-        )?;
+        note("--zone is ignored below feature level 9; after the upgrade run: passquorum node set-zone")?;
     }
     let csr = keys.signing_request()?;
     let subject = CertificateSubject {
@@ -129,16 +130,22 @@ pub(super) async fn run(args: RestoreArgs) -> Result<(), CliError> {
     }
     keys.save(&folder, &certified.certificate, &ca)?;
     secret_file::write(&config.data.config_file(), file::render(&config).as_bytes())?;
-    print_line(&format!(
-        "realm {} is restored up to log index {}; this host is its node {node} and begins epoch {number}",
-        header.realm, header.index
-    ))?;
+    let result =
+        serde_json::json!({ "realm": header.realm, "index": header.index, "node": node, "epoch": number });
+    print_result(
+        args.node.output.json,
+        &result,
+        &format!(
+            "realm {} is restored up to log index {}; this host is its node {node} and begins epoch {number}",
+            header.realm, header.index
+        ),
+    )?;
     if let Some(entries) = history_entries {
-        print_line(&format!("the history is restored, with {entries} entries"))?;
+        note(&format!("the history is restored, with {entries} entries"))?;
     }
-    notices.into_iter().try_for_each(print_line)?;
+    notices.into_iter().try_for_each(note)?;
     if !args.test {
-        print_line(NEW_KEY_NOTICE)?;
+        note(NEW_KEY_NOTICE)?;
     }
     if !args.test && !args.replace {
         eprint_line(&format!(
@@ -146,18 +153,18 @@ pub(super) async fn run(args: RestoreArgs) -> Result<(), CliError> {
              node, stop every old node for good. Or empty {dir} and restore again, with --replace to stop them or --test for a trial."
         ));
     }
-    print_line(&format!("start it with: {}", config.data.start_command()))?;
-    print_line(if args.test {
+    note(&format!("start it with: {}", config.data.start_command()))?;
+    note(if args.test {
         TEST_COPY_NOTICE
     } else {
         "then let new nodes join: passquorum token create --role voter"
     })?;
     match (tokens, api_tokens) {
         (0, _) => Ok(()),
-        (_, ApiTokenHandling::Keep) => print_line(&format!(
+        (_, ApiTokenHandling::Keep) => note(&format!(
             "{tokens} API tokens of the backup are valid, even if they were revoked after the backup"
         )),
-        (_, ApiTokenHandling::Revoke) => print_line(&format!(
+        (_, ApiTokenHandling::Revoke) => note(&format!(
             "{tokens} API tokens of the backup are revoked; create new ones: passquorum token create --api"
         )),
     }

@@ -1,15 +1,15 @@
 //! `rollback accept`: voids what a rollback of all voters has made valid again.
 
-use super::{CliError, confirm, data_dir, eprint_line, escape_controls, print_line};
-use crate::cli::args::RollbackCommand;
+use super::{CliError, confirm, data_dir, eprint_line, escape_controls, print_note, print_result};
+use crate::cli::args::AcceptRollbackArgs;
 use crate::cli::client::LocalClient;
 use crate::realm::rollback::{AcceptOutcome, ROUTE_PATH};
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::types::error_code::ErrorCode;
 use serde_json::json;
 
-pub(super) async fn run(RollbackCommand::Accept(args): RollbackCommand) -> Result<(), CliError> {
-    let client = LocalClient::new(data_dir(&args.local.dir)?);
+pub(super) async fn run(args: AcceptRollbackArgs) -> Result<(), CliError> {
+    let client = LocalClient::new(data_dir(&args.output.local.dir)?);
     let tokens = if args.keep_api_tokens { "join tokens" } else { "join and API tokens" };
     let voided = format!("all temporary access codes, emailed codes, recovery codes, and {tokens}");
     let config: RealmConfig = client.get("/api/v1/config?consistency=local").await?;
@@ -26,8 +26,13 @@ pub(super) async fn run(RollbackCommand::Accept(args): RollbackCommand) -> Resul
         client.post(ROUTE_PATH, &json!({ "keep_api_tokens": args.keep_api_tokens })).await?;
     let outcome =
         outcome.map_err(|code| CliError::failed(format!("{code}: {} {}", code.meaning(), code.remedy())))?;
-    print_line(&format!("{voided} are void; ask users to make new recovery codes"))?;
-    print_line(
+    print_result(
+        args.output.json,
+        &json!(outcome),
+        &format!("{voided} are void; ask users to make new recovery codes"),
+    )?;
+    print_note(
+        args.output.json,
         "methods and roles that were removed after the snapshots were taken are back: remove them again",
     )?;
     match outcome.mirror_error {

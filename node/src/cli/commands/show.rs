@@ -8,7 +8,7 @@ use passquorum_domain::types::time::Timestamp;
 use passquorum_domain::types::utc;
 use serde_json::Value;
 
-/// An id counts before a name, since names can repeat. `command` is the word before `list`.
+/// An id counts before a name, since names can repeat. `command` lists the items.
 pub(super) fn find_one<'a, T>(
     items: &'a [T],
     id_and_name: impl Fn(&T) -> [String; 2],
@@ -29,10 +29,32 @@ pub(super) fn find_one<'a, T>(
     }
     let problem = match matches.as_slice() {
         [item] => return Ok(*item),
-        [] => format!("not found; see the names with: passquorum {command} list"),
+        [] => format!("not found; see the names with: passquorum {command}"),
         _ => format!("several have this name; use one of these ids: {}", ids.join(", ")),
     };
     Err(CliError::usage(escape_controls(&format!("{input}: {problem}"))))
+}
+
+/// Finds the value of an option, and lists the names if there is no such item. `command` adds one.
+pub(super) fn find_for_option<'a, T>(
+    items: &'a [T],
+    id_and_name: impl Fn(&T) -> [String; 2],
+    input: &str,
+    option: &str,
+    command: &str,
+) -> Result<&'a T, CliError> {
+    let spellings: Vec<_> =
+        items.iter().flat_map(|item| id_and_name(item).map(|text| (text, item))).collect();
+    let found = passquorum_text::find_by_name(&spellings, |(text, _)| text, input);
+    found.map(|(_, item)| *item).ok_or_else(|| {
+        let names: Vec<_> = items.iter().map(id_and_name).map(|[_, name]| name).collect();
+        let remedy = if names.is_empty() {
+            format!("the realm has none yet; add one with passquorum {command}")
+        } else {
+            format!("there are: {}", names.join(", "))
+        };
+        CliError::usage(escape_controls(&format!("{option} {input}: not found; {remedy}")))
+    })
 }
 
 /// Shows one entry of the lists with these names in the API.
@@ -48,7 +70,7 @@ pub(super) async fn run(args: &ObjectArgs, command: &str, lists: &[&str]) -> Res
         let id = entry.get("id").or_else(|| entry.get("guid"));
         [id, entry.get("name")].map(|value| value.map(format_value).unwrap_or_default())
     };
-    let entry = find_one(&entries, id_and_name, &args.name, command)?;
+    let entry = find_one(&entries, id_and_name, &args.name, &format!("{command} list"))?;
     print_line(&if args.output.json { entry.to_string() } else { format_entry(entry) })
 }
 
@@ -79,7 +101,7 @@ mod tests {
     fn a_repeated_name_needs_an_id() {
         let items = [["1", "2"], ["2", "ci"], ["3", "CI"], ["4", "Backup"]];
         let find = |input: &str| {
-            let found = find_one(&items, |item| item.map(str::to_owned), input, "token");
+            let found = find_one(&items, |item| item.map(str::to_owned), input, "token list");
             found.map(|[id, _]| *id).map_err(|error| error.message)
         };
         assert_eq!(find("2"), Ok("2"));

@@ -1,20 +1,14 @@
 //! `spe`: diagnoses what a legacy client at the logon screen would find.
 
 use super::{CliError, CliExitCode, escape_controls, input_file, print_line, secret_input};
-use crate::cli::args::{DiagnoseArgs, SpeCommand};
+use crate::cli::args::DiagnoseArgs;
 use crate::cli::spe::diagnosis::{self, DiagnosisInput, DomainAccess};
 use crate::cli::spe::report::DiagnosisReport;
 use passquorum_client::settings::{ClientSettings, ClientSettingsError, ProxySettings, ProxySource};
 use passquorum_domain::types::time::Timestamp;
 use std::time::{SystemTime, UNIX_EPOCH};
 
-pub(super) async fn run(command: SpeCommand) -> Result<CliExitCode, CliError> {
-    match command {
-        SpeCommand::Diagnose(args) => diagnose(args).await,
-    }
-}
-
-async fn diagnose(args: DiagnoseArgs) -> Result<CliExitCode, CliError> {
+pub(super) async fn diagnose(args: DiagnoseArgs) -> Result<CliExitCode, CliError> {
     let json = args.json;
     let ca_pem = input_file::read_ca_certificates(&args.authorities)?;
     let settings = client_settings(&args)?;

@@ -2,14 +2,15 @@
 
 use super::first_steps::LOCAL_CONFIG_PATH;
 use super::table::format_table;
-use super::{CliError, data_dir, eprint_line, escape_controls, print_line};
-use crate::cli::args::{OutputArgs, ReplaceArgs, RevokeTokenArgs, TokenArgs, TokenCommand};
+use super::{CliError, data_dir, eprint_line, escape_controls, print_line, print_note, print_result};
+use crate::cli::args::{OutputArgs, RevokeTokenArgs, TokenArgs, TokenCommand};
 use crate::cli::client::{ClientError, LocalClient};
 use crate::config::{NodeConfig, file};
 use http::Method;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::state::instance::NodeRole;
 use passquorum_domain::types::error_code::ErrorCode;
+use passquorum_domain::types::ids::NodeId;
 use passquorum_domain::types::time::{Span, Timestamp};
 use passquorum_domain::types::utc;
 use passquorum_sites::api::types::{CreateTokenResponse, RevokeTokenResponse};
@@ -17,6 +18,7 @@ use passquorum_sites_engine::tokens::list::{ApiTokenView, JoinTokenView, TokenOr
 use passquorum_sites_engine::tokens::revocation::DescendantToken;
 use serde_json::{Value, json};
 use std::io::IsTerminal as _;
+use uuid::Uuid;
 
 const JOIN_TOKEN_TTL: Span = Span::hours(24);
 
@@ -97,65 +99,84 @@ fn origin_columns(TokenOrigin { made_by, made_at }: TokenOrigin) -> [String; 2] 
 }
 
 async fn revoke(args: &RevokeTokenArgs) -> Result<(), CliError> {
-    let client = LocalClient::new(data_dir(&args.local.dir)?);
-    // Trying a join token as an API token would leave a refusal in the audit log.
-    let join_tokens: Vec<Value> = client.get("/api/v1/join-tokens").await.unwrap_or_default();
-    if !args.with_descendants && join_tokens.iter().any(|token| token.get("id") == Some(&json!(args.id))) {
-        client.send(Method::DELETE, &format!("/api/v1/join-tokens/{}", args.id), &[], Vec::new()).await?;
-        return print_line(&format!("token {} is revoked", args.id));
-    }
-    let path = format!("/api/v1/api-tokens/{}/revoke", args.id);
-    let body = json!({ "with_descendants": args.with_descendants });
-    let response: RevokeTokenResponse = match client.post(&path, &body).await {
-        Err(ClientError::Refused(problem))
-            if problem.code == ErrorCode::NotFound.as_str() && !args.with_descendants =>
-        {
-            return delete_token(&client, args).await;
-        }
-        result => result?,
-    };
-    print_line(&format!("token {} is revoked", args.id))?;
-    for DescendantToken { id, name } in &response.descendants {
+    let client = LocalClient::new(data_dir(&args.output.local.dir)?);
+    let id = find_token(&client, &args.id).await?;
+    let descendants = send_revocation(&client, id, args.with_descendants).await?;
+    let result = json!({ "id": id, "descendants": descendants, "with_descendants": args.with_descendants });
+    print_result(args.output.json, &result, &format!("token {id} is revoked"))?;
+    for DescendantToken { id, name } in &descendants {
         let name = escape_controls(name);
         if args.with_descendants {
-            print_line(&format!("token {id} is revoked ({name})"))?;
+            print_note(args.output.json, &format!("token {id} is revoked ({name})"))?;
         } else {
             eprint_line(&format!("It made the token {id} ({name}), which is not revoked."));
         }
     }
-    if !args.with_descendants && !response.descendants.is_empty() {
-        eprint_line("To revoke these too, repeat the command with --with-descendants.");
+    if !args.with_descendants && !descendants.is_empty() {
+        eprint_line(&format!("To revoke these too, run: passquorum token revoke {id} --with-descendants"));
     }
     Ok(())
 }
 
-/// For a join token that is not listed, and for a node that still runs release 0.3.0.
-async fn delete_token(client: &LocalClient, args: &RevokeTokenArgs) -> Result<(), CliError> {
-    let delete = async |kind: &str| {
-        client.send(Method::DELETE, &format!("/api/v1/{kind}/{}", args.id), &[], Vec::new()).await
-    };
-    match delete("api-tokens").await {
-        Err(ClientError::Refused(problem)) if problem.code == ErrorCode::NotFound.as_str() => {
-            delete("join-tokens").await?;
-        }
-        result => drop(result?),
+async fn find_token(client: &LocalClient, input: &str) -> Result<Uuid, CliError> {
+    if let Ok(id) = input.parse() {
+        return Ok(id);
     }
-    print_line(&format!("token {} is revoked", args.id))
+    let tokens: Vec<ApiTokenView> = client.get("/api/v1/api-tokens").await?;
+    Ok(super::show::find_one(
+        &tokens,
+        |token| [token.id.to_string(), token.name.clone()],
+        input,
+        "token list",
+    )?
+    .id
+    .0)
+}
+
+/// Returns the tokens that this one has made.
+async fn send_revocation(
+    client: &LocalClient,
+    id: Uuid,
+    with_descendants: bool,
+) -> Result<Vec<DescendantToken>, ClientError> {
+    let delete = async |kind: &str| {
+        client
+            .send(Method::DELETE, &format!("/api/v1/{kind}/{id}"), &[], Vec::new())
+            .await
+            .map(|_| Vec::new())
+    };
+    // Trying a join token as an API token would leave a refusal in the audit log.
+    let join_tokens: Vec<Value> = client.get("/api/v1/join-tokens").await.unwrap_or_default();
+    if !with_descendants && join_tokens.iter().any(|token| token.get("id") == Some(&json!(id))) {
+        return delete("join-tokens").await;
+    }
+    let is_unknown = |error: &ClientError| matches!(error, ClientError::Refused(problem) if problem.code == ErrorCode::NotFound.as_str());
+    let body = json!({ "with_descendants": with_descendants });
+    match client.post::<RevokeTokenResponse>(&format!("/api/v1/api-tokens/{id}/revoke"), &body).await {
+        // For a node that still runs release 0.3.0, and for a join token that is not listed.
+        Err(error) if is_unknown(&error) && !with_descendants => match delete("api-tokens").await {
+            Err(error) if is_unknown(&error) => delete("join-tokens").await,
+            result => result,
+        },
+        result => Ok(result?.descendants),
+    }
 }
 
 /// Creates the token for a node that replaces another one.
-pub(super) async fn create_replacement_token(args: &ReplaceArgs) -> Result<(), CliError> {
-    let ReplaceArgs { of: target, life: lifetime } = args;
-    let body = json!({ "replaces": target.node, "life_seconds": lifetime.0 / 1000 });
-    let request = create_and_print(&target.output, "/api/v1/join-tokens", &body);
-    super::backup_warning::warn_after_removal(&target.output, target.node, request).await?;
-    if !target.output.json {
+pub(super) async fn create_replacement_token(
+    output: &OutputArgs,
+    node: NodeId,
+    lifetime: Span,
+) -> Result<(), CliError> {
+    let body = json!({ "replaces": node, "life_seconds": lifetime.0 / 1000 });
+    let request = create_and_print(output, "/api/v1/join-tokens", &body);
+    super::backup_warning::warn_after_removal(output, node, request).await?;
+    if !output.json {
         eprint_line(&format!(
-            "Give this token to `passquorum join` on the new host. Node {} is removed once the new node has taken over.",
-            target.node
+            "Give this token to `passquorum join` on the new host. Node {node} is removed once the new node has taken over."
         ));
     }
-    print_join_hint(&target.output, None);
+    print_join_hint(output, None);
     Ok(())
 }
 
@@ -219,7 +240,6 @@ mod tests {
     use crate::host::data_dir::DataDir;
     use clap::Parser as _;
     use passquorum_domain::state::token::ApiScope;
-    use passquorum_domain::types::ids::NodeId;
     use std::path::Path;
 
     #[test]

@@ -1,12 +1,37 @@
-//! `user`: shows one user's policy, whether they can reset their password, and their methods.
+//! `user`: everything about one user.
 
-use super::profiles::methods::print_credentials;
-use super::{CliError, data_dir, explain, print_line};
-use crate::cli::args::ExplainArgs;
+use super::profiles::methods::{self, print_credentials};
+use super::{
+    CliError, data_dir, escape_controls, explain, passwords, person, print_line, print_result, profiles,
+};
+use crate::cli::args::{ExplainArgs, ProfilesCommand, UserCommand};
 use crate::cli::client::LocalClient;
 use serde_json::{Value, json};
 
-pub(super) async fn run(ExplainArgs { output, user }: &ExplainArgs) -> Result<(), CliError> {
+pub(super) async fn run(command: UserCommand) -> Result<(), CliError> {
+    match command {
+        UserCommand::Show(args) => show(&args).await,
+        UserCommand::Policy(args) => explain::run(&args).await,
+        UserCommand::PasswordRules(args) => passwords::explain(&args).await,
+        UserCommand::Methods(command) => methods::run(command).await,
+        UserCommand::ForgetClaim(args) => forget_claim(&args).await,
+        UserCommand::Person(command) => person::run(command).await,
+        UserCommand::EraseHistory(args) => person::erase("/api/v1/history/erase", &args).await,
+        UserCommand::Profiles(ProfilesCommand::Migrate(args)) => profiles::migrate(&args).await,
+        UserCommand::Profiles(ProfilesCommand::Unregister(args)) => profiles::unregister(&args).await,
+        UserCommand::Profiles(ProfilesCommand::Import(args)) => profiles::import(&args).await,
+    }
+}
+
+async fn forget_claim(ExplainArgs { output, user }: &ExplainArgs) -> Result<(), CliError> {
+    let client = LocalClient::new(data_dir(&output.local.dir)?);
+    let body = json!({ "name": user }).to_string().into_bytes();
+    client.send(http::Method::POST, "/api/v1/users/forget-claim", &[], body).await?;
+    let text = format!("the claimed role of {} is forgotten", escape_controls(user));
+    print_result(output.json, &json!({ "user": user }), &text)
+}
+
+async fn show(ExplainArgs { output, user }: &ExplainArgs) -> Result<(), CliError> {
     let client = LocalClient::new(data_dir(&output.local.dir)?);
     let body = json!({ "name": user });
     let methods: Value = client.post("/api/v1/methods/list", &body).await?;

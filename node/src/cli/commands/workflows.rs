@@ -47,11 +47,7 @@ async fn export(args: &ExportWorkflowsArgs) -> Result<(), CliError> {
 
 async fn fetch_policy(client: &LocalClient, name: &str) -> Result<ManagementPolicy, CliError> {
     let config: RealmConfig = client.get("/api/v1/config").await?;
-    let names: Vec<_> = config.policies.iter().map(|policy| escape_controls(&policy.name)).collect();
-    let found = config.policies.into_iter().find(|policy| policy.name.eq_ignore_ascii_case(name));
-    found.ok_or_else(|| {
-        CliError::usage(format!("--policy {name}: there is no such policy; there are: {}", names.join(", ")))
-    })
+    super::find_policy(&config, name).cloned()
 }
 
 fn find_workflow(policy: &ManagementPolicy, name: &str) -> Result<WorkflowId, CliError> {

@@ -6,7 +6,7 @@ use crate::golden::{fields, golden, hold};
 use crate::program::{command, run};
 use crate::realm::DEMO_PORT_COUNT;
 use clap::CommandFactory as _;
-use passquorum_node::cli::args::Cli;
+use passquorum_node::cli::args::{Cli, spelling};
 use passquorum_tests::ports;
 use rustix::process::{Pid, Signal, kill_process};
 use serde_json::Value;
@@ -19,17 +19,26 @@ use std::process::{Command, Stdio};
 /// These run beside a mock node, in the folder that `write_inputs` fills. ID stands for any id.
 const COMMANDS: &[&str] = &[
     "access list",
+    "access link",
+    "access set --site helpdesk --domain CORP --group CN=Desk,DC=corp,DC=example",
     "backup list",
     "backup schedule off",
     "backup schedule show",
     "backup verify release/data/realm.backup --passphrase-file -",
     "breaches check breaches --hashes export.txt",
+    "breaches build hashes.txt --out built",
+    "breaches find breaches",
     "computers list",
     "computers reinstate LAP1",
     "computers revoke LAP1",
     "computers show ID",
+    "config diff release/config/full",
+    "config export exported.json",
     "config history",
+    "config import release/config/config.json",
     "config rollback 1",
+    "config set general.session 20m",
+    "config show",
     "connected-system check wiki",
     "connected-system list",
     "connected-system remove wiki",
@@ -37,9 +46,12 @@ const COMMANDS: &[&str] = &[
     "connected-system show wiki",
     "connection list",
     "connection show CORP",
+    "directory adopt --domain CORP --all",
     "directory check --alias CORP",
+    "directory mirror rebuild",
     "directory mirror show",
     "directory points list",
+    "directory points remove CN=Old,DC=corp --yes",
     "directory selftest --alias CORP --ou OU=Test,DC=corp,DC=example --account ada --yes",
     "directory set-account --alias CORP",
     "doctor --check --dir no-node",
@@ -87,6 +99,7 @@ const COMMANDS: &[&str] = &[
     "passwords what-if release/config/full --group CN=Staff,DC=corp,DC=example",
     "person erase alice --yes",
     "person show alice",
+    "policy add --name Sales --domain CORP --ou OU=Sales,DC=corp,DC=example",
     "policy audit",
     "policy explain alice",
     "policy list",
@@ -110,10 +123,12 @@ const COMMANDS: &[&str] = &[
     "token create --api --name reader --scope read",
     "token create --role voter",
     "token list",
+    "token revoke ID",
     "token show ID",
     "upgrade finalise",
     "upgrade status",
     "user alice",
+    "user forget-claim alice",
     "webhooks list",
     "webhooks show SIEM",
     "workflows import release/written/workflows.toml --policy Everyone",
@@ -208,10 +223,21 @@ fn each_command_with_json_is_covered() {
         "node set-peers",
         "node resume",
         "recover",
+        "rollback accept",
+        "init",
+        "join",
+        "restore",
+        "backup keygen",
     ];
     let covered = [COMMANDS, &running::COMMANDS, &running::WITHOUT_DIR, &unlisted].concat();
     let mut names = find_json_commands(&Cli::command());
-    assert!(names.iter().any(|name| name == "directory points list"), "{names:?}");
+    assert!(names.iter().any(|name| name == "directory point list"), "{names:?}");
+    let present = |line: &&str| {
+        let words =
+            spelling::normalize(["passquorum"].into_iter().chain(line.split(' ')).map(Into::into).collect());
+        words[1..].iter().map(|word| word.to_str().unwrap()).collect::<Vec<_>>().join(" ")
+    };
+    let covered: Vec<_> = covered.iter().map(present).collect();
     names.retain(|name| !covered.iter().any(|line| line == name || line.starts_with(&format!("{name} "))));
     assert!(names.is_empty(), "No test records the JSON of {names:?}. Add them to COMMANDS in {}.", file!());
 }

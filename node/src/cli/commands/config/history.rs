@@ -55,8 +55,9 @@ pub(super) async fn roll_back(args: &RollbackArgs) -> Result<CliExitCode, CliErr
         }
     }
     let response: ConfigChangeResponse = client.post(ROLLBACK_PATH, &request).await?;
-    if args.output.json {
-        return print_line(&serde_json::to_string(&response)?).map(|()| CliExitCode::Success);
-    }
-    plan::print_saved(&response, &format!(", with the contents of revision {}", args.revision))
+    plan::print_saved(
+        &response,
+        &format!(", with the contents of revision {}", args.revision),
+        args.output.json,
+    )
 }

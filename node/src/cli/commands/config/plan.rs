@@ -77,7 +77,14 @@ pub(super) fn print_remarks(plan: &ChangePlan) {
 }
 
 /// Only the revision goes to standard output, where scripts read it.
-pub(super) fn print_saved(response: &ConfigChangeResponse, suffix: &str) -> Result<CliExitCode, CliError> {
+pub(super) fn print_saved(
+    response: &ConfigChangeResponse,
+    suffix: &str,
+    as_json: bool,
+) -> Result<CliExitCode, CliError> {
+    if as_json {
+        return print_line(&serde_json::to_string(response)?).map(|()| CliExitCode::Success);
+    }
     format_differences(&response.plan.differences).lines().for_each(eprint_line);
     print_remarks(&response.plan);
     print_line(&format!("the configuration is at revision {} now{suffix}", response.revision))?;

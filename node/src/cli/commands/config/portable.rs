@@ -4,9 +4,9 @@
 //! lists what has to be entered again.
 
 use super::plan;
-use crate::cli::args::{DataDirArgs, OpenArgs, PlanArgs, SealArgs};
+use crate::cli::args::{OpenArgs, OutputArgs, PlanArgs, SealArgs};
 use crate::cli::client::LocalClient;
-use crate::cli::commands::{CliError, CliExitCode, backup, data_dir, open_file, print_line};
+use crate::cli::commands::{CliError, CliExitCode, backup, data_dir, open_file};
 use crate::keys::sealed_file::SealedFileKind;
 use http::{Method, header};
 use passquorum_domain::config::RealmConfig;
@@ -17,20 +17,20 @@ const API_PATH: &str = "/api/v1/config/portable";
 /// The largest file that an import accepts.
 const MAX_FILE_BYTES: usize = 1 << 20;
 
-pub(super) async fn export(local: &DataDirArgs, file: &Path, seal: &SealArgs) -> Result<(), CliError> {
-    let client = LocalClient::new(data_dir(&local.dir)?);
+pub(super) async fn export(output: &OutputArgs, file: &Path, seal: &SealArgs) -> Result<(), CliError> {
+    let client = LocalClient::new(data_dir(&output.local.dir)?);
     let saved = backup::download_sealed(&client, API_PATH, file, seal, false).await?;
     saved.file.persist()?;
-    print_line(&format!("written to {}", file.display()))
+    super::print_written(output, file)
 }
 
 pub(super) async fn import(
-    local: &DataDirArgs,
+    output: &OutputArgs,
     file: &Path,
     open: &OpenArgs,
     plan_args: PlanArgs,
 ) -> Result<CliExitCode, CliError> {
-    let client = LocalClient::new(data_dir(&local.dir)?);
+    let client = LocalClient::new(data_dir(&output.local.dir)?);
     let (sealed, key) = open_file::open(file, open)?;
     let plaintext = sealed
         .open(&key, SealedFileKind::Configuration)
@@ -43,10 +43,10 @@ pub(super) async fn import(
         let mut request: Map<String, Value> = serde_json::from_slice(&plaintext)?;
         request.insert("dry_run".to_owned(), Value::Bool(true));
         let response = client.send(Method::PUT, API_PATH, &headers, serde_json::to_vec(&request)?).await?;
-        if let Some(exit) = plan::review(&serde_json::from_slice(response.body())?, plan_args, false)? {
+        if let Some(exit) = plan::review(&serde_json::from_slice(response.body())?, plan_args, output.json)? {
             return Ok(exit);
         }
     }
     let response = client.send(Method::PUT, API_PATH, &headers, plaintext.to_vec()).await?;
-    plan::print_saved(&serde_json::from_slice(response.body())?, "")
+    plan::print_saved(&serde_json::from_slice(response.body())?, "", output.json)
 }

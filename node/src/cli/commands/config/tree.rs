@@ -5,8 +5,8 @@
 //! next edit can start there. A part of a tree applies to any revision of any realm.
 
 use super::plan::{self, format_differences};
-use super::{CliError, CliExitCode, data_dir, history, print_line};
-use crate::cli::args::{ApplyArgs, DataDirArgs, PlanArgs, TreeArgs};
+use super::{CliError, CliExitCode, data_dir, history, print_line, print_result};
+use crate::cli::args::{ApplyArgs, OutputArgs, PlanArgs, PlanTreeArgs, TreeArgs};
 use crate::cli::client::{ClientError, LocalClient};
 use crate::cli::commands::{eprint_line, input_file};
 use crate::config_tree::{ConfigTree, ParsedTree, folder};
@@ -19,8 +19,8 @@ use passquorum_sites_engine::configuration::plan::ConfigChangeResponse;
 use serde_json::{Value, json};
 use std::path::Path;
 
-pub(super) async fn export(local: &DataDirArgs, dir: &Path) -> Result<(), CliError> {
-    let client = LocalClient::new(data_dir(&local.dir)?);
+pub(super) async fn export(output: &OutputArgs, dir: &Path) -> Result<(), CliError> {
+    let client = LocalClient::new(data_dir(&output.local.dir)?);
     let config: RealmConfig = client.get("/api/v1/config").await?;
     let ClusterStatus { level, .. } = client.get("/api/v1/status").await?;
     // A node of feature level 6 would take a hidden path for a different one.
@@ -28,12 +28,11 @@ pub(super) async fn export(local: &DataDirArgs, dir: &Path) -> Result<(), CliErr
     let config = if hide_paths { config.without_webhook_paths() } else { config };
     let tree = ConfigTree::from_config(&config.without_private_keys())?;
     folder::write(dir, &tree)?;
-    print_line(&format!(
-        "revision {} is written to {} in {} files",
-        config.revision,
-        dir.display(),
-        tree.0.len()
-    ))
+    print_result(
+        output.json,
+        &json!({ "path": dir.to_string_lossy(), "revision": config.revision }),
+        &format!("revision {} is written to {} in {} files", config.revision, dir.display(), tree.0.len()),
+    )
 }
 
 /// A tree and the configuration that it is compared with.
@@ -62,14 +61,28 @@ async fn diff_tree(client: &LocalClient, args: &TreeArgs) -> Result<TreeDiff, Cl
 }
 
 /// Prints what would change. Every problem is an error, so exit code 2 always means a change.
-pub(super) async fn plan(args: &TreeArgs) -> Result<CliExitCode, CliError> {
+pub(super) async fn plan(args: &PlanTreeArgs) -> Result<CliExitCode, CliError> {
     let result = print_plan(args).await;
     result.map_err(|failure| CliError { exit: CliExitCode::Failed, ..failure })
 }
 
-async fn print_plan(args: &TreeArgs) -> Result<CliExitCode, CliError> {
+/// Only reads the configuration. The exit codes are those of [`plan`].
+pub(super) async fn diff(args: &TreeArgs) -> Result<CliExitCode, CliError> {
     let client = LocalClient::new(data_dir(&args.output.local.dir)?);
-    let TreeDiff { parsed, current, changes } = diff_tree(&client, args).await?;
+    let result = diff_tree(&client, args).await;
+    let TreeDiff { parsed, current, changes } =
+        result.map_err(|failure| CliError { exit: CliExitCode::Failed, ..failure })?;
+    let result =
+        json!({ "differences": changes, "exported_at": parsed.revision, "current": current.revision });
+    let verdict = if changes.is_empty() { "equals" } else { "differs from" };
+    let text = format!("{}the tree {verdict} revision {}", format_differences(&changes), current.revision);
+    print_result(args.output.json, &result, &text)?;
+    Ok(if changes.is_empty() { CliExitCode::Success } else { CliExitCode::Differs })
+}
+
+async fn print_plan(args: &PlanTreeArgs) -> Result<CliExitCode, CliError> {
+    let client = LocalClient::new(data_dir(&args.source.output.local.dir)?);
+    let TreeDiff { parsed, current, changes } = diff_tree(&client, &args.source).await?;
     let change = ConfigChange::Replace(Box::new(parsed.config));
     let mut response = plan::fetch(&client, current.revision, &change).await?;
     let stale = parsed.revision != current.revision && !changes.is_empty();
@@ -88,14 +101,14 @@ async fn print_plan(args: &TreeArgs) -> Result<CliExitCode, CliError> {
         fields.insert("current".to_owned(), json!(current.revision));
     }
     let plan_args = PlanArgs { dry_run: true, fail_on_warning: args.fail_on_warning };
-    Ok(plan::review(&response, plan_args, args.output.json)?.unwrap_or(CliExitCode::Success))
+    Ok(plan::review(&response, plan_args, args.source.output.json)?.unwrap_or(CliExitCode::Success))
 }
 
 pub(super) async fn apply(args: &ApplyArgs) -> Result<(), CliError> {
-    let folder = &args.tree.tree;
-    let output = &args.tree.output;
+    let folder = &args.tree.source.tree;
+    let output = &args.tree.source.output;
     let client = LocalClient::new(data_dir(&output.local.dir)?);
-    let TreeDiff { parsed, current, changes } = diff_tree(&client, &args.tree).await?;
+    let TreeDiff { parsed, current, changes } = diff_tree(&client, &args.tree.source).await?;
     if changes.is_empty() {
         update_tree_revision(folder, parsed.revision, current.revision);
         return print_applied(output.json, current.revision, &changes);
@@ -117,7 +130,7 @@ pub(super) async fn apply(args: &ApplyArgs) -> Result<(), CliError> {
         result => result?,
     };
     plan::print_remarks(&response.plan);
-    if args.tree.only.is_empty() {
+    if args.tree.source.only.is_empty() {
         update_tree_revision(folder, parsed.revision, response.revision);
     }
     print_applied(output.json, response.revision, &changes)

@@ -1,6 +1,6 @@
 //! `directory points` and `directory mirror`: the objects in the directory that legacy clients read.
 
-use super::super::{CliError, confirm, data_dir, eprint_line, escape_controls, print_line};
+use super::super::{CliError, confirm, data_dir, eprint_line, escape_controls, print_line, print_result};
 use crate::cli::args::{DataDirArgs, MirrorCommand, PointsCommand, RemovePointArgs};
 use crate::cli::client::LocalClient;
 use http::Method;
@@ -49,7 +49,7 @@ fn render_points(listing: &PointListing) -> String {
 }
 
 async fn remove_point(args: &RemovePointArgs) -> Result<(), CliError> {
-    let client = local_client(&args.local)?;
+    let client = local_client(&args.output.local)?;
     if !args.yes {
         eprint_line(&format!("This removes {}. Clients can no longer find it.", escape_controls(&args.dn)));
         let config: RealmConfig = client.get("/api/v1/config").await?;
@@ -57,7 +57,11 @@ async fn remove_point(args: &RemovePointArgs) -> Result<(), CliError> {
     }
     let body = json!({ "dn": args.dn }).to_string().into_bytes();
     client.send(Method::POST, &format!("{POINTS_PATH}/remove"), &[], body).await?;
-    print_line(&format!("{} was removed", escape_controls(&args.dn)))
+    print_result(
+        args.output.json,
+        &json!({ "dn": args.dn }),
+        &format!("{} was removed", escape_controls(&args.dn)),
+    )
 }
 
 pub(super) async fn run_mirror(command: MirrorCommand) -> Result<(), CliError> {
@@ -69,11 +73,15 @@ pub(super) async fn run_mirror(command: MirrorCommand) -> Result<(), CliError> {
             }
             print_line(&render_mirror(&serde_json::from_value(response)?))
         }
-        MirrorCommand::Rebuild(local) => {
-            local_client(&local)?
+        MirrorCommand::Rebuild(output) => {
+            local_client(&output.local)?
                 .send(Method::POST, &format!("{MIRROR_PATH}/rebuild"), &[], Vec::new())
                 .await?;
-            print_line("the container was removed; the leader writes it again within seconds")
+            print_result(
+                output.json,
+                &json!({ "removed": true }),
+                "the container was removed; the leader writes it again within seconds",
+            )
         }
     }
 }

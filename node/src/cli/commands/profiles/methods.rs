@@ -5,12 +5,14 @@ use crate::cli::args::{
     FirstPasswordArgs, ListMethodsArgs, MethodsCommand, OutputArgs, PasscodeArgs, RemoveMethodsArgs,
 };
 use crate::cli::client::LocalClient;
+use crate::cli::commands::show::find_one;
 use crate::cli::commands::{CliError, data_dir, eprint_line, escape_controls, format_date, print_line};
 use passquorum_domain::types::utc;
 use passquorum_sites_engine::first_password::sending::SentLink;
 use passquorum_sites_engine::profiles::profile_tasks::{MethodsReportProgress, ReportedUser, UserProblem};
 use passquorum_sites_engine::profiles::user_methods::{CredentialJson, UserMethods, UserPasscode};
 use serde_json::{Value, json};
+use uuid::Uuid;
 
 pub(in crate::cli::commands) async fn run(command: MethodsCommand) -> Result<(), CliError> {
     match command {
@@ -24,6 +26,10 @@ pub(in crate::cli::commands) async fn run(command: MethodsCommand) -> Result<(),
             .await
         }
         MethodsCommand::Remove(RemoveMethodsArgs { output, user, id, all }) => {
+            let id = match id {
+                Some(input) => Some(find_method(&output, &user, &input).await?),
+                None => None,
+            };
             let body = json!({ "name": user, "id": id, "all": all });
             post_and_print_credentials(&output, "/api/v1/methods/remove", &body, "removed").await?;
             if !output.json {
@@ -45,10 +51,17 @@ pub(in crate::cli::commands) async fn run(command: MethodsCommand) -> Result<(),
             let outcome = "registered; the temporary access code is withdrawn";
             post_and_print_credentials(&output, "/api/v1/methods/withdraw-passcode", &body, outcome).await
         }
-        MethodsCommand::Report { output, no_recovery_codes } => {
-            print_report(&output, no_recovery_codes).await
-        }
     }
+}
+
+async fn find_method(output: &OutputArgs, user: &str, input: &str) -> Result<Uuid, CliError> {
+    if let Ok(id) = input.parse() {
+        return Ok(id);
+    }
+    let client = LocalClient::new(data_dir(&output.local.dir)?);
+    let methods: UserMethods = client.post("/api/v1/methods/list", &json!({ "name": user })).await?;
+    let id_and_name = |method: &CredentialJson| [method.id.to_string(), method.name.clone()];
+    Ok(find_one(&methods.credentials, id_and_name, input, "user methods USER")?.id.0)
 }
 
 /// A node of release 0.3 refuses the field even if it is null.
@@ -150,7 +163,10 @@ pub(in crate::cli::commands) fn print_credentials(response: Value, outcome: &str
     Ok(())
 }
 
-async fn print_report(output: &OutputArgs, no_recovery_codes: bool) -> Result<(), CliError> {
+pub(in crate::cli::commands) async fn print_report(
+    output: &OutputArgs,
+    no_recovery_codes: bool,
+) -> Result<(), CliError> {
     let path = if no_recovery_codes {
         "/api/v1/methods/report?users=no-recovery-codes"
     } else {
