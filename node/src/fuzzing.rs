@@ -191,7 +191,7 @@ pub fn separated_values(data: &[u8]) {
     commands::fuzzing::separated_values(data);
 }
 
-/// Answers of many people, for `profiles import`.
+/// Answers of many people, for `user import-profiles`.
 pub fn answers_files(data: &[u8]) {
     commands::fuzzing::answers_files(data);
 }

@@ -25,7 +25,7 @@ pub enum StoreError {
     },
     /// Stored data is missing or damaged.
     #[error(
-        "corrupt {component} ({detail}): `passquorum rejoin` moves the data aside and lets the node join again \
+        "corrupt {component} ({detail}): `passquorum node rejoin` moves the data aside and lets the node join again \
          under a new id; never start it again on a repaired or emptied directory"
     )]
     Corrupt {

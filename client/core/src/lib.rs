@@ -1,4 +1,4 @@
-//! What the clients for Linux and Windows share, and `passquorum spe diagnose` with them.
+//! What the clients for Linux and Windows share, and `passquorum computer diagnose` with them.
 //!
 //! Reading order: [`settings`]; [`connection_point`], [`site_selection`], [`target_url`] and [`proxy`] (the way to the site); [`sync`] (the
 //! periodic work with the [`directory`]) and [`store`]; [`offline`] (the dialogue of offline reset) and

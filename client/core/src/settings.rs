@@ -189,7 +189,7 @@ impl ClientSettings {
         errors.into_iter().next().map_or(Ok(settings), Err)
     }
 
-    /// Reads a settings file for `spe diagnose`, which has always ignored values that do not decide the way to the site.
+    /// Reads a settings file for `computer diagnose`, which has always ignored values that do not decide the way to the site.
     ///
     /// # Errors
     /// As [`Self::parse`], but a wrong type counts only for those values.

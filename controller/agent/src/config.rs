@@ -34,13 +34,13 @@ struct RawAgentConfig {
 
 #[derive(Debug, thiserror::Error)]
 enum AgentConfigError {
-    #[error("{0}; `passquorum passwords agent-settings` prints this file")]
+    #[error("{0}; `passquorum password agent-settings` prints this file")]
     Unreadable(#[from] io::Error),
     #[error(transparent)]
     NotText(#[from] passquorum_text::DecodeTextError),
     #[error(transparent)]
     Syntax(#[from] toml::de::Error),
-    #[error("`{0}` is not {1}; copy it from the output of `passquorum passwords agent-settings`")]
+    #[error("`{0}` is not {1}; copy it from the output of `passquorum password agent-settings`")]
     InvalidValue(&'static str, &'static str),
     #[error("`interval` must be from 1 to 3600 seconds")]
     Interval,

@@ -52,7 +52,7 @@ impl FileChecker {
         let finding = error.map(|error| {
             let what = format!("Node {node} could not start again with its key files: {error}.");
             let remedy = format!(
-                "Put the file back as it was before the node restarts, or replace the node: passquorum replace {node}"
+                "Put the file back as it was before the node restarts, or replace the node: passquorum node replace {node}"
             );
             Finding::new(FindingCode::FileDamaged, what, remedy).about("keys")
         });

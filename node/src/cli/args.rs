@@ -387,7 +387,7 @@ pub struct ShowArgs {
     /// Which node to ask, and the form of the answer.
     #[command(flatten)]
     pub output: OutputArgs,
-    /// A past revision, as `config history` lists them [default: the current one]
+    /// A past revision, as `config revisions` lists them [default: the current one]
     pub revision: Option<u64>,
 }
 

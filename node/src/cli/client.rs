@@ -21,7 +21,7 @@ use tokio::net::UnixStream;
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(60);
 
 const LIST_NODES_HINT: &str = "See the nodes' numbers with: passquorum node list";
-const LIST_REVISIONS_HINT: &str = "See the stored revisions with: passquorum config history";
+const LIST_REVISIONS_HINT: &str = "See the stored revisions with: passquorum config revisions";
 
 /// The remedies of `PQ-NOT-FOUND` on the command line, by the start of the path. The first match counts.
 const NOT_FOUND_HINTS: [(&str, &str); 9] = [
@@ -31,7 +31,7 @@ const NOT_FOUND_HINTS: [(&str, &str); 9] = [
     ("join-tokens", LIST_NODES_HINT),
     ("config/revisions/", LIST_REVISIONS_HINT),
     ("config/rollback", LIST_REVISIONS_HINT),
-    ("keys/", "See the keys with: passquorum keys status"),
+    ("keys/", "See the keys with: passquorum key status"),
     ("mail/test", "Set one with: passquorum mail set --server HOST --sender ADDRESS"),
     ("mail/queue/", "See the emails' IDs with: passquorum mail queue"),
 ];

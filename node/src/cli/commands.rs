@@ -84,7 +84,7 @@ pub enum CliExitCode {
     Failed,
     /// 2: not now; the same command may work later.
     Unavailable,
-    /// 2: `config plan`, or a dry run of `workflows import`, found something that would change.
+    /// 2: `config plan`, or a dry run of `policy workflow import`, found something that would change.
     Differs,
     /// 1: `status --check` found a warning, or `policy audit --check` a weak way in.
     Warning,

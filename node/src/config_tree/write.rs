@@ -27,7 +27,7 @@ const WEBHOOKS_COMMENT: &str = "Webhooks, which get the audit's records over HTT
 realm; another is entered on the Admin site. A path may hold a token: \"/(kept)\" leaves it as it is in the realm. `events` are
 sign-ins, accounts, lockouts, configuration, nodes, or everything.";
 const FACTORS_COMMENT: &str = "The services behind factors, and the sign-in of staff. Secrets are never here: \"kept\" leaves one as it is in the
-realm; `passquorum factors set-secret` enters another. Changing the domain of passkeys makes all passkeys useless.";
+realm; `passquorum factor set-secret` enters another. Changing the domain of passkeys makes all passkeys useless.";
 const PASSWORD_POLICIES_COMMENT: &str = "Password policies in their order, their word lists, and the domains whose controllers enforce them. A user whom
 none of them is for gets the rules in password.toml of the policy that serves them.";
 const BRANDING_COMMENT: &str = "The branding of the pages. The logo is a PNG, JPEG or SVG picture in base64.";

@@ -54,7 +54,7 @@ impl DataDir {
         self.0.join("node.toml")
     }
 
-    /// The file that `restore --test` leaves.
+    /// The file that `backup restore --test` leaves.
     #[must_use]
     pub fn test_copy_marker(&self) -> PathBuf {
         self.0.join("test-copy")

@@ -35,7 +35,7 @@ pub enum ProtectionError {
     #[error(
         "{0} is encrypted with the systemd credential {CREDENTIAL_NAME}, which this process did not get; start the node \
          with its systemd unit, and recover it with the same credential: systemd-run --pty --uid=passquorum \
-         -p LoadCredentialEncrypted={CREDENTIAL_NAME}:FILE passquorum recover --dir DIR"
+         -p LoadCredentialEncrypted={CREDENTIAL_NAME}:FILE passquorum realm recover --dir DIR"
     )]
     NoCredential(PathBuf),
     /// The file was encrypted with another credential, or is damaged.

@@ -50,7 +50,7 @@ fn to_finding(node: NodeId, message: &str) -> Finding {
             let advice = storage_remedy(error, message);
             let remedy = match error {
                 ErrorCode::OldDisk | ErrorCode::Diverged => format!(
-                    "Do not start it again. Run `passquorum replace {node}` on a voter, and `passquorum rejoin` with its token on the node's host."
+                    "Do not start it again. Run `passquorum node replace {node}` on a voter, and `passquorum node rejoin` with its token on the node's host."
                 ),
                 _ => advice.to_owned(),
             };
@@ -85,7 +85,7 @@ mod tests {
         write(&data, NodeId(2), &passquorum_raft::ClusterStartError::Outdated.to_string());
         let finding = read(&data).unwrap();
         assert_eq!(finding.code, FindingCode::OldDisk);
-        assert!(finding.remedy.contains("passquorum replace 2"), "{finding:?}");
+        assert!(finding.remedy.contains("passquorum node replace 2"), "{finding:?}");
         clear(&data);
         assert_eq!(read(&data), None);
     }

@@ -85,7 +85,7 @@ pub(crate) fn store_finding(data: &DataDir, error: &StoreError) -> Option<Findin
             FindingCode::FileDamaged,
             format!("{}: the store in {dir} is damaged: {cause}.", ErrorCode::Corrupt),
             "The node cannot start with it. If it still runs, leave it running and take a backup. Then check its disk, \
-             and replace the node: passquorum replace NODE",
+             and replace the node: passquorum node replace NODE",
         ),
         StoreError::Io { .. } => Finding::new(
             FindingCode::DiskFailed,
@@ -106,7 +106,7 @@ pub(crate) fn storage_remedy(code: ErrorCode, message: &str) -> &'static str {
         "Give the data directory and all files in it back to the node's user (chown -R), then start the node again."
     } else if has(Errno::NOENT) {
         "If its disk is not mounted, mount it and start the node again. If the store was deleted, put no copy back: run \
-         `passquorum replace` on a voter, and `passquorum rejoin` with its token on this host."
+         `passquorum node replace` on a voter, and `passquorum node rejoin` with its token on this host."
     } else if has(Errno::ROFS) {
         "Read in the kernel's log why the disk is read-only. Mount it for writing, then start the node again."
     } else if has(Errno::IO) {

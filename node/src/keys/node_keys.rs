@@ -29,10 +29,14 @@ pub enum KeysError {
     #[error(transparent)]
     Protection(#[from] ProtectionError),
     /// The certificate does not name a node.
-    #[error("{path}: {source}; run `passquorum rejoin --force` with a token from `passquorum replace`")]
+    #[error(
+        "{path}: {source}; run `passquorum node rejoin --force` with a token from `passquorum node replace`"
+    )]
     Certificate { path: PathBuf, source: IdentityError },
     /// The contents of a file do not match its name.
-    #[error("{0} is damaged; run `passquorum rejoin --force` with a token from `passquorum replace`")]
+    #[error(
+        "{0} is damaged; run `passquorum node rejoin --force` with a token from `passquorum node replace`"
+    )]
     Damaged(PathBuf),
     #[error(transparent)]
     Ca(#[from] CaError),

@@ -255,7 +255,7 @@ impl CertificateRenewer {
                 last_signer = Leadership::default();
                 tracing::warn!(%error, ends_at_ms = plan.validity.until.0, "could not renew the node's certificate yet; trying again");
                 if let Err(error) = self.use_temporary_if_expired().await {
-                    tracing::error!(%error, "the node's certificate has expired; if the realm does not renew it, use `passquorum rejoin --force`");
+                    tracing::error!(%error, "the node's certificate has expired; if the realm does not renew it, use `passquorum node rejoin --force`");
                 }
                 checks_to_skip = CHECKS_BEFORE_RETRY;
             }

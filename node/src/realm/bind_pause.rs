@@ -196,7 +196,7 @@ impl BindMonitor for BindPause {
         let until = if failure.error.may_lock_account() {
             finding.remedy = format!(
                 "{} The nodes pause their binds, so as not to lock the account. After a repair in the directory run: \
-                 passquorum directory check --alias {alias}",
+                 passquorum directory check --domain {alias}",
                 finding.remedy
             );
             let window = self.pauses.windows().get(&self.connection).copied();

@@ -27,7 +27,7 @@ const SIGNATURE_PURPOSE: &str = "workflows";
 const FORMAT_VERSION: u32 = 1;
 /// The start of the signature. A text within a workflow may contain this line too, so the last one counts.
 const SIGNATURE_MARKER: &str = "\n[signature]";
-const HEADER_COMMENT: &str = "Workflows of a passquorum realm. `passquorum workflows import` shows what they would change in another realm, and accepts
+const HEADER_COMMENT: &str = "Workflows of a passquorum realm. `passquorum policy workflow import` shows what they would change in another realm, and accepts
 only the unchanged text: the signature at the end covers every byte before it.";
 
 #[derive(Serialize, Deserialize)]

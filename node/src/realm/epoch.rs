@@ -1,4 +1,4 @@
-//! Code that `restore` and `recover` share: the number of a new epoch, and the CA that certifies its first
+//! Code that `backup restore` and `realm recover` share: the number of a new epoch, and the CA that certifies its first
 //! node.
 
 use crate::host::env::NodeEnv;

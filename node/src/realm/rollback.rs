@@ -1,4 +1,4 @@
-//! The route of the local socket for `rollback accept`. The API has none: after a rollback, revoked tokens are valid.
+//! The route of the local socket for `realm accept-rollback`. The API has none: after a rollback, revoked tokens are valid.
 
 use axum::extract::State;
 use axum::routing::post;

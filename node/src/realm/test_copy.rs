@@ -1,4 +1,4 @@
-//! The ports of a node that `restore --test` has made. It has the keys and the configuration of a realm that may still
+//! The ports of a node that `backup restore --test` has made. It has the keys and the configuration of a realm that may still
 //! run, so nothing that it does may reach that realm, its users or its servers.
 
 mod directories;

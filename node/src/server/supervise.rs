@@ -33,7 +33,7 @@ pub enum FatalNodeError {
     #[error("{0} ended unexpectedly; the log says why")]
     Task(String),
     #[error(
-        "this node was removed from the realm, and its id is never used again; run `passquorum rejoin --force` with a new token"
+        "this node was removed from the realm, and its id is never used again; run `passquorum node rejoin --force` with a new token"
     )]
     Removed,
     /// The disk contains an old copy of the node's data.
@@ -44,7 +44,7 @@ pub enum FatalNodeError {
     /// The node's state differs from the majority's.
     #[error(
         "{}: this node's state differs from the majority's, so the node has left the cluster for good; the evidence \
-         is in {}; run `passquorum rejoin` with a token from `passquorum replace`",
+         is in {}; run `passquorum node rejoin` with a token from `passquorum node replace`",
         ErrorCode::Diverged,
         evidence_dir.display()
     )]

@@ -107,7 +107,7 @@ fn smtp_server() -> (String, Receiver<String>) {
 async fn doctor_guides_setup_and_reports_an_invalid_controller() {
     let node = First::start().await;
     let next = || node.done("status").out.split_once("NEXT: ").map(|(_, step)| step.to_owned());
-    assert!(next().unwrap().contains("passquorum connection set --alias"));
+    assert!(next().unwrap().contains("passquorum connection set --domain"));
 
     let server = mute_server();
     let dir = node.dir();
@@ -116,13 +116,13 @@ async fn doctor_guides_setup_and_reports_an_invalid_controller() {
     );
     let set = run_with_input(&node.words(&line), "planted-Passw0rd");
     assert!(set.code == 0 && set.err.contains("ERROR") && set.err.contains(&server), "{set:?}");
-    assert!(next().unwrap().contains("passquorum policy add --name Everyone --alias CORP"));
+    assert!(next().unwrap().contains("passquorum policy add --name Everyone --domain CORP"));
     let (code, report) = checked(dir);
     assert_eq!((code, verdicts(&report, "directory")), (2, vec!["wrong"]), "{report}");
     assert!(verdicts(&report, "realm").contains(&"warning"), "{report}");
 
     let added = node.done("policy add --name Everyone --alias corp --ou OU=People,DC=a");
-    assert!(added.err.contains("passquorum access set --site admin --alias CORP"), "{added:?}");
+    assert!(added.err.contains("passquorum access set --site admin --domain CORP"), "{added:?}");
     node.done("access set --site admin --alias CORP --group CN=Admins,DC=a");
     assert_eq!(next(), None);
     let config = node.done("config show").out;
@@ -135,7 +135,7 @@ async fn a_newcomers_mistake_is_answered_with_the_next_command() {
     for (line, next) in [
         ("node remove 9", "passquorum node list"),
         ("replace 9", "passquorum node list"),
-        ("config rollback 99", "passquorum config history"),
+        ("config rollback 99", "passquorum config revisions"),
         ("token revoke 00000000-0000-0000-0000-000000000001", "passquorum token list"),
         ("mail test alice@corp.example", "passquorum mail set"),
         ("run", "passquorum status"),

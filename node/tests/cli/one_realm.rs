@@ -78,7 +78,7 @@ async fn only_a_restore_that_replaces_stops_the_realm_until_it_is_resumed() {
     assert!(realm.run_until_exit(1).err.contains(&format!("replaced by node 2 at {peers}")));
 
     await_marks(&realm, 1).await;
-    assert!(run_ok(&["node", "resume", "--dir", &old]).err.contains("passquorum rollback accept"));
+    assert!(run_ok(&["node", "resume", "--dir", &old]).err.contains("passquorum realm accept-rollback"));
     let _old_process = start_ready(&old).await;
     await_marks(&realm, 0).await;
     realm.put(1, "after", "acknowledged").await;

@@ -26,7 +26,7 @@ async fn reviews_and_refused_commands_change_nothing() {
     let dir = tempfile::tempdir().unwrap();
     let realm = Realm::start_with(dir.path(), &["--nodes", "1"]).await;
     let before = output(&realm, "safeguards --json");
-    assert!(output(&realm, "status").contains("run: passquorum safeguards"));
+    assert!(output(&realm, "status").contains("run: passquorum config safeguards"));
     assert!(output(&realm, "safeguards").contains("off       second-person"));
     let review = output(&realm, "safeguards --apply --dry-run --yes");
     assert!(review.contains("turn on   second-person"), "{review}");

@@ -42,19 +42,19 @@ pub enum ClusterStartError {
     },
     #[error(
         "node {node} already runs at {address}, so this data directory is a copy; delete it, or make it a new node \
-         with `passquorum rejoin --force`. To move the node, stop the original and then copy its data again"
+         with `passquorum node rejoin --force`. To move the node, stop the original and then copy its data again"
     )]
     OriginalRuns { node: NodeId, address: String },
     /// The address cannot be used for listening.
     #[error("cannot listen for peers on {address}: {source}; {remedy}", remedy = listen_remedy(.source))]
     Listen { address: String, source: io::Error },
     /// The node was removed from the realm, so its id can never be used again.
-    #[error("node {0} was removed from the realm; run `passquorum rejoin --force` with a new token")]
+    #[error("node {0} was removed from the realm; run `passquorum node rejoin --force` with a new token")]
     Removed(NodeId),
     /// The node's state had diverged.
     #[error(
         "{code}: this node's state differed from the majority's at log entry {index}, so the node cannot start with \
-         this data again; run `passquorum rejoin` with a token from `passquorum replace`",
+         this data again; run `passquorum node rejoin` with a token from `passquorum node replace`",
         code = ErrorCode::Diverged
     )]
     Diverged {
@@ -63,8 +63,8 @@ pub enum ClusterStartError {
     },
     /// The disk is an old copy.
     #[error(
-        "{}: the data directory of this node is an old copy, as other nodes have found; run `passquorum rejoin` \
-         with a token from `passquorum replace`",
+        "{}: the data directory of this node is an old copy, as other nodes have found; run `passquorum node rejoin` \
+         with a token from `passquorum node replace`",
         ErrorCode::OldDisk
     )]
     Outdated,

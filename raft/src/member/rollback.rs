@@ -116,15 +116,15 @@ impl Member {
 
 pub(super) fn choice_advice(node: NodeId) -> String {
     format!(
-        "To keep the newer copy, stop the voters and node {node}, run `passquorum recover` on that node's host, start it, and let the \
-         other nodes rejoin. To give that copy up instead, run `passquorum rollback accept` once, on a voter. Then {}",
+        "To keep the newer copy, stop the voters and node {node}, run `passquorum realm recover` on that node's host, start it, and let the \
+         other nodes rejoin. To give that copy up instead, run `passquorum realm accept-rollback` once, on a voter. Then {}",
         rejoin_advice(node)
     )
 }
 
 fn rejoin_advice(node: NodeId) -> String {
     format!(
-        "run `passquorum replace {node}`, and `passquorum rejoin --force` with its token on the node's host."
+        "run `passquorum node replace {node}`, and `passquorum node rejoin --force` with its token on the node's host."
     )
 }
 

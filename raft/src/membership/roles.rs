@@ -206,7 +206,7 @@ impl Member {
         Err(refusal_error(format!(
             "node {absent} does not answer or is behind, and would miss the change of voters; start or remove it, or \
              open the firewall from node {} to its cluster port, and repeat this; with --force it may then need \
-             `passquorum rejoin --force`",
+             `passquorum node rejoin --force`",
             self.node
         )))
     }

@@ -153,7 +153,7 @@ impl Member {
                 (FindingCode::Diverged, "has a state that differs from the majority's")
             };
             let remedy = format!(
-                "Do not start it again. Run `passquorum replace {node}`, and `passquorum rejoin` with its token on the node's host."
+                "Do not start it again. Run `passquorum node replace {node}`, and `passquorum node rejoin` with its token on the node's host."
             );
             Finding::new(code, format!("Node {node} {what}."), remedy).on(node)
         };

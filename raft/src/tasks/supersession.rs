@@ -137,7 +137,7 @@ impl Member {
                 "Node {} has met a node {node} of the newer epoch {epoch}: the realm was recovered or restored elsewhere.",
                 self.node
             ),
-            "Decide which of the two clusters to keep, and stop the other. If nobody ran `recover` or `restore`, \
+            "Decide which of the two clusters to keep, and stop the other. If nobody ran `realm recover` or `backup restore`, \
              somebody has a backup or the keys of a node.",
         );
         self.board.raise_for(finding.on(self.node), FINDING_LIFE);
@@ -156,7 +156,7 @@ impl Member {
                 peer.node, peer.epoch
             ),
             "Make sure that it has stopped, and take it out of the load balancer. To use its host again, run \
-             `passquorum rejoin` there with a new token.",
+             `passquorum node rejoin` there with a new token.",
         );
         self.board.raise_for(finding.about(subject), FINDING_LIFE);
     }

@@ -115,7 +115,7 @@ pub async fn erase(
     let name = name.trim();
     let shared_name_code = match scope {
         ErasureScope::Everything => ErrorCode::BadInput,
-        // Scripts may rely on the released code of `history erase`.
+        // Scripts may rely on the released code of `user erase-history`.
         ErasureScope::History => ErrorCode::NotFound,
     };
     let subject = match find_subject(ports, name, shared_name_code).await {
@@ -134,7 +134,7 @@ pub async fn erase(
     });
     let Ok(result) = timeout_at(deadline, erasure).await else {
         return Err(AppError::new(ErrorCode::UnknownOutcome).with_message(format!(
-            "The erasure is still running. In a few minutes, check what remains under Erase a leaver, or run: passquorum person show {}",
+            "The erasure is still running. In a few minutes, check what remains under Erase a leaver, or run: passquorum user data {}",
             subject.to_hex()
         )));
     };
@@ -166,7 +166,7 @@ async fn erase_places(
             Err(error) => return Err(error),
         };
     let is_unknown = mentions.is_empty() && person.is_unknown(ports).await.unwrap_or(false);
-    // `history erase` has always accepted any subject, so it only warns.
+    // `user erase-history` has always accepted any subject, so it only warns.
     if is_unknown && scope == ErasureScope::Everything {
         return Err(AppError::new(ErrorCode::NotFound).with_message(UNKNOWN_SUBJECT.to_owned()));
     }
@@ -261,7 +261,7 @@ async fn build_report(
     }
     let unchecked = is_unchecked.then(|| {
         format!(
-            "The search for the account did not finish, so it may still exist, and this list may be incomplete or differ from what an erasure removes. A full erasure searches again, and treats an account that it cannot find as deleted. For that, choose Erase on the Admin site, or run: passquorum person erase {}",
+            "The search for the account did not finish, so it may still exist, and this list may be incomplete or differ from what an erasure removes. A full erasure searches again, and treats an account that it cannot find as deleted. For that, choose Erase on the Admin site, or run: passquorum user erase {}",
             subject.to_hex()
         )
     });

@@ -58,7 +58,7 @@ fn import_form(policy: &ManagementPolicy, title: String) -> EditForm {
         EditInput::file(
             FILE_FIELD,
             "File",
-            "A file that you exported on a policy's workflow page or with passquorum workflows export. It must be unchanged, because it is signed. At most 500 KiB.",
+            "A file that you exported on a policy's workflow page or with passquorum policy workflow export. It must be unchanged, because it is signed. At most 500 KiB.",
             ".toml",
         ),
         EditInput::line(

@@ -3161,7 +3161,7 @@ components:
         alias: {type: string, title: 'Alias', description: 'The domain''s short name, usually its NetBIOS name. Users see it, and can type it before a backslash and their user name.'}
         endpoint: {oneOf: [{type: string, x-extensible-enum: [Embedded]}, {type: object, additionalProperties: false, required: [Ldaps], properties: {Ldaps: {$ref: '#/components/schemas/Ldaps'}}}]}
         profile_attribute: {type: string, title: 'Profile attribute', description: 'The user attribute that stores the encrypted questions and answers.'}
-        former_profile_attribute: {$ref: '#/components/schemas/TextOrNone', title: 'Former profile attribute', description: 'The attribute that stored the profiles before. Needed until all profiles have been moved (passquorum profiles migrate).'}
+        former_profile_attribute: {$ref: '#/components/schemas/TextOrNone', title: 'Former profile attribute', description: 'The attribute that stored the profiles before. Needed until all profiles have been moved (passquorum user migrate-profiles).'}
     Ldaps:
       type: object
       additionalProperties: false

@@ -109,7 +109,7 @@ pub(super) async fn turn_on(
             {
                 Ok(passcode) => response.passcode = Some(passcode),
                 Err(error) => response.warnings.push(format!(
-                    "The administrator got no temporary access code ({}). Run passquorum methods passcode USER.",
+                    "The administrator got no temporary access code ({}). Run passquorum user passcode USER.",
                     error.code
                 )),
             }

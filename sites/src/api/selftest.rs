@@ -128,7 +128,7 @@ pub fn password_filter_results(status: Option<&DomainStatus>) -> Vec<SelfTestRes
         other => result(
             name,
             SelfTestOutcome::Failed,
-            &format!("{}; see `passquorum passwords controllers`", other.name()),
+            &format!("{}; see `passquorum password controllers`", other.name()),
         ),
     };
     controllers.iter().map(|controller| controller_result(&controller.name, controller.enforcement)).collect()

@@ -5,12 +5,12 @@ use askama::filters::HtmlSafe;
 
 const PROGRAM: &str = "passquorum ";
 /// The commands and subcommands that advice names. Any other lowercase word ends a command.
-const COMMAND_WORDS: &str = "accept access agent-settings backup breaches build check config connected-system connection \
-    create delegate directory doctor explain export factors finalise history import join keygen keys leavers link mail methods \
-    migrate mirror move node offline passcode passwords policy profiles queue rebuild recover rejoin remove renew replace \
-    restore resume retire retry revoke rollback rotate rotate-ca run safeguards schedule set set-account set-peers \
-    set-role set-secret set-standby set-zone status switch tasks test token unregister upgrade verify workflows";
-const OPTIONS_WITH_LOWERCASE_VALUE: [&str; 3] = ["--alias", "--dir", "--role"];
+const COMMAND_WORDS: &str = "accept-rollback access agent-settings backup breach build check config connected-system \
+    connection create delegate directory doctor export factor finalise import-profiles join key keygen leavers link mail \
+    methods migrate-profiles mirror move node offline passcode password policy queue realm rebuild recover rejoin remove renew \
+    replace restore resume retire retry revisions revoke rollback rotate rotate-ca run safeguards schedule set set-account \
+    set-peers set-role set-secret set-standby set-zone status switch task test token unregister upgrade user verify workflow";
+const OPTIONS_WITH_LOWERCASE_VALUE: [&str; 3] = ["--domain", "--dir", "--role"];
 
 /// A text whose commands are set as code.
 #[derive(Template)]

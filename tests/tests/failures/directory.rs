@@ -54,7 +54,7 @@ pub(crate) const ROWS: &[Row] = &[
         rig: Rig::Samba,
         quick: false,
         code: "bind-refused",
-        remedy: "set-account --alias CORP",
+        remedy: "set-account --domain CORP",
         ask: &[2, 4],
         resets_work: false,
         cause: |w| Box::pin(w.set_connection("Planted-mistyped-1")),

@@ -64,7 +64,7 @@ pub(crate) const ROWS: &[Row] = &[
         rig: Rig::Demo,
         quick: false,
         code: "breach-list-missing",
-        remedy: "passquorum breaches build",
+        remedy: "passquorum password breach build",
         ask: &[3, 1],
         resets_work: false,
         cause: |w| Box::pin(require_breach_list(w)),

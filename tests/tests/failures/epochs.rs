@@ -13,7 +13,7 @@ pub(crate) const ROWS: &[Row] = &[
         rig: Rig::Demo,
         quick: true,
         code: "rolled-back",
-        remedy: "rollback accept",
+        remedy: "realm accept-rollback",
         ask: &[1, 2],
         resets_work: true,
         // Appends zeros to the fence's index.

@@ -22,7 +22,7 @@ pub(crate) const ROWS: &[Row] = &[
         rig: Rig::Demo,
         quick: false,
         code: "old-cluster-running",
-        remedy: "passquorum rejoin",
+        remedy: "passquorum node rejoin",
         ask: &[1],
         resets_work: true,
         cause: |w| Box::pin(start_old_voter(w)),

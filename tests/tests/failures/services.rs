@@ -37,7 +37,7 @@ pub(crate) const ROWS: &[Row] = &[
         rig: Rig::Demo,
         quick: false,
         code: "connected-system-failing",
-        remedy: "passquorum connected-system set",
+        remedy: "passquorum password connected-system set",
         ask: &[1, 2],
         resets_work: true,
         cause: |world| Box::pin(set_system(world, 401)),

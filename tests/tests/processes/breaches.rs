@@ -30,7 +30,7 @@ async fn build(published: &str, to: &Path) -> String {
     std::fs::write(&list, published).unwrap();
     let mut command = Command::new(cluster::binary().unwrap());
     command.args(["breaches", "build"]).arg(&list).arg("--to").arg(to);
-    let output = command_line::run(command, "passquorum breaches build", None).await.unwrap();
+    let output = command_line::run(command, "passquorum password breach build", None).await.unwrap();
     assert!(output.starts_with("3 passwords in "), "{output}");
     output.lines().last().unwrap().to_owned()
 }

@@ -39,7 +39,7 @@ pub(super) fn run() -> io::Result<bool> {
     let urls = site_cache.urls(&settings);
     test.record("domain", check_domain(&settings, &site_cache));
     if urls.is_empty() {
-        let fix = "publish the realm's service connection point (`passquorum directory points list`), or set SelfServiceUrl";
+        let fix = "publish the realm's service connection point (`passquorum directory point list`), or set SelfServiceUrl";
         test.record("site", WindowsCheckOutcome::failed("no address is known", fix));
     }
     for site in urls.iter().filter_map(|url| TargetUrl::parse(url)) {

@@ -28,7 +28,7 @@ pub(crate) fn run(config: &Path) -> io::Result<bool> {
             Ok(config) => WindowsCheckOutcome::passed(format_args!("realm {}", config.realm)),
             Err(error) => WindowsCheckOutcome::from_error(
                 error,
-                "save the output of `passquorum passwords agent-settings` there",
+                "save the output of `passquorum password agent-settings` there",
             ),
         },
     );

@@ -63,7 +63,7 @@ fn register(package: &Path, settings_path: &Path) -> io::Result<()> {
         write_settings(&fs::read(&source)?)?;
     } else if !default_config_path().exists() {
         return Err(io::Error::other(format!(
-            "{} is missing; save the output of `passquorum passwords agent-settings` there, or name the file in the property SETTINGS",
+            "{} is missing; save the output of `passquorum password agent-settings` there, or name the file in the property SETTINGS",
             source.display()
         )));
     }

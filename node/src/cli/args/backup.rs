@@ -152,7 +152,7 @@ pub struct KeygenArgs {
     pub json: bool,
 }
 
-/// `restore`.
+/// `backup restore`.
 #[derive(Debug, Clone, Args)]
 pub struct RestoreArgs {
     /// The backup.
@@ -181,7 +181,7 @@ pub struct RestoreArgs {
     pub node: NewNodeArgs,
 }
 
-/// `recover`.
+/// `realm recover`.
 #[derive(Debug, Clone, Args)]
 pub struct RecoverArgs {
     /// Which node, and the form of the answer. It must be stopped.

@@ -8,13 +8,13 @@ use std::path::PathBuf;
 pub enum BreachesCommand {
     /// Check a published list of breached passwords and build the small file in which nodes look passwords up.
     Build(BuildArgs),
-    /// Check whether a file from `breaches build` contains a password, which is read from standard input.
+    /// Check whether a file from `password breach build` contains a password, which is read from standard input.
     Find(FindArgs),
     /// List the users whose current password is breached, using NT hashes exported from a domain controller.
     Check(CheckBreachesArgs),
 }
 
-/// `breaches build`.
+/// `password breach build`.
 #[derive(Debug, Clone, Args)]
 pub struct BuildArgs {
     /// The list: HASH:COUNT on each line, sorted by hash, SHA-1 or NTLM, as Have I Been Pwned publishes it.
@@ -30,20 +30,20 @@ pub struct BuildArgs {
     pub json: bool,
 }
 
-/// `breaches find`.
+/// `password breach find`.
 #[derive(Debug, Clone, Args)]
 pub struct FindArgs {
-    /// The file that `breaches build` created.
+    /// The file that `password breach build` created.
     pub file: PathBuf,
     /// Print one line of JSON.
     #[arg(long)]
     pub json: bool,
 }
 
-/// `breaches check`.
+/// `password breach check`.
 #[derive(Debug, Clone, Args)]
 pub struct CheckBreachesArgs {
-    /// The file that `breaches build` created from a list of NTLM hashes.
+    /// The file that `password breach build` created from a list of NTLM hashes.
     pub file: PathBuf,
     /// The export: NAME:NTHASH or NAME:ID:LMHASH:NTHASH on each line; - is standard input.
     #[arg(long, value_name = "FILE", default_value = "-")]

@@ -84,7 +84,7 @@ pub struct RollbackArgs {
     /// Which node to ask, and the form of the answer.
     #[command(flatten)]
     pub output: OutputArgs,
-    /// The revision to go back to; `config history` lists them.
+    /// The revision to go back to; `config revisions` lists them.
     pub revision: u64,
     /// What to do with the plan.
     #[command(flatten)]

@@ -31,7 +31,7 @@ pub struct SystemArgs {
     pub name: Identifier,
 }
 
-/// `connected-system set`.
+/// `password connected-system set`.
 #[derive(Debug, Clone, Args)]
 pub struct SetSystemArgs {
     /// Which system.
@@ -73,7 +73,7 @@ pub struct SetSystemArgs {
     pub policies: Vec<String>,
 }
 
-/// `connected-system check`.
+/// `password connected-system check`.
 #[derive(Debug, Clone, Args)]
 pub struct CheckSystemArgs {
     /// Which system.

@@ -72,7 +72,7 @@ pub struct ConnectionArgs {
     /// carLicense on OpenLDAP and 389]
     #[arg(long)]
     pub profile_attribute: Option<String>,
-    /// The attribute that stored profiles before. Set it until `profiles migrate` has moved them all, then set it to ''
+    /// The attribute that stored profiles before. Set it until `user migrate-profiles` has moved them all, then set it to ''
     /// [default: no change]
     #[arg(long, value_name = "ATTRIBUTE")]
     pub former_profile_attribute: Option<String>,

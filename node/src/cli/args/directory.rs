@@ -163,7 +163,7 @@ fn parse_dn(text: &str) -> Result<DistinguishedName, String> {
     }
 }
 
-/// `directory points`.
+/// `directory point`.
 #[derive(Debug, Subcommand)]
 pub enum PointsCommand {
     /// List the service connection points of every domain: URLs, age, and what to do with each.
@@ -173,13 +173,13 @@ pub enum PointsCommand {
     Remove(RemovePointArgs),
 }
 
-/// `directory points remove`.
+/// `directory point remove`.
 #[derive(Debug, Clone, Args)]
 pub struct RemovePointArgs {
     /// Which node to ask, and the form of the answer.
     #[command(flatten)]
     pub output: OutputArgs,
-    /// Its distinguished name, as `directory points list` shows it.
+    /// Its distinguished name, as `directory point list` shows it.
     pub dn: String,
     /// Do not ask for confirmation.
     #[arg(long)]

@@ -1,10 +1,10 @@
-//! The grammar of `drill`.
+//! The grammar of `realm drill`.
 
 use clap::{Args, ValueEnum};
 use passquorum_domain::types::time::Span;
 use std::path::PathBuf;
 
-/// `drill`.
+/// `realm drill`.
 #[derive(Debug, Clone, Args)]
 pub struct DrillArgs {
     /// What to rehearse.

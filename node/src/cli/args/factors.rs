@@ -20,7 +20,7 @@ pub enum FactorsCommand {
     },
 }
 
-/// `factors set-secret`.
+/// `factor set-secret`.
 #[derive(Debug, Clone, Args)]
 pub struct SetSecretArgs {
     /// Which node to ask, and the form of the answer.

@@ -29,7 +29,7 @@ pub enum HistoryCommand {
     Move(MoveHistoryArgs),
 }
 
-/// `history erase` and `person erase`.
+/// `user erase-history` and `user erase`.
 #[derive(Debug, Clone, Args)]
 pub struct EraseArgs {
     /// Which node to ask, and the form of the answer.

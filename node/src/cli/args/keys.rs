@@ -21,7 +21,7 @@ pub enum KeysCommand {
     Offline(OfflineCommand),
 }
 
-/// `keys rotate-ca`.
+/// `key rotate-ca`.
 #[derive(Debug, Clone, Args)]
 pub struct RotateCaArgs {
     /// Which node to ask, and the form of the answer.
@@ -48,13 +48,13 @@ pub struct RotateCaArgs {
     pub wait: u64,
 }
 
-/// `keys retire`.
+/// `key retire`.
 #[derive(Debug, Clone, Args)]
 pub struct RetireArgs {
     /// Which node to ask, and the form of the answer.
     #[command(flatten)]
     pub output: OutputArgs,
-    /// The key's generation, as `passquorum keys status` shows it.
+    /// The key's generation, as `passquorum key status` shows it.
     pub generation: u32,
     /// Confirm the loss: profiles in the directory that were not saved since the key was replaced can no longer be read, and
     /// their users have to register again.

@@ -33,7 +33,7 @@ pub enum MethodsCommand {
     },
 }
 
-/// `methods list`, `methods clear` and `methods withdraw-passcode`.
+/// `user methods`, `user clear-objection` and `user withdraw-passcode`.
 #[derive(Debug, Clone, Args)]
 pub struct ListMethodsArgs {
     /// Which node does the work, and the form of the answer.
@@ -43,7 +43,7 @@ pub struct ListMethodsArgs {
     pub user: String,
 }
 
-/// `methods remove`.
+/// `user remove-method`.
 #[derive(Debug, Clone, Args)]
 pub struct RemoveMethodsArgs {
     /// Which node does the work, and the form of the answer.
@@ -51,7 +51,7 @@ pub struct RemoveMethodsArgs {
     pub output: OutputArgs,
     /// The user: logon name, UPN or email address.
     pub user: String,
-    /// The name or id of the method, as `methods list` shows them.
+    /// The name or id of the method, as `user methods` shows them.
     #[arg(required_unless_present = "all", conflicts_with = "all")]
     pub id: Option<String>,
     /// Remove all of the user's methods. What their profile holds, such as security questions, stays unless it is suspended.
@@ -59,7 +59,7 @@ pub struct RemoveMethodsArgs {
     pub all: bool,
 }
 
-/// `methods passcode`.
+/// `user passcode`.
 #[derive(Debug, Clone, Args)]
 pub struct PasscodeArgs {
     /// Which node does the work, and the form of the answer.
@@ -75,7 +75,7 @@ pub struct PasscodeArgs {
     pub ticket: Option<String>,
 }
 
-/// `methods first-password`.
+/// `user first-password`.
 #[derive(Debug, Clone, Args)]
 pub struct FirstPasswordArgs {
     /// Which node does the work, and the form of the answer.

@@ -45,7 +45,7 @@ pub enum NodeCommand {
     TransferLeader(TransferArgs),
     /// Renew the key and certificate of this host's node now. The node also does this itself before they expire.
     Renew(OutputArgs),
-    /// Let this stopped node start again after a mistaken `recover` or `restore` elsewhere (PQ-SUPERSEDED). Stop the
+    /// Let this stopped node start again after a mistaken `realm recover` or `backup restore` elsewhere (PQ-SUPERSEDED). Stop the
     /// recovered nodes first.
     Resume(OutputArgs),
 }
@@ -69,7 +69,7 @@ pub struct SetRoleArgs {
     /// The new role: voter or site-learner.
     #[arg(value_parser = parse_role)]
     pub role: NodeRole,
-    /// Demote the voter although another node is down or behind. That node may then need `rejoin --force`.
+    /// Demote the voter although another node is down or behind. That node may then need `node rejoin --force`.
     #[arg(long)]
     pub force: bool,
 }
@@ -83,7 +83,7 @@ pub struct SwitchArgs {
     /// The next voter's name or id.
     #[arg(long)]
     pub to: String,
-    /// Switch although a third node is down or behind. That node may then need `rejoin --force`.
+    /// Switch although a third node is down or behind. That node may then need `node rejoin --force`.
     #[arg(long)]
     pub force: bool,
 }

@@ -21,7 +21,7 @@ pub enum ComputersCommand {
     Diagnose(Box<DiagnoseArgs>),
 }
 
-/// `computers revoke` and `computers reinstate`.
+/// `computer revoke` and `computer reinstate`.
 #[derive(Debug, Clone, Args)]
 pub struct ComputerArgs {
     /// Which node to ask, and the form of the answer.
@@ -44,13 +44,13 @@ pub enum OfflineCommand {
     Retire(RetireOfflineKeyArgs),
 }
 
-/// `offline retire`.
+/// `key offline retire`.
 #[derive(Debug, Clone, Args)]
 pub struct RetireOfflineKeyArgs {
     /// Which node to ask, and the form of the answer.
     #[command(flatten)]
     pub output: OutputArgs,
-    /// The key's fingerprint, as `passquorum offline status` shows it.
+    /// The key's fingerprint, as `passquorum key offline status` shows it.
     pub fingerprint: String,
     /// Delete it even if computers still use it. Offline reset fails on them until they next connect to the domain.
     #[arg(long)]

@@ -25,7 +25,7 @@ pub enum PasswordsCommand {
     ConnectedSystem(ConnectedSystemCommand),
 }
 
-/// `passwords what-if`.
+/// `password what-if`.
 #[derive(Debug, Clone, Args)]
 pub struct WhatIfArgs {
     /// Where to ask and how to answer.
@@ -38,7 +38,7 @@ pub struct WhatIfArgs {
     pub group: String,
 }
 
-/// `passwords agent-settings`.
+/// `password agent-settings`.
 #[derive(Debug, Clone, Args)]
 pub struct AgentSettingsArgs {
     /// Which node to ask.

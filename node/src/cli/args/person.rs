@@ -13,7 +13,7 @@ pub enum PersonCommand {
     Erase(EraseArgs),
 }
 
-/// `person show`.
+/// `user data`.
 #[derive(Debug, Clone, Args)]
 pub struct ShowPersonArgs {
     /// Which node to ask, and the form of the answer.

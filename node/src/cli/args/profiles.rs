@@ -17,7 +17,7 @@ pub enum ProfilesCommand {
     Import(ImportProfilesArgs),
 }
 
-/// `profiles migrate`.
+/// `user migrate-profiles`.
 #[derive(Debug, Clone, Args)]
 pub struct MigrateArgs {
     /// Which node does the work, and the form of the answer.
@@ -35,7 +35,7 @@ pub struct MigrateArgs {
     pub dry_run: bool,
 }
 
-/// `profiles unregister`.
+/// `user unregister`.
 #[derive(Debug, Clone, Args)]
 pub struct UnregisterArgs {
     /// Which node does the work, and the form of the answer.
@@ -74,7 +74,7 @@ pub struct UserSelectionArgs {
     pub below: Option<String>,
 }
 
-/// `profiles import`.
+/// `user import-profiles`.
 #[derive(Debug, Clone, Args)]
 pub struct ImportProfilesArgs {
     /// Which node does the work, and the form of the answer.

@@ -18,7 +18,7 @@ pub enum RealmCommand {
     Task(TasksCommand),
 }
 
-/// `rollback accept`.
+/// `realm accept-rollback`.
 #[derive(Debug, Clone, Args)]
 pub struct AcceptRollbackArgs {
     /// Which node to ask, and the form of the answer.

@@ -1,17 +1,17 @@
-//! The grammar of `rejoin`.
+//! The grammar of `node rejoin`.
 
 use super::OutputArgs;
 use crate::config::SiteUrl;
 use clap::Args;
 use secrecy::SecretString;
 
-/// `rejoin`.
+/// `node rejoin`.
 #[derive(Debug, Clone, Args)]
 pub struct RejoinArgs {
     /// Which node, and the form of the answer. It must be stopped.
     #[command(flatten)]
     pub output: OutputArgs,
-    /// The token from `passquorum token create` or `passquorum replace`; `-` reads it from standard input. It is required.
+    /// The token from `passquorum token create` or `passquorum node replace`; `-` reads it from standard input. It is required.
     #[arg(long, env = "PASSQUORUM_JOIN_TOKEN", hide_env_values = true)]
     pub token: Option<SecretString>,
     /// The site URL of a voter of the realm. Its certificate is checked against the token before anything is sent.

@@ -9,7 +9,7 @@ use std::path::PathBuf;
 /// `report`.
 #[derive(Debug, Subcommand)]
 pub enum ReportsCommand {
-    /// List the reports, and the values for `reports show --action`.
+    /// List the reports, and the values for `report show --action`.
     List(OutputArgs),
     /// Print a report, or save it as a file. The audit log records that it was read.
     Show(Box<ReportArgs>),
@@ -24,7 +24,7 @@ pub enum ReportsCommand {
     },
 }
 
-/// `reports show`.
+/// `report show`.
 #[derive(Debug, Clone, Args)]
 pub struct ReportArgs {
     /// Which node to ask, and the form of the answer.

@@ -1,4 +1,4 @@
-//! The options with which `restore` replaces the realm's CA.
+//! The options with which `backup restore` replaces the realm's CA.
 
 use clap::{ArgGroup, Args};
 use std::path::PathBuf;

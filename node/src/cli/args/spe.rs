@@ -5,7 +5,7 @@ use passquorum_domain::types::time::Span;
 use std::net::SocketAddr;
 use std::path::PathBuf;
 
-/// `spe diagnose`. The account's password is read from a file or standard input, never from the command line.
+/// `computer diagnose`. The account's password is read from a file or standard input, never from the command line.
 #[derive(Debug, Clone, Args)]
 #[command(group(clap::ArgGroup::new("from").required(true).multiple(true)
     .args(["servers", "settings", "url", "override_url"])))]

@@ -22,7 +22,7 @@ pub enum TasksCommand {
     },
 }
 
-/// `tasks run`.
+/// `realm task run`.
 #[derive(Debug, Clone, Args)]
 pub struct RunTaskArgs {
     /// Which node to ask, and the form of the answer.

@@ -14,12 +14,12 @@ pub enum WorkflowsCommand {
     Show(ObjectArgs),
     /// Write workflows of a policy, with their custom activities and texts, to a file that this realm signs.
     Export(ExportWorkflowsArgs),
-    /// Import a file from `workflows export` into a policy, after checking its signature.
+    /// Import a file from `policy workflow export` into a policy, after checking its signature.
     #[command(after_help = "Exit codes of --dry-run: 0 nothing would change, 2 something would, 1 failed.")]
     Import(ImportWorkflowsArgs),
 }
 
-/// `workflows export`.
+/// `policy workflow export`.
 #[derive(Debug, Clone, Args)]
 pub struct ExportWorkflowsArgs {
     /// Which node to ask, and the form of the answer.
@@ -36,13 +36,13 @@ pub struct ExportWorkflowsArgs {
     pub out: PathBuf,
 }
 
-/// `workflows import`.
+/// `policy workflow import`.
 #[derive(Debug, Clone, Args)]
 pub struct ImportWorkflowsArgs {
     /// Which node to ask, and the form of the answer.
     #[command(flatten)]
     pub output: OutputArgs,
-    /// The file that `workflows export` wrote.
+    /// The file that `policy workflow export` wrote.
     pub file: PathBuf,
     /// The policy to import into. Workflows that it already has are replaced.
     #[arg(long, value_name = "NAME")]

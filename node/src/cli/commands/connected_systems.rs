@@ -170,7 +170,9 @@ async fn list(output: &OutputArgs) -> Result<(), CliError> {
         return print_line(&Value::from_iter(entries).to_string());
     }
     if systems.is_empty() {
-        return print_line("there is no connected system; add one with passquorum connected-system set");
+        return print_line(
+            "there is no connected system; add one with passquorum password connected-system set",
+        );
     }
     systems.iter().try_for_each(|system| {
         let policies = policies_using(&config, &system.name).join(", ");

@@ -33,7 +33,7 @@ fn explain(args: &DoctorArgs) -> Result<(), CliError> {
         print_result(args.json, &codes, &lines.join("\n"))?;
         eprint_line(
             "\nWhat to do about a code: passquorum doctor CODE. What is wrong with the realm now: passquorum status; with \
-             a domain: passquorum directory check --alias ALIAS",
+             a domain: passquorum directory check --domain ALIAS",
         );
         return Ok(());
     };

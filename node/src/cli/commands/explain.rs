@@ -1,4 +1,4 @@
-//! `policy explain`: shows which policy serves a user and why, and whether they can reset their password.
+//! `user policy`: shows which policy serves a user and why, and whether they can reset their password.
 
 use super::{CliError, data_dir, escape_controls, print_line};
 use crate::cli::args::ExplainArgs;

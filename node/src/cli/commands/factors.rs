@@ -18,7 +18,7 @@ use std::path::Path;
 
 const TEMPLATE_HINT: &str =
     "Add this to factors.toml, and fill in user and sender_id where the requests use them. Then enter the
-password or key with `passquorum factors set-secret provider:NAME --from factors.toml`.";
+password or key with `passquorum factor set-secret provider:NAME --from factors.toml`.";
 
 pub(super) async fn run(command: FactorsCommand) -> Result<(), CliError> {
     match command {
@@ -37,7 +37,7 @@ pub(super) async fn run(command: FactorsCommand) -> Result<(), CliError> {
 fn render_template(name: &str) -> Result<String, CliError> {
     let unknown = || {
         CliError::usage(format!(
-            "{}: no such template; see passquorum factors templates",
+            "{}: no such template; see passquorum factor templates",
             escape_controls(name)
         ))
     };

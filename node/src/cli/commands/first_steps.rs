@@ -42,8 +42,8 @@ impl fmt::Display for NextStep {
 /// The next step of a realm that is not set up.
 pub(super) fn next_step(config: &RealmConfig) -> Option<NextStep> {
     let Some(connection) = config.user_connections().next() else {
-        let command = "passquorum connection set --alias NAME --server ldaps://HOST --base DN --authorities FILE \
-                       --bind-name ACCOUNT";
+        let command = "passquorum connection set --domain NAME --server ldaps://HOST --base DN --authorities FILE \
+                       --account ACCOUNT";
         return Some(NextStep {
             description: "No domain is connected yet. passquorum access link prints a link to the set-up in a browser. Or run this, with the domain's short name as its alias:",
             command: command.to_owned(),
@@ -53,12 +53,12 @@ pub(super) fn next_step(config: &RealmConfig) -> Option<NextStep> {
     let alias = if alias.contains(' ') { format!("'{alias}'") } else { alias };
     if config.policies.is_empty() {
         let command =
-            format!("passquorum policy add --name Everyone --alias {alias} --ou DN --preset standard");
+            format!("passquorum policy add --name Everyone --domain {alias} --ou DN --preset standard");
         return Some(NextStep { description: "There is no policy yet, so no user can reset.", command });
     }
     config.administrators.is_empty().then(|| NextStep {
         description: "No group may sign in to the Admin site yet.",
-        command: format!("passquorum access set --site admin --alias {alias} --group DN"),
+        command: format!("passquorum access set --site admin --domain {alias} --group DN"),
     })
 }
 

@@ -90,7 +90,7 @@ pub(super) fn refuse_existing(data: &DataDir) -> Result<(), CliError> {
         let dir = data.path().display();
         let start = data.start_command();
         return Err(CliError::usage(format!(
-            "{dir} already contains a node; choose another --dir, use `passquorum rejoin` after a recovery, or start it with: {start}"
+            "{dir} already contains a node; choose another --dir, use `passquorum node rejoin` after a recovery, or start it with: {start}"
         )));
     }
     Ok(())

@@ -75,7 +75,7 @@ async fn rotate(output: &OutputArgs) -> Result<(), CliError> {
         return print_line(&response.to_string());
     }
     let RotateKeyResponse { generation } = serde_json::from_value(response)?;
-    print_line(&format!("the nodes are receiving data key {generation}; see passquorum keys status"))
+    print_line(&format!("the nodes are receiving data key {generation}; see passquorum key status"))
 }
 
 async fn retire(args: &RetireArgs) -> Result<(), CliError> {

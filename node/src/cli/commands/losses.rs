@@ -1,4 +1,4 @@
-//! Tells the operator what users lose by `recover` or `restore`, before either changes anything.
+//! Tells the operator what users lose by `realm recover` or `backup restore`, before either changes anything.
 
 use super::running_realm::RunningRealm;
 use super::{CliError, confirm, eprint_line};
@@ -34,7 +34,7 @@ pub(super) fn print(losses: UserLosses, last_entry: Timestamp, now: Timestamp) {
     if recovery_codes > 0 {
         eprint_line(
             "The realm does not tell them. Once it runs, invite them to create new codes; this lists them with their \
-             email addresses: passquorum methods report --no-recovery-codes",
+             email addresses: passquorum report methods --no-recovery-codes",
         );
     }
 }
@@ -52,7 +52,7 @@ pub(super) fn confirm_restore(
     print(state.user_losses(now), state.totals().latest, now);
     eprint_line(
         "Users also lose security questions that were saved with a newer data key than the backup has, such as after an \
-         earlier restore of this file. Once the realm runs, this lists them: passquorum profiles migrate --alias ALIAS --dry-run",
+         earlier restore of this file. Once the realm runs, this lists them: passquorum user migrate-profiles --domain ALIAS --dry-run",
     );
     eprint_line(if args.replace {
         "This realm replaces the old one, whose nodes stop when they read its mark in the directory."

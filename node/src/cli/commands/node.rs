@@ -211,7 +211,7 @@ fn resume(output: &OutputArgs) -> Result<(), CliError> {
     last_stop::clear(&data);
     eprint_line(
         "warning: stop every node of the recovered or restored realm before you start this one, or both realms will change the \
-         same accounts. This command does not check that. Once this realm runs again: passquorum rollback accept",
+         same accounts. This command does not check that. Once this realm runs again: passquorum realm accept-rollback",
     );
     if output.json {
         return print_line(&json!({ "ignored_epoch": epoch }).to_string());

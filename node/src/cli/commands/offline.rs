@@ -76,7 +76,7 @@ pub(super) async fn run(command: OfflineCommand) -> Result<(), CliError> {
             let response = client(&output)?.post(&format!("{OFFLINE_PATH}/keys"), &json!({})).await?;
             print_response(&output, response, |OfflineKeyResponse { fingerprint }| {
                 Ok(vec![format!(
-                    "The new key is {fingerprint}. passquorum computers list shows which computers have taken it."
+                    "The new key is {fingerprint}. passquorum computer list shows which computers have taken it."
                 )])
             })
         }
@@ -108,7 +108,7 @@ async fn retire_key(args: &RetireOfflineKeyArgs) -> Result<(), CliError> {
     let fingerprint = args.fingerprint.trim().to_ascii_lowercase();
     if fingerprint.is_empty() || !fingerprint.bytes().all(|digit| digit.is_ascii_hexdigit()) {
         return Err(CliError::usage(
-            "name the key by its fingerprint, as passquorum offline status shows it",
+            "name the key by its fingerprint, as passquorum key offline status shows it",
         ));
     }
     if !args.lose_computers {
@@ -118,7 +118,7 @@ async fn retire_key(args: &RetireOfflineKeyArgs) -> Result<(), CliError> {
         });
         if let count @ 1.. = dependents.count() {
             return Err(CliError::failed(format!(
-                "nothing was changed; computers that still use this key: {count}. passquorum computers list names them. \
+                "nothing was changed; computers that still use this key: {count}. passquorum computer list names them. \
                  Wait until they have reached the domain, or add --lose-computers"
             )));
         }

@@ -1,4 +1,4 @@
-//! Checks the owner of the data directory. `init`, `join`, `restore`, `recover` and `run` write files that only their
+//! Checks the owner of the data directory. `init`, `join`, `backup restore`, `realm recover` and `run` write files that only their
 //! owner can read. If a different user wrote them, the node could not start.
 
 use super::{CliError, data_dir};

@@ -32,7 +32,7 @@ pub(super) async fn erase(path: &str, EraseArgs { output, user, yes }: &EraseArg
     print_report(path, output, user, heading).await
 }
 
-/// Asks only the directory, since `person show` reads the whole history. A failure must not prevent an erasure.
+/// Asks only the directory, since `user data` reads the whole history. A failure must not prevent an erasure.
 async fn has_account(output: &OutputArgs, user: &str) -> bool {
     let Ok(dir) = data_dir(&output.local.dir) else { return false };
     LocalClient::new(dir).post::<Value>("/api/v1/methods/list", &json!({ "name": user })).await.is_ok()

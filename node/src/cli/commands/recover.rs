@@ -1,4 +1,4 @@
-//! `recover`: makes a cluster of one node from the data of a stopped voter or site learner, after a majority of the
+//! `realm recover`: makes a cluster of one node from the data of a stopped voter or site learner, after a majority of the
 //! voters is lost for good.
 //!
 //! The old storage stays complete. The new storage is built beside it, and then the two are exchanged in one step. A
@@ -84,7 +84,7 @@ pub(super) async fn run(args: &RecoverArgs) -> Result<(), CliError> {
         "then create a token for each other node: passquorum token create --role voter (or site-learner, dmz-learner)",
     )?;
     print_line(
-        "stop each surviving node, and bring it back there with: passquorum rejoin --token - --server https://THIS-HOST:PORT",
+        "stop each surviving node, and bring it back there with: passquorum node rejoin --token - --server https://THIS-HOST:PORT",
     )
 }
 
@@ -152,8 +152,8 @@ async fn find_objection(
     };
     let describe = |RunningRealm { answer, evidence }: &RunningRealm| {
         let remedy = match answer {
-            ProbeAnswer::Removed => "Run `passquorum rejoin --force` here",
-            ProbeAnswer::NewerEpoch => "Run `passquorum rejoin` here",
+            ProbeAnswer::Removed => "Run `passquorum node rejoin --force` here",
+            ProbeAnswer::NewerEpoch => "Run `passquorum node rejoin` here",
             ProbeAnswer::Leader => "Start this node",
             ProbeAnswer::UnknownCa => {
                 return format!("{evidence}. Check that with `passquorum status` there");
@@ -181,7 +181,7 @@ async fn find_objection(
 fn describe_supersession(data: &DataDir) -> Option<String> {
     last_stop::read(data).filter(|finding| finding.code == FindingCode::Superseded).map(|_| {
         "this node stopped because another one was recovered, so a recovery here makes a second realm. Run `passquorum \
-         rejoin` here instead. Only if that node is lost too, run `passquorum node resume` first"
+         node rejoin` here instead. Only if that node is lost too, run `passquorum node resume` first"
             .to_owned()
     })
 }
@@ -190,7 +190,7 @@ fn describe_rollback(survivor: &RecoveredState) -> Option<String> {
     survivor.newer_copy.map(|node| {
         format!(
             "this voter was rolled back, and node {node} holds entries that it has lost. Recover that node instead. Only if it \
-             is lost, recover here, and then run `passquorum rollback accept`, since revoked API tokens work again"
+             is lost, recover here, and then run `passquorum realm accept-rollback`, since revoked API tokens work again"
         )
     })
 }

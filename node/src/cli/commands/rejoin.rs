@@ -1,4 +1,4 @@
-//! `rejoin`: lets a stopped node join its realm again, under a new id and with the settings that it has.
+//! `node rejoin`: lets a stopped node join its realm again, under a new id and with the settings that it has.
 //!
 //! Nothing moves before a voter has granted the new identity. Then the old certificate goes first and the new one comes last, so
 //! that no interruption leaves a node that starts with one identity and the other's storage.

@@ -1,4 +1,4 @@
-//! `restore`: makes a new cluster from a backup, with this host as its first node. The new epoch shuts out the nodes
+//! `backup restore`: makes a new cluster from a backup, with this host as its first node. The new epoch shuts out the nodes
 //! of the earlier cluster. Further nodes join as usual, unless it is a test copy.
 
 use super::{

@@ -18,7 +18,7 @@ use passquorum_domain::types::time::Timestamp;
 
 const SAME_CA_NOTICE: &str = "the realm has the backup's CA; if that was replaced since, give keys/authority.crt to the load balancers again";
 const NEW_CA_NOTICE: &str = "the realm has a new CA: give keys/authority.crt to the load balancers, monitors and clients that trusted the old one, and take a new backup";
-const STOLEN_NOTICE: &str = "each controller's agent trusts the stolen CA until it has new settings: passquorum passwords agent-settings --alias ALIAS
+const STOLEN_NOTICE: &str = "each controller's agent trusts the stolen CA until it has new settings: passquorum password agent-settings --domain ALIAS
 scheduled backups are off; set them again with a new key: passquorum backup schedule set
 the data key is replaced too; docs/keys.md says what else to change after a theft";
 
@@ -73,7 +73,7 @@ fn replace_data_key(
     let keys = state.keys().ok_or(VaultError::NoKey)?;
     if !keys.has_room() {
         return Err(CliError::failed(
-            "the backup has no room for a new data key; restore it with its own CA, retire a key, and run: passquorum keys rotate-ca --stolen",
+            "the backup has no room for a new data key; restore it with its own CA, retire a key, and run: passquorum key rotate-ca --stolen",
         ));
     }
     let wraps = keyring.wraps_with_new_key(&[(founder, wrap_key.public_key())])?;

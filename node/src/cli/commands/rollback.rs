@@ -1,4 +1,4 @@
-//! `rollback accept`: voids what a rollback of all voters has made valid again.
+//! `realm accept-rollback`: voids what a rollback of all voters has made valid again.
 
 use super::{CliError, confirm, data_dir, eprint_line, escape_controls, print_note, print_result};
 use crate::cli::args::AcceptRollbackArgs;
@@ -15,7 +15,7 @@ pub(super) async fn run(args: AcceptRollbackArgs) -> Result<(), CliError> {
     let config: RealmConfig = client.get("/api/v1/config?consistency=local").await?;
     eprint_line(
         "This keeps the voters' older state. All changes since their snapshots are lost: methods that were registered since are \
-         gone, and methods and roles that were removed since work again. If a site learner has a newer copy, `passquorum recover` \
+         gone, and methods and roles that were removed since work again. If a site learner has a newer copy, `passquorum realm recover` \
          on it keeps those changes.",
     );
     if !args.yes {

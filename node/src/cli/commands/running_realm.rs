@@ -1,4 +1,4 @@
-//! Asks whether the realm still runs, before `recover` or `restore --replace` would stop it.
+//! Asks whether the realm still runs, before `realm recover` or `backup restore --replace` would stop it.
 
 use super::{CliError, escape_controls};
 use crate::host::env::NodeEnv;

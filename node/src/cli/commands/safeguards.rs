@@ -60,7 +60,8 @@ pub(super) async fn run(args: &SafeguardsArgs) -> Result<(), CliError> {
 /// The line with which `status` names this command.
 pub(super) fn hint(config: &RealmConfig) -> Option<String> {
     let count = count_off(config);
-    (count > 0).then(|| format!("recommended safeguards that are off: {count}; run: passquorum safeguards"))
+    (count > 0)
+        .then(|| format!("recommended safeguards that are off: {count}; run: passquorum config safeguards"))
 }
 
 fn keep_chosen(mut response: SafeguardsResponse, args: &SafeguardsArgs) -> SafeguardsResponse {
@@ -98,7 +99,7 @@ fn render_list(list: &SafeguardsResponse) -> Vec<String> {
         (false, true) => render_entry("optional", status),
         (false, false) => render_entry("off", status),
     });
-    let advice = "to review them and turn them on, run: passquorum safeguards --apply";
+    let advice = "to review them and turn them on, run: passquorum config safeguards --apply";
     let ending = ["a safeguard counts as on only if every policy has it", advice];
     entries.chain(ending.into_iter().filter(|_| has_plan(list)).map(str::to_owned)).collect()
 }

@@ -87,7 +87,7 @@ async fn request_run(args: &RunTaskArgs) -> Result<(), CliError> {
     if args.output.json {
         return print_line(&response.to_string());
     }
-    print_line("the task starts within two minutes; passquorum tasks show reports its progress")
+    print_line("the task starts within two minutes; passquorum realm task show reports its progress")
 }
 
 async fn list_leavers(output: &OutputArgs) -> Result<(), CliError> {
@@ -106,7 +106,7 @@ async fn list_leavers(output: &OutputArgs) -> Result<(), CliError> {
     print_line(&format_table(&rows))?;
     print_line("a missing account may only be hidden by a permission, a filter or the search base")?;
     print_line(&format!(
-        "if all these users have left, run: passquorum tasks leavers --confirm {}",
+        "if all these users have left, run: passquorum realm task leavers --confirm {}",
         escape_controls(&id)
     ))
 }
@@ -116,5 +116,5 @@ async fn confirm_leavers(output: &OutputArgs, id: &str) -> Result<(), CliError> 
     if output.json {
         return print_line(&response.to_string());
     }
-    print_line("the list is confirmed; passquorum tasks show reports how many accounts were cleared")
+    print_line("the list is confirmed; passquorum realm task show reports how many accounts were cleared")
 }

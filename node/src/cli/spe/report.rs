@@ -1,4 +1,4 @@
-//! The report of `spe diagnose`: the steps in order, each with a verdict, and for each fault its name and remedy.
+//! The report of `computer diagnose`: the steps in order, each with a verdict, and for each fault its name and remedy.
 
 use serde::Serialize;
 use std::fmt;
@@ -73,7 +73,7 @@ faults! {
     PointInFuture = "point-in-future", "Correct the clock of its server and let the server publish the object again, or delete the object. Clients prefer it to every correct one.";
     PointUnreadable = "point-unreadable", "Delete the object, or correct CONFIGURATION.SERVER_URLS and CONFIGURATION.TIME_STAMP in its attribute keywords.";
     ForeignPointNewer = "foreign-point-newer", "Delete the other product's object, or set the realm affinity of clients to this realm.";
-    RealmUnknown = "realm-unknown", "Correct the realm affinity in group policy. passquorum directory points list shows the realm's id in the names of its points.";
+    RealmUnknown = "realm-unknown", "Correct the realm affinity in group policy. passquorum directory point list shows the realm's id in the names of its points.";
     AllPointsUnfit = "all-points-unfit", "Fix the problem that is reported for each point above.";
     NoUrl = "no-url", "Let the realm publish service connection points, or give clients a URL by group policy.";
     UrlInvalid = "url-invalid", "Change this URL to https://HOST/PMUser/: on the Cluster page if it comes from a service connection point, otherwise in group policy.";

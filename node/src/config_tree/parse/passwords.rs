@@ -20,7 +20,7 @@ impl TreeParser<'_> {
             }
             let field = format!("connected_systems[{index}].target.scim.token");
             let message = format!(
-                "{field}: the realm keeps no token for this URL; enter it with `passquorum connected-system set {}`, then export again",
+                "{field}: the realm keeps no token for this URL; enter it with `passquorum password connected-system set {}`, then export again",
                 system.name
             );
             self.add_problem(PASSWORDS_FILE, self.field_line(PASSWORDS_FILE, &field), message);

@@ -83,7 +83,7 @@ impl TreeParser<'_> {
             let stored = owner.stored_secret(&self.current.general.factors);
             if stored.is_none() {
                 let message = format!(
-                    "{field}: the realm keeps no secret for this server; enter it with `passquorum factors set-secret {} \
+                    "{field}: the realm keeps no secret for this server; enter it with `passquorum factor set-secret {} \
                      --from {FACTORS_FILE}`, then export again",
                     owner.name()
                 );

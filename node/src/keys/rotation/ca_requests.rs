@@ -16,9 +16,9 @@ use passquorum_domain::types::time::{Span, Timestamp};
 use passquorum_raft::PeerIdentity;
 
 const ALREADY_SWITCHED: &str =
-    "a new CA already signs; finish that replacement first: passquorum keys rotate-ca --continue";
+    "a new CA already signs; finish that replacement first: passquorum key rotate-ca --continue";
 const OTHER_REPLACEMENT: &str =
-    "a replacement with other options is under way; end it first: passquorum keys rotate-ca --cancel";
+    "a replacement with other options is under way; end it first: passquorum key rotate-ca --cancel";
 
 impl KeyRotation {
     pub async fn rotate_ca(&self, request: CaRequest, actor: Actor) -> Result<(), KeyAdminError> {

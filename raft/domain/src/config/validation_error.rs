@@ -386,7 +386,7 @@ pub enum ValidationError {
     #[error("this connection only gets passwords, and no user comes from it; name another one")]
     ConnectionWithoutUsers,
     #[error(
-        "there is no connected system {0}; add it on the page Connected systems, or with passquorum connected-system set"
+        "there is no connected system {0}; add it on the page Connected systems, or with passquorum password connected-system set"
     )]
     UnknownSystem(String),
     #[error("this connected system is named before")]

@@ -73,7 +73,7 @@ pub struct SignedBundle {
 pub enum BundleError {
     /// The file is truncated, or is not a bundle.
     #[error(
-        "it ends without the signature of a realm: it is truncated, or is not a file of `passquorum workflows export`"
+        "it ends without the signature of a realm: it is truncated, or is not a file of `passquorum policy workflow export`"
     )]
     Unsigned,
     /// The signature does not match the content, or was made for another purpose.

@@ -29,11 +29,11 @@ pub struct DirectoryAnswer {
 }
 
 pub(super) const CHECK_ACCOUNT: &str = "Enter the service account's password again: passquorum directory set-account \
-    --alias ALIAS. If it is right, see in the domain whether the account is locked, disabled or expired.";
+    --domain ALIAS. If it is right, see in the domain whether the account is locked, disabled or expired.";
 pub(super) const CHECK_SERVER: &str =
     "The nodes try it again by themselves. If this lasts, read the server's log.";
 const NEW_PASSWORD: &str = "Give the account a new password that never expires and needs no change at the next \
-    logon. Enter it with: passquorum directory set-account --alias ALIAS.";
+    logon. Enter it with: passquorum directory set-account --domain ALIAS.";
 const ALLOW_LOGON: &str = "Let the account log on to the controllers over the network.";
 
 pub const DIRECTORY_ANSWERS: &[DirectoryAnswer] = &[
@@ -41,7 +41,7 @@ pub const DIRECTORY_ANSWERS: &[DirectoryAnswer] = &[
         codes: &[0x52E],
         meaning: AnswerMeaning::WrongPassword,
         cause: "its name or password is wrong",
-        remedy: "Enter the service account's password again: passquorum directory set-account --alias ALIAS.",
+        remedy: "Enter the service account's password again: passquorum directory set-account --domain ALIAS.",
     },
     DirectoryAnswer {
         codes: &[49],
@@ -53,7 +53,7 @@ pub const DIRECTORY_ANSWERS: &[DirectoryAnswer] = &[
         codes: &[0x525, 0x2030, 32, 34],
         meaning: AnswerMeaning::WrongPassword,
         cause: "no account has this name",
-        remedy: "Correct the name: passquorum directory set-account --alias ALIAS --bind-name NAME.",
+        remedy: "Correct the name: passquorum directory set-account --domain ALIAS --account NAME.",
     },
     DirectoryAnswer {
         codes: &[0x532],

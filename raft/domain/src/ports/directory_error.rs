@@ -232,7 +232,7 @@ impl DirectoryErrorKind {
             Self::Tls(failure) => failure.remedy(),
             Self::PasswordSealed => {
                 "If passquorum status shows that the node has the realm's keys, enter the password again: passquorum \
-                 directory set-account --alias ALIAS."
+                 directory set-account --domain ALIAS."
             }
             Self::NoSuchBase => {
                 "Correct the search base of the connection, such as DC=corp,DC=example, and let the service account read it. \

@@ -142,7 +142,7 @@ impl DirectoryProbe {
 pub fn password_expiry_notice(alias: &str, at: Timestamp) -> Finding {
     let what = format!("{alias}: the service account's password expires at {}.", utc::format(at));
     let remedy = format!(
-        "Let it never expire, or change it in time and run: passquorum directory set-account --alias {alias}"
+        "Let it never expire, or change it in time and run: passquorum directory set-account --domain {alias}"
     );
     Finding::new(FindingCode::Expiring, what, remedy).about(alias)
 }

@@ -32,7 +32,7 @@ pub fn expiring_finding(expiry: &Expiry, state: &RealmState, now: Timestamp) -> 
     let Expiry { kind, subject, at } = expiry;
     if *kind == ExpiryKind::CaCertificate && *at <= now {
         let message = "The certificate of the realm's CA has expired, so nodes can no longer connect.";
-        let remedy = "Restore the latest backup with passquorum restore and its option --new-ca; what changed after that backup is lost.";
+        let remedy = "Restore the latest backup with passquorum backup restore and its option --new-ca; what changed after that backup is lost.";
         return Some(Finding::new(FindingCode::CertificateExpired, message, remedy).about("CA"));
     }
     let period = if *kind == ExpiryKind::CaCertificate { CA_WARNING_PERIOD } else { WARNING_PERIOD };
@@ -60,7 +60,7 @@ pub fn expiring_finding(expiry: &Expiry, state: &RealmState, now: Timestamp) -> 
         ),
         ExpiryKind::CaCertificate => (
             "The certificate of",
-            "Nodes cannot connect after that. Replace it before then: passquorum keys rotate-ca",
+            "Nodes cannot connect after that. Replace it before then: passquorum key rotate-ca",
         ),
         ExpiryKind::ApiToken => (
             "The API token",
@@ -103,11 +103,11 @@ fn expired_node_finding(node: &Instance) -> Finding {
     let Instance { id, name, role, .. } = node;
     let remedy = if role.holds_keys() {
         format!(
-            "Start it: it renews the certificate by itself, unless the CA has expired too. If its host is lost for good: passquorum replace {id}"
+            "Start it: it renews the certificate by itself, unless the CA has expired too. If its host is lost for good: passquorum node replace {id}"
         )
     } else {
         format!(
-            "A DMZ node cannot renew an expired certificate. Run passquorum replace {id} on a voter, and passquorum rejoin with its token on the node's host."
+            "A DMZ node cannot renew an expired certificate. Run passquorum node replace {id} on a voter, and passquorum node rejoin with its token on the node's host."
         )
     };
     let message = format!("The certificate of {name} (node {id}) has expired, so the other nodes refuse it.");

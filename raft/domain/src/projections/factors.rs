@@ -66,7 +66,7 @@ pub fn outdated_provider_finding(provider: &MessageProvider) -> Option<Finding> 
         Finding::new(
             FindingCode::WeakFactor,
             format!("The provider {} {}.", provider.name, provider.known_problem()?),
-            "On the Strong methods page, give it the settings of the current template: passquorum factors templates",
+            "On the Strong methods page, give it the settings of the current template: passquorum factor templates",
         )
         .with_severity(Severity::Note)
         .about(format!("provider {}", provider.name)),

@@ -29,7 +29,7 @@ pub fn desired_points(state: &RealmState) -> Vec<ConnectionPoint> {
     active.map(|instance| ConnectionPoint::for_instance(realm.id, instance, state.offline_offer())).collect()
 }
 
-/// A point as operators are shown it. Serialised, this is a row of `passquorum directory points list --json`.
+/// A point as operators are shown it. Serialised, this is a row of `passquorum directory point list --json`.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ListedPoint {
     /// The alias of the domain connection.

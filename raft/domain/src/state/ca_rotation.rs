@@ -150,12 +150,12 @@ impl CaStatus {
             CaProgress::Idle => return None,
             CaProgress::DataKey => (
                 "a new data key and the new CA".to_owned(),
-                "Run passquorum keys rotate-ca --stolen again, with the same options.",
+                "Run passquorum key rotate-ca --stolen again, with the same options.",
             ),
             CaProgress::Trust => (format!("{nodes} to trust the new one"), NODES_REMEDY),
             CaProgress::Operator => (
                 "an operator".to_owned(),
-                "Give keys/authority.crt to load balancers and clients. Then run: passquorum keys rotate-ca --continue",
+                "Give keys/authority.crt to load balancers and clients. Then run: passquorum key rotate-ca --continue",
             ),
             CaProgress::Renewal => (format!("{nodes} to get a new certificate"), NODES_REMEDY),
         };

@@ -246,7 +246,7 @@ pub enum StateCell {
 
 /// A cell's content does not belong to its key: stored data is damaged.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
-#[error("the cell {key:?} does not hold what its name says; use `passquorum rejoin`")]
+#[error("the cell {key:?} does not hold what its name says; use `passquorum node rejoin`")]
 pub struct CellMismatchError {
     pub key: CellKey,
 }

@@ -38,7 +38,7 @@ macro_rules! codes {
 
 codes! {
     NoQuorum = "PQ-NO-QUORUM", "A majority of the realm's nodes cannot be reached, so nothing was changed.",
-        "Try again in a moment. If the problem persists, start the stopped nodes or repair the network between them. If the disks of a majority are lost for good, run passquorum recover on a node that is left, as ops/runbooks/lose-quorum.md describes. If their data centre is down for longer than you can wait, follow ops/runbooks/lose-site.md. Another part of the realm may still run: first run passquorum status on every other voter that you can reach, and do not recover if one has a quorum.";
+        "Try again in a moment. If the problem persists, start the stopped nodes or repair the network between them. If the disks of a majority are lost for good, run passquorum realm recover on a node that is left, as ops/runbooks/lose-quorum.md describes. If their data centre is down for longer than you can wait, follow ops/runbooks/lose-site.md. Another part of the realm may still run: first run passquorum status on every other voter that you can reach, and do not recover if one has a quorum.";
     Busy = "PQ-BUSY", "The node is overloaded, so nothing was done.",
         "Try again in a moment. If the problem persists, look at pq_refused_total in the node's metrics.";
     UnknownOutcome = "PQ-UNKNOWN-OUTCOME", "The request was sent, but its result is not confirmed: it may or may not have taken effect.",
@@ -90,19 +90,19 @@ codes! {
     NoProfile = "PQ-NO-PROFILE", "No security questions are registered.",
         "Register security questions first, or ask the helpdesk.";
     Corrupt = "PQ-CORRUPT", "Stored data is damaged.",
-        "Run passquorum replace on a voter, then passquorum rejoin with its token on this host.";
+        "Run passquorum node replace on a voter, then passquorum node rejoin with its token on this host.";
     Diverged = "PQ-DIVERGED", "This node applied the same log as the majority of nodes, but its state is different; it has left the realm for good and kept the evidence.",
-        "Save its data directory with the folder evidence for inspection. Then run passquorum replace on a voter, and passquorum rejoin with its token on this host. Report the problem: it should never happen.";
+        "Save its data directory with the folder evidence for inspection. Then run passquorum node replace on a voter, and passquorum node rejoin with its token on this host. Report the problem: it should never happen.";
     OldDisk = "PQ-OLD-DISK", "The data directory of this node is an old copy, such as a reverted VM snapshot: it lacks entries that the node had confirmed to others, so the node cannot be a member of the cluster.",
-        "Run passquorum replace on a voter, then passquorum rejoin with its token on this host.";
+        "Run passquorum node replace on a voter, then passquorum node rejoin with its token on this host.";
     DiskFailed = "PQ-DISK-FAILED", "A write to the disk failed, so the node has stopped; nothing that it confirmed is lost.",
         "Free some space or repair the disk, then start the node again.";
     KeysChanged = "PQ-KEYS-CHANGED", "The realm's keys, or the nodes that have them, changed in the meantime, so nothing was done.",
-        "Look at passquorum keys status: it shows what is in progress, and any step that you must take before you try again.";
+        "Look at passquorum key status: it shows what is in progress, and any step that you must take before you try again.";
     KeyInUse = "PQ-KEY-IN-USE", "The key cannot be retired yet: it still encrypts data of the realm, or was in use within the last day.",
-        "Look at passquorum keys status. The realm encrypts the configuration with the new key by itself. An audit record needs its key until 10,000 newer records exist, however old it is.";
+        "Look at passquorum key status. The realm encrypts the configuration with the new key by itself. An audit record needs its key until 10,000 newer records exist, however old it is.";
     KeyExposed = "PQ-KEY-EXPOSED", "Other users can read a file with a secret, or the file belongs to another user, so the node does not start.",
-        "Make the user that runs the node the owner of the file, and remove all other rights: chmod 600. If another user may have read the secret, run passquorum replace on a voter and passquorum rejoin --force on this host.";
+        "Make the user that runs the node the owner of the file, and remove all other rights: chmod 600. If another user may have read the secret, run passquorum node replace on a voter and passquorum node rejoin --force on this host.";
     Internal = "PQ-INTERNAL", "An unexpected error occurred.",
         "Look for the request id in the node's log, and report the error.";
     FileDamaged = "PQ-FILE-DAMAGED", "The encrypted file is incomplete or was changed, so nothing in it was used.",
@@ -126,9 +126,9 @@ codes! {
     OutboxFull = "PQ-OUTBOX-FULL", "The email queue is full, so this email was not accepted.",
         "Look at passquorum mail queue and send a test with passquorum mail test. Emails are sent once a mail server can be reached.";
     ProfileRewritten = "PQ-PROFILE-REWRITTEN", "This user's security questions were not accepted, because their attribute was changed outside passquorum, for example by a restore of the directory.",
-        "Let the user register again. After a restore of the directory, passquorum profiles migrate --accept-rewritten accepts such profiles.";
+        "Let the user register again. After a restore of the directory, passquorum user migrate-profiles --accept-rewritten accepts such profiles.";
     NoBreachList = "PQ-NO-BREACH-LIST", "The policy refuses passwords that are known from breaches, but this node has no usable list of them, so it accepts no new password; nothing was changed.",
-        "Build a list with passquorum breaches build. Enter its path as site.breached_passwords in the node.toml of each node, and restart the nodes. passquorum status says what is wrong with a list. Or turn the rule off.";
+        "Build a list with passquorum password breach build. Enter its path as site.breached_passwords in the node.toml of each node, and restart the nodes. passquorum status says what is wrong with a list. Or turn the rule off.";
     ScriptFailed = "PQ-SCRIPT-FAILED", "The script of a workflow failed or reached its limits, so the step was not done.",
         "Look for the request under Scripts on the Admin site, or try the workflow for a test user in the designer. Both show where the script fails.";
     CommandNotAllowed = "PQ-COMMAND-NOT-ALLOWED", "A workflow names a command that this node does not allow, so the step was not done.",
@@ -136,19 +136,19 @@ codes! {
     CommandFailed = "PQ-COMMAND-FAILED", "The command of a workflow could not be started, failed or was stopped, so the step was not done.",
         "Run it by hand as the node's user, with JSON on its standard input, and look at its output.";
     TooManyKeys = "PQ-TOO-MANY-KEYS", "The realm cannot store any more old data keys, so no new key was created.",
-        "Encrypt the profiles with the current key: passquorum profiles migrate. Then retire old keys with passquorum keys retire N.";
+        "Encrypt the profiles with the current key: passquorum user migrate-profiles. Then retire old keys with passquorum key retire N.";
     ServiceFailed = "PQ-SERVICE-FAILED", "A RADIUS server, message provider or identity provider returned an invalid response, so the user was not verified. Or a connected system did not take a new password.",
         "Test the service on the Strong methods page of the Admin site, or the system on the page Connected systems. The node's log has the cause under the request id.";
     OfflineKeys = "PQ-OFFLINE-KEYS", "The realm's keys for offline reset cannot be changed in this way now; nothing was changed.",
-        "Look at passquorum offline status. The newest key stays, and a realm keeps at most eight.";
+        "Look at passquorum key offline status. The newest key stays, and a realm keeps at most eight.";
     HistoryUnavailable = "PQ-HISTORY-UNAVAILABLE", "The history store cannot be used now. Resets still work, and the latest records are on the Audit page.",
         "Look at passquorum history status on this node, or try another node.";
     RealmFull = "PQ-REALM-FULL", "The state of the realm has reached 8 GiB, so it accepts no new methods and no new labels. Everything else still works.",
-        "Remove the methods of users who have left with passquorum profiles unregister, keep fewer earlier passwords, or serve some domains from a second realm.";
+        "Remove the methods of users who have left with passquorum user unregister, keep fewer earlier passwords, or serve some domains from a second realm.";
     Superseded = "PQ-SUPERSEDED", "The realm was recovered or restored without this node: it found a newer epoch at another node or in the directory. So this node has stopped, and its data is kept.",
-        "Run passquorum rejoin on this host, with a token of the recovered realm. Only if the recovery was a mistake, stop the recovered nodes and run passquorum node resume on this host.";
+        "Run passquorum node rejoin on this host, with a token of the recovered realm. Only if the recovery was a mistake, stop the recovered nodes and run passquorum node resume on this host.";
     RolledBack = "PQ-ROLLED-BACK", "The voters were rolled back to old copies of their disks. They have lost all later changes, such as which codes were used and which tokens were revoked.",
-        "Run passquorum status on a voter, and follow its advice: it says whether a site learner has a newer copy that you can keep. If not, run passquorum rollback accept on a voter, and repeat the changes that were lost, above all removals of methods and roles.";
+        "Run passquorum status on a voter, and follow its advice: it says whether a site learner has a newer copy that you can keep. If not, run passquorum realm accept-rollback on a voter, and repeat the changes that were lost, above all removals of methods and roles.";
     TestCopy = "PQ-TEST-COPY", "This node is a test copy of a realm: it sends nothing and writes to no directory, so nothing was done.",
         "Use the production realm. To replace a lost realm, restore the backup into an empty folder without --test.";
 }

@@ -83,7 +83,7 @@ impl DirectoryTrial<'_> {
             if ids.iter().any(|id| !found.contains_key(id)) {
                 let alias = &connection.alias;
                 warnings.push(format!(
-                    "The new servers of {alias} lack groups or OUs that the settings use. Others with the same names give no role and no access. If the directory was rebuilt, save and then run on a voter: passquorum directory adopt --alias {alias} --all"
+                    "The new servers of {alias} lack groups or OUs that the settings use. Others with the same names give no role and no access. If the directory was rebuilt, save and then run on a voter: passquorum directory adopt --domain {alias} --all"
                 ));
             }
         }

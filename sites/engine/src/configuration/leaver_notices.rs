@@ -30,6 +30,6 @@ fn describe_unconfirmed(count: usize) -> Option<Finding> {
         1 => "One missing or disabled account is due to lose its methods, once you confirm.".to_owned(),
         _ => format!("{count} missing or disabled accounts are due to lose their methods, once you confirm."),
     };
-    let remedy = "Check the list under Daily tasks, or run passquorum tasks leavers.";
+    let remedy = "Check the list under Daily tasks, or run passquorum realm task leavers.";
     Some(Finding::new(FindingCode::LeaversUnconfirmed, message, remedy))
 }

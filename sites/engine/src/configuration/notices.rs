@@ -217,7 +217,7 @@ fn describe_objections(count: usize) -> Option<Finding> {
         1 => "One user has an open report of \"This was not me\".".to_owned(),
         _ => format!("{count} users have an open report of \"This was not me\"."),
     };
-    let remedy = "Find them on the dashboard. Set a new password for each in the directory. Remove the methods that somebody else may have, then clear the report on the user's page or with passquorum methods clear USER.";
+    let remedy = "Find them on the dashboard. Set a new password for each in the directory. Remove the methods that somebody else may have, then clear the report on the user's page or with passquorum user clear-objection USER.";
     Some(Finding::new(FindingCode::OpenObjection, message, remedy))
 }
 
@@ -291,7 +291,7 @@ fn describe_delegated(policy: &ManagementPolicy) -> Finding {
             "The policy {} is delegated to policy administrators, so it does not apply to administrators and operators. Those in its scope may be left without a policy.",
             policy.name
         ),
-        "Add their groups to a policy that requires a strong method and is not delegated. To check a user, run passquorum policy explain USER.",
+        "Add their groups to a policy that requires a strong method and is not delegated. To check a user, run passquorum user policy USER.",
     )
     .about(format!("policy {}", policy.name))
 }

@@ -41,7 +41,7 @@ pub fn adopt_secrets(
         if owner.secret().is_some() && owner.stored_secret(&current.factors).is_none() {
             let name = owner.name();
             warnings.push(format!(
-                "{name} does not work until you enter its secret: passquorum factors set-secret {name}"
+                "{name} does not work until you enter its secret: passquorum factor set-secret {name}"
             ));
         }
     }
@@ -49,7 +49,7 @@ pub fn adopt_secrets(
         if system.scim().is_some_and(|scim| scim.stored_token(&current.passwords.connected_systems).is_none())
         {
             warnings.push(format!(
-                "The connected system {} needs its token: passquorum connected-system set --token-file.",
+                "The connected system {} needs its token: passquorum password connected-system set --token-file.",
                 system.name
             ));
         }

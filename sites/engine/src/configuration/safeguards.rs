@@ -267,7 +267,7 @@ impl Prerequisite {
             Self::AdministratorAccess => unless(
                 context.keeps_administrator
                     || config.general.factors.staff.second_factor_roles.contains(&StaffRole::Full),
-                "Make sure that an administrator can still sign in: register a strong method and use the Admin site, or run passquorum safeguards --apply --administrator USER.",
+                "Make sure that an administrator can still sign in: register a strong method and use the Admin site, or run passquorum config safeguards --apply --administrator USER.",
             ),
         }
     }

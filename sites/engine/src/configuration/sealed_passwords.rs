@@ -46,9 +46,9 @@ pub fn find_undecryptable(ports: &Ports, change: &ConfigChange) -> Vec<ConfigPro
         .filter(|secret| ports.vault.open(KeyPurpose::ServiceSecret, &secret.context, secret.sealed).is_err())
         .map(|secret| {
             let remedy = if secret.field.starts_with("general.factors.") {
-                "`passquorum factors set-secret` or by PUT /api/v1/factors"
+                "`passquorum factor set-secret` or by PUT /api/v1/factors"
             } else {
-                "`passquorum connected-system set` or by PUT /api/v1/connected-systems/NAME"
+                "`passquorum password connected-system set` or by PUT /api/v1/connected-systems/NAME"
             };
             let message = format!(
                 "this realm did not encrypt this secret for this server, or its key is gone; enter it again on the Admin site, with {remedy}"

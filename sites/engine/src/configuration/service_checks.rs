@@ -96,7 +96,7 @@ impl<'a> OutsideService<'a> {
             }
             Self::System(_) => (
                 FindingCode::ConnectedSystemFailing,
-                "Connected systems, or with passquorum connected-system set",
+                "Connected systems, or with passquorum password connected-system set",
             ),
         };
         let action = if failure.is_password_refused {

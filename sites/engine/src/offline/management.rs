@@ -170,7 +170,7 @@ pub(crate) async fn create_missing_key(ports: &Ports) {
 
 async fn add_key(ports: &Ports, actor: Actor, state: &RealmState) -> Result<String, AppError> {
     if !state.offline().has_room() {
-        let text = "The realm has as many keys for offline reset as it may. Remove one with passquorum offline retire.";
+        let text = "The realm has as many keys for offline reset as it may. Remove one with passquorum key offline retire.";
         return Err(AppError::new(ErrorCode::OfflineKeys).with_message(text));
     }
     let mut random = Zeroizing::new([0; 32]);
@@ -188,10 +188,10 @@ pub async fn retire_key(ports: &Ports, actor: Actor, fingerprint: &str) -> Resul
     let mut keys = state.offline().keys().iter().map(|key| key.public);
     let key = keys.find(|key| key.fingerprint().eq_ignore_ascii_case(fingerprint)).ok_or_else(|| {
         AppError::new(ErrorCode::NotFound)
-            .with_message("The realm has no such key. passquorum offline status lists them.")
+            .with_message("The realm has no such key. passquorum key offline status lists them.")
     })?;
     if state.offline().offered_key() == Some(key) {
-        let text = "The realm still offers this key. Create a new one first: passquorum offline rotate.";
+        let text = "The realm still offers this key. Create a new one first: passquorum key offline rotate.";
         return Err(AppError::new(ErrorCode::OfflineKeys).with_message(text));
     }
     ports.commit(actor, Action::Offline(OfflineChange::RetireKey(key))).await.map(drop)

@@ -52,6 +52,6 @@ pub fn validate_change(ports: &Ports, current: &RealmConfig, change: &ConfigChan
         .peekable();
     let Some(Err(error)) = added.peek().map(|_| ports.breaches.count_entries()) else { return Vec::new() };
     let message =
-        format!("{error}; create one with passquorum breaches build and name it on every node first");
+        format!("{error}; create one with passquorum password breach build and name it on every node first");
     added.map(|(_, field)| ConfigProblem { field, message: message.clone() }).collect()
 }

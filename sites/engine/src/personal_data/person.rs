@@ -45,7 +45,7 @@ pub(super) async fn suggest_subject(ports: &Ports, name: &str, error: AppError) 
     let Some(config) = ports.local_config() else { return error };
     let Ok(Some(subject)) = filters::find_current_holder(ports, &config, name).await else { return error };
     AppError::new(error.code).with_message(format!(
-        "Nothing was erased: the history is down, so namesakes could not be checked. If you mean the user who has the name now, run: passquorum history erase {}",
+        "Nothing was erased: the history is down, so namesakes could not be checked. If you mean the user who has the name now, run: passquorum user erase-history {}",
         subject.to_hex()
     ))
 }

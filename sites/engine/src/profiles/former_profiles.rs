@@ -40,10 +40,12 @@ pub async fn check_connection(
         }
         let alias = &before.alias;
         let remedy = match field {
-            AttributeSetting::Former => format!("run passquorum profiles migrate --alias {alias} first"),
+            AttributeSetting::Former => {
+                format!("run passquorum user migrate-profiles --domain {alias} first")
+            }
             AttributeSetting::Current => {
                 format!(
-                    "enter it as the former profile attribute and run passquorum profiles migrate --alias {alias}"
+                    "enter it as the former profile attribute and run passquorum user migrate-profiles --domain {alias}"
                 )
             }
         };

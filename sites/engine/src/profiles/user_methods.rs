@@ -133,7 +133,7 @@ async fn find_user(
         }
         UserMatch::NotFound => {
             return missing(
-                "No user has this name. Use the logon name, not the display name. For a deleted account, use passquorum person erase.",
+                "No user has this name. Use the logon name, not the display name. For a deleted account, use passquorum user erase.",
             );
         }
         UserMatch::Ambiguous => {
@@ -222,7 +222,7 @@ pub async fn clear_objection(
     let UserCredentials { matches, name, subject, .. } = find_user(ports, &config, name).await?;
     if *actor == Actor::Administrator(subject) {
         return Err(AppError::bad_input(
-            "This is your own account. Ask another administrator, or use passquorum methods clear.",
+            "This is your own account. Ask another administrator, or use passquorum user clear-objection.",
         ));
     }
     let cleared = ports.consensus.local_state().suspended_methods(subject);
@@ -304,7 +304,7 @@ async fn issue_passcode(
     let UserCredentials { matches, name, subject, .. } = find_user(ports, &config, name).await?;
     if *actor == Actor::Administrator(subject) {
         return Err(AppError::bad_input(
-            "This is your own account. Ask another administrator, or use passquorum methods passcode.",
+            "This is your own account. Ask another administrator, or use passquorum user passcode.",
         ));
     }
     let assessment = standing::assess(&config, &matches).await?;

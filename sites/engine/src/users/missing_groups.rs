@@ -179,7 +179,7 @@ pub(crate) fn namesake_effect(purpose: ObjectPurpose) -> &'static str {
 
 pub(crate) fn adopt_command(alias: &str, name: &DistinguishedName) -> String {
     let [alias, name] = [alias, name.as_str()].map(|text| text.replace('\'', r"'\''"));
-    format!("passquorum directory adopt --alias '{alias}' '{name}'")
+    format!("passquorum directory adopt --domain '{alias}' '{name}'")
 }
 
 /// What to do when another object has taken the name of a renamed one.

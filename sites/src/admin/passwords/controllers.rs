@@ -29,7 +29,7 @@ pub(super) fn edit_form(config: &RealmConfig) -> EditForm {
         let container = InputControl::Line(stored.map(|domain| domain.container.to_string()).unwrap_or_default());
         let mut inputs = vec![setting_inputs::custom_input(&prefix, &settings::RULES_CONTAINER, container).append_hint("Leave it empty if domain controllers should not enforce the rules.")];
         inputs.extend(setting_inputs::inputs(&prefix, settings::CONTROLLER_SETTINGS, &stored));
-        let note = "Install passquorum's agent and password filter on each writable domain controller. passquorum passwords agent-settings prints the agent's settings.";
+        let note = "Install passquorum's agent and password filter on each writable domain controller. passquorum password agent-settings prints the agent's settings.";
         FormSection::new(format!("Controllers of {}", connection.alias), note, inputs)
     });
     let mut sections: Vec<_> = sections.collect();

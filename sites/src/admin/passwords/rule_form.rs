@@ -147,7 +147,7 @@ where
 fn section_note(rule: &Rule) -> &'static str {
     match rule {
         Rule::Breached(_) => {
-            "Each node checks passwords against its own list (site.breached_passwords in node.toml, built with passquorum breaches build). A node without a list refuses every new password."
+            "Each node checks passwords against its own list (site.breached_passwords in node.toml, built with passquorum password breach build). A node without a list refuses every new password."
         }
         Rule::Common(_) => {
             "Refuses the passwords on a built-in list, also with numbers or symbols appended. Domain controllers do not check this rule."

@@ -253,7 +253,7 @@ async fn a_former_attribute_is_not_taken_away_while_profiles_are_still_in_it() {
     api.world.directory.edit("alice", |user| user.has_former = true);
     let refused = put(None, &[]).await.problem(422, "PQ-INVALID-CONFIG").to_string();
     assert!(
-        refused.contains("at least 1 profiles") && refused.contains("profiles migrate --alias EXAMPLE"),
+        refused.contains("at least 1 profiles") && refused.contains("user migrate-profiles --domain EXAMPLE"),
         "{refused}"
     );
     put(Some("department"), &[]).await.problem(422, "PQ-INVALID-CONFIG");

@@ -17,8 +17,8 @@ fn only_the_commands_of_a_sentence_are_set_as_code() {
         ("Grant what passquorum needs.", "Grant what passquorum needs."),
         ("Run passquorum backup FILE on a voter.", "Run <code>passquorum backup FILE</code> on a voter."),
         (
-            "Run `passquorum replace 2`. Then passquorum rejoin. Wait.",
-            "Run <code>passquorum replace 2</code>. Then <code>passquorum rejoin</code>. Wait.",
+            "Run `passquorum node replace 2`. Then passquorum node rejoin. Wait.",
+            "Run <code>passquorum node replace 2</code>. Then <code>passquorum node rejoin</code>. Wait.",
         ),
         (
             "passquorum token create --role voter again",
@@ -31,6 +31,6 @@ fn only_the_commands_of_a_sentence_are_set_as_code() {
 
 #[test]
 fn markup_in_and_around_a_command_is_escaped() {
-    let html = mark_commands("<b> passquorum directory check --alias <b> --<b> or <b>").to_string();
+    let html = mark_commands("<b> passquorum directory check --domain <b> --<b> or <b>").to_string();
     assert!(html.contains("<code>") && !html.contains("<b>"), "{html}");
 }

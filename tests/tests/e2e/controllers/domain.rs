@@ -192,7 +192,7 @@ async fn build_breach_list(dir: &Path) -> String {
     std::fs::write(dir.join("breached.txt"), words.join("\n")).unwrap();
     let mut command = tokio::process::Command::new(program("passquorum"));
     command.args(["breaches", "build", "breached.txt", "--words", "--to", "breached"]).current_dir(dir);
-    command_line::run(command, "passquorum breaches build", None)
+    command_line::run(command, "passquorum password breach build", None)
         .await
         .unwrap()
         .lines()

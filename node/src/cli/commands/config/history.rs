@@ -1,4 +1,4 @@
-//! `config history` and `config rollback`.
+//! `config revisions` and `config rollback`.
 
 use super::{CliError, CliExitCode, data_dir, escape_controls, plan, print_line};
 use crate::cli::args::{OutputArgs, RollbackArgs};

@@ -88,7 +88,7 @@ async fn print_plan(args: &PlanTreeArgs) -> Result<CliExitCode, CliError> {
     let stale = parsed.revision != current.revision && !changes.is_empty();
     if stale {
         eprint_line(&format!(
-            "the tree was exported at revision {}, but the realm is at revision {} now; see `passquorum config history`",
+            "the tree was exported at revision {}, but the realm is at revision {} now; see `passquorum config revisions`",
             parsed.revision, current.revision
         ));
     }

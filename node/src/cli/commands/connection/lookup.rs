@@ -39,7 +39,7 @@ mod tests {
     use passquorum_domain::config::{DirectoryEndpoint, DomainConnection};
 
     fn typed(alias: &str, more: &[&str]) -> ConnectionArgs {
-        let rest = "--server ldaps://dc1 --base DC=a --authorities ca.pem --bind-name svc --alias";
+        let rest = "--server ldaps://dc1 --base DC=a --authorities ca.pem --account svc --domain";
         let words = "passquorum connection set".split(' ').chain(rest.split(' ')).chain([alias]);
         match Cli::try_parse_from(words.chain(more.iter().copied())).unwrap().command {
             CliCommand::Connection(ConnectionCommand::Set(args)) => *args,

@@ -1,4 +1,4 @@
-//! `directory points` and `directory mirror`: the objects in the directory that legacy clients read.
+//! `directory point` and `directory mirror`: the objects in the directory that legacy clients read.
 
 use super::super::{CliError, confirm, data_dir, eprint_line, escape_controls, print_line, print_result};
 use crate::cli::args::{DataDirArgs, MirrorCommand, PointsCommand, RemovePointArgs};

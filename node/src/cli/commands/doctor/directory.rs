@@ -82,7 +82,7 @@ pub(crate) async fn check_connection(
         match reply {
         ControllerProbeResult::Serves => CheckCategory::Directory.ok(format!("{alias}: {controller} is reachable and accepts the service account.")),
         ControllerProbeResult::Fails { why: reason, remedy } => {
-            let remedy = remedy.replace("--alias ALIAS", &format!("--alias {alias}"));
+            let remedy = remedy.replace("--domain ALIAS", &format!("--domain {alias}"));
             CheckCategory::Directory.finding(failure, format!("{alias}: {controller}: {reason}."), remedy)
         }
         ControllerProbeResult::Skipped => CheckCategory::Directory.finding(

@@ -1,4 +1,4 @@
-//! `keys rotate-ca`: asks for a step of the CA's replacement, and waits for the nodes. The realm keeps the progress, so the
+//! `key rotate-ca`: asks for a step of the CA's replacement, and waits for the nodes. The realm keeps the progress, so the
 //! command can be interrupted and repeated.
 
 use crate::cli::args::RotateCaArgs;
@@ -23,7 +23,7 @@ const THEFT_WARNING: &str = "warning: until the replacement ends, the thief can 
     This leads to a new data key. Earlier backups cannot decrypt the security questions that are saved with it.\n\
     It also turns scheduled backups off. Set them again with a new key: passquorum backup schedule set";
 const CANCELLED_THEFT_WARNING: &str = "warning: the stolen CA stays in use, so the thief can still pose as any node. \
-    Replace it: passquorum keys rotate-ca --stolen";
+    Replace it: passquorum key rotate-ca --stolen";
 const BACKUP_REMINDER: &str = "--stolen turned scheduled backups off. Unless you have done so, set them again with a new key: \
     passquorum backup schedule set";
 
@@ -142,7 +142,7 @@ pub(super) fn render_cas(status: &CaStatus) -> String {
 
 fn instructions(status: &CaStatus, bundle: &Path) -> String {
     let agents = if status.stolen {
-        "Afterwards, agents on domain controllers take no new rules until they have new settings: passquorum passwords agent-settings\n\
+        "Afterwards, agents on domain controllers take no new rules until they have new settings: passquorum password agent-settings\n\
          Export workflow files again, and take a new backup: older ones hold the stolen CA."
     } else {
         "Agents on domain controllers, workflow files and older backups keep working."
@@ -154,7 +154,7 @@ fn instructions(status: &CaStatus, bundle: &Path) -> String {
          - monitoring, and programs that use the API\n  \
          - browsers and clients on users' computers, unless they see another site certificate or trust the new CA's root\n\
          If a recovery has left nodes behind, rejoin or wipe them now: under a new CA they no longer stop by themselves.\n\
-         Then run: passquorum keys rotate-ca --continue\n\
+         Then run: passquorum key rotate-ca --continue\n\
          That cannot be undone, and it revokes unused join tokens.\n{agents}",
         bundle.display()
     )

@@ -34,7 +34,7 @@ pub(in crate::cli::commands) async fn run(command: MethodsCommand) -> Result<(),
             post_and_print_credentials(&output, "/api/v1/methods/remove", &body, "removed").await?;
             if !output.json {
                 eprint_line(
-                    "A user who has lost their last strong method needs a temporary access code: passquorum methods passcode USER",
+                    "A user who has lost their last strong method needs a temporary access code: passquorum user passcode USER",
                 );
             }
             Ok(())
@@ -156,7 +156,7 @@ pub(in crate::cli::commands) fn print_credentials(response: Value, outcome: &str
     }
     if has_open_objection {
         print_line(
-            "the user reported \"This was not me\": remove stolen methods and set a new password before `passquorum methods clear`; \
+            "the user reported \"This was not me\": remove stolen methods and set a new password before `passquorum user clear-objection`; \
              for an administrator, also check the roles and `passquorum token list`",
         )?;
     }

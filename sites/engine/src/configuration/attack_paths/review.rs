@@ -11,7 +11,7 @@ use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::time::Timestamp;
 use std::collections::{BTreeMap, BTreeSet};
 
-const TOO_COMPLEX_WARNING: &str = "The scopes have too many combinations, so it is unknown whether users move to a weaker policy. Check some users with passquorum policy explain";
+const TOO_COMPLEX_WARNING: &str = "The scopes have too many combinations, so it is unknown whether users move to a weaker policy. Check some users with passquorum user policy";
 
 /// Warns of each new way in that no old one covers, with the policies and kinds of account that get it.
 pub fn add_new_paths(

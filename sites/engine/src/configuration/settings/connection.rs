@@ -18,7 +18,7 @@ pub const DOMAIN_SETTINGS: &[Setting] = &[
     setting(
         "former_profile_attribute",
         "Former profile attribute",
-        "The attribute that stored the profiles before. Needed until all profiles have been moved (passquorum profiles migrate).",
+        "The attribute that stored the profiles before. Needed until all profiles have been moved (passquorum user migrate-profiles).",
         SettingInput::OptionalLine,
     ),
 ];

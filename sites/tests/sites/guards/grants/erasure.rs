@@ -325,7 +325,7 @@ async fn without_the_history_a_name_is_refused_with_the_command_that_works() {
     let scene = Scene::new(FeatureLevel::TENTH).await;
     scene.world.history.is_down.store(true, Ordering::SeqCst);
     let problem = json_of(&scene.api("history/erase", json!({ "name": "alice" })).await);
-    let command = format!("passquorum history erase {}", subject(&scene.world, "alice").to_hex());
+    let command = format!("passquorum user erase-history {}", subject(&scene.world, "alice").to_hex());
     assert!(problem["detail"].to_string().contains(&command), "{problem}");
     assert!(scene.world.consensus.state().audit().all(|record| record.event != AuditEvent::PersonErased));
 }

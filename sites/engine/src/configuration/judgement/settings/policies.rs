@@ -252,7 +252,7 @@ fn judge_new_policy(policy: &ManagementPolicy, others: &[ManagementPolicy], comp
         Safeguard::ALL.into_iter().filter(is_lacking).map(|safeguard| safeguard.name).collect();
     if !names.is_empty() {
         comparison.warn(&format!(
-            "A new policy lacks safeguards that others have. To turn them on, run passquorum safeguards --apply --only NAME for {}",
+            "A new policy lacks safeguards that others have. To turn them on, run passquorum config safeguards --apply --only NAME for {}",
             names.join(", ")
         ));
     }
