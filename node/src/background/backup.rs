@@ -15,6 +15,14 @@ mod source;
 
 pub(crate) use contents::write_backup;
 pub use contents::{Backup, BackupManifest, SectionDigest};
-pub(crate) use folder::is_inside;
 pub(crate) use scheduler::BackupScheduler;
 pub use source::RealmBackups;
+
+use std::io;
+use std::path::Path;
+
+/// Follows links. The folder need not exist yet.
+pub(crate) fn is_inside(folder: &Path, data_dir: &Path) -> io::Result<bool> {
+    let existing = folder.ancestors().find_map(|path| path.canonicalize().ok()).unwrap_or_default();
+    Ok(existing.starts_with(data_dir.canonicalize()?))
+}

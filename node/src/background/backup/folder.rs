@@ -1,6 +1,7 @@
 //! One node's folder of scheduled backups: adds a verified file, and deletes old ones. Every function blocks.
 
 use super::contents::Backup;
+use super::is_inside;
 use super::paced_file::{PacedFile, ReservingWriter};
 use super::source::BackupJob;
 use crate::host::own_files::RESERVED_DISK_BYTES;
@@ -19,12 +20,6 @@ use std::sync::Weak;
 /// More than the history leaves, so that a backup does not pause the history.
 const RESERVE_BYTES: u64 = 2 * RESERVED_DISK_BYTES;
 const NAME_PREFIX: &str = "passquorum-";
-
-/// Follows links. The folder need not exist yet.
-pub(crate) fn is_inside(folder: &Path, data_dir: &Path) -> io::Result<bool> {
-    let existing = folder.ancestors().find_map(|path| path.canonicalize().ok()).unwrap_or_default();
-    Ok(existing.starts_with(data_dir.canonicalize()?))
-}
 
 #[derive(Clone)]
 pub(super) struct BackupFolder {
