@@ -49,7 +49,7 @@ pub async fn describe_missing(
         let mut existing = referenced_entries(previous, before);
         entries.retain(|entry| {
             if known.get(&entry.name).is_none() {
-                return !existing.iter().any(|old| old.name == entry.name);
+                return !existing.iter().any(|old| old.name == entry.name && old.kind == entry.kind);
             }
             // Another use may mean a namesake, even one that is not recorded yet.
             let index =
