@@ -131,8 +131,10 @@ fn sample_config() -> RealmConfig {
 /// The error of a command line, unless it is only shortened or contains a placeholder.
 fn find_error(line: &str) -> Option<clap::Error> {
     let argv = shell_words(line).into_iter().take_while(|word| !matches!(word.as_str(), "<" | ">"));
-    let is_placeholder =
-        |value: &str| value.contains('…') || value.chars().all(|character| character.is_ascii_uppercase());
+    let is_placeholder = |value: &str| {
+        value.contains('…')
+            || value.chars().all(|character| character.is_ascii_uppercase() || character == ':')
+    };
     Cli::from_arguments(argv).err().filter(|error| {
         !matches!(error.get(ContextKind::InvalidValue), Some(ContextValue::String(value)) if is_placeholder(value))
     })

@@ -3,69 +3,8 @@
 use crate::program::run;
 use passquorum_domain::types::error_code::ErrorCode;
 
-const VERBS: [&[&str]; 52] = [
-    &["demo"],
-    &["init"],
-    &["join"],
-    &["run"],
-    &["status"],
-    &["token"],
-    &["token", "create"],
-    &["node"],
-    &["node", "list"],
-    &["node", "promote"],
-    &["node", "remove"],
-    &["node", "move"],
-    &["node", "set-url"],
-    &["node", "transfer-leader"],
-    &["node", "renew"],
-    &["keys"],
-    &["keys", "status"],
-    &["keys", "rotate"],
-    &["keys", "retire"],
-    &["keys", "rotate-ca"],
-    &["config"],
-    &["config", "show"],
-    &["config", "export"],
-    &["config", "import"],
-    &["config", "legacy"],
-    &["config", "plan"],
-    &["config", "apply"],
-    &["config", "history"],
-    &["config", "rollback"],
-    &["connection", "set"],
-    &["directory", "set-account"],
-    &["directory", "check"],
-    &["directory", "delegate"],
-    &["policy", "users"],
-    &["profiles"],
-    &["profiles", "migrate"],
-    &["profiles", "unregister"],
-    &["profiles", "import"],
-    &["spe"],
-    &["spe", "diagnose"],
-    &["directory", "points"],
-    &["directory", "points", "list"],
-    &["directory", "points", "remove"],
-    &["directory", "mirror", "show"],
-    &["directory", "mirror", "rebuild"],
-    &["breaches"],
-    &["breaches", "build"],
-    &["breaches", "find"],
-    &["workflows"],
-    &["workflows", "export"],
-    &["workflows", "import"],
-    &["doctor"],
-];
-
 #[test]
-fn every_verb_explains_itself() {
-    for verb in VERBS {
-        let ran = run(&[verb, &["--help"]].concat());
-        assert_eq!((ran.code, ran.err.as_str()), (0, ""), "{verb:?}");
-        let usage = format!("Usage: passquorum {}", verb.join(" "));
-        assert!(ran.out.contains(&usage), "{verb:?}: {}", ran.out);
-    }
+fn the_help_lists_the_exit_codes() {
     let ran = run(&["--help"]);
     assert!(ran.out.contains("Exit codes: 0 done, 1 failed, 2 not now (try again), 64"), "{}", ran.out);
 }

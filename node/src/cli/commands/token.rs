@@ -259,7 +259,7 @@ mod tests {
 
     #[test]
     fn a_list_has_its_columns_below_each_other_and_moves_no_cursor() {
-        let id = uuid::Uuid::nil().to_string();
+        let id = Uuid::nil().to_string();
         let origin = || TokenOrigin { made_by: Some("CORP\\rita".to_owned()), made_at: Some(Timestamp(0)) };
         let api = ApiTokenView {
             id: id.parse().unwrap(),
