@@ -2,6 +2,7 @@
 
 use super::Cli;
 use clap::CommandFactory as _;
+use clap::error::ErrorKind;
 use std::ffi::OsString;
 
 /// The words of an earlier release, and the present ones. The first match counts. Scripts use these, so none is ever removed.
@@ -66,7 +67,11 @@ pub fn normalize(mut words: Vec<OsString>) -> Vec<OsString> {
         // A user may have the name of a command, and each command under `user` needs an argument.
         let mut show = words.clone();
         show.insert(start + 1, "show".into());
-        return if Cli::command().try_get_matches_from(&show).is_ok() { show } else { words };
+        let error = |words| Cli::command().try_get_matches_from(words).err().map(|error| error.kind());
+        let is_show = error(&show).is_none_or(|kind| {
+            kind == ErrorKind::DisplayHelp && error(&words) == Some(ErrorKind::InvalidSubcommand)
+        });
+        return if is_show { show } else { words };
     }
     let mut command = words.split_off(start);
     let find = |table: &'static [(&str, &str)]| {
@@ -123,6 +128,8 @@ mod tests {
             ),
             ("policy show keys", "policy show keys"),
             ("--json policy show -- --json", "policy show --json -- --json"),
+            ("user alice --help", "user show alice --help"),
+            ("user erase --help", "user erase --help"),
             ("help replace", "help node replace"),
             ("methods erase alice --yes", "user"),
             ("--api-url", "--api-url"),

@@ -11,8 +11,8 @@ use std::path::Path;
 /// What no file can provide.
 const MANUAL_STEPS_HINT: &str = "Enter the following by hand, whatever the files contain: the passwords of service accounts; \
 questions, workflows and password rules (`passquorum policy add`, then the Admin site); the groups of the Admin and Helpdesk \
-sites (`passquorum access set`). Users register again, or you import their answers with `passquorum profiles \
-import`: passquorum cannot read the old profiles.";
+sites (`passquorum access set`). Users register again, or you import their answers with `passquorum user \
+import-profiles`: passquorum cannot read the old profiles.";
 
 pub(super) fn run(args: &LegacyArgs) -> Result<(), CliError> {
     let mut files = Vec::with_capacity(args.files.len());
