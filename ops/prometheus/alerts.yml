@@ -63,7 +63,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "{{ $labels.instance }} is down, or Prometheus cannot scrape it."
-          remedy: Look at `systemctl status passquorum` and the log of that host. If the host is lost, `passquorum replace NODE`.
+          remedy: Look at `systemctl status passquorum` and the log of that host. If the host is lost, `passquorum node replace NODE`.
       - alert: PassquorumApplyLag
         expr: pq_raft_apply_lag_entries > 1000
         for: 2m

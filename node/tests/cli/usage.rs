@@ -3,69 +3,8 @@
 use crate::program::run;
 use passquorum_domain::types::error_code::ErrorCode;
 
-const VERBS: [&[&str]; 52] = [
-    &["demo"],
-    &["init"],
-    &["join"],
-    &["run"],
-    &["status"],
-    &["token"],
-    &["token", "create"],
-    &["node"],
-    &["node", "list"],
-    &["node", "promote"],
-    &["node", "remove"],
-    &["node", "move"],
-    &["node", "set-url"],
-    &["node", "transfer-leader"],
-    &["node", "renew"],
-    &["keys"],
-    &["keys", "status"],
-    &["keys", "rotate"],
-    &["keys", "retire"],
-    &["keys", "rotate-ca"],
-    &["config"],
-    &["config", "show"],
-    &["config", "export"],
-    &["config", "import"],
-    &["config", "legacy"],
-    &["config", "plan"],
-    &["config", "apply"],
-    &["config", "history"],
-    &["config", "rollback"],
-    &["connection", "set"],
-    &["directory", "set-account"],
-    &["directory", "check"],
-    &["directory", "delegate"],
-    &["policy", "users"],
-    &["profiles"],
-    &["profiles", "migrate"],
-    &["profiles", "unregister"],
-    &["profiles", "import"],
-    &["spe"],
-    &["spe", "diagnose"],
-    &["directory", "points"],
-    &["directory", "points", "list"],
-    &["directory", "points", "remove"],
-    &["directory", "mirror", "show"],
-    &["directory", "mirror", "rebuild"],
-    &["breaches"],
-    &["breaches", "build"],
-    &["breaches", "find"],
-    &["workflows"],
-    &["workflows", "export"],
-    &["workflows", "import"],
-    &["doctor"],
-];
-
 #[test]
-fn every_verb_explains_itself() {
-    for verb in VERBS {
-        let ran = run(&[verb, &["--help"]].concat());
-        assert_eq!((ran.code, ran.err.as_str()), (0, ""), "{verb:?}");
-        let usage = format!("Usage: passquorum {}", verb.join(" "));
-        assert!(ran.out.contains(&usage), "{verb:?}: {}", ran.out);
-    }
+fn the_help_lists_the_exit_codes() {
     let ran = run(&["--help"]);
     assert!(ran.out.contains("Exit codes: 0 done, 1 failed, 2 not now (try again), 64"), "{}", ran.out);
 }
@@ -78,12 +17,12 @@ fn a_wrong_command_line_ends_with_64_and_says_what_is_wrong() {
         (&["init", "--name", "x"], "--cluster-address <HOST:PORT>"),
         (&["token", "create"], "--role <ROLE>"),
         (&["token", "create", "--role", "king"], "use voter, site-learner or dmz-learner"),
-        (&["token", "create", "--role", "voter", "--life", "5"], "90s, 30m, 24h or 90d"),
+        (&["token", "create", "--role", "voter", "--life", "5"], "90s, 15m, 24h or 30d"),
         (
             &["token", "create", "--api", "--name", "x", "--scope", "all"],
             "use read, labels, config, nodes, backup, profiles, workflows, helpdesk, first-password or reports",
         ),
-        (&["node", "remove", "first"], "use a node's number"),
+        (&["node", "set-peers", "first=n1:7400"], "use a node's number"),
         (&["node", "set-url", "1", "http://pw.example.com"], "use https://HOST"),
         (&["config", "export"], "<FILE|--tree <TREE>|--portable <FILE>>"),
         (&["config", "export", "f", "--passphrase-file", "p"], "only a portable file is encrypted"),
@@ -101,7 +40,7 @@ fn a_wrong_command_line_ends_with_64_and_says_what_is_wrong() {
             &["directory", "delegate", "--form", "dsacls", "--account", "C\\a", "--ou", "OU=a\"b,DC=c"],
             "cannot be written",
         ),
-        (&["profiles", "unregister", "--alias", "A"], "<--user <NAME>|--group <DN>|--below <DN>>"),
+        (&["profiles", "unregister", "--alias", "A"], "<--user <NAME>|--group <DN>|--ou <DN>>"),
         (&["directory", "delegate", "--form", "openldap", "--account", "svc", "--ou", "ou=a"], "by its DN"),
         (
             &["directory", "delegate", "--form", "389", "--account", "uid=s", "--ou", "ou=a\\,b"],

@@ -113,7 +113,7 @@ pub(crate) fn record_refused_reset(
     };
     let code = error.ad_code.map(|code| format!(" (code {code:#X})")).unwrap_or_default();
     let message = format!("The latest reset in {alias} failed: {}.", error.explanation());
-    let remedy = format!("Run passquorum directory check --alias {alias}. {advice}");
+    let remedy = format!("Run passquorum directory check --domain {alias}. {advice}");
     let finding = Finding::new(FindingCode::ResetsRefused, message, remedy)
         .about(alias)
         .with_severity(Severity::Bad)

@@ -41,14 +41,14 @@ async fn rotate_keys(world: &World) {
         enter(world, node, "passquorum status").await;
         enter(world, node, "passquorum node renew").await;
     }
-    enter(world, 2, "passquorum keys rotate").await;
+    enter(world, 2, "passquorum key rotate").await;
     eventually("the second key is in use", || async {
-        let keys = enter(world, 2, "passquorum keys status").await;
+        let keys = enter(world, 2, "passquorum key status").await;
         require(keys.contains("2  in use"), keys)
     })
     .await;
-    world.run(2, &fill("passquorum profiles migrate --alias ALIAS", &[("ALIAS", "DEMO")]), "").await;
-    let retire = fill("passquorum keys retire N --lose-old-profiles", &[("N", "1")]);
+    world.run(2, &fill("passquorum user migrate-profiles --domain ALIAS", &[("ALIAS", "DEMO")]), "").await;
+    let retire = fill("passquorum key retire N --lose-old-profiles", &[("N", "1")]);
     let refusal = world.try_run(2, &retire, "").await.unwrap_err();
     assert!(refusal.contains("PQ-KEY-IN-USE"), "on the first day: {refusal}");
     world.await_resets(&[4]).await;
@@ -69,9 +69,9 @@ async fn upgrade(world: &World) {
 }
 
 async fn rotate_ca(world: &World) {
-    enter(world, 1, "passquorum keys rotate-ca").await;
-    enter(world, 1, "passquorum keys rotate-ca --continue").await;
-    let keys = enter(world, 1, "passquorum keys status").await;
+    enter(world, 1, "passquorum key rotate-ca").await;
+    enter(world, 1, "passquorum key rotate-ca --continue").await;
+    let keys = enter(world, 1, "passquorum key status").await;
     assert!(keys.contains("CA in use") && !keys.contains("old CA"), "{keys}");
 }
 
@@ -99,7 +99,7 @@ async fn move_dmz_node(world: &mut World) {
 
 async fn replace_voter(world: &mut World) {
     world.cluster.kill9(3).await.unwrap();
-    let token = world.run(1, &fill("passquorum replace NODE", &[("NODE", "3")]), "").await;
+    let token = world.run(1, &fill("passquorum node replace NODE", &[("NODE", "3")]), "").await;
     join(world, 3, &token).await;
     await_three_voters(world).await;
 }
@@ -109,7 +109,7 @@ async fn lose_quorum(world: &mut World) {
     world.lead(1).await;
     kill_all(world).await;
     let other = world.data(3).display().to_string();
-    let command = "passquorum recover --compare /srv/copy-of-n4 --yes-i-accept-data-loss";
+    let command = "passquorum realm recover --compare /srv/copy-of-n4 --yes-i-accept-data-loss";
     world.run(1, &fill(command, &[("/srv/copy-of-n4", &other)]), "").await;
     world.cluster.restart(1).await.unwrap();
     join_the_others(world).await;
@@ -117,7 +117,7 @@ async fn lose_quorum(world: &mut World) {
 
 async fn restore_backup(world: &mut World) {
     let file = backup_file(world);
-    let practice = "passquorum restore /srv/realm.backup --test --name trial \
+    let practice = "passquorum backup restore /srv/realm.backup --test --name trial \
                     --cluster-address 127.0.0.1:7400 --site-address 0.0.0.0:8443";
     // The copy is not started, so it listens nowhere. No node has this number.
     world.run(9, &fill(practice, &[("/srv/realm.backup", &file)]), PASSPHRASE).await;
@@ -132,13 +132,13 @@ async fn restore_backup(world: &mut World) {
         ("https://pw.corp.example", site.as_str()),
     ];
     world.run(1, &fill("passquorum backup verify /srv/realm.backup", &values), PASSPHRASE).await;
-    let command = "passquorum restore /srv/realm.backup --replace --name n1 \
+    let command = "passquorum backup restore /srv/realm.backup --replace --name n1 \
                    --cluster-address n1.corp.example:7400 \
                    --site-address 0.0.0.0:8443 --site-url https://pw.corp.example";
     recreate(world, 1, &fill(command, &values), PASSPHRASE).await;
     join_the_others(world).await;
     world
-        .run(1, &fill("passquorum profiles migrate --alias ALIAS --dry-run", &[("ALIAS", "DEMO")]), "")
+        .run(1, &fill("passquorum user migrate-profiles --domain ALIAS --dry-run", &[("ALIAS", "DEMO")]), "")
         .await;
 }
 
@@ -155,7 +155,7 @@ async fn join_the_others(world: &mut World) {
     }
     let token = enter(world, 1, "passquorum token create --role dmz-learner").await;
     rejoin(world, 4, &token).await;
-    enter(world, 1, "passquorum methods report --no-recovery-codes").await;
+    enter(world, 1, "passquorum report methods --no-recovery-codes").await;
     await_three_voters(world).await;
     world.await_resets(&[4]).await;
 }
@@ -171,7 +171,7 @@ pub(crate) async fn join(world: &mut World, node: u64, token: &str) {
 }
 
 pub(crate) async fn rejoin(world: &mut World, node: u64, token: &str) {
-    let command = "passquorum rejoin --token - --server https://VOTER:8443";
+    let command = "passquorum node rejoin --token - --server https://VOTER:8443";
     world.run(node, &fill(command, &[("https://VOTER:8443", world.site(1))]), token).await;
     world.cluster.restart(node).await.unwrap();
 }

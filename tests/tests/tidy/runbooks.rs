@@ -33,9 +33,9 @@ fn a_test_runs_every_command_of_the_runbooks() {
     let drills = code_below("node/tests/");
     let live_drills = code_below("node/tests/cli/live_drill.rs");
     let is_run = |command: &str| match command.split(' ').collect::<Vec<_>>().as_slice() {
-        ["drill", name] => drills.contains(&format!(" drill(\"{name}\", &[")),
-        ["drill", name, "--live"] => live_drills.contains(&format!("(\"{name}\", \"")),
-        ["drill", name, flag, _] => drills.contains(&format!(" drill(\"{name}\", &[\"{flag}\"")),
+        ["realm", "drill", name] => drills.contains(&format!(" drill(\"{name}\", &[")),
+        ["realm", "drill", name, "--live"] => live_drills.contains(&format!("(\"{name}\", \"")),
+        ["realm", "drill", name, flag, _] => drills.contains(&format!(" drill(\"{name}\", &[\"{flag}\"")),
         words => {
             [' ', '"'].iter().any(|end| walk.contains(&format!("\"passquorum {command}{end}")))
                 || rows.contains(&format!("[\"{}\"", words.join("\", \"")))
@@ -51,6 +51,6 @@ fn a_test_runs_every_command_of_the_runbooks() {
 #[test]
 fn commands_are_found_behind_sudo_and_across_lines() {
     let page = "Run `passquorum node\n renew`, then `systemctl stop passquorum`.\n```sh\ninstall -o passquorum a b\n\
-                sudo -u passquorum passquorum recover \\\n  --compare DIR # why\n```";
-    assert_eq!(commands(page), ["recover --compare DIR", "node renew"]);
+                sudo -u passquorum passquorum realm recover \\\n  --compare DIR # why\n```";
+    assert_eq!(commands(page), ["realm recover --compare DIR", "node renew"]);
 }

@@ -1,10 +1,10 @@
-//! The grammar of `keys`.
+//! The grammar of `key`.
 
-use super::OutputArgs;
+use super::{OfflineCommand, OutputArgs};
 use clap::{Args, Subcommand};
 use std::path::PathBuf;
 
-/// `keys`.
+/// `key`.
 #[derive(Debug, Subcommand)]
 pub enum KeysCommand {
     /// Show the data keys and how many values in the realm's state each of them still encrypts.
@@ -16,9 +16,12 @@ pub enum KeysCommand {
     Retire(RetireArgs),
     /// Replace the realm's CA without downtime. The nodes first trust both CAs, and wait for --continue.
     RotateCa(RotateCaArgs),
+    /// Show, rotate and retire the realm's keys for offline reset.
+    #[command(subcommand)]
+    Offline(OfflineCommand),
 }
 
-/// `keys rotate-ca`.
+/// `key rotate-ca`.
 #[derive(Debug, Clone, Args)]
 pub struct RotateCaArgs {
     /// Which node to ask, and the form of the answer.
@@ -45,13 +48,13 @@ pub struct RotateCaArgs {
     pub wait: u64,
 }
 
-/// `keys retire`.
+/// `key retire`.
 #[derive(Debug, Clone, Args)]
 pub struct RetireArgs {
     /// Which node to ask, and the form of the answer.
     #[command(flatten)]
     pub output: OutputArgs,
-    /// The key's generation, as `passquorum keys status` shows it.
+    /// The key's generation, as `passquorum key status` shows it.
     pub generation: u32,
     /// Confirm the loss: profiles in the directory that were not saved since the key was replaced can no longer be read, and
     /// their users have to register again.

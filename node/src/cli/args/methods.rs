@@ -1,20 +1,21 @@
-//! The grammar of `methods`.
+//! The grammar of the commands for a user's methods.
 
 use super::OutputArgs;
 use clap::{Args, Subcommand};
-use uuid::Uuid;
 
-/// `methods`.
+/// A part of `user`.
 #[derive(Debug, Subcommand)]
 pub enum MethodsCommand {
     /// Show the apps, passkeys, phone number and recovery codes of a user.
-    #[command(visible_alias = "show")]
+    #[command(name = "methods")]
     List(ListMethodsArgs),
     /// Remove a user's lost method. If it was their last one, they need a temporary access code to register again.
     /// Works for administrators and operators too.
+    #[command(name = "remove-method")]
     Remove(RemoveMethodsArgs),
     /// Clear a user's "This was not me" report. Their suspended methods work again, so first remove stolen ones. Works
     /// for administrators and operators too.
+    #[command(name = "clear-objection")]
     Clear(ListMethodsArgs),
     /// Issue a temporary access code, with which a user registers their methods again. Works for administrators and
     /// operators too.
@@ -30,18 +31,9 @@ pub enum MethodsCommand {
         #[arg(long, value_name = "NUMBER")]
         ticket: Option<String>,
     },
-    /// List the users who have security questions and nothing else, as CSV.
-    Report {
-        /// Which node does the work, and the form of the answer.
-        #[command(flatten)]
-        output: OutputArgs,
-        /// Instead, list the users whose recovery codes were voided or are used up, with their email addresses.
-        #[arg(long)]
-        no_recovery_codes: bool,
-    },
 }
 
-/// `methods list`, `methods clear` and `methods withdraw-passcode`.
+/// `user methods`, `user clear-objection` and `user withdraw-passcode`.
 #[derive(Debug, Clone, Args)]
 pub struct ListMethodsArgs {
     /// Which node does the work, and the form of the answer.
@@ -51,7 +43,7 @@ pub struct ListMethodsArgs {
     pub user: String,
 }
 
-/// `methods remove`.
+/// `user remove-method`.
 #[derive(Debug, Clone, Args)]
 pub struct RemoveMethodsArgs {
     /// Which node does the work, and the form of the answer.
@@ -59,15 +51,15 @@ pub struct RemoveMethodsArgs {
     pub output: OutputArgs,
     /// The user: logon name, UPN or email address.
     pub user: String,
-    /// The id of the method, as `methods list` shows it.
+    /// The name or id of the method, as `user methods` shows them.
     #[arg(required_unless_present = "all", conflicts_with = "all")]
-    pub id: Option<Uuid>,
+    pub id: Option<String>,
     /// Remove all of the user's methods. What their profile holds, such as security questions, stays unless it is suspended.
     #[arg(long)]
     pub all: bool,
 }
 
-/// `methods passcode`.
+/// `user passcode`.
 #[derive(Debug, Clone, Args)]
 pub struct PasscodeArgs {
     /// Which node does the work, and the form of the answer.
@@ -83,7 +75,7 @@ pub struct PasscodeArgs {
     pub ticket: Option<String>,
 }
 
-/// `methods first-password`.
+/// `user first-password`.
 #[derive(Debug, Clone, Args)]
 pub struct FirstPasswordArgs {
     /// Which node does the work, and the form of the answer.

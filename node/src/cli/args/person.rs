@@ -1,18 +1,19 @@
-//! The grammar of `person`.
+//! The grammar of the commands for a user's personal data.
 
 use super::{EraseArgs, OutputArgs};
 use clap::{Args, Subcommand};
 
-/// `person`.
+/// A part of `user`.
 #[derive(Debug, Subcommand)]
 pub enum PersonCommand {
     /// Show everything that the realm holds about a person, without secrets.
+    #[command(name = "data")]
     Show(ShowPersonArgs),
     /// Erase a person's methods, name and notes permanently, and list what remains.
     Erase(EraseArgs),
 }
 
-/// `person show`.
+/// `user data`.
 #[derive(Debug, Clone, Args)]
 pub struct ShowPersonArgs {
     /// Which node to ask, and the form of the answer.

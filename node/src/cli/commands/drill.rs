@@ -1,4 +1,4 @@
-//! `drill`: breaks a temporary cluster under load and repairs it with the commands that an operator would use. It
+//! `realm drill`: breaks a temporary cluster under load and repairs it with the commands that an operator would use. It
 //! measures how long no write was acknowledged (RTO) and how many acknowledged writes were lost (RPO). `--live`
 //! rehearses on the real realm what is safe there.
 //!

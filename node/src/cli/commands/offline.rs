@@ -1,6 +1,6 @@
 //! `computers` and `offline`: the computers that are enrolled for offline reset, and the realm's keys for it.
 
-use super::{CliError, data_dir, format_date, print_response};
+use super::{CliError, CliExitCode, data_dir, format_date, print_response};
 use crate::cli::args::{ComputerArgs, ComputersCommand, OfflineCommand, OutputArgs, RetireOfflineKeyArgs};
 use crate::cli::client::LocalClient;
 use http::Method;
@@ -16,15 +16,17 @@ fn client(output: &OutputArgs) -> Result<LocalClient, CliError> {
     Ok(LocalClient::new(data_dir(&output.local.dir)?))
 }
 
-pub(super) async fn run_computers(command: ComputersCommand) -> Result<(), CliError> {
+pub(super) async fn run_computers(command: ComputersCommand) -> Result<CliExitCode, CliError> {
     match command {
         ComputersCommand::List(output) => {
             print_response(&output, client(&output)?.get(COMPUTERS_PATH).await?, format_computers)
         }
-        ComputersCommand::Show(args) => super::show::run(&args, "computers", &["computers"]).await,
+        ComputersCommand::Show(args) => super::show::run(&args, "computer", &["computers"]).await,
         ComputersCommand::Revoke(args) => set_revoked(&args, true).await,
         ComputersCommand::Reinstate(args) => set_revoked(&args, false).await,
+        ComputersCommand::Diagnose(args) => return super::spe::diagnose(*args).await,
     }
+    .map(|()| CliExitCode::Success)
 }
 
 fn format_computers(ComputersResponse { computers }: ComputersResponse) -> Result<Vec<String>, CliError> {
@@ -74,7 +76,7 @@ pub(super) async fn run(command: OfflineCommand) -> Result<(), CliError> {
             let response = client(&output)?.post(&format!("{OFFLINE_PATH}/keys"), &json!({})).await?;
             print_response(&output, response, |OfflineKeyResponse { fingerprint }| {
                 Ok(vec![format!(
-                    "The new key is {fingerprint}. passquorum computers list shows which computers have taken it."
+                    "The new key is {fingerprint}. passquorum computer list shows which computers have taken it."
                 )])
             })
         }
@@ -106,7 +108,7 @@ async fn retire_key(args: &RetireOfflineKeyArgs) -> Result<(), CliError> {
     let fingerprint = args.fingerprint.trim().to_ascii_lowercase();
     if fingerprint.is_empty() || !fingerprint.bytes().all(|digit| digit.is_ascii_hexdigit()) {
         return Err(CliError::usage(
-            "name the key by its fingerprint, as passquorum offline status shows it",
+            "name the key by its fingerprint, as passquorum key offline status shows it",
         ));
     }
     if !args.lose_computers {
@@ -116,7 +118,7 @@ async fn retire_key(args: &RetireOfflineKeyArgs) -> Result<(), CliError> {
         });
         if let count @ 1.. = dependents.count() {
             return Err(CliError::failed(format!(
-                "nothing was changed; computers that still use this key: {count}. passquorum computers list names them. \
+                "nothing was changed; computers that still use this key: {count}. passquorum computer list names them. \
                  Wait until they have reached the domain, or add --lose-computers"
             )));
         }

@@ -133,6 +133,7 @@ impl NodeComponents<'_> {
             Arc::clone(self.keyring),
             Arc::clone(&self.env.clock),
             Arc::clone(&self.env.entropy),
+            self.config.data.path().to_owned(),
         )
     }
 

@@ -118,11 +118,11 @@ fn readiness_finding(code: FindingCode, cluster: &ClusterStatus) -> Option<Findi
         FindingCode::NoVoter => (
             format!("No ready voter is connected to {label}."),
             "Check that the voters run and are ready. Let the voters reach this node's cluster port. If the realm was recovered or \
-             restored, stop this node and run passquorum rejoin with a new token.",
+             restored, stop this node and run passquorum node rejoin with a new token.",
         ),
         FindingCode::NotMember => (
             format!("{label} has not received its membership from the leader."),
-            "Let the voters reach its cluster port. If passquorum node list on a voter lacks it, use passquorum rejoin --force.",
+            "Let the voters reach its cluster port. If passquorum node list on a voter lacks it, use passquorum node rejoin --force.",
         ),
         FindingCode::NodeBehind => (
             format!("{label} does not receive or store the leader's entries in time, so it is not ready."),
@@ -130,7 +130,7 @@ fn readiness_finding(code: FindingCode, cluster: &ClusterStatus) -> Option<Findi
         ),
         FindingCode::KeysUnavailable => (
             format!("{label} does not have the realm's keys."),
-            "It gets them from the leader. If this lasts while it is in sync, read its log, and replace it with passquorum replace.",
+            "It gets them from the leader. If this lasts while it is in sync, read its log, and replace it with passquorum node replace.",
         ),
         FindingCode::NotWelcomed => (
             format!("{label} waits for a majority of the voters to confirm its data."),
@@ -200,7 +200,7 @@ fn ca_rotation_finding(state: &RealmState) -> Option<Finding> {
     let status = state.ca_status();
     if state.has_unresolved_ca_theft() && !status.stolen {
         let what = "A CA was reported as stolen, but no replacement with --stolen has been completed since.";
-        let remedy = "Run passquorum keys rotate-ca --stolen again.";
+        let remedy = "Run passquorum key rotate-ca --stolen again.";
         return Some(Finding::new(FindingCode::CaRotation, what, remedy).with_severity(Severity::Warning));
     }
     let (what, remedy) = status.explain()?;
@@ -214,7 +214,7 @@ pub(crate) fn host_findings(status: &NodeStatus, now: Timestamp) -> Vec<Finding>
     all.extend(expired_certificate_finding(status, now));
     if let Some(BreachStatus::Missing(reason)) = &status.breached_passwords {
         let message = "A policy refuses breached passwords, but this node cannot look them up. Users of that policy cannot choose a new password on this node.";
-        let remedy = "Copy the list from another node, or create it with passquorum breaches build. If site.breached_passwords in node.toml \
+        let remedy = "Copy the list from another node, or create it with passquorum password breach build. If site.breached_passwords in node.toml \
             does not name it yet, set that and restart the node.";
         all.push(Finding::new(FindingCode::BreachListMissing, message, remedy).with_diagnostic(reason));
     }
@@ -294,7 +294,10 @@ mod tests {
     fn a_missing_breach_list_has_a_remedy_beside_its_reason() {
         let status = status_with(&json!({ "breached_passwords": { "missing": "no file" } }));
         let finding = host_findings(&status, Timestamp(0)).remove(0);
-        assert!(finding.remedy.contains("breaches build") && finding.diagnostic == "no file", "{finding:?}");
+        assert!(
+            finding.remedy.contains("password breach build") && finding.diagnostic == "no file",
+            "{finding:?}"
+        );
     }
 
     #[test]

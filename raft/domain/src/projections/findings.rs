@@ -85,13 +85,13 @@ pub const NODE_BEHIND_REMEDY: &str = "After a start, wait until it has caught up
      reaches its cluster address: the firewall, the DNS record, the MTU of the path, and listen under [cluster] in its node.toml.";
 /// What to do while no majority runs.
 const NO_QUORUM_REMEDY: &str = "Start the nodes that do not answer, or repair the network between them. If their cluster addresses have changed, \
-     stop each node and give it the new ones with passquorum node set-peers. Run passquorum recover only if a majority is lost \
+     stop each node and give it the new ones with passquorum node set-peers. Run passquorum realm recover only if a majority is lost \
      for good (ops/runbooks/lose-quorum.md), or if its data centre is down for longer than you can wait (ops/runbooks/lose-site.md). \
      Another part of the realm may still run: first run passquorum status on every other voter that you can reach, and do not \
      recover if one has a quorum.";
 /// A DMZ node cannot tell stopped voters from a firewall.
 const DMZ_NO_QUORUM_REMEDY: &str = "Run passquorum status on a voter. Start the nodes that are down, and let every voter reach this node's \
-     cluster port. If the realm was recovered or restored, stop this node and run passquorum rejoin with a new token.";
+     cluster port. If the realm was recovered or restored, stop this node and run passquorum node rejoin with a new token.";
 
 /// All problems of the cluster, the worst first.
 #[must_use]
@@ -222,7 +222,7 @@ fn member_finding(member: &MemberStatus, status: &ClusterStatus) -> Option<Findi
             format!("{label} does not answer."),
             format!(
                 "Start it, or check its network connection. If {} is not its address, correct its node.toml, or run \
-                 passquorum node move {id} HOST:PORT. If its host is lost for good: passquorum replace {id}",
+                 passquorum node move {id} HOST:PORT. If its host is lost for good: passquorum node replace {id}",
                 member.cluster_address
             ),
         ),

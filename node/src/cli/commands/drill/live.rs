@@ -222,7 +222,7 @@ async fn roll_back(
     }
     if drill == DrillName::RotateKeys {
         journal.add_remark(
-            "a data key replacement that has started completes by itself; see passquorum keys status",
+            "a data key replacement that has started completes by itself; see passquorum key status",
         );
     }
 }

@@ -89,9 +89,11 @@ fn without_a_majority_nothing_is_advised_that_needs_one() {
     status.quorum = false;
     (status.members[1].is_responsive, status.members[2].is_responsive) = (Some(false), Some(false));
     let found = findings(&status);
-    assert!(found[0].remedy.contains("passquorum recover") && found[0].remedy.contains("lose-quorum.md"));
+    assert!(
+        found[0].remedy.contains("passquorum realm recover") && found[0].remedy.contains("lose-quorum.md")
+    );
     assert_eq!(found.len(), 3, "{found:?}");
-    assert!(found.iter().all(|finding| !finding.remedy.contains("passquorum replace")), "{found:?}");
+    assert!(found.iter().all(|finding| !finding.remedy.contains("passquorum node replace")), "{found:?}");
 }
 
 #[test]
@@ -142,7 +144,7 @@ fn a_learner_without_its_voter_gets_the_advice_for_its_role() {
         status.members[1].joined_as = Some(role);
         let finding = findings(&status).remove(0);
         assert!(finding.what.starts_with("This node") && finding.remedy.contains(advice), "{finding:?}");
-        assert_eq!(finding.remedy.contains("passquorum recover"), role.holds_keys());
+        assert_eq!(finding.remedy.contains("passquorum realm recover"), role.holds_keys());
     }
 }
 

@@ -18,7 +18,7 @@ const MIN_MISSES: usize = 5;
 const MIN_USERS: usize = 3;
 const NOT_SERVED: &str = "their logon names match no policy, so they are treated as unknown users";
 const LOST_METHODS: &str = "those who have registered have too few methods for it";
-const REMEDY: &str = "Look one of these users up on the Admin site. Run passquorum directory check for missing rights, and passquorum config history for recent changes.";
+const REMEDY: &str = "Look one of these users up on the Admin site. Run passquorum directory check for missing rights, and passquorum config revisions for recent changes.";
 
 #[derive(Default)]
 pub(super) struct PolicyRecord {

@@ -79,7 +79,7 @@ fn describe(
          may not {right} in {unit}{others}."
     );
     let remedy = format!(
-        "Grant the right with the script of passquorum directory delegate. See all missing rights with: passquorum directory check --alias {alias}"
+        "Grant the right with the script of passquorum directory delegate. See all missing rights with: passquorum directory check --domain {alias}"
     );
     let severity = if is_for_locked { Severity::Warning } else { Severity::Bad };
     let finding = Finding::new(FindingCode::ResetsRefused, what, remedy).about(alias).with_severity(severity);
