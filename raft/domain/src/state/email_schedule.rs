@@ -57,7 +57,7 @@ impl RealmState {
     #[must_use]
     pub fn outbox_failure(&self, now: Timestamp) -> Option<EmailDeliveryError> {
         let last_sent_at = self.last_email_sent_at();
-        let failure = self.outbox.values().find_map(|email| {
+        let failure = self.outbox.values().filter(|email| email.content().is_some()).find_map(|email| {
             email.tries.last_error.filter(|error| match error {
                 EmailDeliveryError::Handover
                 | EmailDeliveryError::Unanswered

@@ -6,7 +6,7 @@ use super::finding::{Effect, Finding, Severity};
 use super::ids::KeyedHash;
 use super::time::{Span, Timestamp};
 use serde::{Deserialize, Serialize};
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 /// Fewer users may have reasons of their own.
 const MIN_USERS: usize = 3;
@@ -34,6 +34,12 @@ impl UserFailure {
 
 /// The start of a user's keyed hash, which is enough to tell a few users apart.
 type UserTag = u32;
+/// Each with the time from which their failure counts.
+type FailedUsers = BTreeMap<UserTag, Timestamp>;
+
+fn count(users: &FailedUsers, now: Timestamp) -> usize {
+    users.values().filter(|from| **from <= now).count()
+}
 
 fn tag(KeyedHash([a, b, c, d, ..]): KeyedHash) -> UserTag {
     UserTag::from_be_bytes([a, b, c, d])
@@ -46,10 +52,10 @@ pub struct FailureStreak {
     finding: Finding,
     /// Whether the directory has refused the latest request for lack of a right.
     pub(super) lacks_right: bool,
-    /// Those who have failed since the last success, each with the time from which that counts.
-    in_a_row: BTreeMap<UserTag, Timestamp>,
+    /// Those who have failed since the last success.
+    in_a_row: FailedUsers,
     /// Those of earlier rows that were long enough. Only their success ends the finding.
-    affected: BTreeSet<UserTag>,
+    affected: FailedUsers,
 }
 
 impl FailureStreak {
@@ -61,16 +67,12 @@ impl FailureStreak {
             finding,
             lacks_right: false,
             in_a_row: BTreeMap::new(),
-            affected: BTreeSet::new(),
+            affected: BTreeMap::new(),
         }
     }
 
-    fn counted(&self, now: Timestamp) -> impl Iterator<Item = UserTag> {
-        self.in_a_row.iter().filter(move |(_, from)| **from <= now).map(|(user, _)| *user)
-    }
-
     fn is_raised(&self, now: Timestamp) -> bool {
-        !self.affected.is_empty() || self.counted(now).count() >= MIN_USERS
+        count(&self.affected, now).max(count(&self.in_a_row, now)) >= MIN_USERS
     }
 
     pub(super) fn add_failure(&mut self, failure: UserFailure, now: Timestamp) {
@@ -93,12 +95,15 @@ impl FailureStreak {
     }
 
     pub(super) fn add_success(&mut self, user: KeyedHash, now: Timestamp) {
-        let counted: Vec<_> = self.counted(now).collect();
-        if counted.len() >= MIN_USERS || !self.affected.is_empty() {
-            self.affected.extend(counted);
+        // A user who overcomes a refusal within their task has not failed.
+        for users in [&mut self.in_a_row, &mut self.affected] {
+            users.retain(|other, from| *other != tag(user) || *from <= now);
+        }
+        if self.in_a_row.len() >= MIN_USERS || self.is_raised(now) {
+            self.affected.append(&mut self.in_a_row);
         }
         self.in_a_row.clear();
-        if self.affected.contains(&tag(user)) {
+        if self.affected.contains_key(&tag(user)) || self.affected.len() < MIN_USERS {
             self.affected.clear();
         }
         while self.affected.len() > MAX_USERS {
@@ -108,7 +113,9 @@ impl FailureStreak {
 
     /// The user has given up, so their failure counts from now on.
     pub(super) fn confirm(&mut self, user: KeyedHash, now: Timestamp) {
-        self.in_a_row.entry(tag(user)).and_modify(|from| *from = now.min(*from));
+        for users in [&mut self.in_a_row, &mut self.affected] {
+            users.entry(tag(user)).and_modify(|from| *from = now.min(*from));
+        }
     }
 
     pub(super) fn clear(&mut self) {
@@ -124,7 +131,7 @@ impl FailureStreak {
         let partial = Finding { impact: finding.code.impact().to_owned(), ..finding.clone() };
         if !self.is_raised(now) {
             let note = partial.with_severity(Severity::Note).with_effect(Effect::None);
-            return (is_mentioned_early && self.counted(now).next().is_some()).then_some(note);
+            return (is_mentioned_early && count(&self.in_a_row, now) > 0).then_some(note);
         }
         // Another user has passed since.
         let is_partial = finding.effect() == Effect::StopsDirectory && !self.affected.is_empty();
@@ -171,6 +178,9 @@ mod tests {
             ("-1 -2 -3 +4 +5", some.clone()),
             ("-1 -2 -3 +4 -5 +5", None),
             ("-1 -2 -3 +4 +2", None),
+            ("-1 -2 -3 ?5 +5", some.clone()),
+            ("?1 ?2 ?3 +4 =5", some.clone()),
+            ("?1 ?2 ?3 +4 +1 =5", None),
             ("-1 -2 -3 +4 =59", some),
             ("-1 -2 -3 =60", None),
             ("-1 -2 -3 =60 -4", None),

@@ -143,7 +143,7 @@ fn judge_steps(steps: Vec<DryRunStep>) -> Result<TrialOutcome, AppError> {
             Some(Err(error)) => error,
             _ => AppError::new(ErrorCode::Forbidden).with_cause(blocker),
         };
-        if error.http_status() >= 500 {
+        if error.http_status() >= 500 || (is_change(&step.activity) && error.code != ErrorCode::Forbidden) {
             return Err(error);
         } else if !step.activity.authenticates() && (is_custom || is_change(&step.activity)) {
             return Ok(TrialOutcome::Blocked(Box::new(error)));
