@@ -46,6 +46,7 @@ pub(crate) use setup::from_pool;
 pub use setup::open;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
+use std::sync::atomic::AtomicBool;
 use user_pages::LdapsUserPages;
 
 struct LdapsDirectory {
@@ -56,6 +57,8 @@ struct LdapsDirectory {
     pool: Arc<LdapPool>,
     push_sites: Vec<AdSite>,
     pusher: Option<Arc<ChangePusher>>,
+    /// Whether the last probe found no fault.
+    was_probed: AtomicBool,
 }
 
 #[async_methods]

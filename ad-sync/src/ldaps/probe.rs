@@ -15,6 +15,7 @@ use passquorum_domain::ports::directory_probe::{ControllerFailure, DirectoryProb
 use passquorum_domain::ports::{CheckOutcome, DirectoryError, DirectoryErrorKind};
 use passquorum_domain::types::health_report::{Expiry, ExpiryKind};
 use passquorum_domain::types::time::Span;
+use std::sync::atomic::Ordering;
 use tokio::time::Instant;
 
 const OPERATION: &str = "probe";
@@ -54,6 +55,8 @@ impl LdapsDirectory {
         let mut probe = DirectoryProbe::default();
         let controllers = self.pool.dial_all().await;
         let started = Instant::now();
+        // What hardly ever changes is read at first, and then as rarely as the lockout.
+        let is_thorough = with_lockout || !self.was_probed.load(Ordering::Relaxed);
         let mut pdc = None;
         let mut hosts = Vec::new();
         for (controller, dialled) in controllers {
@@ -78,13 +81,15 @@ impl LdapsDirectory {
                 probe.skipped.push(dc);
                 continue;
             }
-            match self.bind_and_look_up(&controller, unbound).await {
+            match self.bind_and_look_up(&controller, unbound, is_thorough).await {
                 Ok(None) => probe.skipped.push(dc),
                 Ok(Some(connection)) => {
                     if !probe.works() {
                         self.read_dates(&connection, with_lockout, &mut probe).await;
-                        probe.netbios_name = read_netbios_name(&connection).await;
                         probe.clock_ahead_ms = read_clock_offset(&connection, self.base.as_str()).await;
+                    }
+                    if !probe.works() && is_thorough {
+                        probe.netbios_name = read_netbios_name(&connection).await;
                         pdc = read_pdc(&connection).await;
                     }
                     if !probe.works() || probe.lacks_locks {
@@ -98,6 +103,7 @@ impl LdapsDirectory {
                 Err(failure) => probe.failures.push(failure),
             }
         }
+        self.was_probed.store(probe.works() && probe.failures.is_empty(), Ordering::Relaxed);
         if let Some(pdc) = pdc {
             // It may be listed under an address or an alias.
             let is_listed = hosts.iter().any(|host: &String| host == pdc.host());
@@ -127,6 +133,7 @@ impl LdapsDirectory {
         &self,
         controller: &PooledController,
         unbound: UnboundConnection,
+        is_thorough: bool,
     ) -> Result<Option<LdapConnection>, ControllerFailure> {
         let dc = &controller.name;
         let bound = self.pool.bind(controller, unbound, BindPurpose::Probe).await;
@@ -135,7 +142,7 @@ impl LdapsDirectory {
             return Ok(None);
         };
         let connection = connection.with_deadline(started + FAILOVER_TIMEOUT);
-        let result = self.look_up(&connection).await;
+        let result = self.look_up(&connection, is_thorough).await;
         log_request(dc, OPERATION, started, result.as_ref().err());
         let Err(cause) = result else { return Ok(Some(connection)) };
         let diagnostic = match &cause {
@@ -145,13 +152,18 @@ impl LdapsDirectory {
         Err(ControllerFailure { error: error::from_request_error(dc, OPERATION, cause), diagnostic })
     }
 
-    async fn look_up(&self, connection: &LdapConnection) -> Result<(), LdapRequestError> {
-        if !scope::find_missing(connection, std::slice::from_ref(&self.base)).await?.is_empty() {
-            return Err(LdapRequestError::Reason(DirectoryErrorKind::NoSuchBase));
-        }
+    async fn look_up(&self, connection: &LdapConnection, is_thorough: bool) -> Result<(), LdapRequestError> {
         let name = LoginName::Account { domain: None, account: PROBED_ACCOUNT.to_owned() };
         let filter = filter::user_by_name(connection.schema(), &name, None);
-        connection.search(self.base.as_str(), Scope::Subtree, &filter, &["objectGUID"], 1).await.map(drop)
+        let found = connection.search(self.base.as_str(), Scope::Subtree, &filter, &["objectGUID"], 1).await;
+        let may_lack_base =
+            matches!(found, Err(LdapRequestError::Refused(_))) || (is_thorough && found.is_ok());
+        if may_lack_base
+            && !scope::find_missing(connection, std::slice::from_ref(&self.base)).await?.is_empty()
+        {
+            return Err(LdapRequestError::Reason(DirectoryErrorKind::NoSuchBase));
+        }
+        found.map(drop)
     }
 
     /// A reset works without these, so what cannot be read stays unknown.

@@ -58,6 +58,7 @@ pub fn open(
         attributes,
         pool: main_pool,
         push_sites,
+        was_probed: Default::default(),
         pusher,
     }))
 }
@@ -71,5 +72,14 @@ pub(crate) fn from_pool(
 ) -> impl Directory + use<> {
     let dialect = kinds::dialect_for(settings.kind);
     let base = settings.base.clone();
-    LdapsDirectory { dialect, connection, base, attributes, pool, push_sites: Vec::new(), pusher: None }
+    LdapsDirectory {
+        dialect,
+        connection,
+        base,
+        attributes,
+        pool,
+        push_sites: Vec::new(),
+        pusher: None,
+        was_probed: Default::default(),
+    }
 }

@@ -86,13 +86,12 @@ pub(crate) async fn find_missing(
     connection: &LdapConnection,
     names: &[DistinguishedName],
 ) -> Result<Vec<DistinguishedName>, LdapRequestError> {
-    let lookups = names.iter().map(|name| async move {
-        let object =
-            read_object(connection, name, filter::ANY_OBJECT, &["objectGUID", MEMBER_URL_ATTR]).await?;
-        let exists = object.is_some_and(|object| object.text(MEMBER_URL_ATTR).is_none());
-        Ok::<_, LdapRequestError>((!exists).then(|| name.clone()))
-    });
-    Ok(try_join_all(lookups).await?.into_iter().flatten().collect())
+    let found =
+        NamedEntries::read(connection, names, filter::ANY_OBJECT, &["objectGUID", MEMBER_URL_ATTR]).await?;
+    let is_missing = |name: &&DistinguishedName| {
+        found.get(name).is_none_or(|object| object.text(MEMBER_URL_ATTR).is_some())
+    };
+    Ok(names.iter().filter(is_missing).cloned().collect())
 }
 
 pub(crate) async fn read_object(

@@ -7,9 +7,9 @@ use tokio::time::{Instant, sleep};
 
 const TICK: Duration = Duration::from_secs(1);
 /// With the probes, this keeps an idle node below 30 searches a minute, however many policies and groups the realm has.
-const PAUSE_PER_SEARCH: Duration = Duration::from_secs(6);
+const PAUSE_PER_SEARCH: Duration = Duration::from_secs(12);
 /// A round or a failure must not stop the rehearsals until their results are too old.
-const MAX_PAUSE: Duration = Duration::from_secs(180);
+const MAX_PAUSE: Duration = Duration::from_secs(240);
 
 /// Runs until it is dropped.
 pub(crate) async fn run(mut rehearser: Rehearser) {

@@ -23,7 +23,7 @@ use std::time::Duration;
 use tokio::task::JoinHandle;
 use tokio::time::{sleep, timeout};
 
-const NAME_INTERVAL: Duration = Duration::from_secs(10);
+const NAME_INTERVAL: Duration = Duration::from_secs(20);
 const MEMBER_INTERVAL: Duration = Duration::from_secs(600);
 /// The timer rests this many times as long as a listing took.
 const REST_FACTOR: u32 = 40;

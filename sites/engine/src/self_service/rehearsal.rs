@@ -34,7 +34,7 @@ const FAILING_INTERVAL: Duration = Duration::from_secs(30);
 const RIGHTS_INTERVAL: Duration = Duration::from_secs(120);
 /// Lengthens that interval in a directory with very many OUs.
 const RIGHTS_PAUSE_PER_USER: Duration = Duration::from_millis(200);
-const LISTING_INTERVAL: Duration = Duration::from_secs(600);
+const LISTING_INTERVAL: Duration = Duration::from_secs(3600);
 /// A list is much work for a controller.
 const LIST_RETRY_DELAY: Duration = Duration::from_secs(60);
 /// Every node takes samples, so a costly listing rests for long.
