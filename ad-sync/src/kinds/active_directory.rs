@@ -119,7 +119,7 @@ impl LdapDialect for ActiveDirectory {
         connection: &LdapConnection,
         users: &[UserRef],
     ) -> Result<MissingRights, LdapRequestError> {
-        rights::find_missing(connection, users).await
+        rights::reset::find_missing(connection, users).await
     }
 
     async fn may_change_password(

@@ -5,6 +5,7 @@ use passquorum_domain::ports::{Consensus, UpgradeAdmin};
 use passquorum_domain::projections::findings;
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::instance::NodeRole;
+use passquorum_domain::types::finding::Effect;
 use passquorum_domain::types::finding::{Finding, FindingCode, Severity};
 use passquorum_domain::types::health_report::BindObservation;
 use passquorum_domain::types::ids::NodeId;
@@ -73,7 +74,7 @@ async fn a_dmz_node_can_only_warn_about_itself() {
     let board = rig.node(1).board();
     let report = exchange_until(&rig, || board.peers().remove(&dmz)).await;
     let marked = Finding { remedy: format!("DMZ node {dmz} advises: remedy"), ..finding() };
-    assert_eq!(report.findings, [marked.on(dmz).with_severity(Severity::Warning)]);
+    assert_eq!(report.findings, [marked.on(dmz).with_severity(Severity::Warning).with_effect(Effect::None)]);
     assert_eq!(board.last_bind(&REFUSED_BIND.credential), None);
     rig.stop().await;
 }

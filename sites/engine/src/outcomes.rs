@@ -7,8 +7,8 @@ use passquorum_domain::policy::workflow::Identifier;
 use passquorum_domain::ports::{DirectoryError, DirectoryErrorKind};
 use passquorum_domain::projections::findings::{Effect, Finding, FindingCode, Severity};
 use passquorum_domain::types::error_code::ErrorCode;
-use passquorum_domain::types::failure_streak::UserFailure;
 use passquorum_domain::types::ids::KeyedHash;
+use passquorum_domain::types::outcome_streak::UserFailure;
 use passquorum_domain::types::time::{Span, Timestamp};
 use passquorum_factors::provider::ProviderError;
 
@@ -78,7 +78,7 @@ pub(crate) fn record_message(
     if error.may_concern_recipient() {
         "Few users are affected so far. Their numbers may be wrong.".clone_into(&mut finding.impact);
     } else {
-        finding.set_effect(Effect::StopsFactor(Factor::Provider(provider.clone())));
+        finding.set_effect(Effect::StopsFactor(Factor::Provider(provider.clone()).into()));
     }
     ports
         .consensus

@@ -6,6 +6,7 @@
 //! (`tokenGroups` of the root entry). It writes nothing.
 
 mod realm_objects;
+pub(super) mod reset;
 
 use super::schema_ids;
 use super::security::{
@@ -21,17 +22,14 @@ use crate::users::profile::ProfileAttributes;
 use crate::users::versions::{self, AttributeNumber};
 use futures::future::join_all;
 use ldap3::Scope;
-use passquorum_domain::directory::{AdSite, DistinguishedName, UserRef};
-use passquorum_domain::ports::{
-    AccessRight, MissingRights, ResetOptions, RightCheck, RightStatus, RightsReport, UserLookup,
-};
+use passquorum_domain::directory::{AdSite, DistinguishedName};
+use passquorum_domain::ports::{AccessRight, RightCheck, RightStatus, RightsReport, UserLookup};
 use passquorum_domain::types::ids::RealmId;
 use std::collections::BTreeSet;
 use uuid::{Uuid, uuid};
 
 /// The most users to check in one place.
 const SAMPLE_SIZE: i32 = 50;
-const USERS_PER_SEARCH: u8 = 100;
 /// User-Force-Change-Password, which administrators know as *Reset Password*.
 pub(crate) const RESET_PASSWORD_RIGHT: Uuid = uuid!("00299570-246d-11d0-a768-00aa006e0529");
 const CONNECTION_POINT_CLASS: Uuid = uuid!("28630ec1-41d5-11d1-a9c1-0000f80367c1");
@@ -110,40 +108,6 @@ pub(crate) async fn check(
         inspector.check_push_rights(params.push_sites, config_context).await?;
     }
     Ok(inspector.report)
-}
-
-/// The rights of a reset that the account lacks on each user, judged as in [`check`].
-pub(crate) async fn find_missing(
-    connection: &LdapConnection,
-    users: &[UserRef],
-) -> Result<MissingRights, LdapRequestError> {
-    let token = parse_token(connection.read("", filter::ANY_OBJECT, &["tokenGroups"]).await?.as_ref());
-    let attributes = ["objectGUID", DESCRIPTOR_ATTR, ALLOWED_ATTRIBUTES_ATTR];
-    let mut missing = MissingRights::new();
-    for batch in users.chunks(USERS_PER_SEARCH.into()) {
-        let filter = filter::among(connection.schema(), batch.iter().map(|user| user.guid), filter::USER);
-        let (limit, controls) = (USERS_PER_SEARCH.into(), vec![security::dacl_control()]);
-        let search = connection.search_with_controls(
-            connection.domain(),
-            Scope::Subtree,
-            &filter,
-            &attributes,
-            limit,
-            controls,
-        );
-        for user in search.await? {
-            let mut rights = ResetOptions::ALL.rights();
-            rights.retain(|right| match right {
-                AccessRight::Write(attribute) => !has_value(&user, ALLOWED_ATTRIBUTES_ATTR, attribute),
-                _ => {
-                    decide(&token, &user, CONTROL_ACCESS, &[RESET_PASSWORD_RIGHT])
-                        == Some(AccessDecision::Denied)
-                }
-            });
-            missing.extend(user.guid().map(|guid| (guid, rights)));
-        }
-    }
-    Ok(missing)
 }
 
 fn parse_token(root: Option<&LdapEntry>) -> BTreeSet<Sid> {

@@ -11,7 +11,7 @@ use crate::background::history::NodeHistory;
 use crate::background::mirror_monitor::MonitoredMirror;
 use crate::background::service_probe::ServiceProbe;
 use crate::background::webhooks::WebhookSender;
-use crate::background::{failure_streaks, rehearsal, site_probe};
+use crate::background::{outcome_streaks, rehearsal, site_probe};
 use crate::host::data_dir::DataDir;
 use crate::host::shutdown::ShutdownSignal;
 use passquorum_sites::DailyTasks;
@@ -65,7 +65,7 @@ impl LeaderTasks {
         tasks.spawn(named_task("the mirror", run_until_stopped(mirror.run(), stop.clone())));
         tasks.spawn(named_task("the daily tasks", run_until_stopped(daily.run(), stop.clone())));
         tasks.spawn(named_task("the backups", run_until_stopped(backup_scheduler.run(), stop.clone())));
-        let streaks = failure_streaks::run(notice_ports.clone(), data.clone());
+        let streaks = outcome_streaks::run(notice_ports.clone(), data.clone());
         tasks.spawn(named_task("the failed requests", run_until_stopped(streaks, stop.clone())));
         let sites = site_probe::run(Arc::clone(&notice_ports.consensus), data);
         tasks.spawn(named_task("the site URLs", run_until_stopped(sites, stop.clone())));

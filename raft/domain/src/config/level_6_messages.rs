@@ -2,7 +2,7 @@
 //!
 //! At feature level 6 the audit chain includes a refusal's messages, so nodes whose wording differed would diverge.
 
-use super::{ConfigProblem, InvalidField};
+use super::{ConfigProblem, InvalidField, ValidationError};
 
 /// Each phrase that was reworded since, and its wording then.
 const REWORDED_PHRASES: [(&str, &str); 14] = [
@@ -30,9 +30,11 @@ const REWORDED_PHRASES: [(&str, &str); 14] = [
 
 impl InvalidField {
     pub(crate) fn into_level_6_problem(self) -> ConfigProblem {
-        let message = REWORDED_PHRASES
-            .iter()
-            .fold(self.error.to_string(), |message, (new, old)| message.replace(new, old));
+        let message = match self.error {
+            ValidationError::Between { min, max, unit } => format!("use {min} to {max} {unit}"),
+            error => error.to_string(),
+        };
+        let message = REWORDED_PHRASES.iter().fold(message, |message, (new, old)| message.replace(new, old));
         ConfigProblem { field: self.field, message }
     }
 }
@@ -40,7 +42,6 @@ impl InvalidField {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::config::ValidationError;
     use crate::policy::workflow::WorkflowConfigError;
 
     /// The golden snapshot lacks this error.

@@ -15,7 +15,7 @@ use crate::policy::profile::{DirectoryProfile, ProfileValue};
 use crate::policy::scope::ScopeMemberships;
 use crate::policy::workflow::UserAttribute;
 use crate::ports::ObjectQuery;
-use crate::ports::rights::{MissingRights, RightsQuery, RightsReport};
+use crate::ports::rights::{AccessRight, MissingRights, RightsQuery, RightsReport};
 use crate::types::time::Timestamp;
 use passquorum_async_methods::async_methods;
 use passquorum_rules::context::AttributeName;
@@ -74,6 +74,26 @@ pub struct ResetOptions {
     pub unlock: bool,
     /// Also set `pwdLastSet` to 0.
     pub must_change: bool,
+}
+
+impl ResetOptions {
+    /// Everything that a reset can do.
+    pub const ALL: Self = Self { unlock: true, must_change: true };
+
+    /// The rights that a reset with these options uses in Active Directory.
+    #[must_use]
+    pub fn rights(self) -> Vec<AccessRight> {
+        let written = [(self.unlock, "lockoutTime"), (self.must_change, "pwdLastSet")];
+        let written = written.into_iter().filter(|(is_used, _)| *is_used);
+        let written = written.map(|(_, attribute)| AccessRight::Write(attribute.to_owned()));
+        std::iter::once(AccessRight::ResetPassword).chain(written).collect()
+    }
+
+    /// The first of these missing rights that a reset with these options uses.
+    #[must_use]
+    pub fn first_used(self, missing: &[AccessRight]) -> Option<AccessRight> {
+        self.rights().into_iter().find(|right| missing.contains(right))
+    }
 }
 
 /// A user who is about to choose a password.

@@ -1,6 +1,5 @@
 //! The rights that the access account of a domain connection needs, and whether it has them.
 
-use super::ResetOptions;
 use crate::directory::{DistinguishedName, LoginName, ObjectGuid};
 use crate::types::ids::RealmId;
 use serde::{Deserialize, Serialize};
@@ -140,25 +139,5 @@ impl RightsReport {
     #[must_use]
     pub fn is_complete(&self) -> bool {
         self.users > 0 && self.checks.iter().all(|check| check.status == RightStatus::Held)
-    }
-}
-
-impl ResetOptions {
-    /// Everything that a reset can do.
-    pub const ALL: Self = Self { unlock: true, must_change: true };
-
-    /// The rights that a reset with these options uses in Active Directory.
-    #[must_use]
-    pub fn rights(self) -> Vec<AccessRight> {
-        let written = [(self.unlock, "lockoutTime"), (self.must_change, "pwdLastSet")];
-        let written = written.into_iter().filter(|(is_used, _)| *is_used);
-        let written = written.map(|(_, attribute)| AccessRight::Write(attribute.to_owned()));
-        std::iter::once(AccessRight::ResetPassword).chain(written).collect()
-    }
-
-    /// The first of these missing rights that a reset with these options uses.
-    #[must_use]
-    pub fn first_used(self, missing: &[AccessRight]) -> Option<AccessRight> {
-        self.rights().into_iter().find(|right| missing.contains(right))
     }
 }

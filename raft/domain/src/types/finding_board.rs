@@ -2,10 +2,10 @@
 //!
 //! The board is not replicated, so it works without a quorum. It reads no clock: [`FindingBoard::advance`] ages it.
 
-use super::failure_streak::{FailureStreak, UserFailure};
 use super::finding::{Finding, FindingCode, FindingKey, merge_findings};
 use super::health_report::{BindObservation, Expiry, HealthMessage, HealthReport, RelayedReport};
 use super::ids::{ConnectionId, KeyedHash, NodeId, PolicyId};
+use super::outcome_streak::{OutcomeStreak, UserFailure};
 use super::time::{Span, Timestamp};
 use std::collections::{BTreeMap, BTreeSet};
 use std::mem;
@@ -38,7 +38,7 @@ struct BoardState {
     /// Those of all nodes. They outlast reports, since a pause must hold after its node has stopped.
     binds: BTreeMap<[u8; 32], BindObservation>,
     /// Those of all nodes, by subject.
-    streaks: BTreeMap<String, FailureStreak>,
+    streaks: BTreeMap<String, OutcomeStreak>,
     site_urls: BTreeMap<String, bool>,
     peers: BTreeMap<NodeId, PeerReport>,
     has_changed: bool,
@@ -206,7 +206,7 @@ impl FindingBoard {
         self.lock()
             .streaks
             .entry(subject.clone())
-            .or_insert_with(|| FailureStreak::new(failure.finding.clone()));
+            .or_insert_with(|| OutcomeStreak::new(failure.finding.clone()));
         self.change_streak(&subject, now, |streak| streak.add_failure(failure, now));
     }
 
@@ -222,7 +222,7 @@ impl FindingBoard {
     /// Ends the refusals for lack of a right, once a check has found the missing right. The check also sees the repair.
     pub fn explain_refused_rights(&self, alias: &str, now: Timestamp) {
         if self.refused_for_rights_at(alias).is_some() {
-            self.change_streak(alias, now, FailureStreak::clear);
+            self.change_streak(alias, now, OutcomeStreak::clear);
         }
     }
 
@@ -232,7 +232,7 @@ impl FindingBoard {
         self.lock().streaks.get(alias).filter(|streak| streak.lacks_right).map(|streak| streak.changed_at)
     }
 
-    fn change_streak(&self, subject: &str, now: Timestamp, change: impl FnOnce(&mut FailureStreak)) {
+    fn change_streak(&self, subject: &str, now: Timestamp, change: impl FnOnce(&mut OutcomeStreak)) {
         let mut state = self.lock();
         let Some(streak) = state.streaks.get_mut(subject) else { return };
         let before = streak.clone();
@@ -247,7 +247,7 @@ impl FindingBoard {
     }
 
     /// Takes in those that another node has sent, or that this one has saved.
-    pub fn merge_streaks(&self, streaks: BTreeMap<String, FailureStreak>) {
+    pub fn merge_streaks(&self, streaks: BTreeMap<String, OutcomeStreak>) {
         let mut state = self.lock();
         for (subject, streak) in streaks {
             if state.streaks.get(&subject).is_none_or(|held| held.changed_at < streak.changed_at) {

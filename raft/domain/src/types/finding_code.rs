@@ -1,7 +1,6 @@
 //! The table of findings: the code of each, how bad it usually is, what users notice, and its effect on resets.
 
 use super::finding_effect::Effect;
-use crate::policy::workflow::Factor;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use std::fmt;
 
@@ -123,7 +122,7 @@ finding_codes! {
     StepsFailing, "steps-failing", Bad, "Resets that need this step fail.", StopsSome;
     BalancerLost, "balancer-lost", Warning, "Users of this load balancer do not reach this node.";
     UntrustedProxy, "untrusted-proxy", Warning, "If it is a load balancer, all its users share one limit, and are refused now.";
-    ControllerClock, "controller-clock", Warning, "If the node's clock is the wrong one, valid codes from authenticator apps are rejected.", StopsFactor(Factor::App);
+    ControllerClock, "controller-clock", Warning, "If the node's clock is the wrong one, valid codes from authenticator apps are rejected.", StopsFactor("app".to_owned());
     DirectoryUnreachable, "directory-unreachable", Warning, FORWARDED_IMPACT;
     DirectoryTls, "directory-tls", Warning, FORWARDED_IMPACT;
     DirectoryLookup, "directory-lookup", Warning, FORWARDED_IMPACT;

@@ -1,6 +1,5 @@
 //! What a finding means for resets. The verdict follows from these effects alone.
 
-use crate::policy::workflow::Factor;
 use serde::{Deserialize, Serialize};
 
 /// An effect holds on the finding's node, or on all nodes if the finding has none.
@@ -15,7 +14,8 @@ pub enum Effect {
     /// The node's disk has failed or is full.
     StopsWrites,
     StopsEmailCodes,
-    StopsFactor(Factor),
+    /// With its name in the configuration, such as `provider:sms`.
+    StopsFactor(String),
     /// The users of the directory that the subject names.
     StopsDirectory,
     /// The users of the policy that the subject names.

@@ -1,8 +1,8 @@
 //! What a node tells the others about its health, and what of that may cross the border of the DMZ.
 
-use super::failure_streak::FailureStreak;
 use super::finding::{Effect, Finding, FindingCode, Severity, sanitize_text};
 use super::ids::{ConnectionId, NodeId, PolicyId};
+use super::outcome_streak::OutcomeStreak;
 use super::time::{Span, Timestamp};
 use serde::{Deserialize, Serialize};
 use std::cmp::Reverse;
@@ -26,7 +26,7 @@ pub struct HealthReport {
     /// The newest bind with each credential that the node knows of.
     pub binds: Vec<BindObservation>,
     /// By subject: the newest that the node knows of.
-    pub streaks: BTreeMap<String, FailureStreak>,
+    pub streaks: BTreeMap<String, OutcomeStreak>,
     /// Whether each site URL that the node has ever reached still answers.
     pub site_urls: BTreeMap<String, bool>,
     /// How long ago a rehearsal passed on the node. `None` for a policy in which it found nobody to try.

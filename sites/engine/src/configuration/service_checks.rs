@@ -108,9 +108,9 @@ impl<'a> OutsideService<'a> {
         let what = format!("The {subject} cannot be used: {}.", failure.cause);
         let finding = Finding::new(code, what, format!("{action} on the page {place}."));
         let effect = match self {
-            Self::Provider(provider) => Effect::StopsFactor(Factor::Provider(provider.name.clone())),
-            Self::Issuer(issuer) => Effect::StopsFactor(Factor::Identity(issuer.name.clone())),
-            Self::Radius(_) => Effect::StopsFactor(Factor::Radius),
+            Self::Provider(provider) => Effect::StopsFactor(Factor::Provider(provider.name.clone()).into()),
+            Self::Issuer(issuer) => Effect::StopsFactor(Factor::Identity(issuer.name.clone()).into()),
+            Self::Radius(_) => Effect::StopsFactor(Factor::Radius.into()),
             Self::Mail(_) | Self::System(_) => Effect::None,
         };
         finding.about(subject).with_effect(effect).with_diagnostic(&failure.diagnostic)

@@ -26,9 +26,8 @@ pub(super) fn resolve(
     for finding in all.iter_mut() {
         let is_needed = match finding.effect() {
             Effect::StopsEmailCodes => reset_steps(config).any(|step| offers_email_code(&step)),
-            Effect::StopsFactor(factor) => {
-                reset_steps(config).any(|step| step.factors().any(|offered| *offered == factor))
-            }
+            Effect::StopsFactor(factor) => reset_steps(config)
+                .any(|step| step.factors().any(|offered| String::from(offered.clone()) == factor)),
             _ => continue,
         };
         let is_felt = is_needed && finding.node.is_none_or(|node| ready.contains_key(&node));

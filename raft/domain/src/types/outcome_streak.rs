@@ -46,7 +46,7 @@ fn tag(KeyedHash([a, b, c, d, ..]): KeyedHash) -> UserTag {
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct FailureStreak {
+pub struct OutcomeStreak {
     pub(super) changed_at: Timestamp,
     pub(super) ends_at: Timestamp,
     finding: Finding,
@@ -58,7 +58,7 @@ pub struct FailureStreak {
     affected: FailedUsers,
 }
 
-impl FailureStreak {
+impl OutcomeStreak {
     pub(super) fn new(finding: Finding) -> Self {
         let never = Timestamp(0);
         Self {
@@ -151,7 +151,7 @@ mod tests {
     /// `-` is a failure, `?` one that counts after five minutes, `!` the end of that user's task, `+` a success, and `=` minutes.
     fn effect_after(events: &str) -> Option<Effect> {
         let finding = Finding::new(FindingCode::StepsFailing, "", "").with_effect(Effect::StopsDirectory);
-        let (mut streak, mut now) = (FailureStreak::new(finding.clone()), Timestamp(1));
+        let (mut streak, mut now) = (OutcomeStreak::new(finding.clone()), Timestamp(1));
         for (sign, number) in events.split(' ').map(|event| event.split_at(1)) {
             let number: u8 = number.parse().unwrap();
             let user = KeyedHash([number; 32]);

@@ -11,7 +11,7 @@ const TICK: Duration = Duration::from_secs(1);
 /// Runs until it is dropped.
 pub(crate) async fn run(ports: Ports, data: DataDir) {
     let board = ports.consensus.board();
-    let mut saved = SavedValue::load(&data, "failure-streaks.json");
+    let mut saved = SavedValue::load(&data, "outcome-streaks.json");
     board.merge_streaks(saved.get());
     loop {
         board.judge_streaks(ports.now());
