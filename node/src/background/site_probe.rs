@@ -44,6 +44,9 @@ enum SiteFailure {
 struct SiteRecord {
     failures: u8,
     last: Option<SiteFailure>,
+    /// An answer from before the start must not outweigh the failures of other nodes.
+    #[serde(skip)]
+    was_answered: bool,
 }
 
 /// By URL: those that this node has reached.
@@ -80,9 +83,9 @@ pub(crate) async fn run(consensus: Arc<dyn Consensus>, data: DataDir) {
 
 fn record(records: &mut SiteRecords, url: &str, failure: Option<SiteFailure>) {
     if failure.is_none() {
-        records.insert(url.to_owned(), SiteRecord::default());
+        records.insert(url.to_owned(), SiteRecord { was_answered: true, ..SiteRecord::default() });
     } else if let Some(record) = records.get_mut(url) {
-        *record = SiteRecord { failures: MIN_FAILURES.min(record.failures.saturating_add(1)), last: failure };
+        (record.failures, record.last) = (MIN_FAILURES.min(record.failures.saturating_add(1)), failure);
     }
 }
 
@@ -94,7 +97,8 @@ fn is_presented_by_node(board: &FindingBoard, expiry: &Expiry) -> bool {
 
 fn publish(board: &FindingBoard, records: &SiteRecords) {
     let works = |record: &SiteRecord| record.failures < MIN_FAILURES;
-    board.set_site_urls(records.iter().map(|(url, record)| (url.clone(), works(record))).collect());
+    let known = records.iter().filter(|(_, record)| record.was_answered || !works(record));
+    board.set_site_urls(known.map(|(url, record)| (url.clone(), works(record))).collect());
     let peers = board.peers();
     let findings = records.iter().filter_map(|(url, record)| {
         let is_reached = works(record) || peers.values().any(|peer| peer.site_urls.get(url) == Some(&true));
@@ -215,13 +219,18 @@ mod tests {
         }
     }
 
+    /// `+` is an answer, `-` a failure and `|` a restart.
     #[test]
     fn a_url_fails_once_no_node_that_has_reached_it_still_does() {
         let board_after = |answers: &str, peer: Option<&FindingBoard>| {
             let (board, mut records) = (FindingBoard::default(), SiteRecords::new());
             peer.inspect(|peer| board.receive(NodeId(2), peer.response()));
             for answer in answers.chars() {
-                record(&mut records, "https://site", (answer == '-').then(|| unreachable("refused")));
+                if answer == '|' {
+                    records = serde_json::from_value(serde_json::json!(records)).unwrap();
+                } else {
+                    record(&mut records, "https://site", (answer == '-').then(|| unreachable("refused")));
+                }
             }
             publish(&board, &records);
             board
@@ -234,6 +243,10 @@ mod tests {
             ("+---", "----", true),
             ("+---", "+", false),
             ("+---+", "", false),
+            ("+---|", "", true),
+            ("+|-", "", false),
+            ("+|---", "", true),
+            ("+---", "+|", true),
         ] {
             let board = board_after(own, Some(&board_after(other, None)));
             assert_eq!(!board.list().is_empty(), fails, "{own} beside {other}");

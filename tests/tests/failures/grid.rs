@@ -116,7 +116,7 @@ async fn observe(cell: &Cell, realm: &GridRealm, users: &Users) -> String {
     let mut report = Vec::new();
     let mut is_late = false;
     // OpenLDAP does not show its rights, so only real resets find that fault.
-    if !is_local && !matches!(cell.fault, Fault::PartRefused | Fault::Nothing | Fault::UrlBlocked) {
+    if !is_local && !matches!(cell.fault, Fault::PartRefused) {
         let searches = realm.count_searches();
         is_late = wait::within("a warning", VERDICT_TIMEOUT, await_warning(realm, &asked)).await.is_err();
         let seconds = caused_at.elapsed().as_secs();

@@ -83,7 +83,7 @@ impl RolloutChecklist {
 fn certificate_step(app: &App) -> RolloutStep {
     let is_behind_proxy = !app.settings.trusted_proxies.is_empty();
     let text = if is_behind_proxy {
-        "This node cannot see the load balancer’s certificate. Open the site on an employee’s computer."
+        "This node cannot tell whether browsers trust the load balancer’s certificate. Open the site on an employee’s computer."
     } else {
         "Browsers need a certificate that they trust, on the load balancer or on each node."
     };

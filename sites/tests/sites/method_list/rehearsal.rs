@@ -234,7 +234,9 @@ async fn a_missing_right_names_its_ou_and_the_share_of_users() {
             });
         }
         assert_eq!(rehearse(&world, &mut rehearser(&world)).await, ["Some users cannot reset"; 6]);
-        let evidence = verdict(&world).evidence;
+        let findings::Assessment { findings, verdict } = findings::assess(&*world.ports().consensus);
+        assert!(findings[0].diagnostic.ends_with("the user bob"), "{findings:?}");
+        let evidence = verdict.evidence;
         assert!(
             evidence.contains("1 of the 3 users")
                 && evidence.contains(words)
@@ -292,6 +294,8 @@ async fn a_failed_directory_or_site_url_stops_all_users_only_if_it_is_the_last()
         [&down, &lost(&own_url), &lost("https://former.example")].map(judge),
         ["Users cannot reset", "Users cannot reset", GREEN]
     );
+    consensus.board().set_site_urls([(own_url.clone(), true)].into());
+    assert_eq!(judge(&lost(&own_url)), GREEN);
     let second =
         DomainConnection { id: SECOND, alias: "LAB".to_owned(), ..config(&world).connections.remove(0) };
     world.consensus.configure(ConfigChange::PutConnection(Box::new(second)));

@@ -78,6 +78,11 @@ fn render(report: &RightsReport, kind: DirectoryKind) -> String {
     if kind.is_windows_domain() && is_missing_for_some {
         out.push_str("  note     only some users cannot be reset. If they or their OU have inheritance disabled, no grant above them helps: enable it under Security > Advanced.\n");
     }
+    if kind.is_windows_domain()
+        && checks.iter().any(|check| check.status == RightStatus::Missing && check.example.is_some())
+    {
+        out.push_str("  note     if a right stays missing after a grant, remove the Deny entry for the account or its groups under Security > Advanced.\n");
+    }
     for warning in warnings {
         out.push_str(&format!("  warning  {}\n", escape_controls(warning)));
     }

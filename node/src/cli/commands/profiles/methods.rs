@@ -60,7 +60,9 @@ async fn find_method(output: &OutputArgs, user: &str, input: &str) -> Result<Uui
     }
     let client = LocalClient::new(data_dir(&output.local.dir)?);
     let methods: UserMethods = client.post("/api/v1/methods/list", &json!({ "name": user })).await?;
-    let id_and_name = |method: &CredentialJson| [method.id.to_string(), method.name.clone()];
+    let id_and_name = |CredentialJson { id, kind, name, .. }: &CredentialJson| {
+        [id.to_string(), if name.is_empty() { kind.to_string() } else { name.clone() }]
+    };
     Ok(find_one(&methods.credentials, id_and_name, input, "user methods USER")?.id.0)
 }
 

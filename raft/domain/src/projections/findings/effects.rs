@@ -19,7 +19,10 @@ pub(super) fn resolve(
     resolve_parts(all, &Effect::StopsDirectory, aliases, "Only the users of this directory cannot reset.");
     let policies = || reset_policies(config).map(|policy| policy.name.as_str());
     resolve_parts(all, &Effect::StopsPolicy, policies(), "Only the users of this policy cannot reset.");
-    all.retain(|finding| finding.effect() != Effect::StopsSite || is_way_in(&finding.subject, status, ready));
+    // A node that has just returned may have reached its URL before the others try again.
+    let is_reached = |url: &str| ready.values().any(|report| report.site_urls.get(url) == Some(&true));
+    let is_lost = |url: &str| is_way_in(url, status, ready) && !is_reached(url);
+    all.retain(|finding| finding.effect() != Effect::StopsSite || is_lost(&finding.subject));
     let urls = status.members.iter().map(|member| member.site_url.as_str());
     let urls = urls.filter(|url| is_way_in(url, status, ready));
     resolve_parts(all, &Effect::StopsSite, urls, "Users cannot reach the sites at this address.");

@@ -47,7 +47,7 @@ impl PolicyRecord {
         self.tried_at = Some(Instant::now());
         self.has_lost_methods = sample.best() == Some(Fitness::Unregistered) && with_too_few >= MIN_USERS;
         let users: Vec<_> =
-            sample.users.iter().map(|((_, subject), user)| (*subject, user.clone())).collect();
+            sample.users.iter().map(|((_, subject), sampled)| (*subject, sampled.user.clone())).collect();
         self.stopped.retain(|stopped| users.iter().any(|(subject, _)| subject == stopped));
         if users.is_empty() {
             (self.misses, self.failure, self.passed_at) = (MIN_MISSES, None, None);

@@ -26,10 +26,15 @@ pub(super) enum Fitness {
     Denied,
 }
 
+pub(super) struct SampledUser {
+    pub(super) user: UserRef,
+    pub(super) name: String,
+}
+
 /// The fittest users of a group. The order of the hashes mixes accounts that the directory lists together.
 #[derive(Default)]
 pub(super) struct SampledUsers {
-    pub(super) users: BTreeMap<(Fitness, KeyedHash), UserRef>,
+    pub(super) users: BTreeMap<(Fitness, KeyedHash), SampledUser>,
     /// Of the whole group.
     pub(super) size: usize,
 }
@@ -37,7 +42,9 @@ pub(super) struct SampledUsers {
 impl SampledUsers {
     fn add(&mut self, fitness: Fitness, user: &SurveyedUser<'_>) {
         self.size += 1;
-        self.users.insert((fitness, user.subject), user.listing.user(user.account));
+        let sampled =
+            SampledUser { user: user.listing.user(user.account), name: user.account.name().to_owned() };
+        self.users.insert((fitness, user.subject), sampled);
         if self.users.len() > MAX_USERS {
             self.users.pop_last();
         }
