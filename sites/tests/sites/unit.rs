@@ -24,6 +24,7 @@ mod form_fields;
 mod form_parsing;
 mod form_remedy;
 mod fuzz_corpus;
+mod guard_decision;
 mod hooks_form;
 mod leavers_form;
 mod locale;

@@ -4,18 +4,22 @@
 //! none before they have shown one in this run, or a passcode; where a passkey is demanded and they have one, no other factor counts;
 //! a weaker proof never creates a stronger one.
 
+pub mod decision;
+
 use std::collections::BTreeSet;
 
 use crate::error::AppError;
 use crate::methods::factor_status::FactorStatus;
 use crate::methods::{IdentityClaim, credentials, method_id};
 use crate::users::standing::{self, UserStanding};
+use decision::{GuardFacts, ShownProof};
 use passquorum_domain::authentication::credential::CredentialKind;
 use passquorum_domain::authentication::grant::MethodId;
 use passquorum_domain::authentication::session::SessionId;
 use passquorum_domain::directory::UserRef;
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::workflow::{Activity, AuthenticationMethod, Factor, MethodStrength};
+use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::KeyedHash;
@@ -87,84 +91,91 @@ pub(crate) async fn check(
     standing: UserStanding,
     proofs: RunProofs,
 ) -> Result<GuardDecision, AppError> {
-    let ports = &claim.app.ports;
-    let config = claim.config;
-    let subject = claim.subject;
+    let facts = read_facts(claim, policy, standing, &proofs).await?;
+    let permit =
+        ChangePermit { actor: Actor::User(claim.subject), run: Some(proofs.run), methods: proofs.methods };
+    Ok(facts.demanded_factors().map_or(GuardDecision::Granted(permit), GuardDecision::NeedsConfirmation))
+}
+
+async fn read_facts(
+    claim: &IdentityClaim<'_>,
+    policy: &ManagementPolicy,
+    standing: UserStanding,
+    proofs: &RunProofs,
+) -> Result<GuardFacts, AppError> {
     let user = claim
         .user
         .filter(|_| !claim.is_unverified)
         .ok_or_else(|| AppError::new(ErrorCode::SessionExpired))?;
-    let granted = GuardDecision::Granted(ChangePermit {
-        actor: Actor::User(subject),
-        run: Some(proofs.run),
-        methods: proofs.methods.clone(),
-    });
-    let state = ports.current_state().await?;
-    let new_id = claim.new_credential_id()?;
-    // A repeated form finds the credential that it has added, which counts as shown.
-    let added = state.credentials(subject).find(|credential| credential.id == new_id);
-    let strength = added.map_or(proofs.strength, |added| {
-        proofs.strength.max(MethodStrength::for_credential_kind(added.kind))
-    });
-    let settings = &config.general.factors;
-    let staff_factors = standing.second_factors(config);
+    let subject = claim.subject;
+    let state = claim.app.ports.current_state().await?;
+    let settings = &claim.config.general.factors;
+    let staff_factors = standing.second_factors(claim.config);
     let is_accepted = |factor: &Factor| {
         staff_factors.is_empty()
             || staff_factors.contains(factor)
             || (*factor == Factor::Passkey && settings.staff.passkeys)
     };
-    let accepts_passkey = is_accepted(&Factor::Passkey);
-    if proofs.has_passcode || (strength == MethodStrength::PhishingResistant && accepts_passkey) {
-        return Ok(granted);
-    }
+    let shown = strongest_proof(claim, &state, proofs, is_accepted)?;
     // A suspended passkey counts here, or an objection would lower the demand.
-    if accepts_passkey
+    let owes_passkey = shown != ShownProof::PasskeyOrPasscode
+        && is_accepted(&Factor::Passkey)
         && state.credentials(subject).any(|credential| credential.kind == CredentialKind::Passkey)
-        && (staff_factors == [Factor::Passkey] || requires_passkey(claim, policy, user).await?)
+        && (staff_factors == [Factor::Passkey] || requires_passkey(claim, policy, user).await?);
+    let status = FactorStatus::read(claim.owner(), &state, settings, policy, staff_factors).await?;
+    let mut number_factors = status.factors().to_vec();
+    number_factors.retain(|factor| {
+        method_id::candidates(&state, subject, factor, settings) == [MethodId::DirectoryNumber]
+    });
+    let relies_on_number =
+        shown == ShownProof::DirectoryNumber || (shown == ShownProof::Nothing && !number_factors.is_empty());
+    Ok(GuardFacts {
+        shown,
+        owes_passkey,
+        has_usable_passkey: credentials::has_usable(&state, subject, CredentialKind::Passkey),
+        accepted_factors: status.factors().iter().filter(|factor| is_accepted(factor)).cloned().collect(),
+        has_other_factor: number_factors.len() < status.factors().len(),
+        number_factors,
+        may_write_number: relies_on_number
+            && method_id::may_write_number(claim.owner(), claim.config).await?,
+        needs_passcode: !state.suspended_methods(subject).is_empty()
+            || (settings.staff.first_factor_needs_passcode && !staff_factors.is_empty()),
+        may_register_first: status == FactorStatus::NeverHad && proofs.may_register_first,
+    })
+}
+
+fn strongest_proof(
+    claim: &IdentityClaim<'_>,
+    state: &RealmState,
+    proofs: &RunProofs,
+    is_accepted: impl Fn(&Factor) -> bool,
+) -> Result<ShownProof, AppError> {
+    let settings = &claim.config.general.factors;
+    let new_id = claim.new_credential_id()?;
+    // A repeated form finds the credential that it has added, which counts as shown.
+    let added = state.credentials(claim.subject).find(|credential| credential.id == new_id);
+    let strength = added.map_or(proofs.strength, |added| {
+        proofs.strength.max(MethodStrength::for_credential_kind(added.kind))
+    });
+    if proofs.has_passcode || (strength == MethodStrength::PhishingResistant && is_accepted(&Factor::Passkey))
     {
-        let is_usable = credentials::has_usable(&state, subject, CredentialKind::Passkey);
-        return Ok(GuardDecision::NeedsConfirmation(
-            is_usable.then_some(Factor::Passkey).into_iter().collect(),
-        ));
+        return Ok(ShownProof::PasskeyOrPasscode);
+    }
+    // A program of feature level 9 keeps only the strength in the cookie.
+    let is_unrecorded = strength >= MethodStrength::Strong && !proofs.methods.iter().any(MethodId::is_factor);
+    if proofs.has_registered || added.is_some() || is_unrecorded {
+        return Ok(ShownProof::Factor);
     }
     let accepted: Vec<_> = settings.available_factors().into_iter().filter(is_accepted).collect();
-    let shown: Vec<_> = proofs
+    let shown = proofs
         .methods
         .iter()
         .filter(|method| accepted.iter().any(|factor| method_id::passes_factor(method, factor, settings)))
-        .collect();
-    // A program of feature level 9 keeps only the strength in the cookie.
-    let is_unrecorded = strength >= MethodStrength::Strong && !proofs.methods.iter().any(MethodId::is_factor);
-    if proofs.has_registered
-        || added.is_some()
-        || is_unrecorded
-        || shown.iter().any(|method| **method != MethodId::DirectoryNumber)
-    {
-        return Ok(granted);
-    }
-    let status = FactorStatus::read(claim.owner(), &state, settings, policy, staff_factors).await?;
-    let needs_passcode = !state.suspended_methods(subject).is_empty()
-        || (settings.staff.first_factor_needs_passcode && !staff_factors.is_empty());
-    let uses_number = |factor: &Factor| {
-        method_id::candidates(&state, subject, factor, settings) == [MethodId::DirectoryNumber]
-    };
-    let mut factors = status.factors().to_vec();
-    let needs_stronger = needs_passcode || !factors.iter().all(uses_number);
-    if needs_stronger
-        && (!shown.is_empty() || factors.iter().any(uses_number))
-        && method_id::may_write_number(claim.owner(), config).await?
-    {
-        factors.retain(|factor| !uses_number(factor));
-    } else if !shown.is_empty() {
-        return Ok(granted);
-    }
-    factors.retain(is_accepted);
-
-    Ok(if status == FactorStatus::NeverHad && !needs_passcode && proofs.may_register_first {
-        granted
-    } else {
-        GuardDecision::NeedsConfirmation(factors)
-    })
+        .map(|method| match method {
+            MethodId::DirectoryNumber => ShownProof::DirectoryNumber,
+            _ => ShownProof::Factor,
+        });
+    Ok(shown.max().unwrap_or(ShownProof::Nothing))
 }
 
 /// Whether the user cannot pass some step of the policy without a passkey.
