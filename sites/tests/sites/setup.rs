@@ -5,7 +5,7 @@
 mod vocabulary;
 
 use crate::browser::{ANSWERS, Browser, Page, STEP, register, start};
-use crate::fakes::{World, config};
+use crate::fakes::{FakeUser, World, config};
 use crate::sign_in::enrolment::enrol_app;
 use crate::sign_in::second_factor;
 use crate::sign_in::second_factor::FACTOR;
@@ -162,6 +162,18 @@ async fn a_domain_is_saved_only_if_a_controller_accepts_its_account() {
     let again = browser.get("/admin/setup?step=Domain").await;
     let moved = fill(&mut browser, &again, &[("servers", "ldaps://other.example")]).await;
     assert!(moved.html.contains("enter the password of the service account again"), "{}", moved.html);
+}
+
+#[tokio::test]
+async fn the_set_up_warns_of_other_data_in_the_profile_attribute() {
+    for (attribute, is_reported) in [("comment", true), ("info", false)] {
+        let world = realm(RealmConfig { connections: config().connections, ..RealmConfig::empty() });
+        world.directory.add(FakeUser { foreign_in: Some(attribute.into()), ..world.directory.user("alice") });
+        let (mut browser, _) = admitted(&world).await;
+        let page = browser.get(SETUP_PATH).await;
+        assert!(page.html.contains("accepts the service account"), "{}", page.html);
+        assert_eq!(page.html.contains("have other data in comment"), is_reported, "{}", page.html);
+    }
 }
 
 #[tokio::test]

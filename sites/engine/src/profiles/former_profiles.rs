@@ -86,25 +86,33 @@ pub async fn attribute_conflicts(ports: &Ports, current: &RealmConfig, next: &Re
     let mut warnings = Vec::new();
     for after in next.user_connections() {
         let Some(before) = current.connection(after.id) else { continue };
-        let attribute = &after.profile_attribute;
-        if reads_attribute(before, attribute) {
-            continue;
-        }
-        let filter = UserFilter { foreign_value_in: Some(attribute.clone()), ..UserFilter::default() };
-        match count_first_page(ports, before, &filter).await {
-            Ok(0) => {}
-            Ok(count) => warnings.push(format!(
-                "At least {count} users of {} have other data in {attribute}. The realm never overwrites it. These users cannot register until an administrator removes that data.",
-                after.alias
-            )),
-            Err(error) if corrects_kind(before.kind(), after.kind(), error.reason) => {}
-            Err(error) => warnings.push(format!(
-                "The realm could not check whether users of {} have other data in {attribute}, which would keep them from registering: {error}.",
-                after.alias
-            )),
+        if !reads_attribute(before, &after.profile_attribute) {
+            warnings.extend(attribute_conflict(ports, before, after).await);
         }
     }
     warnings
+}
+
+/// Searches through the saved connection `before`.
+pub async fn attribute_conflict(
+    ports: &Ports,
+    before: &DomainConnection,
+    after: &DomainConnection,
+) -> Option<String> {
+    let attribute = &after.profile_attribute;
+    let filter = UserFilter { foreign_value_in: Some(attribute.clone()), ..UserFilter::default() };
+    match count_first_page(ports, before, &filter).await {
+        Ok(0) => None,
+        Ok(count) => Some(format!(
+            "At least {count} users of {} have other data in {attribute}. The realm never overwrites it. These users cannot register until an administrator removes that data.",
+            after.alias
+        )),
+        Err(error) if corrects_kind(before.kind(), after.kind(), error.reason) => None,
+        Err(error) => Some(format!(
+            "The realm could not check whether users of {} have other data in {attribute}, which would keep them from registering: {error}.",
+            after.alias
+        )),
+    }
 }
 
 /// Whether the old settings fail because of their kind, or before the server could show its kind.

@@ -9,7 +9,7 @@ use passquorum_domain::projections::findings::FindingCode;
 use passquorum_sites_engine::configuration::service_checks;
 use passquorum_sites_engine::error::AppError;
 use passquorum_sites_engine::ports::Ports;
-use passquorum_sites_engine::profiles::user_count;
+use passquorum_sites_engine::profiles::{former_profiles, user_count};
 use std::collections::BTreeSet;
 use std::time::Duration;
 
@@ -70,6 +70,11 @@ async fn check_controllers(
         let expiries = diagnosis.iter().filter(|finding| finding.code == FindingCode::Expiring);
         let texts = expiries.map(service_checks::describe);
         findings.extend(texts.map(|text| SetupFinding::failed(service_checks::remedy_for_form(&text))));
+        if let Some(conflict) = former_profiles::attribute_conflict(ports, connection, connection).await {
+            findings.push(SetupFinding::failed(format!(
+                "{conflict} Or go back and choose another profile attribute."
+            )));
+        }
     }
     Ok(findings)
 }
