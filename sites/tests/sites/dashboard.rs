@@ -31,10 +31,10 @@ async fn the_dashboard_counts_registrations_and_each_days_events_and_has_a_table
     assert!(first_page(&world).await.contains("Count the users now"));
     count_next_day(&world).await;
     let page = first_page(&world).await;
-    let cells = ["1", "1", "5", "0"].map(|count| format!("<td class=\"count\">{count}</td>")).concat();
+    let cells = ["1", "1", "5", "0"].map(|count| format!("\n<td class=\"count\">{count}</td>")).concat();
     for text in [
         "66%</strong> 2 of 3 users have registered",
-        "Security questions</th><td class=\"count\">2</td>",
+        "Security questions</th>\n<td class=\"count\">2</td>",
         &format!("21 Sep 2026</th>{cells}"),
         "Failed attempts by day, 24 Aug 2026 to 22 Sep 2026. The highest is 5.",
     ] {
@@ -118,7 +118,7 @@ async fn statistics_keep_five_fields_until_the_upgrade_finishes() {
 
 #[tokio::test]
 async fn a_method_that_was_added_after_the_count_shows_only_with_the_next_one() {
-    let apps = |users: u8| format!("Authenticator app</th><td class=\"count\">{users}</td>");
+    let apps = |users: u8| format!("Authenticator app</th>\n<td class=\"count\">{users}</td>");
     let world = World::raised();
     crate::helpdesk_tasks::by_method::take_methods(&world, 1);
     count_next_day(&world).await;

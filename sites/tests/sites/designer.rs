@@ -156,7 +156,8 @@ async fn save_preview_shows_changes_and_preserves_input() {
     let fields: Vec<_> = fields.iter().map(|(name, value)| (name.as_str(), value.as_str())).collect();
     let look = browser.submit(&path, &fields).await;
     assert_eq!(look.status, StatusCode::OK);
-    for text in ["<td>Forgot My Password</td><td>&#60;b&#62;Lost&#60;/b&#62;</td>", "Based on revision 0."] {
+    for text in ["<td>Forgot My Password</td>\n<td>&#60;b&#62;Lost&#60;/b&#62;</td>", "Based on revision 0."]
+    {
         assert!(look.html.contains(text), "{text} is missing in {}", look.html);
     }
     assert_eq!(kept(&world)[0].name, "Forgot My Password");

@@ -44,7 +44,7 @@ async fn the_history_names_who_changed_what_and_leads_back_only_after_a_look() {
     let row = |revision: u64| list.html.find(&format!("<th scope=\"row\">{revision}</th>")).unwrap();
     assert!(row(1) < row(0), "the latest comes first");
     let look = browser.get("/admin/history/0").await;
-    let now_and_then = "<td>&#60;b&#62;Changed&#60;/b&#62;</td><td>Example Works</td>";
+    let now_and_then = "<td>&#60;b&#62;Changed&#60;/b&#62;</td>\n<td>Example Works</td>";
     for text in [now_and_then, "Go back to revision 0"] {
         assert!(look.html.contains(text), "{text} is missing in {}", look.html);
     }
@@ -104,7 +104,7 @@ async fn one_change_is_taken_back_and_what_came_after_it_stays() {
     assert!(list.html.contains("href=\"/admin/history/1/undo\""), "{}", list.html);
     assert!(!list.html.contains("href=\"/admin/history/0/undo\""), "nothing came before the first");
     let look = browser.get("/admin/history/1/undo").await;
-    assert!(look.html.contains("<td>Changed</td><td>Example Works</td>"), "{}", look.html);
+    assert!(look.html.contains("<td>Changed</td>\n<td>Example Works</td>"), "{}", look.html);
     assert!(!look.html.contains("session"), "what came after it stays: {}", look.html);
     assert_eq!(organisation(&world), "Changed", "a look changes nothing");
     let undone = browser.submit("/admin/history/1/undo", &[("revision", "2")]).await;

@@ -50,7 +50,7 @@ async fn a_use_is_noted_beside_the_request_and_every_ten_minutes_at_most() {
 async fn the_audit_page_names_a_token() {
     let api = Api::new();
     let html = crate::staff::administrator(&api.world).await.get("/admin/audit").await.html;
-    assert!(html.contains("API token test created</td><td>The service<"), "{html}");
+    assert!(html.contains("API token test created</td>\n<td>The service<"), "{html}");
 }
 
 #[tokio::test]

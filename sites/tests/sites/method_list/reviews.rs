@@ -29,6 +29,7 @@ fn rows(page: &Page) -> Vec<String> {
     for (index, part) in between(page, "<main", "</main>").split("<details").enumerate() {
         open.push_str(if index == 0 { part } else { part.split_once("</details>").unwrap().1 });
     }
+    let open = open.replace("\n<td", "<td");
     let lines = open.lines().filter(|line| line.contains("<th scope=\"row\">") || line.contains("<h3>"));
     let text = |line: &str| {
         let cells = line

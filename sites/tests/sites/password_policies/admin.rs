@@ -129,8 +129,9 @@ async fn the_rules_of_a_user_are_listed_with_their_sources_and_the_stricter_one_
     browser.get("/admin/passwords").await;
     let page = browser.post("/admin/passwords/explain", &[("name", "alice")]).await;
     let row = |text: &str| {
-        let row = page.html.lines().find(|line| line.contains(&format!("<th scope=\"row\">{text}"))).unwrap();
-        (row.split("<td>").nth(1).unwrap().trim_end_matches("</td>").to_owned(), row.contains("Decides"))
+        let row =
+            page.html.split("<tr>").find(|row| row.contains(&format!("<th scope=\"row\">{text}"))).unwrap();
+        (row.split("<td>").nth(1).unwrap().trim_end_matches("</td>\n").to_owned(), row.contains("Decides"))
     };
     assert_eq!(row("At least 16 characters"), ("the password policy Policy 1".to_owned(), true));
     assert_eq!(row("At least 10 characters"), ("the domain".to_owned(), false));
@@ -139,7 +140,7 @@ async fn the_rules_of_a_user_are_listed_with_their_sources_and_the_stricter_one_
     assert_eq!(row("None of the last 24 passwords"), ("the domain".to_owned(), true));
     let page = browser.post("/admin/passwords/explain", &[("name", "bob")]).await;
     assert!(
-        page.html.contains("the management policy Everyone</td><td>Not on domain controllers"),
+        page.html.contains("the management policy Everyone</td>\n<td>Not on domain controllers"),
         "{}",
         page.html
     );

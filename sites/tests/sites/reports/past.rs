@@ -31,7 +31,7 @@ async fn a_row_has_one_time_zone() {
     let html = root.get("/admin/history").await.html;
     assert!(html.contains("21 Sep 2026, 06:13</td>"), "{html}");
     let html = root.get("/admin/audit").await.html;
-    assert!(html.contains("When (UTC-08:00)") && !html.contains("UTC-08:00</td><td><details"), "{html}");
+    assert!(html.contains("When (UTC-08:00)") && !html.contains("UTC-08:00</td>\n<td><details"), "{html}");
 }
 
 #[tokio::test]
