@@ -8,6 +8,16 @@ use uuid::Uuid;
 /// The attribute with an object's descriptor.
 pub(crate) const DESCRIPTOR_ATTR: &str = "nTSecurityDescriptor";
 
+// MS-DTYP 2.4.4.1
+const ACCESS_ALLOWED_ACE_TYPE: u8 = 0;
+const ACCESS_DENIED_ACE_TYPE: u8 = 1;
+const ACCESS_ALLOWED_OBJECT_ACE_TYPE: u8 = 5;
+const ACCESS_DENIED_OBJECT_ACE_TYPE: u8 = 6;
+const ACCESS_ALLOWED_CALLBACK_ACE_TYPE: u8 = 9;
+const ACCESS_DENIED_CALLBACK_ACE_TYPE: u8 = 10;
+const ACCESS_ALLOWED_CALLBACK_OBJECT_ACE_TYPE: u8 = 11;
+const ACCESS_DENIED_CALLBACK_OBJECT_ACE_TYPE: u8 = 12;
+
 /// Requests only the discretionary list of a descriptor (`SEQUENCE { INTEGER 4 }`, MS-ADTS 3.1.1.3.4.1.11): the rest
 /// needs more rights.
 pub(crate) fn dacl_control() -> RawControl {
@@ -168,14 +178,14 @@ impl AclEntry {
         let kind = *bytes.first()?;
         let flags = *bytes.get(1)?;
         let (allows, is_object, is_conditional) = match kind {
-            0 => (true, false, false),
-            1 => (false, false, false),
-            5 => (true, true, false),
-            6 => (false, true, false),
-            9 => (true, false, true),
-            10 => (false, false, true),
-            11 => (true, true, true),
-            12 => (false, true, true),
+            ACCESS_ALLOWED_ACE_TYPE => (true, false, false),
+            ACCESS_DENIED_ACE_TYPE => (false, false, false),
+            ACCESS_ALLOWED_OBJECT_ACE_TYPE => (true, true, false),
+            ACCESS_DENIED_OBJECT_ACE_TYPE => (false, true, false),
+            ACCESS_ALLOWED_CALLBACK_ACE_TYPE => (true, false, true),
+            ACCESS_DENIED_CALLBACK_ACE_TYPE => (false, false, true),
+            ACCESS_ALLOWED_CALLBACK_OBJECT_ACE_TYPE => (true, true, true),
+            ACCESS_DENIED_CALLBACK_OBJECT_ACE_TYPE => (false, true, true),
             _ => return Some(None),
         };
         let mask = u32_at(bytes, 4)?;
