@@ -117,12 +117,10 @@ async fn observe(cell: &Cell, realm: &GridRealm, users: &Users) -> String {
     let mut is_late = false;
     // OpenLDAP does not show its rights, so only real resets find that fault.
     if !is_local && !matches!(cell.fault, Fault::PartRefused) {
-        let searches = realm.count_searches();
         is_late = wait::within("a warning", VERDICT_TIMEOUT, await_warning(realm, &asked)).await.is_err();
         let seconds = caused_at.elapsed().as_secs();
         report.push(if is_late {
-            let rate = (realm.count_searches() - searches) as u64 * 60 / seconds / 3;
-            format!("green without users for {seconds} s, at {rate} searches a minute for each node")
+            format!("green without users for {seconds} s")
         } else {
             format!("warned before the first user, after {seconds} s")
         });

@@ -44,7 +44,6 @@ impl GridRealm {
         // This comes first, since it fails outside a sandbox.
         let network = Network::lay(3, dir).await.unwrap();
         dns::start(dir).await;
-        fs::write(dir.join("ldap.stats"), "").unwrap();
         let directory = LdapServer::start_at(&dir.join("ldap"), CLIENTS, LDAPS_PORT - 1).await.unwrap();
         let mail = Arc::new(SmtpServer::start_at(&dir.join("mail"), CLIENTS, SMTP_PORT).await.unwrap());
         let is_previous = std::env::var("PASSQUORUM_GRID_PREVIOUS").is_ok_and(|value| value == "yes");
@@ -159,10 +158,6 @@ impl GridRealm {
     async fn status(&self, node: u64) -> Option<Value> {
         let command = self.nodes.command(node, &["status", "--json"], None);
         serde_json::from_str(&wait::within("status", STATUS_TIMEOUT, command).await.ok()?.ok()?).ok()
-    }
-
-    pub(super) fn count_searches(&self) -> usize {
-        fs::read_to_string(self.dir.join("ldap/server.log")).unwrap().matches(" SRCH base=").count()
     }
 
     pub(super) fn edit_settings(&self, node: u64, edit: impl FnOnce(&str) -> String) {
