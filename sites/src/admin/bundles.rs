@@ -6,7 +6,7 @@ use super::form::edit::{EditForm, PageNotice, SubmittedEdit};
 use super::form::fields::FormReader;
 use super::form::inputs::{EditInput, FormSection};
 use super::form::upload::MultipartForm;
-use super::policy::{PAGE_PATH, parse_policy_id};
+use super::policy::{PAGE_PATH, find_policy};
 use crate::extract::CsrfCheckedForm;
 use crate::page_error::PageError;
 use axum::extract::Path;
@@ -14,7 +14,7 @@ use axum::response::{IntoResponse, Response};
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use http::header::{CACHE_CONTROL, CONTENT_DISPOSITION, CONTENT_TYPE};
-use passquorum_domain::config::{ConfigChange, RealmConfig};
+use passquorum_domain::config::ConfigChange;
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::ports::{BundleError, SignedBundle};
 use passquorum_domain::types::error_code::ErrorCode;
@@ -29,17 +29,13 @@ const TRUST_FIELD: &str = "trust";
 /// The name prefix of the checkboxes that select workflows.
 const WORKFLOW_FIELD_PREFIX: &str = "workflow.";
 
-fn find_policy(config: &RealmConfig, id: &str) -> Result<ManagementPolicy, AppError> {
-    config.policy(parse_policy_id(id)?).cloned().ok_or_else(|| AppError::new(ErrorCode::NotFound))
-}
-
 /// Returns the file with the selected workflows.
 pub(super) async fn export_workflows(
     context: AdminContext,
     Path(id): Path<String>,
     CsrfCheckedForm(form): CsrfCheckedForm,
 ) -> Result<Response, PageError> {
-    let policy = find_policy(&*context.config().await?, &id)?;
+    let policy = find_policy(&*context.config().await?, &id)?.clone();
     let selected = FormReader::new(form).checked_with_prefix(WORKFLOW_FIELD_PREFIX);
     let selected = selected.iter().map(|id| id.parse()).collect::<Result<BTreeSet<WorkflowId>, _>>();
     let selected = selected.map_err(|_| AppError::new(ErrorCode::NotFound))?;
@@ -85,7 +81,7 @@ pub(super) async fn show_import(
     Path(id): Path<String>,
 ) -> Result<Response, PageError> {
     let config = context.config().await?;
-    let policy = find_policy(&config, &id)?;
+    let policy = find_policy(&config, &id)?.clone();
     let title = format!("Import workflows into {}", policy.name);
     import_form(&policy, title).show(
         &context,
@@ -121,7 +117,7 @@ pub(super) async fn import_workflows(
     Path(id): Path<String>,
     MultipartForm(form): MultipartForm,
 ) -> Result<Response, PageError> {
-    let policy = find_policy(&*context.config().await?, &id)?;
+    let policy = find_policy(&*context.config().await?, &id)?.clone();
     let mut fields = FormReader::new(form);
     let (title, next) = match read_bundle(&context, &mut fields) {
         Some(SignedBundle { signer, contents }) => {

@@ -118,6 +118,10 @@ pub(super) fn parse_policy_id(id: &str) -> Result<PolicyId, AppError> {
     id.parse().map_err(|_| AppError::new(ErrorCode::NotFound))
 }
 
+pub(super) fn find_policy<'c>(config: &'c RealmConfig, id: &str) -> Result<&'c ManagementPolicy, AppError> {
+    config.policy(parse_policy_id(id)?).ok_or_else(|| AppError::new(ErrorCode::NotFound))
+}
+
 /// Shows the form for a new policy.
 pub(super) async fn show_new_form(context: AdminContext) -> Result<Response, PageError> {
     let config = context.config().await?;
@@ -131,7 +135,7 @@ pub(super) async fn show_new_form(context: AdminContext) -> Result<Response, Pag
 
 pub(super) async fn show_form(context: AdminContext, Path(id): Path<String>) -> Result<Response, PageError> {
     let config = context.config().await?;
-    let policy = config.policy(parse_policy_id(&id)?).ok_or_else(|| AppError::new(ErrorCode::NotFound))?;
+    let policy = find_policy(&config, &id)?;
     edit_form(policy, &config, &context.app).show(
         &context,
         config.revision,
@@ -188,7 +192,7 @@ pub(super) async fn delete_policy(
     CsrfCheckedForm(form): CsrfCheckedForm,
 ) -> Result<Response, PageError> {
     let config = context.config().await?;
-    let policy = config.policy(parse_policy_id(&id)?).ok_or_else(|| AppError::new(ErrorCode::NotFound))?;
+    let policy = find_policy(&config, &id)?;
     let note = format!("Removed policy {}", policy.name);
     let editor = edit_form(policy, &config, &context.app);
     editor.remove(&context, FormReader::new(form), ConfigChange::RemovePolicy(policy.id), &note).await

@@ -2,12 +2,13 @@
 //! it with example values.
 
 use super::PAGE_PATH;
-use super::policy_email::{self, find_policy};
+use super::policy_email;
 use crate::admin::context::AdminContext;
 use crate::admin::form::edit::{EditForm, EditRoute, PageNotice, SubmittedEdit};
 use crate::admin::form::fields::{FormReader, refill};
 use crate::admin::form::inputs::{EditInput, FormSection, attach_problems, element_id};
 use crate::admin::form::review::ChangeReview;
+use crate::admin::policy::find_policy;
 use crate::extract::CsrfCheckedForm;
 use crate::page_error::PageError;
 use crate::view::{PageLayout, render, render_with_status};

@@ -8,25 +8,19 @@ use crate::admin::form::inputs::{EditInput, FormSection, InputControl};
 use crate::admin::form::setting_inputs;
 use crate::admin::form::upload::MultipartForm;
 use crate::admin::general::branding::read_logo;
-use crate::admin::policy::parse_policy_id;
+use crate::admin::policy::find_policy;
 use crate::page_error::PageError;
 use crate::view::branding::LogoPreview;
 use axum::extract::Path;
 use axum::response::Response;
-use passquorum_domain::config::{Branding, ConfigChange, ConfigProblem, Logo, RealmConfig};
+use passquorum_domain::config::{Branding, ConfigChange, ConfigProblem, Logo};
 use passquorum_domain::policy::ManagementPolicy;
-use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_sites_engine::configuration::settings::email::{POLICY_EMAIL, POLICY_LOGO};
-use passquorum_sites_engine::error::AppError;
 
 const FIELD_PREFIX: &str = "mail";
 
 pub(super) fn page_path(policy: &ManagementPolicy) -> String {
     format!("{PAGE_PATH}/policies/{}", policy.id)
-}
-
-pub(super) fn find_policy<'c>(config: &'c RealmConfig, id: &str) -> Result<&'c ManagementPolicy, AppError> {
-    config.policy(parse_policy_id(id)?).ok_or_else(|| AppError::new(ErrorCode::NotFound))
 }
 
 pub(crate) fn edit_form(policy: &ManagementPolicy) -> EditForm {

@@ -1,6 +1,6 @@
 //! The ordered list of management policies. Administrators can move or copy a policy, and count its users.
 
-use super::{PAGE_PATH, parse_policy_id};
+use super::{PAGE_PATH, find_policy, parse_policy_id};
 use crate::admin::context::AdminContext;
 use crate::admin::form::edit::{EditRoute, PageNotice, SubmittedEdit};
 use crate::admin::form::fields::FormReader;
@@ -117,7 +117,7 @@ pub(crate) async fn count_users(
     _: CsrfCheckedForm,
 ) -> Result<Response, PageError> {
     let config = context.config().await?;
-    let policy = config.policy(parse_policy_id(&id)?).ok_or_else(|| AppError::new(ErrorCode::NotFound))?;
+    let policy = find_policy(&config, &id)?;
     let _permit = context.app.sources.reserve_user_count()?;
     let ports = &context.app.ports;
     let started_at = ports.now();

@@ -1,6 +1,6 @@
 //! The question list of a policy: each question with its text and kind, to change, add or remove one at a time.
 
-use super::{PAGE_PATH, parse_policy_id};
+use super::{PAGE_PATH, find_policy};
 use crate::admin::context::AdminContext;
 use crate::admin::form::edit::{EditForm, EditRoute, PageNotice, SubmittedEdit};
 use crate::admin::form::fields::FormReader;
@@ -94,10 +94,6 @@ pub(crate) fn edit_form(policy: &ManagementPolicy, languages: &TranslationLangua
         related_links: Vec::new(),
         buttons: Vec::new(),
     }
-}
-
-fn find_policy<'c>(config: &'c RealmConfig, id: &str) -> Result<&'c ManagementPolicy, AppError> {
-    config.policy(parse_policy_id(id)?).ok_or_else(|| AppError::new(ErrorCode::NotFound))
 }
 
 fn render_page(

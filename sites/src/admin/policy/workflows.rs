@@ -1,6 +1,6 @@
 //! Lists the workflows of a policy, each with a link to its designer. Administrators can remove custom workflows.
 
-use super::{PAGE_PATH, parse_policy_id};
+use super::{PAGE_PATH, find_policy};
 use crate::admin::context::AdminContext;
 use crate::admin::form::edit::{EditRoute, PageNotice, SubmittedEdit};
 use crate::admin::form::fields::FormReader;
@@ -11,7 +11,7 @@ use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
 use http::StatusCode;
-use passquorum_domain::config::{ConfigChange, RealmConfig};
+use passquorum_domain::config::ConfigChange;
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::workflow::{Workflow, WorkflowKind};
 use passquorum_domain::types::error_code::ErrorCode;
@@ -71,10 +71,6 @@ impl WorkflowRow {
             steps: workflow.activities.iter().map(activity::label).collect(),
         }
     }
-}
-
-fn find_policy<'c>(config: &'c RealmConfig, id: &str) -> Result<&'c ManagementPolicy, AppError> {
-    config.policy(parse_policy_id(id)?).ok_or_else(|| AppError::new(ErrorCode::NotFound))
 }
 
 fn render_page(

@@ -7,7 +7,7 @@ use crate::admin::form::fields::FormReader;
 use crate::admin::form::groups::{group_inputs, read_groups};
 use crate::admin::form::inputs::FormSection;
 use crate::admin::form::{lookup, setting_inputs};
-use crate::admin::policy::parse_policy_id;
+use crate::admin::policy::find_policy;
 use crate::admin::policy::policy_form::locate_problems;
 use crate::extract::CsrfCheckedForm;
 use crate::page_error::PageError;
@@ -15,12 +15,10 @@ use axum::extract::Path;
 use axum::response::Response;
 use passquorum_domain::config::{ConfigChange, RealmConfig};
 use passquorum_domain::policy::ManagementPolicy;
-use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_sites_engine::configuration::settings::Setting;
 use passquorum_sites_engine::configuration::settings::policy::{
     GUESS_LIMIT_SETTINGS, IMPOSTOR_SETTINGS, LOCATION_SETTINGS, PROTECTED_GROUPS, SAFEGUARD_SETTINGS,
 };
-use passquorum_sites_engine::error::AppError;
 
 const FIELD_PREFIX: &str = "safeguards";
 const PROTECTED_GROUPS_FIELD: &str = "safeguards.protected_groups";
@@ -45,10 +43,6 @@ pub(crate) fn edit_form(policy: &ManagementPolicy, config: &RealmConfig) -> Edit
         related_links: vec![(PAGE_PATH.to_owned(), "Switches for all policies".to_owned())],
         buttons: Vec::new(),
     }
-}
-
-fn find_policy<'c>(config: &'c RealmConfig, id: &str) -> Result<&'c ManagementPolicy, AppError> {
-    config.policy(parse_policy_id(id)?).ok_or_else(|| AppError::new(ErrorCode::NotFound))
 }
 
 pub(crate) async fn show_form(context: AdminContext, Path(id): Path<String>) -> Result<Response, PageError> {
