@@ -32,8 +32,6 @@ pub trait Net: Send + Sync {
 pub trait NetListener: Send {
     /// The next connection, and the address of its peer.
     async fn accept(&mut self) -> io::Result<(BoxStream, IpAddr)>;
-
-    fn local_address(&self) -> io::Result<SocketAddr>;
 }
 
 /// TCP without delays for small writes.
@@ -92,10 +90,6 @@ impl NetListener for TcpListener {
         let (stream, peer) = TcpListener::accept(self).await?;
         stream.set_nodelay(true)?;
         Ok((Box::new(stream), peer.ip()))
-    }
-
-    fn local_address(&self) -> io::Result<SocketAddr> {
-        self.local_addr()
     }
 }
 

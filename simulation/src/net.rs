@@ -4,7 +4,7 @@ use passquorum_async_methods::async_methods;
 use passquorum_raft::net::{BoxStream, Net, NetListener};
 use std::collections::BTreeSet;
 use std::io;
-use std::net::{IpAddr, SocketAddr};
+use std::net::IpAddr;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use turmoil::net::{TcpListener, TcpStream};
 
@@ -42,9 +42,5 @@ impl NetListener for SimulatedListener {
     async fn accept(&mut self) -> io::Result<(BoxStream, IpAddr)> {
         let (stream, peer) = self.0.accept().await?;
         Ok((Box::new(stream), peer.ip()))
-    }
-
-    fn local_address(&self) -> io::Result<SocketAddr> {
-        self.0.local_addr()
     }
 }

@@ -24,7 +24,7 @@ use passquorum_raft::net::{BoxStream, Net, NetListener};
 use passquorum_sites::Ports;
 use std::collections::BTreeSet;
 use std::io;
-use std::net::{IpAddr, Ipv4Addr, SocketAddr};
+use std::net::IpAddr;
 use std::sync::Arc;
 
 const REFUSAL: &str = "this node is a test copy, which sends nothing";
@@ -60,10 +60,6 @@ impl Net for NoNetwork {
 impl NetListener for NoNetwork {
     async fn accept(&mut self) -> io::Result<(BoxStream, IpAddr)> {
         std::future::pending().await
-    }
-
-    fn local_address(&self) -> io::Result<SocketAddr> {
-        Ok((Ipv4Addr::UNSPECIFIED, 0).into())
     }
 }
 

@@ -6,7 +6,7 @@ use passquorum_domain::types::ids::NodeId;
 use passquorum_raft::net::{BoxStream, NetListener};
 use std::collections::{BTreeMap, BTreeSet};
 use std::io;
-use std::net::{IpAddr, Ipv4Addr, SocketAddr};
+use std::net::{IpAddr, Ipv4Addr};
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 use tokio::io::{AsyncReadExt, AsyncWriteExt, DuplexStream, ReadHalf, WriteHalf, duplex, split};
@@ -107,12 +107,12 @@ impl Wires {
     pub(crate) fn listen(&self, socket: TcpListener) -> io::Result<Box<dyn NetListener>> {
         let (listener, streams) = unbounded_channel();
         self.0.lock().unwrap().listeners.insert(socket.local_addr()?.to_string(), listener);
-        Ok(Box::new(End { socket, streams }))
+        Ok(Box::new(End { _socket: socket, streams }))
     }
 }
 
 struct End {
-    socket: TcpListener,
+    _socket: TcpListener,
     streams: UnboundedReceiver<DuplexStream>,
 }
 
@@ -121,9 +121,5 @@ impl NetListener for End {
     async fn accept(&mut self) -> io::Result<(BoxStream, IpAddr)> {
         let stream = self.streams.recv().await.ok_or(io::ErrorKind::ConnectionAborted)?;
         Ok((Box::new(stream), Ipv4Addr::LOCALHOST.into()))
-    }
-
-    fn local_address(&self) -> io::Result<SocketAddr> {
-        self.socket.local_addr()
     }
 }

@@ -194,11 +194,6 @@ impl ProfileStamp {
             version.checked_sub(before).is_some_and(|increment| (1..=self.steps).contains(&increment));
         raised && self.attribute == current.attribute.to_lowercase()
     }
-
-    #[must_use]
-    pub fn has_version(&self) -> bool {
-        self.before.is_some()
-    }
 }
 
 impl QaPolicy {
@@ -282,7 +277,6 @@ mod tests {
             stamp(None).matches(&attribute_version(Some(7)))
                 && stamp(Some(1)).matches(&attribute_version(None))
         );
-        assert!(!stamp(None).has_version());
         assert!(
             !stamp(Some(1)).matches(&AttributeVersion { attribute: "info".to_owned(), version: Some(2) })
         );

@@ -165,7 +165,7 @@ pub trait History: Send + Sync {
 pub struct NoHistory;
 
 impl NoHistory {
-    fn unavailable<T>() -> Result<T, HistoryError> {
+    pub(super) fn unavailable<T>() -> Result<T, HistoryError> {
         Err(HistoryError("this node keeps no history; ask a voter".to_owned()))
     }
 }

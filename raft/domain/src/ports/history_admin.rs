@@ -119,18 +119,14 @@ pub trait HistoryAdmin: Send + Sync {
     ) -> Result<MoveStep, HistoryError>;
 }
 
-fn no_history_error<T>() -> Result<T, HistoryError> {
-    Err(HistoryError("this node keeps no history; ask a voter".to_owned()))
-}
-
 #[async_methods]
 impl HistoryAdmin for NoHistory {
     async fn status(&self) -> Result<HistoryStatus, HistoryError> {
-        no_history_error()
+        Self::unavailable()
     }
 
     async fn verify(&self) -> Result<Vec<StoreVerification>, HistoryError> {
-        no_history_error()
+        Self::unavailable()
     }
 
     async fn copy_to(
@@ -138,6 +134,6 @@ impl HistoryAdmin for NoHistory {
         _: Option<&HistoryDatabase>,
         _: CurrentDatabase,
     ) -> Result<MoveStep, HistoryError> {
-        no_history_error()
+        Self::unavailable()
     }
 }

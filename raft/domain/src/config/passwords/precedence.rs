@@ -3,7 +3,6 @@
 use crate::config::RealmConfig;
 use crate::policy::password_policy::{PasswordPolicy, PasswordScope, PolicyMode};
 use crate::types::ids::ConnectionId;
-use passquorum_rules::rule::Rule;
 
 impl RealmConfig {
     /// The rules of a user in this domain whom no password policy names by group or OU.
@@ -79,14 +78,4 @@ fn covers(outer: &PasswordScope, scope: &PasswordScope) -> bool {
     let has_groups = !scope.groups.is_empty()
         && scope.groups.iter().all(|group| outer.groups.iter().any(|candidate| candidate.is_same(group)));
     (outer.ous.is_empty() || has_ous) && (outer.groups.is_empty() || has_groups)
-}
-
-impl PasswordPolicy {
-    /// The minimum length that it demands, if any.
-    #[must_use]
-    pub fn min_length(&self) -> Option<u32> {
-        self.iter_rules()
-            .filter_map(|rule| if let Rule::Length(rule) = rule { Some(rule.min) } else { None })
-            .max()
-    }
 }
