@@ -1,5 +1,5 @@
 //! Checks before a connection stores profiles in another attribute. Users whose profile is in an attribute that the connection no
-//! longer reads would lose it, and users with other data in the new attribute could not register.
+//! longer reads would lose it, and users with other data in the new attribute could not save one.
 
 use crate::ports::Ports;
 use passquorum_domain::config::{ConfigChange, ConfigProblem, DomainConnection, RealmConfig};
@@ -104,12 +104,12 @@ pub async fn attribute_conflict(
     match count_first_page(ports, before, &filter).await {
         Ok(0) => None,
         Ok(count) => Some(format!(
-            "At least {count} users of {} have other data in {attribute}. The realm never overwrites it. These users cannot register until an administrator removes that data.",
+            "At least {count} users of {} have other data in {attribute}. The realm never overwrites it, so they cannot save security questions or a private address. Choose a profile attribute that no other program uses.",
             after.alias
         )),
         Err(error) if corrects_kind(before.kind(), after.kind(), error.reason) => None,
         Err(error) => Some(format!(
-            "The realm could not check whether users of {} have other data in {attribute}, which would keep them from registering: {error}.",
+            "The realm could not check whether users of {} have other data in {attribute}: {error}.",
             after.alias
         )),
     }

@@ -70,11 +70,8 @@ async fn check_controllers(
         let expiries = diagnosis.iter().filter(|finding| finding.code == FindingCode::Expiring);
         let texts = expiries.map(service_checks::describe);
         findings.extend(texts.map(|text| SetupFinding::failed(service_checks::remedy_for_form(&text))));
-        if let Some(conflict) = former_profiles::attribute_conflict(ports, connection, connection).await {
-            findings.push(SetupFinding::failed(format!(
-                "{conflict} Or go back and choose another profile attribute."
-            )));
-        }
+        let conflict = former_profiles::attribute_conflict(ports, connection, connection).await;
+        findings.extend(conflict.map(SetupFinding::failed));
     }
     Ok(findings)
 }

@@ -34,7 +34,7 @@ pub(super) async fn check(args: CheckArgs) -> Result<(), CliError> {
     print_line(&if output.json {
         serde_json::to_string(&report)?
     } else {
-        render(&report, connection.kind())
+        render(&report, connection.kind(), &connection.profile_attribute)
     })?;
     if !output.json {
         warn_of_password_expiry(&client, connection.id).await;
@@ -46,7 +46,7 @@ pub(super) async fn check(args: CheckArgs) -> Result<(), CliError> {
     }
 }
 
-fn render(report: &RightsReport, kind: DirectoryKind) -> String {
+fn render(report: &RightsReport, kind: DirectoryKind, profile_attribute: &str) -> String {
     let RightsReport { account, dc, users, checks, protected, warnings } = report;
     let mut out = format!(
         "{} as {} sees it; {users} users were checked\n",
@@ -94,9 +94,13 @@ fn render(report: &RightsReport, kind: DirectoryKind) -> String {
     };
     let is_missing = |check: &&RightCheck| check.status != RightStatus::Held;
     let form = if kind.is_windows_domain() { String::new() } else { format!(" --form {}", kind.name()) };
-    let reads = read_options(checks, kind);
-    let delegate =
-        format!("`passquorum directory delegate{form}{reads}` writes the script that grants what is missing");
+    let mut options = read_options(checks, kind);
+    if !profile_attribute.eq_ignore_ascii_case(kind.default_profile_attribute()) {
+        options.push_str(&format!(" --profile-attribute {profile_attribute}"));
+    }
+    let delegate = format!(
+        "`passquorum directory delegate{form}{options}` writes the script that grants what is missing"
+    );
     out.push_str(if report.is_complete() {
         "no right is missing"
     } else if report.users > 0
@@ -262,7 +266,8 @@ mod tests {
                 protected: Vec::new(),
                 warnings: Vec::new(),
             };
-            let output = render(&report, DirectoryKind::Openldap);
+            let output = render(&report, DirectoryKind::Openldap, "roomNumber");
+            assert_eq!(output.contains("--profile-attribute roomNumber"), is_grantable, "{output}");
             assert!(output.contains(advice), "{output}");
             assert_eq!(output.contains("grant"), is_grantable, "{output}");
         }
