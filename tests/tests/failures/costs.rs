@@ -34,7 +34,8 @@ pub(crate) async fn compare_rehearsals(dir: PathBuf) {
     let log = dir.join("ldap/server.log");
     // Each node waits for its first probe.
     wait::last(MINUTE).await;
-    let with = request_rates(&log).await;
+    // Rehearsals pause for up to four minutes after their first round.
+    let with = request_rates(&log, 4).await;
     world
         .edit_config(|config| {
             let workflows = config["policies"][0]["workflows"].as_array_mut().unwrap();
@@ -42,20 +43,34 @@ pub(crate) async fn compare_rehearsals(dir: PathBuf) {
         })
         .await;
     wait::last(WARM_UP).await;
-    let without = request_rates(&log).await;
-    let measured =
-        format!("binds and searches a minute for each node: {with:.1?}; without rehearsals: {without:.1?}");
+    let without = request_rates(&log, 2).await;
+    let measured = format!("a minute for each node: {with:.1?}; without rehearsals: {without:.1?}");
     eprintln!("{measured}");
+    assert!(with.user_lookups > 0.0 && without.user_lookups <= 0.0, "{measured}");
     // One probe of each node may fall on either side of a period's end.
-    assert!(without[0] > 0.0 && with[0] - without[0] < 0.6, "{measured}");
-    assert!(without[1] < with[1] && with[1] <= 30.0, "{measured}");
+    assert!(without.binds > 0.0 && with.binds - without.binds < 0.6, "{measured}");
+    assert!(with.searches <= 30.0, "{measured}");
 }
 
-/// Binds and searches a minute for each of three voters.
-async fn request_rates(log: &Path) -> [f64; 2] {
+/// Requests a minute for each of three voters.
+#[derive(Debug)]
+struct RequestRates {
+    binds: f64,
+    searches: f64,
+    /// In an idle realm, only a rehearsal searches for a real user's name.
+    user_lookups: f64,
+}
+
+async fn request_rates(log: &Path, minutes: u32) -> RequestRates {
     let start = std::fs::read(log).unwrap().len();
-    wait::last(2 * MINUTE).await;
+    wait::last(minutes * MINUTE).await;
     let bytes = std::fs::read(log).unwrap();
     let text = String::from_utf8_lossy(&bytes[start..]);
-    [" method=128", " SRCH base="].map(|request| text.matches(request).count() as f64 / 2.0 / 3.0)
+    let rate = |count: usize| count as f64 / f64::from(minutes) / 3.0;
+    let names = text.split("filter=\"(&(uid=").skip(1);
+    RequestRates {
+        binds: rate(text.matches(" method=128").count()),
+        searches: rate(text.matches(" SRCH base=").count()),
+        user_lookups: rate(names.filter(|name| !name.starts_with("passquorum-probe")).count()),
+    }
 }
