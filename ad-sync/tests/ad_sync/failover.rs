@@ -206,9 +206,12 @@ impl ControllerPair {
 async fn a_refusal_goes_to_the_next_controller_unless_it_is_a_verdict() {
     let pair = ControllerPair::start().await;
     let (mut cases, mut disagreements) = (0, Vec::new());
-    for kind in [Find, Read, List, Reset, Unlock, Change, CheckPassword, ReadMirror, WriteMirror] {
+    let kinds = [Find, Read, List, Reset, Unlock, Change, CheckPassword, ReadMirror, WriteMirror];
+    // At the small size, each code is played with one kind of request.
+    let stride = if std::env::var_os("PASSQUORUM_FULL_SIZE").is_some() { 1 } else { kinds.len() };
+    for (index, kind) in kinds.into_iter().enumerate() {
         // IANA has registered codes up to 123, and 4096.
-        for code in (1..=123).chain([4096]) {
+        for code in (1..=123).chain([4096]).skip(index % stride).step_by(stride) {
             for win32 in [None, Some(NO_MEMORY), Some(BUSY), Some(WEAK_PASSWORD)] {
                 let mut seconds = vec![Answer::Success];
                 seconds.extend(kind.goes_on(code, win32).then_some(Answer::Refusal(code, win32)));

@@ -276,7 +276,7 @@ async fn run_cases(policies: u8) {
     let variants = [(USERS, false), (IN_SALES, true), (USERS, true), (IN_SALES, false)];
     for (index, fault) in faults().iter().enumerate() {
         for (place, (affected, restarts)) in variants.into_iter().enumerate() {
-            if (index * 4 + place + usize::from(policies)) % crate::size::size(29, 1) != 0 {
+            if (index * 4 + place + usize::from(policies)) % crate::size::size(59, 1) != 0 {
                 continue;
             }
             count += 1;

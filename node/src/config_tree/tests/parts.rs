@@ -81,7 +81,7 @@ fn draw_edits(config: &RealmConfig, random: &mut StdRng) -> RealmConfig {
 }
 
 proptest! {
-    #![proptest_config(seeded(12))]
+    #![proptest_config(seeded(4))]
 
     #[test]
     fn a_tree_applied_in_parts_equals_the_tree_applied_whole(config in arbitrary::config(), seed: u64) {

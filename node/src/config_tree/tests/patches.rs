@@ -55,7 +55,7 @@ fn draw_changes(items: &[Value], random: &mut StdRng) -> Value {
 }
 
 proptest! {
-    #![proptest_config(seeded(8))]
+    #![proptest_config(seeded(2))]
 
     #[test]
     fn a_patch_that_is_sent_twice_changes_no_more_than_once(config in arbitrary::config(), seed: u64) {

@@ -348,7 +348,7 @@ async fn play(seed: u64) -> (Vec<String>, Vec<[bool; 2]>) {
 async fn every_statement_about_a_user_agrees_with_real_attempts() {
     let mut disagreements = Vec::new();
     let mut outcomes = Vec::new();
-    for seed in 0..size(2, 60) as u64 {
+    for seed in 0..size(1, 60) as u64 {
         let (found, results) = Box::pin(play(seed)).await;
         disagreements.extend(found);
         outcomes.extend(results);

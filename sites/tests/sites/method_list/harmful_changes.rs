@@ -10,7 +10,7 @@ mod edits;
 use super::*;
 use crate::daily_tasks::send_all;
 use crate::fakes::SECOND;
-use crate::size::sample;
+use crate::size::{is_full_size, sample};
 use passquorum_domain::state::token::ApiScope;
 use passquorum_sites_engine::configuration::editing::{ConfigEdit, DraftEdit, EditSource, PasswordOrigin};
 use passquorum_sites_engine::configuration::tracking;
@@ -135,27 +135,39 @@ fn simplify(config: &RealmConfig, change: &str) -> RealmConfig {
 async fn each_harmful_change_of_a_setting_warns_and_alerts_and_no_harmless_one_does() {
     let (world, base) = full_realm();
     let state = world.consensus.state();
-    let edits = edits::all(&base);
-    let fields: BTreeSet<_> = edits.iter().flat_map(|edit| edit.path.split('.')).collect();
+    let mut is_sampled = sample(300);
+    let mut paths = Vec::new();
+    let edits = edits::generate(&base, &mut |path| {
+        paths.push(path.to_owned());
+        is_sampled()
+    });
+    // Only the full size knows which paths have a valid change.
+    if is_full_size() {
+        paths = edits.iter().map(|edit| edit.path.clone()).collect();
+    }
+    let fields: BTreeSet<_> = paths.iter().flat_map(|path| path.split('.')).collect();
     let mut untried: Vec<_> = edits::described_settings().iter().map(|setting| setting.field).collect();
     untried.retain(|field| !fields.contains(field) && *field != "connection");
     assert_eq!(untried, [""; 0], "described, but never changed");
 
-    let (mut wrong, mut seen, mut is_sampled) = (Vec::new(), BTreeSet::new(), sample(60));
+    let (mut wrong, mut seen, mut has_harmful) = (Vec::new(), BTreeSet::new(), false);
     for edit in edits.iter().filter(|edit| !is_attempted(&edit.path)) {
         for (change, [from, to]) in edit.directions.iter().zip([[&base, &edit.edited], [&edit.edited, &base]])
         {
-            if !seen.insert(change) || !is_sampled() {
+            if !seen.insert(change) {
                 continue;
             }
             let [from, to] = &[from, to].map(|config| simplify(config, change));
             world.consensus.set_state(state.clone());
             replace(&world, from);
             let Some(verdict) = Box::pin(save(&world, to)).await else { continue };
-            let problem = check(change, is_listed(HARMFUL, change), &verdict);
+            let is_harmful = is_listed(HARMFUL, change);
+            has_harmful |= is_harmful;
+            let problem = check(change, is_harmful, &verdict);
             wrong.extend(problem.map(|problem| format!("{problem} at {}", edit.pointer)));
         }
     }
+    assert!(has_harmful, "the sample has no harmful change, so choose a smaller stride: {seen:?}");
     assert!(wrong.is_empty(), "{} of {} changes:\n{}", wrong.len(), seen.len(), wrong.join("\n"));
 }
 

@@ -8,6 +8,7 @@ use crate::browser::{ANSWERS, fields_in};
 use crate::daily_tasks::send_all;
 use crate::factors::{SITE, shown};
 use crate::perimeter::Wire;
+use crate::size::sample;
 use passquorum_domain::policy::workflow::WorkflowKind;
 use passquorum_domain::ports::Clock as _;
 use passquorum_factors::passkey::SoftwareAuthenticator;
@@ -238,7 +239,7 @@ async fn the_usual_journeys_keep_their_budgets_of_pages_and_words() {
 
 #[tokio::test]
 async fn every_page_of_every_built_in_task_asks_for_something() {
-    let mut idle = Vec::new();
+    let (mut idle, mut is_sampled) = (Vec::new(), sample(4));
     for (preset, habit) in [
         (PolicyPreset::Standard, Habit::AppAndCodes),
         (PolicyPreset::Standard, Habit::AppAndAddress),
@@ -247,7 +248,7 @@ async fn every_page_of_every_built_in_task_asks_for_something() {
         (PolicyPreset::Strict, Habit::Passkey),
         (PolicyPreset::Classic, Habit::AppAndCodes),
     ] {
-        for place in [Place::Work, Place::Home, Place::LogonScreen] {
+        for place in [Place::Work, Place::Home, Place::LogonScreen].into_iter().filter(|_| is_sampled()) {
             let mut employee = Employee::new(preset, habit);
             let first = (WorkflowKind::Register, "register", Place::Work);
             let tasks = TASK_SLUGS.map(|(kind, task)| (kind, task, place));

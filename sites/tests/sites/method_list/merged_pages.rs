@@ -208,7 +208,7 @@ async fn what_will_refuse_the_password_is_said_after_the_first_proof() {
     );
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn other_methods_are_links_and_a_single_one_needs_no_choice() {
     let world = world(PolicyPreset::Standard);
     crate::services::play(&world);

@@ -5,6 +5,7 @@ use super::*;
 use crate::plans;
 use crate::sign_in::enrolment::enrol_app;
 use crate::sign_in::second_factor::{FACTOR, PASSWORD, is_in, open_factor_prompt};
+use crate::size::sample;
 use passquorum_domain::policy::helpdesk::HelpdeskTask;
 use passquorum_domain::policy::workflow::Factor;
 use passquorum_domain::ports::Clock as _;
@@ -240,7 +241,8 @@ fn guarded_world() -> World {
 async fn each_safeguard_turns_off_alone_and_with_a_warning() {
     let world = guarded_world();
     let all_on = plan(&world).next;
-    for safeguard in Safeguard::ALL {
+    let mut is_sampled = sample(4);
+    for safeguard in Safeguard::ALL.into_iter().filter(|_| is_sampled()) {
         let mut next = all_on.clone();
         safeguard.turn_off(&mut next);
         for other in Safeguard::ALL {

@@ -150,8 +150,8 @@ async fn a_change_warns_and_alerts_if_real_attempts_show_a_harm() {
         at_base[0].1.resets.len() > at_base[1].1.resets.len() && !at_base[6].1.pages.is_empty(),
         "{at_base:?}"
     );
-    let (mut wrong, mut count, mut is_sampled) = (Vec::new(), 0, sample(30));
-    for edit in edits::all(&base).iter().filter(|edit| is_attempted(&edit.path) && is_sampled()) {
+    let (mut wrong, mut count, mut is_sampled) = (Vec::new(), 0, sample(60));
+    for edit in edits::generate(&base, &mut is_attempted).iter().filter(|_| is_sampled()) {
         let at_edited = observe_all(&edit.edited).await;
         let versions = [(&base, &at_base), (&edit.edited, &at_edited)];
         for (change, [(from, before), (to, after)]) in

@@ -18,10 +18,11 @@ pub(super) fn described_settings() -> Vec<Setting> {
     of_sections.chain(activity::kinds().iter().flat_map(|kind| activity::settings(kind).to_vec())).collect()
 }
 
-/// Only changes that lead to a valid configuration.
-pub(super) fn all(config: &RealmConfig) -> Vec<Edit> {
+/// Only changes that lead to a valid configuration. Validation is slow, so `is_wanted` is asked first, with the path of each change.
+pub(super) fn generate(config: &RealmConfig, is_wanted: &mut dyn FnMut(&str) -> bool) -> Vec<Edit> {
     let root = serde_json::to_value(config).unwrap();
-    let mut editor = Editor { config, root: &root, settings: described_settings(), edits: Vec::new() };
+    let mut editor =
+        Editor { config, root: &root, settings: described_settings(), is_wanted, edits: Vec::new() };
     editor.visit("", "");
     editor.edits
 }
@@ -30,6 +31,7 @@ struct Editor<'c> {
     config: &'c RealmConfig,
     root: &'c Value,
     settings: Vec<Setting>,
+    is_wanted: &'c mut dyn FnMut(&str) -> bool,
     edits: Vec<Edit>,
 }
 
@@ -136,6 +138,7 @@ impl Editor<'_> {
         self.try_if(pointer, path, directions, value, |_| true)
     }
 
+    /// Returns false if the change is invalid, so that the caller tries another value.
     fn try_if(
         &mut self,
         pointer: &str,
@@ -144,6 +147,9 @@ impl Editor<'_> {
         value: Value,
         is_meant: impl Fn(&Value) -> bool,
     ) -> bool {
+        if !(self.is_wanted)(path) {
+            return true;
+        }
         let mut root = self.root.clone();
         *root.pointer_mut(pointer).unwrap() = value;
         let Ok(edited) = serde_json::from_value::<RealmConfig>(root) else { return false };
