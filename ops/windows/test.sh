@@ -1,5 +1,8 @@
 # Sourced by ops/windows.sh: filter, agent and client under wine, in a Windows of their own that is removed afterwards.
 
+# Debian's wine cannot start when its randomly placed heap covers the fixed address of Windows' shared user data.
+if [[ -z ${WITHOUT_ASLR:-} ]]; then WITHOUT_ASLR=yes exec setarch --addr-no-randomize "$top/ops/windows.sh" test; fi
+
 source "$top/ops/rig/process.sh"
 work=$(mktemp --directory)
 export WINEPREFIX=$work/wine WINEDLLOVERRIDES='mscoree,mshtml=;wevtutil.exe=n' WINEDEBUG=-all,err+all,+eventlog,fixme+advapi
