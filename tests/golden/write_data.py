@@ -2,6 +2,9 @@
 """Lets a release's program write `data/`, `data-learner/` and `data-sled/` of its golden files: write_data.py PROGRAM FOLDER"""
 
 import base64
+import copy
+import email
+import email.policy
 import hmac
 import http.client
 import json
@@ -10,18 +13,22 @@ import re
 import shutil
 import signal
 import socket
+import socketserver
 import struct
 import subprocess
 import sys
 import tempfile
+import threading
 import time
 import tomllib
+import uuid
 from collections.abc import Callable
 from pathlib import Path
-from typing import Any
+from typing import Any, ClassVar
 
 # What these print must stay when a later release opens the data.
-COMMANDS = ["connected-system list --json", "methods list bob --json", "offline status --json", "token list --json"]
+COMMANDS = ["password connected-system list --json", "user methods bob --json", "key offline status --json", "token list --json"]
+PRIVATE_ADDRESS = "bob@home.example"
 # The realm stores the absolute paths of backups. This one leads each process to its own working directory, on any host.
 WORKING_DIR = Path("/proc/self/cwd")
 
@@ -78,10 +85,10 @@ def import_config(config: dict[str, Any]) -> None:
 
 def configure_eighth_level() -> None:
     for kind in ["openldap", "389", "ad-lds"]:
-        flags = f"--alias DIR-{kind} --kind {kind} --passwords-only --server ldaps://127.0.0.1:9 --base DC={kind} --bind-name CN=svc,DC={kind}"
+        flags = f"--domain DIR-{kind} --kind {kind} --passwords-only --server ldaps://127.0.0.1:9 --base DC={kind} --account CN=svc,DC={kind}"
         run("connection", "set", *flags.split(), "--authorities", node / "keys/authority.crt", "--json", text="a password\n")
-    for flags in ["unix --label Unix --connection DIR-openldap", "wiki --label Wiki --scim-url https://127.0.0.1:9/scim"]:
-        run("connected-system", "set", *flags.split(), "--policy", "Everyone", text="a-token\n")
+    for flags in ["unix --label Unix --domain DIR-openldap", "wiki --label Wiki --scim-url https://127.0.0.1:9/scim"]:
+        run("password", "connected-system", "set", *flags.split(), "--policy", "Everyone", text="a-token\n")
     config = json.loads(run("config", "show"))
     full = json.loads((golden / "config/config.json").read_text())
     config["general"].update({name: full["general"][name] for name in ["languages", "attempts", "looks"]})
@@ -105,9 +112,9 @@ def configure_ninth_level() -> None:
     for name in ["approvers", "limit_links", "objection_link", "passcode_delay", "verify_by_number"]:
         policy["safeguards"][name] = full["policies"][0]["safeguards"][name]
     import_config(config)
-    run("keys", "rotate-ca")
-    run("keys", "rotate-ca", "--continue")
-    run("keys", "rotate-ca")
+    run("key", "rotate-ca")
+    run("key", "rotate-ca", "--continue")
+    run("key", "rotate-ca")
     run("backup", "schedule", "set", "--recipient", recipient, "--folder", WORKING_DIR / "backups", "--every", "30d", "--history")
 
 
@@ -119,22 +126,92 @@ def configure_tenth_level() -> None:
     for name in ["allow_smart_card_passwords", "registration_days"]:
         config["policies"][0]["safeguards"][name] = full["policies"][0]["safeguards"][name]
     import_config(config)
-    run("methods", "passcode", "ada", "--ticket", "INC0012345")
-    run("person", "erase", "ada", "--yes")
+    run("user", "passcode", "ada", "--ticket", "INC0012345")
+    run("user", "erase", "ada", "--yes")
     run_task("registration")
     run_task("statistics")
     wait_for_members()
 
 
+def configure_eleventh_level() -> None:
+    config = json.loads(run("config", "show"))
+    config["policies"][0]["safeguards"].update(outside_methods=2, outside_private_address=True, outside_change_needs_method=True)
+    import_config(config)
+    register_private_address()
+    config = json.loads(run("config", "show"))
+    everyone = config["policies"][0]
+    del everyone["safeguards"]["outside_methods"], config["general"]["mail"]
+    # No mail server is left, so the census has a cause for which Ada cannot reset.
+    administrators = copy.deepcopy(everyone)
+    for one in [administrators, *administrators["workflows"]]:
+        one["id"] = str(uuid.uuid4())
+    administrators["name"] = "Administrators"
+    administrators["safeguards"]["require_notification"] = True
+    group = config["administrators"][0]["group"]
+    administrators["scope"][0].update(allowed_groups=[group], allowed_ous=[])
+    everyone["scope"][0]["denied_groups"] = [group]
+    config["policies"].append(administrators)
+    import_config(config)
+    run("realm", "accept-rollback", "--keep-api-tokens", "--yes")
+    make_token_chain()
+    # Only an account that has something to lose gets an absence, and an invitation no longer counts.
+    rows = [f"carol,{question['text']},answer {number}\n" for number, question in enumerate(everyone["qa"]["questions"][:3])]
+    (demo / "answers.csv").write_text("user,question,answer\n" + "".join(rows))
+    run("user", "import-profiles", demo / "answers.csv")
+
+
+class MailServer(socketserver.StreamRequestHandler):
+    """Accepts every email, and keeps the codes that go to the private address."""
+
+    codes: ClassVar[list[str]] = []
+
+    def handle(self) -> None:
+        self.wfile.write(b"220 ready\r\n")
+        for line in self.rfile:
+            if line == b"DATA\r\n":
+                self.wfile.write(b"354 go on\r\n")
+                message = email.message_from_bytes(b"".join(iter(self.rfile.readline, b".\r\n")), policy=email.policy.default)
+                if message["To"] == PRIVATE_ADDRESS and (text := message.get_body(("plain",))):
+                    self.codes.extend(re.findall(r"\b\d{6}\b", text.get_content()))
+            self.wfile.write(b"250 done\r\n")
+
+
+def register_private_address() -> None:
+    """Bob's address becomes a credential only while the policy needs two methods outside."""
+    MailServer.codes.clear()
+    with socketserver.ThreadingTCPServer(("127.0.0.1", 0), MailServer) as server:
+        threading.Thread(target=server.serve_forever, daemon=True).start()
+        run("mail", "set", "--server", f"127.0.0.1:{server.server_address[1]}", "--security", "none", "--sender", "it@demo.example")
+        passcode = json.loads(run("user", "passcode", "bob", "--json"))["passcode"]
+        turn = ask("POST", "workflows/run", {"workflow": "use-passcode", "name": "bob"})
+        for fields in [{"passcode": passcode}, {"add-private-address": "on"}, {"address": PRIVATE_ADDRESS}]:
+            turn = ask("POST", "workflows/step", {"run": turn["run"], "fields": fields})
+        until(lambda: bool(MailServer.codes))
+        ask("POST", "workflows/step", {"run": turn["run"], "fields": {"code": MailServer.codes[0]}})
+        assert "private-address" in run("user", "methods", "bob", "--json")
+        until(lambda: not json.loads(run("mail", "queue", "--json"))["count"]["waiting"])
+        server.shutdown()
+
+
+def make_token_chain() -> None:
+    """A token makes another, which records its maker."""
+    secret = demo / "token"
+    secret.touch(0o600)
+    secret.write_text(run("token", "create", "--api", "--name", "maker", "--scope", "read,nodes"))
+    url = tomllib.loads((node / "node.toml").read_text())["site"]["url"]
+    remote = f"--api-url {url} --api-ca-file {node}/keys/authority.crt --api-token-file {secret}"
+    subprocess.run([program, *f"{remote} token create --api --name made --scope read".split()], check=True, stdout=subprocess.DEVNULL)
+
+
 def run_task(name: str) -> None:
     last = audit()[-1]["seq"]
-    run("tasks", "run", name)
+    run("realm", "task", "run", name)
     until(lambda: any(record["seq"] > last and "DailyTaskEnded" in str(record) for record in audit()))
 
 
 def wait_for_members() -> None:
-    """The leader records the members of groups by itself, and only `person show` tells."""
-    until(lambda: "memberships" in run("person", "show", "hugo", "--json"))
+    """The leader records the members of groups by itself, and only `user data` tells."""
+    until(lambda: "memberships" in run("user", "data", "hugo", "--json"))
 
 
 def edit_directory() -> None:
@@ -149,13 +226,15 @@ def edit_directory() -> None:
 
 def kept() -> dict[str, Any]:
     """Parts of what commands print, which also a restored or recovered realm must print."""
-    rows = json.loads(run("reports", "show", "must-register", "--json"))["rows"]
+    assert "absence" in run("user", "data", "carol", "--json")
+    rows = json.loads(run("report", "show", "must-register", "--json"))["rows"]
     return {
         "history status --json": {"hold": json.loads(run("history", "status", "--json"))["hold"]},
-        "person show carol --json": {"places": [{"place": "absence", "count": 1}]},
-        "policy explain bob --json": {"standing": {"staff": False}},
-        "policy explain hugo --json": {"standing": {"staff": True}},
-        "reports show must-register --json": {"rows": [[row[0], row[-1]] for row in rows if row[0] == "DEMO\\hugo"]},
+        "user data carol --json": {"places": [{"place": "absence", "count": 1}]},
+        "user methods bob --json": {"credentials": [{"kind": "private-address"}]},
+        "user policy bob --json": {"standing": {"staff": False}},
+        "user policy hugo --json": {"standing": {"staff": True}},
+        "report show must-register --json": {"rows": [[row[0], row[-1]] for row in rows if row[0] == "DEMO\\hugo"]},
     }
 
 
@@ -199,6 +278,7 @@ def fill_new_realm() -> None:
     configure_eighth_level()
     configure_ninth_level()
     configure_tenth_level()
+    configure_eleventh_level()
     ask("PUT", "labels/in-snapshot", "one")
 
 
@@ -207,6 +287,7 @@ def upgrade() -> None:
     configure_eighth_level()
     configure_ninth_level()
     configure_tenth_level()
+    configure_eleventh_level()
 
 
 def audit() -> Any:
@@ -225,15 +306,17 @@ def record(target: Path, engine: str) -> None:
     ask("PUT", "labels/in-log", "two")
     run("node", "set-zone", node_id(), "berlin")
     run("backup", "schedule", "run")
-    passcode = json.loads(run("methods", "passcode", "bob", "--json"))["passcode"]
+    passcode = json.loads(run("user", "passcode", "bob", "--json"))["passcode"]
     run_task("leavers")
+    # This pauses Carol's registration period.
+    run_task("registration")
     run_task("statistics")
     until(lambda: "UserRenamed" in str(audit()))
     # This adds audit records.
     parts = kept()
     held = {
         "audit": audit(),
-        "ca": json.loads(run("keys", "status", "--json"))["ca"]["certificates"],
+        "ca": json.loads(run("key", "status", "--json"))["ca"]["certificates"],
         "config": json.loads(run("config", "show")),
         "engine": engine,
         "kept": parts,
@@ -256,7 +339,7 @@ def save(target: Path, engine: str) -> None:
     target.mkdir()
     edit_directory()
     # A recovery writes a snapshot. Otherwise that takes 5,000 entries.
-    run("recover", "--yes-i-accept-data-loss")
+    run("realm", "recover", "--yes-i-accept-data-loss")
     while_running(["run", "--dir", node], lambda: record(target, engine))
     copy_node(target)
 
@@ -305,6 +388,6 @@ shutil.copytree(golden.parent / "13072faf/data", demo)
 (node / "node.toml").write_text(settings + '\n[storage]\nengine = "sled"\n')
 subprocess.run(["chmod", "-R", "go=", demo], check=True)
 # This also replaces the node's certificate, which may have expired.
-run("recover", "--yes-i-accept-data-loss")
+run("realm", "recover", "--yes-i-accept-data-loss")
 while_running(["run", "--dir", node], upgrade)
 save(golden / "data-sled", "sled")

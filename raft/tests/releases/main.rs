@@ -8,6 +8,7 @@
 mod commands;
 mod daily_tasks;
 mod eighth;
+mod eleventh;
 mod mail_codes;
 mod mails;
 mod ninth;
@@ -150,8 +151,8 @@ async fn the_log_and_the_snapshot_of_the_first_release_are_read() {
 }
 
 /// The commands of each level after the first release, with whether the realm accepts them.
-fn later_levels() -> [(u32, Vec<(Command, bool)>); 4] {
-    [(7, seventh::all()), (8, eighth::all()), (9, ninth::all()), (10, tenth::all())]
+fn later_levels() -> [(u32, Vec<(Command, bool)>); 5] {
+    [(7, seventh::all()), (8, eighth::all()), (9, ninth::all()), (10, tenth::all()), (11, eleventh::all())]
 }
 
 #[tokio::test]

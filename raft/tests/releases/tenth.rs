@@ -20,12 +20,12 @@ use serde_json::{Value, json};
 use uuid::Uuid;
 
 /// Every setting of the level.
-const CONFIG: &str = include_str!("../../../tests/golden/0e2f6011/config/config.json");
+pub(crate) const CONFIG: &str = include_str!("../../../tests/golden/0e2f6011/config/config.json");
 const ADMINS: &str = "CN=SSPR-Admins,OU=Groups,DC=demo,DC=example";
 /// The first of the users who have an invitation and an absence.
 const FIRST_INVITEE: u8 = 70;
 
-fn replace(base: u64, config: &str, changes: &[(&str, Value)]) -> Value {
+pub(crate) fn replace(base: u64, config: &str, changes: &[(&str, Value)]) -> Value {
     let mut config: Value = serde_json::from_str(config).unwrap();
     for (pointer, value) in changes {
         *config.pointer_mut(pointer).unwrap() = value.clone();
@@ -33,7 +33,7 @@ fn replace(base: u64, config: &str, changes: &[(&str, Value)]) -> Value {
     json!({ "EditConfig": { "base": base, "change": { "Replace": config } } })
 }
 
-fn objection(subject: KeyedHash, alert: u128) -> Value {
+pub(crate) fn objection(subject: KeyedHash, alert: u128) -> Value {
     json!({ "subject": subject, "notified_at": START, "is_staff": false, "alerts": [email(alert)] })
 }
 
@@ -75,7 +75,7 @@ fn realm() -> Vec<Step> {
     ]
 }
 
-fn masked_account() -> Value {
+pub(crate) fn masked_account() -> Value {
     json!({ "connection": CONNECTION, "masked_guid": vec![4; 16] })
 }
 
@@ -198,7 +198,7 @@ fn objects() -> Vec<Step> {
     ]
 }
 
-fn begin_run() -> Value {
+pub(crate) fn begin_run() -> Value {
     json!({ "Begin": { "number": 1, "after": START - HOUR, "until": START, "rounds": {} } })
 }
 

@@ -3,6 +3,7 @@
 
 #![expect(clippy::unwrap_used, clippy::indexing_slicing, reason = "what a test reads must be there")]
 
+mod eleventh_level;
 mod ninth_level;
 mod recording;
 mod tenth_level;
@@ -27,7 +28,7 @@ use serde_json::{Value, json};
 use std::path::{Path, PathBuf};
 use std::sync::LazyLock;
 
-const RELEASES: [&str; 4] = ["13072faf", "8474ecdc", "0df1c4b8", "0e2f6011"];
+const RELEASES: [&str; 5] = ["13072faf", "8474ecdc", "0df1c4b8", "0e2f6011", "66eb5fee"];
 const NEW: [(&str, &str); 2] = [("new", "Correct-Horse-7"), ("confirm", "Correct-Horse-7")];
 const FACTOR: &str = "/admin/sign-in/factor";
 

@@ -4,7 +4,7 @@
 use super::*;
 use std::fs;
 
-const RELEASES: [&str; 4] = ["13072faf", "8474ecdc", "0df1c4b8", "0e2f6011"];
+const RELEASES: [&str; 5] = ["13072faf", "8474ecdc", "0df1c4b8", "0e2f6011", "66eb5fee"];
 const FILES: [&str; 3] = ["state/keys.json", "state/challenges.json", "public/site.json"];
 const NEW: &str = "correct horse ü";
 

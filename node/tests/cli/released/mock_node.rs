@@ -27,7 +27,7 @@ impl MockNode {
         let mut document = openapi::read(&openapi::present_path());
         let schemas = &mut document["components"]["schemas"];
         // The command line checks these more strictly than their schemas do.
-        schemas["RealmConfig"] = json!({ "const": read_json(&golden().join("0e2f6011/config/config.json")) });
+        schemas["RealmConfig"] = json!({ "const": read_json(&golden().join("66eb5fee/config/config.json")) });
         schemas["ConfigChange"] = json!({ "const": { "RemovePolicy": ANY } });
         schemas["Fingerprint"] = json!({ "const": "0".repeat(64) });
         // Only an upgrade that is due has obstacles.

@@ -139,7 +139,7 @@ const COMMANDS: &[&str] = &[
 fn write_inputs(folder: &Path) {
     const NT_HASH: &str = "0123456789ABCDEF0123456789ABCDEF";
     let path = |name: &str| folder.join(name).to_str().unwrap().to_owned();
-    std::os::unix::fs::symlink(golden().join("0e2f6011"), path("release")).unwrap();
+    std::os::unix::fs::symlink(golden().join("66eb5fee"), path("release")).unwrap();
     std::fs::write(path("input.txt"), "a long enough passphrase\n").unwrap();
     std::fs::write(path("answers.csv"), "user,question,answer\nalice,Which town?,Lakeford\n").unwrap();
     std::fs::write(path("export.txt"), format!("alice:{NT_HASH}\n")).unwrap();

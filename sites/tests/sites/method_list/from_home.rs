@@ -29,7 +29,7 @@ const NEW: &str = "Tide lamp cork 7";
 const ADDRESS: &str = "3";
 const CHANGE: [(&str, &str); 3] = [("current", PASSWORD), ("new", NEW), ("confirm", NEW)];
 
-fn recommended() -> World {
+pub(crate) fn recommended() -> World {
     recommended_for(PolicyPreset::Standard)
 }
 
@@ -90,7 +90,7 @@ fn set_alias(world: &World, alias: &str) {
 }
 
 /// Sends the form that asks for a code, and enters the one that reaches the private mailbox.
-async fn enter_code(world: &World, browser: &mut Browser, request: (&str, &str)) -> Page {
+pub(crate) async fn enter_code(world: &World, browser: &mut Browser, request: (&str, &str)) -> Page {
     world.clock.forward(Span::seconds(30));
     browser.post(STEP, &[request]).await;
     let email = letters(world).into_iter().find(|email| email.to.as_str() == HOME);
@@ -100,12 +100,12 @@ async fn enter_code(world: &World, browser: &mut Browser, request: (&str, &str))
     browser.post(STEP, &[("code", &code)]).await
 }
 
-async fn add_address(world: &World, browser: &mut Browser) -> Page {
+pub(crate) async fn add_address(world: &World, browser: &mut Browser) -> Page {
     press(browser, "add-private-address").await;
     enter_code(world, browser, ("address", HOME)).await
 }
 
-async fn from_home(world: &World, task: &str) -> (Browser, Page) {
+pub(crate) async fn from_home(world: &World, task: &str) -> (Browser, Page) {
     world.clock.forward(Span::seconds(30));
     let mut browser = Browser::new(world.dmz_router(Wire::to(world)));
     let page = start(&mut browser, task, "alice").await;

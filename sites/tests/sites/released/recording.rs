@@ -1,6 +1,8 @@
 //! Writes `cookies.json` of a new release.
 
-use super::{FACTOR, alice, call, enter_app_code, fields, golden, ninth_level, tenth_level, typed};
+use super::{
+    FACTOR, alice, call, eleventh_level, enter_app_code, fields, golden, ninth_level, tenth_level, typed,
+};
 use crate::browser::{ANSWERS, Browser, STEP, register, start};
 use crate::factors::{add_app, add_codes, code, overview, registering};
 use crate::fakes::World;
@@ -85,6 +87,7 @@ pub(super) async fn write_if_requested() {
     all["known browser"] = record_known_browser().await;
     all["level 9"] = ninth_level::record().await;
     all["level 10"] = tenth_level::record().await;
+    all["level 11"] = eleventh_level::record().await;
     std::fs::write(golden(&release), add_realm(&world, all).to_string() + "\n").unwrap();
 }
 

@@ -29,7 +29,7 @@ use serde_json::{Value, json};
 use uuid::Uuid;
 
 /// Both the registration period and the time until a leaver is cleared.
-const PERIOD_DAYS: u16 = 30;
+pub(super) const PERIOD_DAYS: u16 = 30;
 
 pub(super) async fn record() -> Value {
     json!({
@@ -44,17 +44,17 @@ pub(super) async fn record() -> Value {
 }
 
 /// Each release twice: as it was left, and for a test to change.
-fn unchanged_and_changed(pointer: &str) -> impl Iterator<Item = (Released, bool)> {
+pub(super) fn unchanged_and_changed(pointer: &str) -> impl Iterator<Item = (Released, bool)> {
     [false, true]
         .into_iter()
         .flat_map(move |is_changed| Released::all_at(pointer).map(move |one| (one, is_changed)))
 }
 
-fn disable(world: &World, account: &str) {
+pub(super) fn disable(world: &World, account: &str) {
     world.directory.edit(account, |user| user.record.status.disabled = true);
 }
 
-async fn run_tasks_after(world: &World, days: u16) {
+pub(super) async fn run_tasks_after(world: &World, days: u16) {
     let (tasks, _leads) = leader(world, 1);
     world.clock.forward(Span::days(days.into()));
     Box::pin(finish(world, &tasks)).await;
@@ -189,7 +189,8 @@ async fn a_renamed_group_keeps_its_role_and_its_namesake_gets_none() {
     }
 }
 
-async fn record_invitation() -> Value {
+/// Alice's registration period has just begun.
+pub(super) async fn inviting_realm() -> World {
     let world = World::raised();
     let mut numbers = 900..;
     edit_policy(&world, |policy| {
@@ -197,7 +198,17 @@ async fn record_invitation() -> Value {
         policy.safeguards.registration_days = Some(PERIOD_DAYS);
     });
     run_tasks_after(&world, 1).await;
-    add_realm(&world, json!({}))
+    world
+}
+
+async fn record_invitation() -> Value {
+    add_realm(&inviting_realm().await, json!({}))
+}
+
+pub(super) async fn is_period_over(world: &World) -> bool {
+    let mut browser = Browser::new(world.node("n1"));
+    start(&mut browser, "register", "alice").await;
+    browser.post(STEP, &[("password", "Alice-0ld-Secret")]).await.html.contains("your password has passed")
 }
 
 #[tokio::test]
@@ -205,10 +216,7 @@ async fn a_registration_period_ends_on_its_recorded_day() {
     for released in Released::all_at("/level 10/invitation") {
         for (days, is_over) in [(PERIOD_DAYS, false), (1, true)] {
             released.world.clock.forward(Span::days(days.into()));
-            let mut browser = Browser::new(released.world.node("n1"));
-            start(&mut browser, "register", "alice").await;
-            let page = browser.post(STEP, &[("password", "Alice-0ld-Secret")]).await;
-            assert_eq!(page.html.contains("your password has passed"), is_over, "{}", page.html);
+            assert_eq!(is_period_over(&released.world).await, is_over);
         }
     }
 }

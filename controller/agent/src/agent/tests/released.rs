@@ -5,7 +5,7 @@ use super::*;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-const RELEASES: [&str; 4] = ["13072faf", "8474ecdc", "0df1c4b8", "0e2f6011"];
+const RELEASES: [&str; 5] = ["13072faf", "8474ecdc", "0df1c4b8", "0e2f6011", "66eb5fee"];
 
 fn golden(release: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/golden").join(release).join("controllers")

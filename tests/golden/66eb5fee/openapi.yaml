@@ -1,0 +1,5449 @@
+# The operators' API. Written by hand; `sites/tests/sites/api/openapi.rs` holds its paths, methods, scopes and body limits
+# against the table of routes, and `ops/rig/openapi.py` drives a running realm by it. Keep the layout of `paths`: one
+# line for each path, method, `security` and `x-body-limit`.
+openapi: 3.1.0
+info:
+  title: passquorum operators' API
+  version: '1'
+  description: |
+    JSON over HTTPS, on every node that holds the realm key; a node in the perimeter has no API. Any of them takes any
+    request and sends a change on to the leader.
+
+    **Credentials.** `Authorization: Bearer pqa1.…`, a token from `POST /api/v1/api-tokens`. Under `security` stands the one
+    scope that a route needs; no scope holds another. Over the node's local socket no token is asked for. There are no
+    cookies, so that no browser can be made to send a request in somebody's name.
+
+    **What scopes lead to.** Scopes and the roles of the Admin site have nothing to do with each other: a token may what its scopes
+    say, whoever made it. `config` changes everything that is configured, the administrators too; `nodes` lets a voter in, which
+    is given the realm's keys, and makes tokens of the scopes that its own has; `backup` takes a copy of everything, those keys too;
+    `profiles` brings in the answers with which a password is reset. Keep such tokens as the realm itself, and give programs that
+    only watch `read` alone. `workflows` leads to no more than a stranger with a browser can do, and `helpdesk` to nothing without an
+    operator who signs in. `first-password` can take over accounts that are new and have never logged on. `reports` changes
+    nothing, but shows the names of users and the details of the audit.
+
+    **Refusals** are `application/problem+json` (RFC 9457) with a stable `code`; `passquorum doctor --explain CODE` tells of
+    each. A path that is none of these is answered with 404 `PQ-NOT-FOUND`, a method that a path does not take with 405
+    `PQ-BAD-INPUT`. 503 means that nothing was done: repeat after `Retry-After` seconds. 504 means that the change may
+    have happened: look before you repeat, or send an `Idempotency-Key` where one is taken.
+
+    **Bodies** are one JSON object, in which an unknown field is refused. `Content-Type` is not looked at. More bytes than
+    `x-body-limit` says are refused with 413, where a route reads a body at all.
+
+    **Answers can grow.** Ignore a field that you do not know, also where `additionalProperties` is false. `x-extensible-enum` lists
+    the values that this release sends and accepts, and `x-extensible-pattern` matches them. A later release can send others.
+
+    **Revisions.** What has a revision is answered with it as a strong `ETag`. A change of the configuration names the
+    revision that it is based on, in `If-Match` or as `base`, and is refused with 412 and the `current` one if that is not
+    in force any more.
+
+    **Limits.** 429 for an address that has as many requests under way as it may (`Retry-After: 1`), or that sent 30 wrong
+    tokens within a minute (`Retry-After: 60`); a right token is taken all the same.
+
+    **Times** are milliseconds since 1970 in UTC, spans milliseconds.
+servers:
+  - url: /
+security: []
+tags:
+  - {name: realm, description: 'State of the realm'}
+  - {name: labels, description: 'Small notes that the realm stores'}
+  - {name: config, description: The realm configuration}
+  - {name: nodes, description: 'Nodes, tokens, keys and upgrades'}
+  - {name: directory, description: What the realm keeps in the directory}
+  - {name: mail, description: Mail servers and the outbox}
+  - {name: webhooks, description: 'HTTP receivers of audit records'}
+  - {name: passwords, description: 'Password rules, and their enforcement on domain controllers'}
+  - {name: offline, description: 'Offline reset: keys and computers'}
+  - {name: factors, description: 'The services behind factors, and the sign-in of staff'}
+  - {name: history, description: 'The stores that keep audit records beyond the window'}
+  - {name: reports, description: 'Reports about users, and the audit log'}
+  - {name: tasks, description: What the realm does once a day}
+  - {name: profiles, description: Users and their profiles}
+  - {name: self-service, description: Workflows for people who talk to a program}
+  - {name: helpdesk, description: The Helpdesk site's work for operators who do it with a program}
+  - {name: monitoring, description: What load balancers and monitors ask}
+
+paths:
+  /live:
+    get:
+      operationId: live
+      tags: [monitoring]
+      summary: Whether the process serves.
+      security: []
+      responses:
+        '200': {description: It does., content: {text/plain: {schema: {const: "alive\n"}}}}
+  /ready:
+    get:
+      operationId: ready
+      tags: [monitoring]
+      summary: Whether the node should get traffic.
+      security: []
+      responses:
+        '200': {description: It should., content: {application/json: {schema: {$ref: '#/components/schemas/Readiness'}}}}
+        '503': {description: 'It should not, and why.', content: {application/json: {schema: {$ref: '#/components/schemas/Readiness'}}}}
+  /status:
+    get:
+      operationId: nodeStatus
+      tags: [monitoring]
+      summary: The cluster and the node's own part, as this node knows them.
+      description: Without a token for the node's own host, the realm's nodes and the monitors of the configuration.
+      security: [{}, {token: [read]}]
+      responses:
+        '200': {description: The status., content: {application/json: {schema: {$ref: '#/components/schemas/NodeStatus'}}}}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /metrics:
+    get:
+      operationId: metrics
+      tags: [monitoring]
+      summary: Metrics for Prometheus.
+      description: Without a token for the node's own host, the realm's nodes and the monitors of the configuration.
+      security: [{}, {token: [read]}]
+      responses:
+        '200': {description: The text format 0.0.4., content: {text/plain: {schema: {type: string}}}}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
+  /api/v1/openapi.yaml:
+    get:
+      operationId: document
+      tags: [realm]
+      summary: This document.
+      security: []
+      x-body-limit: 65536
+      responses:
+        '200': {description: The document., content: {application/yaml: {schema: {type: string}}}}
+        '429': {$ref: '#/components/responses/TooMany'}
+  /api/v1/status:
+    get:
+      operationId: status
+      tags: [realm]
+      summary: The cluster as this node sees it.
+      security: [{token: [read]}]
+      x-body-limit: 65536
+      responses:
+        '200': {description: The status., content: {application/json: {schema: {$ref: '#/components/schemas/ClusterStatus'}}}}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /api/v1/notices:
+    get:
+      operationId: listNotices
+      tags: [realm]
+      summary: Lasting warnings about the configuration.
+      security: [{token: [read]}]
+      x-body-limit: 65536
+      responses:
+        '200': {description: The notices., content: {application/json: {schema: {type: array, items: {$ref: '#/components/schemas/RealmNotice'}}}}}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /api/v1/audit:
+    get:
+      operationId: auditRecords
+      tags: [realm]
+      summary: 'A run of the audit window, oldest first. Details stay sealed.'
+      security: [{token: [read]}]
+      x-body-limit: 65536
+      parameters:
+        - {name: after, in: query, description: Only records with a higher number., schema: {type: integer, minimum: 0, default: 0}}
+        - {name: limit, in: query, description: At most so many., schema: {type: integer, minimum: 1, maximum: 1000, default: 200}}
+        - {name: form, in: query, description: '`flat` gives readable records, without names and notes.', schema: {enum: [native, flat], default: native}}
+      responses:
+        '200': {description: The records., content: {application/json: {schema: {$ref: '#/components/schemas/AuditPage'}}}}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /api/v1/drills:
+    post:
+      operationId: recordDrill
+      tags: [realm]
+      summary: Leaves the beginning or the end of a drill in the audit.
+      security: [{token: [nodes]}]
+      x-body-limit: 65536
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/Drill'}}}}
+      responses:
+        '204': {description: Recorded.}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+
+  /api/v1/labels/{key}:
+    parameters:
+      - {name: key, in: path, required: true, description: Printable ASCII without spaces., schema: {type: string, minLength: 1, maxLength: 256, pattern: '^[!-~]+$'}}
+    get:
+      operationId: getLabel
+      tags: [labels]
+      summary: A label's bytes as they were put.
+      security: [{token: [labels]}]
+      x-body-limit: 65536
+      parameters:
+        - {$ref: '#/components/parameters/Consistency'}
+      responses:
+        '200': {description: The value., headers: {ETag: {$ref: '#/components/headers/ETag'}}, content: {application/octet-stream: {}}}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+    put:
+      operationId: putLabel
+      tags: [labels]
+      summary: Writes a label.
+      description: 'A value has up to 64 KiB, and all labels together up to 512 MiB. At that limit you can still replace a label by one of the same size or smaller.'
+      security: [{token: [labels]}]
+      x-body-limit: 65536
+      parameters:
+        - {$ref: '#/components/parameters/IfMatchLabel'}
+        - {$ref: '#/components/parameters/IfNoneMatch'}
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      requestBody: {required: false, description: 'Any bytes, none too.', content: {application/octet-stream: {schema: {type: string, format: binary}}}}
+      responses:
+        '200': {$ref: '#/components/responses/LabelWritten'}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '412': {$ref: '#/components/responses/PreconditionFailed'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+    delete:
+      operationId: removeLabel
+      tags: [labels]
+      summary: Removes a label.
+      security: [{token: [labels]}]
+      x-body-limit: 65536
+      parameters:
+        - {$ref: '#/components/parameters/IfMatchLabel'}
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      responses:
+        '200': {$ref: '#/components/responses/LabelWritten'}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '412': {$ref: '#/components/responses/PreconditionFailed'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+
+  /api/v1/config:
+    get:
+      operationId: getConfig
+      tags: [config]
+      summary: The configuration in force. Secrets in it are sealed.
+      security: [{token: [read]}]
+      x-body-limit: 65536
+      parameters:
+        - {$ref: '#/components/parameters/Consistency'}
+      responses:
+        '200': {description: The configuration., headers: {ETag: {$ref: '#/components/headers/ETag'}}, content: {application/json: {schema: {$ref: '#/components/schemas/RealmConfig'}}}}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+    put:
+      operationId: replaceConfig
+      tags: [config]
+      summary: Replaces the whole configuration. The revision in the body is not looked at.
+      security: [{token: [config]}]
+      x-body-limit: 1048576
+      parameters:
+        - {$ref: '#/components/parameters/IfMatch'}
+        - {$ref: '#/components/parameters/Abandon'}
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/RealmConfig'}}}}
+      responses:
+        '200': {$ref: '#/components/responses/ConfigChanged'}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '412': {$ref: '#/components/responses/PreconditionFailed'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '422': {$ref: '#/components/responses/InvalidConfig'}
+        '428': {$ref: '#/components/responses/BaseMissing'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+    patch:
+      operationId: patchConfig
+      tags: [config]
+      summary: Changes only what a JSON merge patch names.
+      description: 'A list of objects is patched like an object. Its keys are ids, names or kinds. An object without a name also goes by its index, but such a patch is not safe to repeat. The key `-` adds an object, unless the list has an equal one. The type `application/merge-patch+json` works too.'
+      security: [{token: [config]}]
+      x-body-limit: 1048576
+      parameters:
+        - {name: If-Match, in: header, description: Only if the configuration has this revision., schema: {type: string, pattern: '^"[0-9]+"$'}}
+        - {name: dry_run, in: query, description: Only returns the plan., schema: {type: boolean}}
+        - {name: comment, in: query, description: The reason for the history., schema: {type: string, maxLength: 500}}
+        - {$ref: '#/components/parameters/Abandon'}
+      requestBody: {required: true, content: {application/json: {schema: {type: object}}}}
+      responses:
+        '200': {$ref: '#/components/responses/ConfigChanged'}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '412': {$ref: '#/components/responses/PreconditionFailed'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '422': {$ref: '#/components/responses/InvalidConfig'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+  /api/v1/config/changes:
+    post:
+      operationId: changeConfig
+      tags: [config]
+      summary: Makes one change on top of a revision.
+      security: [{token: [config]}]
+      x-body-limit: 1048576
+      parameters:
+        - {$ref: '#/components/parameters/Abandon'}
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/ChangeRequest'}}}}
+      responses:
+        '200': {$ref: '#/components/responses/ConfigChanged'}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '412': {$ref: '#/components/responses/PreconditionFailed'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '422': {$ref: '#/components/responses/InvalidConfig'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+  /api/v1/safeguards:
+    get:
+      operationId: listSafeguards
+      tags: [config]
+      summary: Which recommended safeguards are on, and what the others need.
+      security: [{token: [read]}]
+      x-body-limit: 65536
+      responses:
+        '200': {description: The safeguards., content: {application/json: {schema: {$ref: '#/components/schemas/SafeguardList'}}}}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+    post:
+      operationId: turnOnSafeguards
+      tags: [config]
+      summary: Turns on the recommended safeguards that lack nothing, in one revision.
+      security: [{token: [config]}]
+      x-body-limit: 65536
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/SafeguardsRequest'}}}}
+      responses:
+        '200': {description: The safeguards., content: {application/json: {schema: {$ref: '#/components/schemas/SafeguardList'}}}}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '412': {$ref: '#/components/responses/PreconditionFailed'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '422': {$ref: '#/components/responses/InvalidConfig'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '502': {$ref: '#/components/responses/Directory'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+  /api/v1/config/portable:
+    post:
+      operationId: exportConfig
+      tags: [config]
+      summary: The configuration for another realm, passwords included, sealed to a recipient.
+      security: [{token: [backup]}]
+      x-body-limit: 65536
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/Recipient'}}}}
+      responses:
+        '200': {description: The sealed file., content: {application/octet-stream: {}}}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+    put:
+      operationId: importConfig
+      tags: [config]
+      summary: Puts another realm's configuration in force here. Passwords come in clear and are sealed first.
+      security: [{token: [config]}]
+      x-body-limit: 1048576
+      parameters:
+        - {$ref: '#/components/parameters/IfMatch'}
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/PortableConfig'}}}}
+      responses:
+        '200': {$ref: '#/components/responses/ConfigChanged'}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '412': {$ref: '#/components/responses/PreconditionFailed'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '422': {$ref: '#/components/responses/InvalidConfig'}
+        '428': {$ref: '#/components/responses/BaseMissing'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+  /api/v1/workflows/export:
+    post:
+      operationId: exportWorkflows
+      tags: [config]
+      summary: Workflows of a policy for another realm, signed by this one's authority.
+      security: [{token: [config]}]
+      x-body-limit: 65536
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/WorkflowExport'}}}}
+      responses:
+        '200': {description: The signed text., content: {application/toml: {schema: {type: string}}}}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+  /api/v1/workflows/plan:
+    post:
+      operationId: planWorkflows
+      tags: [config]
+      summary: What a signed text of workflows would change in a policy.
+      description: |
+        Nothing is changed. `POST /api/v1/config/changes` takes `base` and `change` as they are answered. Questions that a workflow asks for
+        one by one are those with the same words on the policy's list, or else with the same id; the answer 422 names what is missing there.
+      security: [{token: [config]}]
+      x-body-limit: 1048576
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/WorkflowImport'}}}}
+      responses:
+        '200': {description: What would change., content: {application/json: {schema: {$ref: '#/components/schemas/WorkflowPlan'}}}}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '422': {$ref: '#/components/responses/InvalidConfig'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /api/v1/workflows/run:
+    post:
+      operationId: beginWorkflow
+      tags: [self-service]
+      summary: Begins a workflow of the Self-Service site for somebody who talks to a program.
+      description: |
+        For a portal, a chat bot or a telephone system. The answer is the first step, as the person's browser would be shown it; a name that is
+        nobody's gets one too. `run` is the state of the run, sealed: it goes back with each step, to any node, with the same token. Keep it as a
+        browser keeps a cookie.
+
+        The person's address is the caller's, or what `X-Forwarded-For` says where the caller is one of the node's `site.trusted_proxies`;
+        tasks and attempts are counted for it. `detail` of a refusal is for the person, in their language.
+      security: [{token: [workflows]}]
+      x-body-limit: 65536
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/Beginning'}}}}
+      responses:
+        '200': {description: The first step., content: {application/json: {schema: {$ref: '#/components/schemas/Turn'}}}}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '410': {$ref: '#/components/responses/RunOver'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '429': {$ref: '#/components/responses/Locked'}
+        '500': {$ref: '#/components/responses/StepFailed'}
+        '502': {$ref: '#/components/responses/StepRefused'}
+        '503': {$ref: '#/components/responses/StepUnavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+  /api/v1/workflows/step:
+    post:
+      operationId: takeStep
+      tags: [self-service]
+      summary: Takes the present step of a run, or looks at it.
+      description: |
+        With `fields` the step is taken; without, it is told again and nothing is done. The answer is the next step, the same one with
+        `problems`, or the end. What a step does to an account or a profile, and what command it runs, is done once, however often it is
+        sent: a repetition is refused with 409. Anything else is done again, and a wrong answer counts again: after a lost answer, look first.
+
+        Go on with the `run` of the latest answer; a refusal has one too where the run has moved.
+      security: [{token: [workflows]}]
+      x-body-limit: 65536
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/StepTaken'}}}}
+      responses:
+        '200': {description: Where the run is now., content: {application/json: {schema: {$ref: '#/components/schemas/Turn'}}}}
+        '400': {$ref: '#/components/responses/BadStep'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/StepConflict'}
+        '410': {$ref: '#/components/responses/RunOver'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '429': {$ref: '#/components/responses/Locked'}
+        '500': {$ref: '#/components/responses/StepFailed'}
+        '502': {$ref: '#/components/responses/StepRefused'}
+        '503': {$ref: '#/components/responses/StepUnavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+  /api/v1/helpdesk/sign-in:
+    post:
+      operationId: signInOperator
+      tags: [helpdesk]
+      summary: Signs an operator of the helpdesk in, for a program that they work with.
+      description: |
+        For the software of a service desk. The token alone sees and does nothing: who signs in here may do what they may do on the Helpdesk
+        site, under the same rules, and wrong passwords count and lock as there. An integration that runs unattended has an account of its own
+        in a group of the helpdesk.
+
+        While the role `helpdesk` needs a second factor, the answer is 403 with a `run`. Send that to `passOperatorFactor`.
+
+        `session` is sealed: send it with each request, to any node, with the same token, until it ends. Keep it as a browser keeps a cookie, and
+        the password not at all. `detail` of a refusal is for the operator, in their language.
+      security: [{token: [helpdesk]}]
+      x-body-limit: 65536
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/OperatorSignIn'}}}}
+      responses:
+        '200': {description: Signed in., content: {application/json: {schema: {$ref: '#/components/schemas/OperatorSession'}}}}
+        '400': {$ref: '#/components/responses/HelpRefused'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '429': {$ref: '#/components/responses/Locked'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '502': {$ref: '#/components/responses/Directory'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+  /api/v1/helpdesk/sign-in/factor:
+    post:
+      operationId: passOperatorFactor
+      tags: [helpdesk]
+      summary: Takes one step of an operator's second factor.
+      description: |
+        With `run` alone it returns the step. Then send the step's `fields`, or one of `other_methods` as `method`, until the answer has a
+        `session`. Each answer, and each refusal of a wrong code, has the `run` for the next request. A run lasts ten minutes.
+
+        An operator without a factor is asked for an administrator's passcode, and then registers one.
+      security: [{token: [helpdesk]}]
+      x-body-limit: 65536
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/OperatorFactor'}}}}
+      responses:
+        '200': {description: 'The next step, or the session.', content: {application/json: {schema: {oneOf: [{$ref: '#/components/schemas/OperatorFactorStep'}, {$ref: '#/components/schemas/OperatorSession'}]}}}}
+        '400': {$ref: '#/components/responses/HelpRefused'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '410': {$ref: '#/components/responses/RunOver'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '429': {$ref: '#/components/responses/Locked'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '502': {$ref: '#/components/responses/StepRefused'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+  /api/v1/helpdesk/sign-out:
+    post:
+      operationId: signOutOperator
+      tags: [helpdesk]
+      summary: Ends an operator's session on every node.
+      description: From feature level 7. Before, a session ends by its time alone; then forget it.
+      security: [{token: [helpdesk]}]
+      x-body-limit: 65536
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/OperatorSignOut'}}}}
+      responses:
+        '204': {description: Done.}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '410': {$ref: '#/components/responses/RunOver'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+  /api/v1/helpdesk/person:
+    post:
+      operationId: lookUpPerson
+      tags: [helpdesk]
+      summary: Tells where somebody stands, and what the operator may do for them now.
+      description: |
+        What the person's page on the Helpdesk site shows. Whom the operator may not help is not told from nobody. `tasks` and `workflows` are
+        empty while `caller` has to be verified.
+      security: [{token: [helpdesk]}]
+      x-body-limit: 65536
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/PersonSearch'}}}}
+      responses:
+        '200': {description: The person., content: {application/json: {schema: {$ref: '#/components/schemas/HelpedPerson'}}}}
+        '400': {$ref: '#/components/responses/HelpRefused'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '410': {$ref: '#/components/responses/RunOver'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '429': {$ref: '#/components/responses/Locked'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '502': {$ref: '#/components/responses/Directory'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+  /api/v1/helpdesk/answers:
+    post:
+      operationId: showAnswers
+      tags: [helpdesk]
+      summary: Tells the answers of a caller whom the operator is to verify by comparing.
+      description: |
+        Where `caller` is `to-compare`. That they were shown is in the audit, and counts as an attempt until `verify` says that the caller knows them.
+      security: [{token: [helpdesk]}]
+      x-body-limit: 65536
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/AnswersAsked'}}}}
+      responses:
+        '200': {description: 'The answers, in `person.caller`; send `proof` with what comes next.', content: {application/json: {schema: {$ref: '#/components/schemas/HelpdeskTold'}}}}
+        '400': {$ref: '#/components/responses/HelpRefused'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '410': {$ref: '#/components/responses/RunOver'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '429': {$ref: '#/components/responses/Locked'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '502': {$ref: '#/components/responses/Directory'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+  /api/v1/helpdesk/withdraw-passcode:
+    post:
+      operationId: withdrawPasscodeAsOperator
+      tags: [helpdesk]
+      summary: Withdraws a user's unused passcode.
+      description: |
+        The caller need not be verified. The answer says whether there was a passcode.
+        A request for approval from before the user's objection ends too.
+      security: [{token: [helpdesk]}]
+      x-body-limit: 65536
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/AnswersAsked'}}}}
+      responses:
+        '200': {description: The result., content: {application/json: {schema: {$ref: '#/components/schemas/HelpdeskTold'}}}}
+        '400': {$ref: '#/components/responses/HelpRefused'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '410': {$ref: '#/components/responses/RunOver'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '429': {$ref: '#/components/responses/Locked'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '502': {$ref: '#/components/responses/Directory'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+  /api/v1/helpdesk/verify:
+    post:
+      operationId: verifyCaller
+      tags: [helpdesk]
+      summary: Takes what a caller said.
+      description: |
+        A wrong answer counts as if the person had given it. Send the `proof` of the answer with everything that is then done for this person: it
+        holds for this operator and this token, as long as the policy says.
+      security: [{token: [helpdesk]}]
+      x-body-limit: 65536
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/CallerSaid'}}}}
+      responses:
+        '200': {description: 'The caller is verified, or a method has a further step.', content: {application/json: {schema: {$ref: '#/components/schemas/HelpdeskTold'}}}}
+        '400': {$ref: '#/components/responses/HelpRefused'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '410': {$ref: '#/components/responses/RunOver'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '429': {$ref: '#/components/responses/Locked'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '502': {$ref: '#/components/responses/Directory'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+  /api/v1/helpdesk/approvals:
+    post:
+      operationId: reviewApprovals
+      tags: [helpdesk]
+      summary: Lists other operators' requests for approval, and decides one.
+      description: |
+        Without `decide` it changes nothing. The operator's own request gets 403. Any other that they may not decide is not found.
+      security: [{token: [helpdesk]}]
+      x-body-limit: 65536
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/ApprovalsRequest'}}}}
+      responses:
+        '200': {description: The requests that still wait for this operator., content: {application/json: {schema: {$ref: '#/components/schemas/ApprovalList'}}}}
+        '400': {$ref: '#/components/responses/HelpRefused'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '410': {$ref: '#/components/responses/RunOver'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '429': {$ref: '#/components/responses/Locked'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '502': {$ref: '#/components/responses/Directory'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+  /api/v1/helpdesk/task:
+    post:
+      operationId: doHelpdeskTask
+      tags: [helpdesk]
+      summary: Does one task for a person.
+      description: |
+        403 too where the policy does not allow it, or the caller has to be verified first. A password that was made and a passcode are in this answer
+        and nowhere else. `unknown` as `outcome` means that the directory gave no answer: the password may be set, or not.
+
+        Where no answer came, or 504, send the same again with the same `Idempotency-Key`. What surely was not done is then tried anew. 409 says that
+        it is done, or may be, or that something else is under way for this person: `conflict` says which. A made password or a passcode
+        whose answer was lost is known to nobody: ask for another one under a new key, which takes its place.
+      security: [{token: [helpdesk]}]
+      x-body-limit: 65536
+      parameters:
+        - {$ref: '#/components/parameters/TaskOnce'}
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/TaskAsked'}}}}
+      responses:
+        '200': {description: What came of it., content: {application/json: {schema: {$ref: '#/components/schemas/HelpdeskTold'}}}}
+        '400': {$ref: '#/components/responses/HelpRefused'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/StepConflict'}
+        '410': {$ref: '#/components/responses/RunOver'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '422': {$ref: '#/components/responses/PasswordRefused'}
+        '429': {$ref: '#/components/responses/Locked'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '502': {$ref: '#/components/responses/Directory'}
+        '503': {$ref: '#/components/responses/StepUnavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+  /api/v1/helpdesk/workflow:
+    post:
+      operationId: runHelpdeskWorkflow
+      tags: [helpdesk]
+      summary: Does the tasks of a workflow of the helpdesk, one after the other.
+      description: |
+        It ends with the first task that fails, and is then answered by 200 too, since some of it may be done: look at `outcome`. No task is begun
+        where it is answered with a problem, unless that is 504. One that was begun is used up with its `Idempotency-Key`, however it ended: where its
+        answer was lost, and the same is refused with 409, see how the person stands and go on from there under a new key.
+
+        Some workflows ask something first, `first` of the person's `workflows`: send what the operator entered as `first`. An administrator's
+        script and command judge it: 403 with the reason where they refuse, and 504 where the command gave no answer, whose detail says that no
+        task was begun. The `Idempotency-Key` is used up once a command refused or gave no answer.
+      security: [{token: [helpdesk]}]
+      x-body-limit: 65536
+      parameters:
+        - {$ref: '#/components/parameters/TaskOnce'}
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/WorkflowAsked'}}}}
+      responses:
+        '200': {description: What came of it., content: {application/json: {schema: {$ref: '#/components/schemas/HelpdeskTold'}}}}
+        '400': {$ref: '#/components/responses/HelpRefused'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/StepConflict'}
+        '410': {$ref: '#/components/responses/RunOver'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '422': {$ref: '#/components/responses/PasswordRefused'}
+        '429': {$ref: '#/components/responses/Locked'}
+        '500': {$ref: '#/components/responses/StepFailed'}
+        '502': {$ref: '#/components/responses/StepRefused'}
+        '503': {$ref: '#/components/responses/StepUnavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+  /api/v1/config/revisions:
+    get:
+      operationId: listRevisions
+      tags: [config]
+      summary: The kept revisions, the latest first.
+      description: Needs the scope of who may configure, since notes hold names of people.
+      security: [{token: [config]}]
+      x-body-limit: 65536
+      parameters:
+        - {name: after, in: query, description: Only later ones., schema: {type: integer, minimum: 0}}
+      responses:
+        '200': {description: The revisions., content: {application/json: {schema: {$ref: '#/components/schemas/RevisionPage'}}}}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /api/v1/config/revisions/{id}:
+    parameters:
+      - {name: id, in: path, required: true, schema: {type: integer, minimum: 0, maximum: 18446744073709551615}}
+    get:
+      operationId: getRevision
+      tags: [config]
+      summary: The configuration as it was.
+      security: [{token: [read]}]
+      x-body-limit: 65536
+      responses:
+        '200': {description: The configuration., headers: {ETag: {$ref: '#/components/headers/ETag'}}, content: {application/json: {schema: {$ref: '#/components/schemas/RealmConfig'}}}}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '422': {$ref: '#/components/responses/InvalidConfig'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /api/v1/config/rollback:
+    post:
+      operationId: rollBack
+      tags: [config]
+      summary: Makes a new revision with the contents of an old one.
+      security: [{token: [config]}]
+      x-body-limit: 65536
+      parameters:
+        - {$ref: '#/components/parameters/Abandon'}
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/Rollback'}}}}
+      responses:
+        '200': {$ref: '#/components/responses/ConfigChanged'}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '412': {$ref: '#/components/responses/PreconditionFailed'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '422': {$ref: '#/components/responses/InvalidConfig'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+  /api/v1/connections/{id}:
+    parameters:
+      - {name: id, in: path, required: true, schema: {type: string, format: uuid}}
+    put:
+      operationId: putConnection
+      tags: [config]
+      summary: Adds a domain connection, or replaces the one with this id.
+      security: [{token: [config]}]
+      x-body-limit: 1048576
+      parameters:
+        - {$ref: '#/components/parameters/IfMatch'}
+        - {$ref: '#/components/parameters/Abandon'}
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/NewConnection'}}}}
+      responses:
+        '200': {$ref: '#/components/responses/ConfigChanged'}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '412': {$ref: '#/components/responses/PreconditionFailed'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '422': {$ref: '#/components/responses/InvalidConfig'}
+        '428': {$ref: '#/components/responses/BaseMissing'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+  /api/v1/connections/{id}/account:
+    parameters:
+      - {name: id, in: path, required: true, schema: {type: string, format: uuid}}
+    put:
+      operationId: putAccount
+      tags: [config]
+      summary: Replaces a connection's service account, if a domain controller accepts the new one.
+      security: [{token: [config]}]
+      x-body-limit: 65536
+      parameters:
+        - {$ref: '#/components/parameters/IfMatch'}
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/NewAccount'}}}}
+      responses:
+        '200': {$ref: '#/components/responses/ConfigChanged'}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '412': {$ref: '#/components/responses/PreconditionFailed'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '422': {$ref: '#/components/responses/InvalidConfig'}
+        '428': {$ref: '#/components/responses/BaseMissing'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '502': {$ref: '#/components/responses/Directory'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+  /api/v1/connections/{id}/adopt:
+    parameters:
+      - {name: id, in: path, required: true, schema: {type: string, format: uuid}}
+    post:
+      operationId: adoptObjects
+      tags: [config]
+      summary: Lets a configured name stand for the group or OU that has it now.
+      security: [{token: [config]}]
+      x-body-limit: 65536
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/AdoptRequest'}}}}
+      responses:
+        '200': {description: The adopted names., content: {application/json: {schema: {$ref: '#/components/schemas/AdoptResponse'}}}}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '502': {$ref: '#/components/responses/Directory'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+  /api/v1/connections/{id}/rights:
+    parameters:
+      - {name: id, in: path, required: true, schema: {type: string, format: uuid}}
+    post:
+      operationId: checkRights
+      tags: [config]
+      summary: Checks the service account's permissions. Nothing is changed.
+      security: [{token: [config]}]
+      x-body-limit: 65536
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/Places'}}}}
+      responses:
+        '200': {description: What was found., content: {application/json: {schema: {$ref: '#/components/schemas/RightsReport'}}}}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '502': {$ref: '#/components/responses/Directory'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+  /api/v1/connections/{id}/selftest:
+    parameters:
+      - {name: id, in: path, required: true, schema: {type: string, format: uuid}}
+    post:
+      operationId: selfTestDirectory
+      tags: [config]
+      summary: Tests the connection's controllers on throw-away users, which it creates in an OU and deletes.
+      description: From feature level 8. A client that closes the connection stops the test, which still deletes its objects.
+      security: [{token: [config]}]
+      x-body-limit: 65536
+      parameters:
+        - {$ref: '#/components/parameters/Prefer'}
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/SelfTest'}}}}
+      responses:
+        '200': {description: 'One line for each check, as `x-line` says; see the schema.', content: {application/x-ndjson: {schema: {type: string}, x-line: {$ref: '#/components/schemas/SelfTestLine'}}, application/json: {schema: {$ref: '#/components/schemas/SelfTestResults'}}}}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '422': {$ref: '#/components/responses/PartlyFailed'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '502': {$ref: '#/components/responses/Directory'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+
+  /api/v1/nodes:
+    get:
+      operationId: listNodes
+      tags: [nodes]
+      summary: Every node there ever was, by id.
+      security: [{token: [read]}]
+      x-body-limit: 65536
+      parameters:
+        - {$ref: '#/components/parameters/Consistency'}
+      responses:
+        '200': {description: The nodes., content: {application/json: {schema: {type: array, items: {$ref: '#/components/schemas/Node'}}}}}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /api/v1/nodes/{id}:
+    parameters:
+      - {name: id, in: path, required: true, schema: {type: integer, minimum: 0, maximum: 18446744073709551615}}
+    delete:
+      operationId: removeNode
+      tags: [nodes]
+      summary: Removes a node.
+      description: Removing a voter or site learner begins a new data key, which earlier backups lack. Without a schedule, take a new backup afterwards.
+      security: [{token: [nodes]}]
+      x-body-limit: 65536
+      parameters:
+        - {name: force, in: query, description: Give up the last spare voter., schema: {type: boolean, default: false}}
+      responses:
+        '204': {description: Done., headers: {Passquorum-Warning: {$ref: '#/components/headers/Warning'}}}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+  /api/v1/nodes/{id}/promote:
+    parameters:
+      - {name: id, in: path, required: true, schema: {type: integer, minimum: 0, maximum: 18446744073709551615}}
+    post:
+      operationId: promoteNode
+      tags: [nodes]
+      summary: Makes a learner a voter.
+      security: [{token: [nodes]}]
+      x-body-limit: 65536
+      responses:
+        '204': {description: Done.}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+  /api/v1/nodes/{id}/role:
+    parameters:
+      - {name: id, in: path, required: true, schema: {type: integer, minimum: 0, maximum: 18446744073709551615}}
+    put:
+      operationId: setNodeRole
+      tags: [nodes]
+      summary: Makes a site learner a voter or a voter a site learner.
+      security: [{token: [nodes]}]
+      x-body-limit: 65536
+      parameters:
+        - {name: force, in: query, description: Go on although another node is down or behind., schema: {type: boolean, default: false}}
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/NewNodeRole'}}}}
+      responses:
+        '204': {description: Done., headers: {Passquorum-Warning: {$ref: '#/components/headers/Warning'}}}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+  /api/v1/nodes/{id}/switch:
+    parameters:
+      - {name: id, in: path, required: true, schema: {type: integer, minimum: 0, maximum: 18446744073709551615}}
+    post:
+      operationId: switchVoter
+      tags: [nodes]
+      summary: Makes a node the only voter and the present voter a site learner.
+      security: [{token: [nodes]}]
+      x-body-limit: 65536
+      parameters:
+        - {name: force, in: query, description: Go on although another node is down or behind., schema: {type: boolean, default: false}}
+      responses:
+        '204': {description: Done., headers: {Passquorum-Warning: {$ref: '#/components/headers/Warning'}}}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+  /api/v1/nodes/{id}/address:
+    parameters:
+      - {name: id, in: path, required: true, schema: {type: integer, minimum: 0, maximum: 18446744073709551615}}
+    put:
+      operationId: moveNode
+      tags: [nodes]
+      summary: Peers reach a node elsewhere from now on.
+      security: [{token: [nodes]}]
+      x-body-limit: 65536
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/Place'}}}}
+      responses:
+        '204': {description: Done.}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+  /api/v1/nodes/{id}/zone:
+    parameters:
+      - {name: id, in: path, required: true, schema: {type: integer, minimum: 0, maximum: 18446744073709551615}}
+    put:
+      operationId: setZone
+      tags: [nodes]
+      summary: Sets the zone of a node. Needs feature level 9.
+      security: [{token: [nodes]}]
+      x-body-limit: 65536
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/NewZone'}}}}
+      responses:
+        '204': {description: Done.}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+    delete:
+      operationId: removeZone
+      tags: [nodes]
+      summary: Removes the zone of a node. Needs feature level 10.
+      security: [{token: [nodes]}]
+      x-body-limit: 65536
+      responses:
+        '204': {description: Done.}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+  /api/v1/nodes/{id}/standby:
+    parameters:
+      - {name: id, in: path, required: true, schema: {type: integer, minimum: 0, maximum: 18446744073709551615}}
+    put:
+      operationId: setStandby
+      tags: [nodes]
+      summary: Sets whether the only voter switches to this site learner before it stops. Needs feature level 10.
+      security: [{token: [nodes]}]
+      x-body-limit: 65536
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/NewStandby'}}}}
+      responses:
+        '204': {description: Done.}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+  /api/v1/nodes/{id}/tie-breaker:
+    parameters:
+      - {name: id, in: path, required: true, schema: {type: integer, minimum: 0, maximum: 18446744073709551615}}
+    put:
+      operationId: setTieBreaker
+      tags: [nodes]
+      summary: Sets whether a voter hands leadership on. Needs feature level 9.
+      security: [{token: [nodes]}]
+      x-body-limit: 65536
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/NewTieBreaker'}}}}
+      responses:
+        '204': {description: Done.}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+  /api/v1/nodes/{id}/site-url:
+    parameters:
+      - {name: id, in: path, required: true, schema: {type: integer, minimum: 0, maximum: 18446744073709551615}}
+    put:
+      operationId: setSiteUrl
+      tags: [nodes]
+      summary: Where browsers reach a node.
+      security: [{token: [nodes]}]
+      x-body-limit: 65536
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/NewSiteUrl'}}}}
+      responses:
+        '204': {description: Done.}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '412': {$ref: '#/components/responses/PreconditionFailed'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+  /api/v1/leader/transfer:
+    post:
+      operationId: transferLeader
+      tags: [nodes]
+      summary: Moves leadership to a voter, or away from the present leader.
+      security: [{token: [nodes]}]
+      x-body-limit: 65536
+      requestBody: {required: false, content: {application/json: {schema: {$ref: '#/components/schemas/Transfer'}}}}
+      responses:
+        '200': {description: Who leads now., content: {application/json: {schema: {$ref: '#/components/schemas/Leader'}}}}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+  /api/v1/join-tokens:
+    get:
+      operationId: listJoinTokens
+      tags: [nodes]
+      summary: 'The join tokens, used and ended ones too: what each is for, who made it, and which node used it.'
+      security: [{token: [nodes]}]
+      x-body-limit: 65536
+      parameters:
+        - {$ref: '#/components/parameters/Consistency'}
+      responses:
+        '200': {description: The tokens without their secrets., content: {application/json: {schema: {type: array, items: {$ref: '#/components/schemas/ListedJoinToken'}}}}}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+    post:
+      operationId: createJoinToken
+      tags: [nodes]
+      summary: Makes a join token for a role or in a node's place.
+      security: [{token: [nodes]}]
+      x-body-limit: 65536
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/NewJoinToken'}}}}
+      responses:
+        '201': {description: The token; it is in no other answer., content: {application/json: {schema: {$ref: '#/components/schemas/Token'}}}, headers: {Passquorum-Warning: {$ref: '#/components/headers/Warning'}}}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+  /api/v1/join-tokens/{id}:
+    parameters:
+      - {name: id, in: path, required: true, schema: {type: string, format: uuid}}
+    delete:
+      operationId: revokeJoinToken
+      tags: [nodes]
+      summary: Revokes a join token that no node has used.
+      description: From feature level 7. A used one says where its node comes from, and stays.
+      security: [{token: [nodes]}]
+      x-body-limit: 65536
+      responses:
+        '204': {description: Done.}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '412': {$ref: '#/components/responses/PreconditionFailed'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+  /api/v1/api-tokens:
+    get:
+      operationId: listApiTokens
+      tags: [nodes]
+      summary: 'The API tokens: what each may do, who made it, when it ends, and when it was last used.'
+      security: [{token: [nodes]}]
+      x-body-limit: 65536
+      parameters:
+        - {$ref: '#/components/parameters/Consistency'}
+      responses:
+        '200': {description: The tokens without their secrets., content: {application/json: {schema: {type: array, items: {$ref: '#/components/schemas/ListedApiToken'}}}}}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+    post:
+      operationId: createApiToken
+      tags: [nodes]
+      summary: Makes an API token. Nobody gives a scope that they do not hold.
+      security: [{token: [nodes]}]
+      x-body-limit: 65536
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/NewApiToken'}}}}
+      responses:
+        '201': {description: The token; it is in no other answer., content: {application/json: {schema: {$ref: '#/components/schemas/Token'}}}}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+  /api/v1/api-tokens/{id}:
+    parameters:
+      - {name: id, in: path, required: true, schema: {type: string, format: uuid}}
+    delete:
+      operationId: revokeApiToken
+      tags: [nodes]
+      summary: Revokes an API token. Its id stands between the dots of its text.
+      security: [{token: [nodes]}]
+      x-body-limit: 65536
+      responses:
+        '204': {description: Done.}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+  /api/v1/api-tokens/{id}/revoke:
+    parameters:
+      - {name: id, in: path, required: true, schema: {type: string, format: uuid}}
+    post:
+      operationId: revokeApiTokenAndListDescendants
+      tags: [nodes]
+      summary: Revokes an API token and lists the tokens that it made. It can revoke those too.
+      security: [{token: [nodes]}]
+      x-body-limit: 65536
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/TokenRevocation'}}}}
+      responses:
+        '200': {description: The token is revoked., content: {application/json: {schema: {$ref: '#/components/schemas/TokenDescendants'}}}}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+  /api/v1/join:
+    post:
+      operationId: join
+      tags: [nodes]
+      summary: Lets a node in. The join token in the body is the credential.
+      security: []
+      x-body-limit: 65536
+      parameters:
+        - {name: passquorum-supported-level, in: header, description: The highest feature level of the node's program; 1 if left out., schema: {type: integer, minimum: 1}}
+        - {name: passquorum-storage-engine, in: header, description: The node's chosen engine. Below feature level 7 journal is refused before the token is used., schema: {enum: [journal, sled]}}
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/JoinRequest'}}}}
+      responses:
+        '200': {description: What the node needs., content: {application/json: {schema: {$ref: '#/components/schemas/JoinGrant'}}}}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+  /api/v1/backups:
+    post:
+      operationId: makeBackup
+      tags: [nodes]
+      summary: A backup of the whole realm, sealed to a recipient.
+      description: A backup that breaks off ends the connection before the end of the body.
+      security: [{token: [backup]}]
+      x-body-limit: 65536
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/BackupRequest'}}}}
+      responses:
+        '200': {description: The sealed file., content: {application/octet-stream: {}}}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+  /api/v1/backups/schedule:
+    get:
+      operationId: showBackups
+      tags: [nodes]
+      summary: The schedule of backups, and each node's last backup and failure.
+      security: [{token: [read]}]
+      x-body-limit: 65536
+      parameters:
+        - {$ref: '#/components/parameters/Consistency'}
+      responses:
+        '200': {description: The status., content: {application/json: {schema: {$ref: '#/components/schemas/BackupStatus'}}}}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+    put:
+      operationId: putBackupSchedule
+      tags: [nodes]
+      summary: Sets the schedule. After a change every node takes a backup.
+      security: [{token: [backup]}]
+      x-body-limit: 65536
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/BackupSchedule'}}}}
+      responses:
+        '200': {description: Set., content: {application/json: {schema: {$ref: '#/components/schemas/BackupScheduleChange'}}}}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+    delete:
+      operationId: removeBackupSchedule
+      tags: [nodes]
+      summary: Removes the schedule. The files stay.
+      security: [{token: [backup]}]
+      x-body-limit: 65536
+      responses:
+        '200': {description: Removed., content: {application/json: {schema: {$ref: '#/components/schemas/BackupScheduleChange'}}}}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+  /api/v1/backups/run:
+    post:
+      operationId: runBackups
+      tags: [nodes]
+      summary: Lets every node take its scheduled backup now.
+      security: [{token: [backup]}]
+      x-body-limit: 65536
+      responses:
+        '202': {description: A node has finished when it reports this round., content: {application/json: {schema: {$ref: '#/components/schemas/BackupStatus'}}}}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+  /api/v1/backups/completed:
+    post:
+      operationId: recordBackup
+      tags: [nodes]
+      summary: Reports that a downloaded backup is a complete file. Read `keys` from the schedule before the download.
+      security: [{token: [backup]}]
+      x-body-limit: 65536
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/BackupSummary'}}}}
+      responses:
+        '204': {description: Recorded.}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+  /api/v1/keys:
+    get:
+      operationId: showKeys
+      tags: [nodes]
+      summary: The generations of the data key, and what each still seals.
+      security: [{token: [read]}]
+      x-body-limit: 65536
+      parameters:
+        - {$ref: '#/components/parameters/Consistency'}
+      responses:
+        '200': {description: 'The keys, never their material.', content: {application/json: {schema: {$ref: '#/components/schemas/Keys'}}}}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /api/v1/keys/ca:
+    post:
+      operationId: rotateCa
+      tags: [nodes]
+      summary: Takes a step of the CA's replacement.
+      description: A step that is taken already does nothing. Repeat `begin` while the keys show the phase `data-key`.
+      security: [{token: [nodes]}]
+      x-body-limit: 65536
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/CaStep'}}}}
+      responses:
+        '204': {description: The nodes do the rest.}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+  /api/v1/keys/rotate:
+    post:
+      operationId: rotateKey
+      tags: [nodes]
+      summary: Begins a new data key.
+      description: Earlier backups cannot decrypt the profiles that are saved with it. Without a schedule, take a new backup afterwards.
+      security: [{token: [nodes]}]
+      x-body-limit: 65536
+      responses:
+        '202': {description: The new generation., content: {application/json: {schema: {$ref: '#/components/schemas/Generation'}}}, headers: {Passquorum-Warning: {$ref: '#/components/headers/Warning'}}}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+  /api/v1/keys/{id}:
+    parameters:
+      - {name: id, in: path, required: true, schema: {type: integer, minimum: 0, maximum: 18446744073709551615}}
+    delete:
+      operationId: retireKey
+      tags: [nodes]
+      summary: Takes an older generation of the data key out.
+      security: [{token: [nodes]}]
+      x-body-limit: 65536
+      responses:
+        '204': {description: Done., headers: {Passquorum-Warning: {$ref: '#/components/headers/Warning'}}}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+  /api/v1/certificate/renew:
+    post:
+      operationId: renewCertificate
+      tags: [nodes]
+      summary: Renews the certificate of the node that is asked.
+      security: [{token: [nodes]}]
+      x-body-limit: 65536
+      responses:
+        '200': {description: When the new one ends., content: {application/json: {schema: {$ref: '#/components/schemas/CertificateEnd'}}}}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+  /api/v1/upgrade:
+    get:
+      operationId: upgradeStatus
+      tags: [nodes]
+      summary: What each node supports. Asks every node.
+      security: [{token: [read]}]
+      x-body-limit: 65536
+      responses:
+        '200': {description: The levels., content: {application/json: {schema: {$ref: '#/components/schemas/UpgradeStatus'}}}}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /api/v1/upgrade/finalise:
+    post:
+      operationId: finaliseUpgrade
+      tags: [nodes]
+      summary: Raises the feature level of the realm.
+      security: [{token: [nodes]}]
+      x-body-limit: 65536
+      responses:
+        '200': {description: The level from now on., content: {application/json: {schema: {$ref: '#/components/schemas/Level'}}}}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+
+  /api/v1/directory/points:
+    get:
+      operationId: listPoints
+      tags: [directory]
+      summary: The service connection points of every domain.
+      security: [{token: [read]}]
+      x-body-limit: 65536
+      responses:
+        '200': {description: The points., content: {application/json: {schema: {$ref: '#/components/schemas/Points'}}}}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /api/v1/directory/points/remove:
+    post:
+      operationId: removePoint
+      tags: [directory]
+      summary: Removes a point that the realm does not keep.
+      security: [{token: [config]}]
+      x-body-limit: 65536
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/Which'}}}}
+      responses:
+        '204': {description: Done.}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '412': {$ref: '#/components/responses/PreconditionFailed'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '502': {$ref: '#/components/responses/Directory'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+  /api/v1/directory/renames:
+    get:
+      operationId: listRenames
+      tags: [directory]
+      summary: The configured groups and OUs that were renamed or moved.
+      security: [{token: [read]}]
+      x-body-limit: 65536
+      responses:
+        '200': {description: The present name for each configured one., content: {application/json: {schema: {$ref: '#/components/schemas/Renames'}}}}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /api/v1/directory/mirror:
+    get:
+      operationId: showMirror
+      tags: [directory]
+      summary: The container that the realm is mirrored in.
+      security: [{token: [read]}]
+      x-body-limit: 65536
+      responses:
+        '200': {description: How it compares with the realm., content: {application/json: {schema: {$ref: '#/components/schemas/Mirror'}}}}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /api/v1/directory/mirror/rebuild:
+    post:
+      operationId: rebuildMirror
+      tags: [directory]
+      summary: Takes the container away, for the leader to make it anew.
+      security: [{token: [config]}]
+      x-body-limit: 65536
+      responses:
+        '204': {description: Done.}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '412': {$ref: '#/components/responses/PreconditionFailed'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '502': {$ref: '#/components/responses/Directory'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+
+  /api/v1/mail:
+    put:
+      operationId: putMail
+      tags: [mail]
+      summary: Sets how the realm sends mail. Passwords come in clear and are sealed first.
+      security: [{token: [config]}]
+      x-body-limit: 1048576
+      parameters:
+        - {$ref: '#/components/parameters/IfMatch'}
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/NewMail'}}}}
+      responses:
+        '200': {$ref: '#/components/responses/ConfigChanged'}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '412': {$ref: '#/components/responses/PreconditionFailed'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '422': {$ref: '#/components/responses/InvalidConfig'}
+        '428': {$ref: '#/components/responses/BaseMissing'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+  /api/v1/mail/test:
+    post:
+      operationId: testMail
+      tags: [mail]
+      summary: Queues a test mail. Whether it went out shows in the queue.
+      security: [{token: [config]}]
+      x-body-limit: 65536
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/TestMail'}}}}
+      responses:
+        '202': {description: The mail., content: {application/json: {schema: {$ref: '#/components/schemas/QueuedMail'}}}}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+  /api/v1/mail/queue:
+    get:
+      operationId: mailQueue
+      tags: [mail]
+      summary: The outbox, oldest first, without addresses and texts.
+      security: [{token: [read]}]
+      x-body-limit: 65536
+      parameters:
+        - {$ref: '#/components/parameters/Consistency'}
+      responses:
+        '200': {description: The mails., content: {application/json: {schema: {$ref: '#/components/schemas/Outbox'}}}}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /api/v1/mail/queue/{id}/retry:
+    parameters:
+      - {name: id, in: path, required: true, schema: {type: string, format: uuid}}
+    post:
+      operationId: retryMail
+      tags: [mail]
+      summary: Has a mail tried at once that was set aside, or whose next attempt is far off.
+      description: From feature level 7.
+      security: [{token: [config]}]
+      x-body-limit: 65536
+      responses:
+        '204': {description: It is tried.}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '412': {$ref: '#/components/responses/PreconditionFailed'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+
+  /api/v1/factors:
+    get:
+      operationId: getFactors
+      tags: [factors]
+      summary: The settings for factors and for the sign-in of staff, without their secrets.
+      security: [{token: [read]}]
+      x-body-limit: 65536
+      parameters:
+        - {$ref: '#/components/parameters/Consistency'}
+      responses:
+        '200': {description: The settings., headers: {ETag: {$ref: '#/components/headers/ETag'}}, content: {application/json: {schema: {$ref: '#/components/schemas/Factors'}}}}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+    put:
+      operationId: putFactors
+      tags: [factors]
+      summary: Replaces these settings. Secrets come in clear and are sealed first.
+      description: 'A secret that is left out stays, as long as its server stays the same.'
+      security: [{token: [config]}]
+      x-body-limit: 1048576
+      parameters:
+        - {$ref: '#/components/parameters/IfMatch'}
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/Factors'}}}}
+      responses:
+        '200': {$ref: '#/components/responses/ConfigChanged'}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '412': {$ref: '#/components/responses/PreconditionFailed'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '422': {$ref: '#/components/responses/InvalidConfig'}
+        '428': {$ref: '#/components/responses/BaseMissing'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+  /api/v1/passwords/controllers:
+    get:
+      operationId: getControllers
+      tags: [passwords]
+      summary: Whether each domain controller enforces the password rules.
+      security: [{token: [read]}]
+      x-body-limit: 65536
+      parameters:
+        - {$ref: '#/components/parameters/Consistency'}
+      responses:
+        '200': {description: What the leader found last., content: {application/json: {schema: {$ref: '#/components/schemas/Controllers'}}}}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /api/v1/passwords/explain:
+    post:
+      operationId: explainPasswordRules
+      tags: [passwords]
+      summary: Each password rule of a user with its source.
+      security: [{token: [profiles]}]
+      x-body-limit: 65536
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/Asked'}}}}
+      responses:
+        '200': {description: The rules in force., content: {application/json: {schema: {$ref: '#/components/schemas/ExplainedRules'}}}}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '502': {$ref: '#/components/responses/Directory'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+  /api/v1/passwords/what-if:
+    post:
+      operationId: whatIfPasswordRules
+      tags: [passwords]
+      summary: How many members of a group would get which rules under another configuration. Nothing is changed.
+      security: [{token: [config]}]
+      x-body-limit: 1048576
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/WhatIf'}}}}
+      responses:
+        '200': {description: The effects. Changes come first and then the largest., content: {application/json: {schema: {$ref: '#/components/schemas/Effects'}}}}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '422': {$ref: '#/components/responses/InvalidConfig'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '502': {$ref: '#/components/responses/Directory'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+
+  /api/v1/connected-systems/{name}:
+    parameters:
+      - {name: name, in: path, required: true, schema: {type: string, pattern: '^[a-z][a-z0-9_]{0,31}$'}}
+    put:
+      operationId: putConnectedSystem
+      tags: [passwords]
+      summary: Adds a connected system, or replaces the one with this name. The token comes in clear and is encrypted first.
+      description: '`GET /api/v1/config` lists the systems in `general.passwords.connected_systems`.'
+      security: [{token: [config]}]
+      x-body-limit: 1048576
+      parameters:
+        - {$ref: '#/components/parameters/IfMatch'}
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/NewConnectedSystem'}}}}
+      responses:
+        '200': {$ref: '#/components/responses/ConfigChanged'}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '412': {$ref: '#/components/responses/PreconditionFailed'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '422': {$ref: '#/components/responses/InvalidConfig'}
+        '428': {$ref: '#/components/responses/BaseMissing'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+    delete:
+      operationId: removeConnectedSystem
+      tags: [passwords]
+      summary: Removes a connected system, also from the policies that use it.
+      security: [{token: [config]}]
+      x-body-limit: 65536
+      parameters:
+        - {$ref: '#/components/parameters/IfMatch'}
+      responses:
+        '200': {$ref: '#/components/responses/ConfigChanged'}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '412': {$ref: '#/components/responses/PreconditionFailed'}
+        '422': {$ref: '#/components/responses/InvalidConfig'}
+        '428': {$ref: '#/components/responses/BaseMissing'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+
+  /api/v1/connected-systems/{name}/check:
+    parameters:
+      - {name: name, in: path, required: true, schema: {type: string, pattern: '^[a-z][a-z0-9_]{0,31}$'}}
+    post:
+      operationId: checkConnectedSystem
+      tags: [passwords]
+      summary: Checks a connected system, and which account a user has there. Nothing is changed.
+      security: [{token: [config]}]
+      x-body-limit: 65536
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/SystemCheckRequest'}}}}
+      responses:
+        '200': {description: The result of the check., content: {application/json: {schema: {$ref: '#/components/schemas/SystemCheck'}}}}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '502': {$ref: '#/components/responses/Directory'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+  /api/v1/webhooks:
+    get:
+      operationId: listWebhooks
+      tags: [webhooks]
+      summary: The webhooks, what waits for each, and what went wrong last.
+      security: [{token: [read]}]
+      x-body-limit: 65536
+      parameters:
+        - {$ref: '#/components/parameters/Consistency'}
+      responses:
+        '200': {description: The webhooks., headers: {ETag: {$ref: '#/components/headers/ETag'}}, content: {application/json: {schema: {type: array, items: {$ref: '#/components/schemas/WebhookStanding'}}}}}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /api/v1/webhooks/{id}:
+    parameters:
+      - {name: id, in: path, required: true, schema: {type: string, format: uuid}}
+    put:
+      operationId: putWebhook
+      tags: [webhooks]
+      summary: Adds a webhook, or replaces the one with this id. The secret comes in clear and is sealed first.
+      description: 'A new webhook gets the audit records from this change on.'
+      security: [{token: [config]}]
+      x-body-limit: 1048576
+      parameters:
+        - {$ref: '#/components/parameters/IfMatch'}
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/NewWebhook'}}}}
+      responses:
+        '200': {$ref: '#/components/responses/ConfigChanged'}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '412': {$ref: '#/components/responses/PreconditionFailed'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '422': {$ref: '#/components/responses/InvalidConfig'}
+        '428': {$ref: '#/components/responses/BaseMissing'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+    delete:
+      operationId: removeWebhook
+      tags: [webhooks]
+      summary: Removes a webhook. What waits for it is not told.
+      security: [{token: [config]}]
+      x-body-limit: 65536
+      parameters:
+        - {$ref: '#/components/parameters/IfMatch'}
+      responses:
+        '200': {$ref: '#/components/responses/ConfigChanged'}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '412': {$ref: '#/components/responses/PreconditionFailed'}
+        '422': {$ref: '#/components/responses/InvalidConfig'}
+        '428': {$ref: '#/components/responses/BaseMissing'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+
+  /api/v1/history:
+    get:
+      operationId: showHistory
+      tags: [history]
+      summary: What this node's embedded store and the realm's database hold.
+      security: [{token: [read]}]
+      x-body-limit: 65536
+      responses:
+        '200': {description: The stores., content: {application/json: {schema: {$ref: '#/components/schemas/HistoryStatus'}}}}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '502': {$ref: '#/components/responses/HistoryUnavailable'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /api/v1/history/expire:
+    post:
+      operationId: expireHistory
+      tags: [history]
+      summary: Applies a shortened retention at once, instead of after seven days.
+      security: [{token: [config]}]
+      x-body-limit: 65536
+      responses:
+        '200': {description: Each store now deletes the older entries., content: {application/json: {schema: {$ref: '#/components/schemas/HistoryStatus'}}}}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '502': {$ref: '#/components/responses/HistoryUnavailable'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+  /api/v1/history/verify:
+    post:
+      operationId: verifyHistory
+      tags: [history]
+      summary: Checks every entry of this node's embedded store and of the realm's database.
+      security: [{token: [read]}]
+      x-body-limit: 65536
+      responses:
+        '200': {description: What the check found., content: {application/json: {schema: {$ref: '#/components/schemas/HistoryVerified'}}}}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '502': {$ref: '#/components/responses/HistoryUnavailable'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /api/v1/history/erase:
+    post:
+      operationId: eraseFromHistory
+      tags: [history]
+      summary: Makes every store destroy a user's name and the notes of their earlier entries. A deleted account loses everything.
+      security: [{token: [config]}]
+      x-body-limit: 65536
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/HistoryErasure'}}}}
+      responses:
+        '200': {description: The erasure is committed., content: {application/json: {schema: {$ref: '#/components/schemas/HistoryErased'}}}}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '502': {$ref: '#/components/responses/DirectoryOrHistory'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+  /api/v1/person/show:
+    post:
+      operationId: showPersonalData
+      tags: [history]
+      summary: Lists everything about a person, without secrets.
+      security: [{token: [profiles]}]
+      x-body-limit: 65536
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/HistoryErasure'}}}}
+      responses:
+        '200': {description: The places that hold data., content: {application/json: {schema: {$ref: '#/components/schemas/HistoryErased'}}}}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '502': {$ref: '#/components/responses/DirectoryOrHistory'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+  /api/v1/person/erase:
+    post:
+      operationId: erasePerson
+      tags: [history]
+      summary: Erases everything about a person, and lists the places that remain.
+      security: [{token: [config]}]
+      x-body-limit: 65536
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/HistoryErasure'}}}}
+      responses:
+        '200': {description: The erasure is committed., content: {application/json: {schema: {$ref: '#/components/schemas/HistoryErased'}}}}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '502': {$ref: '#/components/responses/DirectoryOrHistory'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+  /api/v1/history/move:
+    post:
+      operationId: moveHistory
+      tags: [history]
+      summary: Copies the history to a database for some seconds. Repeat it until it is done; the last step changes the configuration.
+      security: [{token: [config]}]
+      x-body-limit: 1048576
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/HistoryMove'}}}}
+      responses:
+        '200': {description: The step., content: {application/json: {schema: {$ref: '#/components/schemas/HistoryMoveStep'}}}}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '422': {$ref: '#/components/responses/InvalidConfig'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '502': {$ref: '#/components/responses/HistoryUnavailable'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+  /api/v1/offline:
+    get:
+      operationId: showOffline
+      tags: [offline]
+      summary: Whether offline reset is on, and the keys of the realm for it.
+      security: [{token: [read]}]
+      x-body-limit: 65536
+      responses:
+        '200': {description: 'The keys, never their material.', content: {application/json: {schema: {$ref: '#/components/schemas/OfflineStatus'}}}}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /api/v1/offline/keys:
+    post:
+      operationId: rotateOfflineKey
+      tags: [offline]
+      summary: Makes a new key, which each computer takes when it next reaches the domain.
+      description: Earlier backups cannot answer those computers. Without a schedule, take a new backup afterwards.
+      security: [{token: [nodes]}]
+      x-body-limit: 65536
+      responses:
+        '201': {description: The new key., content: {application/json: {schema: {$ref: '#/components/schemas/OfflineKeyMade'}}}, headers: {Passquorum-Warning: {$ref: '#/components/headers/Warning'}}}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+  /api/v1/offline/keys/{id}:
+    parameters:
+      - {name: id, in: path, required: true, schema: {type: string, pattern: '^[0-9a-fA-F]{8}$'}, description: The fingerprint of the key.}
+    delete:
+      operationId: retireOfflineKey
+      tags: [offline]
+      summary: Deletes an older key. Computers that still use it get no response until they have reached the domain.
+      security: [{token: [nodes]}]
+      x-body-limit: 65536
+      responses:
+        '204': {description: Done.}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+  /api/v1/computers:
+    get:
+      operationId: listComputers
+      tags: [offline]
+      summary: The computers that are enrolled for offline reset.
+      security: [{token: [profiles]}]
+      x-body-limit: 65536
+      responses:
+        '200': {description: The computers by name., content: {application/json: {schema: {$ref: '#/components/schemas/Computers'}}}}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '502': {$ref: '#/components/responses/Directory'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /api/v1/computers/revocation:
+    post:
+      operationId: setComputerRevoked
+      tags: [offline]
+      summary: Revokes a computer from offline reset, or reinstates it.
+      security: [{token: [config]}]
+      x-body-limit: 65536
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/Revocation'}}}}
+      responses:
+        '204': {description: Done.}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '502': {$ref: '#/components/responses/Directory'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+  /api/v1/tasks:
+    get:
+      operationId: dailyTasks
+      tags: [tasks]
+      summary: Which daily task ran when, for how many people, with what result; and the last count of users.
+      security: [{token: [read]}]
+      x-body-limit: 65536
+      parameters:
+        - {$ref: '#/components/parameters/Consistency'}
+      responses:
+        '200': {description: The tasks., content: {application/json: {schema: {$ref: '#/components/schemas/DailyTasks'}}}}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /api/v1/tasks/leavers:
+    get:
+      operationId: listLeavers
+      tags: [tasks]
+      summary: The missing and disabled accounts that are cleared only after a confirmation.
+      security: [{token: [profiles]}]
+      x-body-limit: 65536
+      responses:
+        '200': {description: The list., content: {application/json: {schema: {$ref: '#/components/schemas/LeaverList'}}}}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+    post:
+      operationId: confirmLeavers
+      tags: [tasks]
+      summary: Confirms the list with this id, and starts the run that clears its accounts. It is refused if the list has changed.
+      security: [{token: [profiles]}]
+      x-body-limit: 65536
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/LeaverConfirmation'}}}}
+      responses:
+        '202': {description: How many accounts were confirmed., content: {application/json: {schema: {type: object, additionalProperties: false, required: [confirmed], properties: {confirmed: {type: integer}}}}}}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+  /api/v1/tasks/run:
+    post:
+      operationId: runDailyTask
+      tags: [tasks]
+      summary: Has a daily task run at once, for one domain or for all.
+      security: [{token: [config]}]
+      x-body-limit: 65536
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/AskedTask'}}}}
+      responses:
+        '202': {description: How many tasks are to run., content: {application/json: {schema: {type: object, additionalProperties: false, required: [asked], properties: {asked: {type: integer}}}}}}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+
+  /api/v1/setup-link:
+    post:
+      operationId: makeSetupLink
+      tags: [config]
+      summary: Makes a link to the set-up in the browser. It works once, for a day, and until the configuration changes. A realm with administrators has none.
+      security: [{token: [config]}]
+      x-body-limit: 65536
+      responses:
+        '200': {description: The link., content: {application/json: {schema: {type: object, additionalProperties: false, required: [link], properties: {link: {type: string}}}}}}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+
+  /api/v1/scripts/runs:
+    get:
+      operationId: scriptRuns
+      tags: [self-service]
+      summary: How the latest scripts and commands of workflows went on the node that is asked, the latest first.
+      description: |
+        Each node keeps its own, in memory. `request` is what the error page of the person names. Needs the scope of who may configure,
+        since a script can print what the person entered, and a command can write it to standard error.
+      security: [{token: [config]}]
+      x-body-limit: 65536
+      responses:
+        '200': {description: The runs., content: {application/json: {schema: {type: array, items: {$ref: '#/components/schemas/ScriptRun'}}}}}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
+  /api/v1/reports:
+    get:
+      operationId: listReports
+      tags: [reports]
+      summary: The reports, and the actions that some of them can select.
+      security: [{token: [reports]}]
+      x-body-limit: 65536
+      responses:
+        '200': {description: The reports and the actions., content: {application/json: {schema: {$ref: '#/components/schemas/ReportList'}}}}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /api/v1/reports/run:
+    post:
+      operationId: runReport
+      tags: [reports]
+      summary: A whole report, as JSON or as a file. The audit records that it was read.
+      description: A report with more than 200,000 rows is refused. While the directory is being read, the answer is 503.
+      security: [{token: [reports]}]
+      x-body-limit: 65536
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/ReportRequest'}}}}
+      responses:
+        '200':
+          description: The report.
+          headers:
+            Passquorum-History-Begins: {description: 'With a file, the time of the first record, if the period begins earlier.', required: false, schema: {type: string}}
+            Passquorum-Names-Outdated: {description: 'With a file, if the directory could not be read and users may be missing or outdated.', required: false, schema: {type: string, enum: ['yes']}}
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/ReportTable'}}
+            text/csv: {schema: {type: string}}
+            application/vnd.openxmlformats-officedocument.spreadsheetml.sheet: {schema: {type: string}}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '502': {$ref: '#/components/responses/Directory'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+  /api/v1/reports/run#file:
+    post:
+      operationId: downloadReport
+      tags: [reports]
+      summary: A whole report, as a file. The audit records that it was read.
+      description: This is runReport with `file`, for generated clients that read only one media type for each status. Clients do not send `#file`.
+      security: [{token: [reports]}]
+      x-body-limit: 65536
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/ReportRequest'}}}}
+      responses:
+        '200':
+          description: The report.
+          headers:
+            Passquorum-History-Begins: {description: 'The time of the first record, if the period begins earlier.', required: false, schema: {type: string}}
+            Passquorum-Names-Outdated: {description: 'If the directory could not be read and users may be missing or outdated.', required: false, schema: {type: string, enum: ['yes']}}
+          content:
+            text/csv: {schema: {type: string}}
+            application/vnd.openxmlformats-officedocument.spreadsheetml.sheet: {schema: {type: string}}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '502': {$ref: '#/components/responses/Directory'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+  /api/v1/reports/remind:
+    post:
+      operationId: remindUsers
+      tags: [reports]
+      summary: Invites or reminds the users of a report now.
+      description: >-
+        For the reports must-register and expiring-passwords, with their filters and without `file`. It needs a mail server and
+        feature level 9. While an earlier run has not ended, the answer is 503. Each accepted request sends the emails again.
+      security: [{token: [config]}]
+      x-body-limit: 65536
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/ReportRequest'}}}}
+      responses:
+        '202': {description: A run has started in each domain. GET /api/v1/tasks shows the result.}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '502': {$ref: '#/components/responses/Directory'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+  /api/v1/users/explain:
+    post:
+      operationId: explainUser
+      tags: [profiles]
+      summary: Whether a user can reset their password, which policy serves them, and why.
+      security: [{token: [profiles]}]
+      x-body-limit: 65536
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/Asked'}}}}
+      responses:
+        '200': {description: What each policy decides., content: {application/json: {schema: {$ref: '#/components/schemas/Explained'}}}}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '502': {$ref: '#/components/responses/Directory'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+  /api/v1/users/forget-claim:
+    post:
+      operationId: forgetClaim
+      tags: [profiles]
+      summary: Stop counting a user as staff whose role an identity provider no longer claims.
+      security: [{token: [config]}]
+      x-body-limit: 65536
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/Asked'}}}}
+      responses:
+        '204': {description: The claim is forgotten.}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '502': {$ref: '#/components/responses/Directory'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+  /api/v1/users/count:
+    get:
+      operationId: countUsers
+      tags: [profiles]
+      summary: How many users each policy serves, and how many of them have registered.
+      security: [{token: [profiles]}]
+      x-body-limit: 65536
+      parameters:
+        - {$ref: '#/components/parameters/Prefer'}
+        - {name: names, in: query, description: Also name who still has to register or to update., schema: {type: boolean, default: false}}
+      responses:
+        '200': {description: 'One line for each step, as `x-line` says; see the schema.', content: {application/x-ndjson: {schema: {type: string}, x-line: {$ref: '#/components/schemas/CountLine'}}, application/json: {schema: {$ref: '#/components/schemas/UserCount'}}}}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '422': {$ref: '#/components/responses/PartlyFailed'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '502': {$ref: '#/components/responses/Directory'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+  /api/v1/methods/list:
+    post:
+      operationId: listMethods
+      tags: [profiles]
+      summary: The credentials of a user.
+      security: [{token: [profiles]}]
+      x-body-limit: 65536
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/Asked'}}}}
+      responses:
+        '200': {description: The credentials without their secrets., content: {application/json: {schema: {$ref: '#/components/schemas/UserMethods'}}}}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '502': {$ref: '#/components/responses/Directory'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+  /api/v1/methods/remove:
+    post:
+      operationId: removeMethods
+      tags: [profiles]
+      summary: Removes one credential of a user or all of them. This works for staff too.
+      security: [{token: [profiles]}]
+      x-body-limit: 65536
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/MethodRemoval'}}}}
+      responses:
+        '200': {description: The credentials that were removed., content: {application/json: {schema: {$ref: '#/components/schemas/UserMethods'}}}}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '502': {$ref: '#/components/responses/Directory'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+  /api/v1/first-password:
+    post:
+      operationId: sendFirstPasswordLink
+      tags: [profiles]
+      summary: Sends a new employee a link with which they choose their first password. It replaces an earlier link or passcode.
+      security: [{token: [first-password]}]
+      x-body-limit: 65536
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/LinkRequest'}}}}
+      responses:
+        '200': {description: The link is on its way. No answer has it., content: {application/json: {schema: {$ref: '#/components/schemas/SentLink'}}}}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '502': {$ref: '#/components/responses/Directory'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+  /api/v1/methods/passcode:
+    post:
+      operationId: assignPasscode
+      tags: [profiles]
+      summary: Gives a user a passcode. This works for staff too, and gets past their second factor.
+      security: [{token: [config]}]
+      x-body-limit: 65536
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/PasscodeRequest'}}}}
+      responses:
+        '200': {description: The passcode. No other answer has it., content: {application/json: {schema: {$ref: '#/components/schemas/UserPasscode'}}}}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '502': {$ref: '#/components/responses/Directory'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+  /api/v1/methods/clear:
+    post:
+      operationId: clearObjection
+      tags: [profiles]
+      summary: Clears a user's open objection, which ends its lock and all suspensions. This works for staff too.
+      security: [{token: [config]}]
+      x-body-limit: 65536
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/Asked'}}}}
+      responses:
+        '200': {description: The credentials without their secrets., content: {application/json: {schema: {$ref: '#/components/schemas/UserMethods'}}}}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '502': {$ref: '#/components/responses/Directory'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+  /api/v1/methods/withdraw-passcode:
+    post:
+      operationId: withdrawPasscode
+      tags: [profiles]
+      summary: Withdraws a user's unused passcode. This works for staff too.
+      security: [{token: [profiles]}]
+      x-body-limit: 65536
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/WithdrawPasscodeRequest'}}}}
+      responses:
+        '200': {description: The credentials without their secrets., content: {application/json: {schema: {$ref: '#/components/schemas/UserMethods'}}}}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '502': {$ref: '#/components/responses/Directory'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+  /api/v1/methods/report:
+    get:
+      operationId: reportMethods
+      tags: [profiles]
+      summary: Names the users who have security questions and nothing else.
+      parameters:
+        - {$ref: '#/components/parameters/Prefer'}
+        - {name: users, in: query, description: '`no-recovery-codes` names instead those whose codes were voided or are used up, with `email` and `other_methods`.', schema: {enum: [questions-only, no-recovery-codes], default: questions-only}}
+      security: [{token: [profiles]}]
+      x-body-limit: 65536
+      responses:
+        '200': {description: 'One line for each step, as `x-line` says; see the schema.', content: {application/x-ndjson: {schema: {type: string}, x-line: {$ref: '#/components/schemas/QuestionsOnlyLine'}}, application/json: {schema: {$ref: '#/components/schemas/MethodsReport'}}}}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '422': {$ref: '#/components/responses/PartlyFailed'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '502': {$ref: '#/components/responses/Directory'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+  /api/v1/profiles/migrate:
+    post:
+      operationId: migrateProfiles
+      tags: [profiles]
+      summary: Moves profiles to the present attribute, under the present key.
+      description: A backup without that key cannot decrypt them. If the status has the finding `backup-lacks-key`, take a new backup first.
+      security: [{token: [profiles]}]
+      x-body-limit: 65536
+      parameters:
+        - {$ref: '#/components/parameters/Prefer'}
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/Migration'}}}}
+      responses:
+        '200': {description: 'One line for each step, as `x-line` says; see the schema.', content: {application/x-ndjson: {schema: {type: string}, x-line: {$ref: '#/components/schemas/ProgressLine'}}, application/json: {schema: {$ref: '#/components/schemas/TaskProgress'}}}}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '422': {$ref: '#/components/responses/PartlyFailed'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '502': {$ref: '#/components/responses/Directory'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+  /api/v1/profiles/unregister:
+    post:
+      operationId: unregisterProfiles
+      tags: [profiles]
+      summary: Removes profiles and methods, and ends passcodes and links for a first password.
+      security: [{token: [profiles]}]
+      x-body-limit: 1048576
+      parameters:
+        - {$ref: '#/components/parameters/Prefer'}
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/Unregistration'}}}}
+      responses:
+        '200': {description: 'One line for each step, as `x-line` says; see the schema.', content: {application/x-ndjson: {schema: {type: string}, x-line: {$ref: '#/components/schemas/ProgressLine'}}, application/json: {schema: {$ref: '#/components/schemas/TaskProgress'}}}}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '422': {$ref: '#/components/responses/PartlyFailed'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '502': {$ref: '#/components/responses/Directory'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+  /api/v1/profiles/import:
+    post:
+      operationId: importProfiles
+      tags: [profiles]
+      summary: Makes profiles from answers that an administrator brings.
+      security: [{token: [profiles]}]
+      x-body-limit: 1048576
+      parameters:
+        - {$ref: '#/components/parameters/Prefer'}
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/Import'}}}}
+      responses:
+        '200': {description: 'One line for each step, as `x-line` says; see the schema.', content: {application/x-ndjson: {schema: {type: string}, x-line: {$ref: '#/components/schemas/ProgressLine'}}, application/json: {schema: {$ref: '#/components/schemas/TaskProgress'}}}}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '422': {$ref: '#/components/responses/PartlyFailed'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '502': {$ref: '#/components/responses/Directory'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+
+webhooks:
+  audit:
+    post:
+      operationId: auditTold
+      tags: [webhooks]
+      summary: What the realm sends to a webhook.
+      description: |
+        Signed by [Standard Webhooks](https://www.standardwebhooks.com): `webhook-signature` is `v1,` and the base64 of
+        HMAC-SHA-256 under the secret's bytes over `webhook-id`, `webhook-timestamp` and the body, with dots between. A message that was not
+        taken comes again with the same `webhook-id`. Records come in order and at least once; one that comes again may be in a message with
+        another id, and is known by its `hash`.
+      security: []
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/WebhookMessage'}}}}
+      responses:
+        '200': {description: 'Accepted, like any other status from 200 to 299. After any other answer the message is sent again.'}
+
+components:
+  securitySchemes:
+    token: {type: http, scheme: bearer, description: 'An API token, `pqa1.ID.SECRET`, with the scope that is named: read, labels, config, nodes, backup, profiles, workflows or helpdesk.'}
+
+  headers:
+    ETag: {description: The revision in double quotes., required: true, schema: {type: string, pattern: '^"[0-9]+"$'}}
+    Warning: {description: An effect that the caller may not intend. There is one header for each., required: false, schema: {type: string}}
+    RetryAfter: {description: Seconds to wait., required: true, schema: {type: string, pattern: '^[0-9]+$'}}
+
+  parameters:
+    Consistency: {name: consistency, in: query, description: '`linearizable` sees every write that was acknowledged before, and costs a round to a quorum; `local` is what the node has. After 5 seconds without a quorum, a token gets only the state of the cluster.', schema: {enum: [linearizable, local], default: linearizable}}
+    IfMatch: {name: If-Match, in: header, required: true, description: 'The revision that the change is based on, as an ETag gave it.', schema: {type: string, pattern: '^"[0-9]+"$'}}
+    IfMatchLabel: {name: If-Match, in: header, description: Only if the label has this revision., schema: {type: string, pattern: '^"[0-9]+"$'}}
+    IfNoneMatch: {name: If-None-Match, in: header, description: 'With the value *, only if there is no such label.', schema: {type: string}}
+    IdempotencyKey: {name: Idempotency-Key, in: header, description: 'The same key from the same token, for the same method and label, is carried out once and answered alike.', schema: {type: string, minLength: 1, maxLength: 200, pattern: '^[!-~]+$'}}
+    Prefer: {name: Prefer, in: header, description: '`single-object` gives one JSON object at the end instead of lines, with the lists of all lines joined. Any failure is then a problem, whose `result` says what was done. After 50 seconds the task stops with 504.', schema: {type: string}}
+    TaskOnce: {name: Idempotency-Key, in: header, description: 'The same key from the same token, for the same operator, person and task, is carried out once within a day. What is done already, or may be, is refused with 409, but for unlock-profile, which lifts the lock that there is.', schema: {type: string, minLength: 1, maxLength: 200, pattern: '^[!-~]+$'}}
+    Abandon: {name: passquorum-abandon-former-profiles, in: header, description: Profiles that are still in a former attribute are given up., schema: {type: string, enum: ['yes']}}
+
+  responses:
+    LabelWritten: {description: Done. The revision is the one of this write., headers: {ETag: {$ref: '#/components/headers/ETag'}}, content: {application/json: {schema: {$ref: '#/components/schemas/LabelRevision'}}}}
+    ConfigChanged: {description: The new revision is in force., headers: {ETag: {$ref: '#/components/headers/ETag'}}, content: {application/json: {schema: {$ref: '#/components/schemas/ConfigRevision'}}}}
+    BadInput: {description: 'A part of the request cannot be understood; `problems` names it.', content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {status: {enum: [400]}, code: {type: string, x-extensible-enum: [PQ-BAD-INPUT]}}}]}}}}
+    Unauthenticated: {description: No token that is valid., headers: {WWW-Authenticate: {required: true, schema: {type: string, pattern: '^Bearer '}}}, content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {status: {enum: [401]}, code: {type: string, x-extensible-enum: [PQ-UNAUTHENTICATED]}}}]}}}}
+    Forbidden: {description: 'The token lacks the scope (for a join: it is unknown, expired or used), or a node of this role may not do that.', content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {status: {enum: [403]}, code: {type: string, x-extensible-enum: [PQ-FORBIDDEN, PQ-NOT-THIS-NODE, PQ-TOKEN-INVALID]}}}]}}}}
+    NotFound: {description: There is nothing with this name., content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {status: {enum: [404]}, code: {type: string, x-extensible-enum: [PQ-NOT-FOUND]}}}]}}}}
+    Conflict: {description: 'The current state of the realm does not allow this.', content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {status: {enum: [409]}, code: {type: string, x-extensible-enum: [PQ-QUORUM-AT-RISK, PQ-MEMBERSHIP, PQ-KEYS-CHANGED, PQ-KEY-IN-USE, PQ-TOO-MANY-KEYS, PQ-OFFLINE-KEYS, PQ-UPGRADE-NOT-READY, PQ-UPGRADE-UNFINISHED, PQ-PROGRAM-TOO-OLD, PQ-TICKET-USED]}}}]}}}}
+    PreconditionFailed: {description: 'Another revision is in force, `current`; or what is named is not in the state that the request asks for.', content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {status: {enum: [412]}, code: {type: string, x-extensible-enum: [PQ-STALE-REVISION, PQ-CONDITION-FAILED]}}}]}}}}
+    TooLarge: {description: 'The request is larger than the route accepts, or than the realm can store.', content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {status: {enum: [413]}, code: {type: string, x-extensible-enum: [PQ-TOO-LARGE]}}}]}}}}
+    InvalidConfig: {description: The configuration would not be valid; `problems` names each field., content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {status: {enum: [422]}, code: {type: string, x-extensible-enum: [PQ-INVALID-CONFIG]}}}]}}}}
+    BaseMissing: {description: The request has no If-Match., content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {status: {enum: [428]}, code: {type: string, x-extensible-enum: [PQ-BAD-INPUT]}}}]}}}}
+    TooMany: {description: The address has too many requests under way or sent too many wrong tokens., headers: {Retry-After: {$ref: '#/components/headers/RetryAfter'}}, content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {status: {enum: [429]}, code: {type: string, x-extensible-enum: [PQ-TOO-MANY-REQUESTS]}}}]}}}}
+    Internal: {description: Something failed that should not., content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {status: {enum: [500]}, code: {type: string, x-extensible-enum: [PQ-INTERNAL]}}}]}}}}
+    Directory: {description: No domain controller could be reached or it refused., content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {status: {enum: [502]}, code: {type: string, x-extensible-enum: [PQ-DIRECTORY-UNREACHABLE, PQ-DIRECTORY-REFUSED]}}}]}}}}
+    HistoryUnavailable: {description: The history store cannot be used., content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {status: {enum: [502]}, code: {type: string, x-extensible-enum: [PQ-HISTORY-UNAVAILABLE]}}}]}}}}
+    DirectoryOrHistory: {description: The directory or the history store cannot be used., content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {status: {enum: [502]}, code: {type: string, x-extensible-enum: [PQ-DIRECTORY-UNREACHABLE, PQ-DIRECTORY-REFUSED, PQ-HISTORY-UNAVAILABLE]}}}]}}}}
+    Unavailable: {description: 'Nothing was done: no quorum, too much to do, a clock that is wrong, a full outbox, or a load balancer without a node.', headers: {Retry-After: {$ref: '#/components/headers/RetryAfter'}}, content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {status: {enum: [503]}, code: {type: string, x-extensible-enum: [PQ-NO-QUORUM, PQ-BUSY, PQ-CLOCK-SKEW, PQ-OUTBOX-FULL, PQ-NO-NODE]}}}]}}}}
+    UnknownOutcome: {description: It may or may not have taken effect., content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {status: {enum: [504]}, code: {type: string, x-extensible-enum: [PQ-UNKNOWN-OUTCOME]}}}]}}}}
+    BadStep: {description: 'The request cannot be understood; or the directory found the present password wrong after all.', content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {status: {enum: [400]}, code: {type: string, x-extensible-enum: [PQ-BAD-INPUT, PQ-WRONG-CREDENTIALS]}}}]}}}}
+    StepConflict: {description: 'The step was already done, or the directory attribute contains data of another program.', content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {status: {enum: [409]}, code: {type: string, x-extensible-enum: [PQ-TICKET-USED, PQ-FOREIGN-VALUE, PQ-PROFILE-REWRITTEN]}}}]}}}}
+    RunOver: {description: 'The run or the session has ended, or belongs to another token: start again.', content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {status: {enum: [410]}, code: {type: string, x-extensible-enum: [PQ-SESSION-EXPIRED]}}}]}}}}
+    Locked: {description: 'Too many attempts at this person, or too many attempts, tasks or requests of this address.', headers: {Retry-After: {$ref: '#/components/headers/RetryAfter'}}, content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {status: {enum: [429]}, code: {type: string, x-extensible-enum: [PQ-LOCKED, PQ-TOO-MANY-REQUESTS]}}}]}}}}
+    StepFailed: {description: 'Something failed that should not, such as a script of the workflow.', content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {status: {enum: [500]}, code: {type: string, x-extensible-enum: [PQ-INTERNAL, PQ-SCRIPT-FAILED, PQ-COMMAND-NOT-ALLOWED]}}}]}}}}
+    StepRefused: {description: 'No domain controller could be reached or it refused, or a command of the workflow or an outside service failed.', content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {status: {enum: [502]}, code: {type: string, x-extensible-enum: [PQ-DIRECTORY-UNREACHABLE, PQ-DIRECTORY-REFUSED, PQ-COMMAND-FAILED, PQ-SERVICE-FAILED]}}}]}}}}
+    StepUnavailable: {description: 'Nothing was done: no quorum, too much to do, a clock that is wrong, a full outbox, no list of breached passwords, or a load balancer without a node.', headers: {Retry-After: {$ref: '#/components/headers/RetryAfter'}}, content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {status: {enum: [503]}, code: {type: string, x-extensible-enum: [PQ-NO-QUORUM, PQ-BUSY, PQ-CLOCK-SKEW, PQ-OUTBOX-FULL, PQ-NO-BREACH-LIST, PQ-NO-NODE]}}}]}}}}
+    HelpRefused: {description: 'The request cannot be understood; or the name, the password or what the caller said is not right; or the person is not registered.', content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {status: {enum: [400]}, code: {type: string, x-extensible-enum: [PQ-BAD-INPUT, PQ-WRONG-CREDENTIALS, PQ-NO-PROFILE]}}}]}}}}
+    PartlyFailed: {description: 'Only with `Prefer`. A user, domain or check failed. `code` is that of the first, and `result` has all.', content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {status: {enum: [422]}}}]}}}}
+    PasswordRefused: {description: The new password does not meet the rules of the policy or the domain., content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {status: {enum: [422]}, code: {type: string, x-extensible-enum: [PQ-PASSWORD-POLICY]}}}]}}}}
+
+  schemas:
+    # What recurs.
+    Time: {type: integer, minimum: 0, description: Milliseconds since 1970 in UTC.}
+    TimeOrNone: {type: [integer, 'null'], minimum: 0}
+    Span: {type: integer, minimum: 0, description: 'Milliseconds. A request may give a text with a unit instead, such as `15m`.'}
+    Count: {type: integer, minimum: 0}
+    CountOrNone: {type: [integer, 'null'], minimum: 0}
+    TextOrNone: {type: [string, 'null']}
+    Id: {type: string, format: uuid, pattern: '^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$'}
+    NodeId: {type: integer, minimum: 0, maximum: 18446744073709551615}
+    NodeIdOrNone: {type: [integer, 'null'], minimum: 0}
+    Name: {type: string, description: A distinguished name.}
+    Names: {type: array, items: {$ref: '#/components/schemas/Name'}}
+    Sealed: {type: string, contentEncoding: base64, description: Sealed under the realm's key.}
+    Hash: {type: array, items: {type: integer, minimum: 0, maximum: 255}, minItems: 32, maxItems: 32}
+    Role: {type: string, x-extensible-enum: [voter, site-learner, dmz-learner]}
+    Scope: {type: string, x-extensible-enum: [read, labels, config, nodes, backup, profiles, workflows, helpdesk, first-password, reports], description: What a token may be used for.}
+    Fence:
+      type: object
+      additionalProperties: false
+      required: [term, index]
+      properties: {term: {type: integer}, index: {type: integer}}
+    Problem:
+      type: object
+      additionalProperties: false
+      required: [type, title, status, detail, code, remedy]
+      properties:
+        type: {type: string, pattern: '^urn:passquorum:problem:PQ-[A-Z-]+$'}
+        title: {type: string, minLength: 1}
+        status: {type: integer, minimum: 400, maximum: 599}
+        detail: {type: string, minLength: 1}
+        code: {type: string, pattern: '^PQ-[A-Z-]+$'}
+        remedy: {type: string, minLength: 1}
+        problems: {type: array, minItems: 1, items: {$ref: '#/components/schemas/FieldProblem'}}
+        current: {type: integer, description: The revision that is in force.}
+        result: {type: object, description: 'With `Prefer`, what a long task has done. It has the fields of a successful answer.'}
+        conflict: {type: string, x-extensible-enum: [repeated, unfinished, busy, key-used], description: 'Why a helpdesk action or a link got PQ-TICKET-USED. `remedy` says what to do.'}
+        run: {$ref: '#/components/schemas/Run'}
+    FieldProblem:
+      type: object
+      additionalProperties: false
+      required: [field, message]
+      properties: {field: {type: string}, message: {type: string}}
+
+    # How the realm stands.
+    Readiness:
+      type: object
+      additionalProperties: false
+      required: [ready, reasons]
+      properties: {ready: {type: boolean}, reasons: {type: array, items: {type: string}}}
+    ClusterView:
+      type: object
+      required: [node, leader, term, revision, level, quorum, checked, clock_ahead_ms, clock_fit, takes_part, log, members]
+      properties:
+        node: {$ref: '#/components/schemas/NodeId'}
+        leader: {$ref: '#/components/schemas/NodeIdOrNone'}
+        term: {type: integer}
+        revision: {type: integer}
+        level: {type: integer, minimum: 1}
+        quorum: {type: boolean}
+        checked: {$ref: '#/components/schemas/CountOrNone'}
+        clock_ahead_ms: {type: [integer, 'null']}
+        clock_fit: {type: boolean}
+        takes_part: {type: boolean}
+        state_bytes: {type: integer, minimum: 0, description: The encoded size of this node's state.}
+        log: {$ref: '#/components/schemas/LogPositions'}
+        members: {type: array, items: {$ref: '#/components/schemas/Member'}}
+        zone_loss: {$ref: '#/components/schemas/ZoneLoss'}
+    ClusterStatus:
+      allOf: [{$ref: '#/components/schemas/ClusterView'}]
+      unevaluatedProperties: false
+    RealmFinding:
+      type: object
+      additionalProperties: false
+      required: [severity, what, remedy]
+      properties:
+        code: {type: string, pattern: '^[a-z-]+$', description: The kind of problem. Later releases add codes.}
+        severity: {type: string, x-extensible-enum: [bad, warning, note]}
+        node: {$ref: '#/components/schemas/NodeIdOrNone', description: 'The affected node, or null for the realm.'}
+        subject: {type: string, description: Distinguishes findings with the same code and node.}
+        what: {type: string}
+        impact: {type: string, description: What users notice.}
+        remedy: {type: string}
+        diagnostic: {type: string, description: The words of the server that failed.}
+    RealmNotice: {$ref: '#/components/schemas/RealmFinding', description: A finding with the severity note. Only `missing-scope` and `missing-group` can be worse.}
+    NodeStatus:
+      allOf: [{$ref: '#/components/schemas/ClusterView'}]
+      unevaluatedProperties: false
+      required: [mirror, points, certificates, site_certificate]
+      properties:
+        mirror: {$ref: '#/components/schemas/MirrorState'}
+        points: {$ref: '#/components/schemas/MirrorState'}
+        certificates: {type: object, propertyNames: {pattern: '^[0-9]+$'}, additionalProperties: {$ref: '#/components/schemas/Time'}}
+        site_certificate: {$ref: '#/components/schemas/TimeOrNone'}
+        site_certificate_unused: {type: boolean, description: 'The files of `site.certificate` hold another certificate, which is not valid now.'}
+        site_certificate_begins: {$ref: '#/components/schemas/Time', description: 'Later than now where the clock was ahead by which it was made.'}
+        authority_begins: {$ref: '#/components/schemas/Time', description: 'The same of the certificate of the realm''s authority.'}
+        authority: {$ref: '#/components/schemas/Fingerprint'}
+        lenders: {type: array, items: {$ref: '#/components/schemas/NodeId'}}
+        idle_policies: {type: array, items: {type: string}, description: 'The names of the policies that served no users at the last count.'}
+        controllers: {type: array, items: {$ref: '#/components/schemas/DomainControllers'}}
+        factors: {type: array, description: 'RADIUS servers and identity providers that prove less than they should.', items: {$ref: '#/components/schemas/RealmFinding'}}
+        findings: {type: array, description: 'The findings of the whole realm, the worst first.', items: {$ref: '#/components/schemas/RealmFinding'}}
+        verdict: {type: string, description: 'Whether users can reset, in one line.'}
+        evidence: {type: string, description: 'What the verdict rests on: the age of the rehearsals, or what fails.'}
+        breached_passwords: {type: object, additionalProperties: false, minProperties: 1, maxProperties: 1, properties: {known: {type: integer}, not-needed: {type: string}, missing: {type: string}}, description: 'How many the node knows, or why it knows none; missing when a policy refuses them.'}
+    LogPositions:
+      type: object
+      additionalProperties: false
+      required: [last, durable, snapshot, purged]
+      properties: {last: {type: integer}, durable: {type: integer}, snapshot: {type: integer}, purged: {type: integer}}
+    Member:
+      type: object
+      additionalProperties: false
+      required: [id, name, role, joined_as, cluster_address, leader, site_url, applied, lag, answers]
+      properties:
+        id: {$ref: '#/components/schemas/NodeId'}
+        name: {type: string}
+        role: {type: string, x-extensible-enum: [voter, learner]}
+        joined_as: {type: string, x-extensible-enum: [voter, site-learner, dmz-learner], description: 'What it is to be: a voter is a learner until it keeps up.'}
+        cluster_address: {type: string}
+        leader: {type: boolean}
+        site_url: {type: string}
+        applied: {$ref: '#/components/schemas/CountOrNone'}
+        lag: {$ref: '#/components/schemas/CountOrNone'}
+        stalled: {type: boolean, description: 'Present while it lacks an entry that the leader has had for some seconds, or its disk could store none.'}
+        answers: {type: [boolean, 'null']}
+        engine: {type: [string, 'null'], x-extensible-enum: [journal, sled, null], description: 'What holds its log. Null until it has told this node; earlier releases never do.'}
+        zone: {type: [string, 'null']}
+        tie_breaker: {type: boolean}
+        standby: {type: boolean, description: Present only on the standby.}
+    MirrorState:
+      type: object
+      additionalProperties: false
+      required: [state]
+      properties:
+        state: {type: string, x-extensible-enum: [waiting, 'off', current, stepped-back, failing]}
+        fence: {$ref: '#/components/schemas/Fence'}
+        found: {$ref: '#/components/schemas/Fence'}
+        error: {type: string}
+    AuditPage:
+      type: object
+      additionalProperties: false
+      required: [records, last]
+      properties:
+        records: {type: array, maxItems: 1000, items: {oneOf: [{$ref: '#/components/schemas/AuditRecord'}, {$ref: '#/components/schemas/FlatRecord'}]}}
+        last: {type: integer, description: 'The number of the last record, to know whether there are more.'}
+    FlatRecord:
+      type: object
+      additionalProperties: false
+      description: 'An audit record without nesting. Only webhooks get `person`, `operator` and `note`, by choice.'
+      required: [seq, time, event, outcome, text, actor]
+      properties:
+        seq: {type: integer}
+        time: {type: string, format: date-time}
+        event: {type: string, examples: [password.reset]}
+        outcome: {type: string, x-extensible-enum: [begun, success, failure, unknown]}
+        text: {type: string}
+        node: {$ref: '#/components/schemas/NodeId'}
+        actor: {type: string, x-extensible-enum: [realm, local-operator, api-token, join-token, anonymous, user, helpdesk, administrator]}
+        actor_id: {type: string}
+        subject: {type: string, pattern: '^[0-9a-f]{64}$'}
+        person: {type: string}
+        operator: {type: string}
+        note: {type: string}
+        truncated: {type: boolean}
+        previous: {type: string, pattern: '^[0-9a-f]{64}$'}
+        hash: {type: string, pattern: '^[0-9a-f]{64}$'}
+    AuditRecord:
+      type: object
+      additionalProperties: false
+      required: [seq, at, actor, event, subject, detail, previous, hash]
+      properties:
+        seq: {type: integer, minimum: 1}
+        at: {$ref: '#/components/schemas/Time'}
+        actor: {$ref: '#/components/schemas/Actor'}
+        event: {$ref: '#/components/schemas/AuditEvent'}
+        subject: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/Hash'}]}
+        detail: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/Sealed'}]}
+        previous: {$ref: '#/components/schemas/Hash'}
+        hash: {$ref: '#/components/schemas/Hash'}
+    Actor:
+      oneOf:
+        - {type: string, x-extensible-enum: [Realm, Anonymous]}
+        - type: object
+          additionalProperties: false
+          minProperties: 1
+          maxProperties: 1
+          properties:
+            LocalOperator: {$ref: '#/components/schemas/NodeId'}
+            ApiToken: {$ref: '#/components/schemas/Id'}
+            JoinToken: {$ref: '#/components/schemas/Id'}
+            User: {$ref: '#/components/schemas/Hash'}
+            Helpdesk: {$ref: '#/components/schemas/Hash'}
+            Administrator: {$ref: '#/components/schemas/Hash'}
+    AuditEvent:
+      description: 'What happened: a word, or one field named by the word with what belongs to it.'
+      oneOf:
+        - {type: string, x-extensible-enum: [PeopleSearched, RealmCreated, AttemptSucceeded, AttemptFailed, LockLifted, BackupBegun, ConfigExported, PointRemoved, MirrorRebuilt, SelfTestBegun, PasscodeSpent, ProfileRewritten, MailCodeSpent, NotificationsChosen, ComputerRevoked, ComputerReinstated, ChallengeAnswered, ChallengeRefused, ReportRead, SetupLinkMade, PersonErased, HistoryMoved, PasscodeWithdrawn, EarlierPasswordTyped, FirstPasswordLinkUsed, IdOwnersRecorded, ClaimedStaffForgotten, ObjectionCleared, ObjectAdopted, UserRenamed, RetentionHoldEnded, RollbackVoided, OutsideChangeRepaired]}
+        - type: object
+          minProperties: 1
+          maxProperties: 1
+          propertyNames: {type: string, x-extensible-enum: [JoinTokenCreated, NodeAdmitted, NodeRoleChanged, NodeRemoved, ApiTokenCreated, ApiTokenRevoked, Backup, Approval, ConfigChanged, LabelWritten, LabelRemoved, AttemptCounted, TicketOpened, TicketClosed, SignedIn, SignInRefused, NotServed, ConfigRefused, Refused, LeadershipTransferred, NodeLeaving, ReplacementTokenCreated, NodeMoved, NodePlaced, SiteUrlChanged, RealmRestored, RealmRecovered, NodeCertified, KeyRotationBegun, KeyInUse, KeyRetired, CaRotation, LevelRaised, DrillBegun, DrillEnded, ProfilesBegun, ProfilesEnded, ProfileTaken, PasscodeAssigned, ProfilesTaken, MailQueued, MailClosed, CallerVerified, Call, AnswersShown, MailCodeSent, WorkflowRehearsed, WorkflowsExported, AccessRefused, DailyTaskAsked, PeopleReminded, DailyTaskEnded, SessionEnded, JoinTokenRevoked, MailReleased, CredentialAdded, CredentialRemoved, CredentialUsed, ExchangeBegun, ExchangeFailed, CallerVerifiedAnotherWay, PasswordWouldBeRefused, ControllerChanged, OfflineKeyMade, OfflineKeyRetired, WebhookTested, NotesErased, BulkTaskRequested, BulkTaskApproved, BulkTaskStopped, BulkTaskEnded, SelfServiceLocked, Objected, PasswordChangeForced, Unregistered, RadiusServerChanged, FirstPasswordLinkSent, SelfTestEnded]}
+    BackupSchedule:
+      type: object
+      additionalProperties: false
+      required: [recipient, folder, every, keep]
+      properties:
+        recipient: {type: string, description: The public key that `backup keygen` prints.}
+        folder: {type: string, description: An absolute path on each node.}
+        every: {$ref: '#/components/schemas/Span'}
+        keep: {type: integer, minimum: 1, maximum: 1000}
+        history: {type: boolean}
+        command: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/Identifier'}]}
+    BackupScheduleChange:
+      type: object
+      additionalProperties: false
+      required: [changed]
+      properties:
+        changed: {type: boolean}
+        warnings: {type: array, minItems: 1, items: {type: string}}
+    BackupKeys:
+      type: object
+      additionalProperties: false
+      required: [generation, ca]
+      properties:
+        generation: {$ref: '#/components/schemas/Count'}
+        ca: {type: string}
+        offline: {type: [string, 'null']}
+    BackupSummary:
+      type: object
+      additionalProperties: false
+      required: [path, bytes, history, keys]
+      properties:
+        path: {type: string}
+        bytes: {$ref: '#/components/schemas/Count'}
+        history: {type: boolean}
+        keys: {$ref: '#/components/schemas/BackupKeys'}
+    CompletedBackup:
+      type: object
+      additionalProperties: false
+      required: [at, file]
+      properties:
+        at: {$ref: '#/components/schemas/Time'}
+        file: {$ref: '#/components/schemas/BackupSummary'}
+    BackupFailure:
+      type: object
+      additionalProperties: false
+      required: [at, message, has_file]
+      properties:
+        at: {$ref: '#/components/schemas/Time'}
+        message: {type: string}
+        has_file: {type: boolean}
+    NodeBackups:
+      type: object
+      additionalProperties: false
+      required: [round, scheduled, manual, failure]
+      properties:
+        round: {$ref: '#/components/schemas/Count'}
+        scheduled: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/CompletedBackup'}]}
+        manual: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/CompletedBackup'}]}
+        failure: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/BackupFailure'}]}
+    NodeBackupStatus:
+      type: object
+      additionalProperties: false
+      required: [node, name, backups]
+      properties:
+        node: {$ref: '#/components/schemas/NodeId'}
+        name: {type: string}
+        backups: {$ref: '#/components/schemas/NodeBackups'}
+    BackupStatus:
+      type: object
+      additionalProperties: false
+      required: [schedule, round, keys, nodes]
+      properties:
+        schedule: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/BackupSchedule'}]}
+        round: {$ref: '#/components/schemas/Count'}
+        keys: {$ref: '#/components/schemas/BackupKeys'}
+        nodes: {type: array, items: {$ref: '#/components/schemas/NodeBackupStatus'}}
+    DrillName: {type: string, pattern: '^[a-z0-9-]{1,40}$'}
+    Drill:
+      oneOf:
+        - {type: object, additionalProperties: false, required: [event, drill], properties: {event: {const: begun}, drill: {$ref: '#/components/schemas/DrillName'}}}
+        - {type: object, additionalProperties: false, required: [event, drill, ok], properties: {event: {const: ended}, drill: {$ref: '#/components/schemas/DrillName'}, ok: {type: boolean}}}
+    LabelRevision:
+      type: object
+      additionalProperties: false
+      required: [revision]
+      properties: {revision: {type: integer, minimum: 0}}
+
+    # The configuration. What each setting does stands beside its type in raft/domain.
+    ConfigRevision:
+      type: object
+      additionalProperties: false
+      required: [revision]
+      properties:
+        revision: {type: integer, minimum: 1}
+        warnings: {type: array, minItems: 1, items: {type: string}, description: 'What may not be meant, such as a group that the directory does not have.'}
+        differences: {type: array, items: {$ref: '#/components/schemas/ObjectDifference'}}
+        notes: {type: array, minItems: 1, items: {type: string}, description: How values were understood.}
+        failed_tests: {type: array, minItems: 1, items: {type: string}, description: New or changed servers that do not work. Only a dry run tests them.}
+    Comment: {type: [string, 'null'], maxLength: 500, description: 'Why, in one line, for the history and the audit.'}
+    SafeguardsRequest:
+      type: object
+      additionalProperties: false
+      required: [base]
+      properties:
+        base: {type: integer, minimum: 0}
+        only: {type: [array, 'null'], items: {type: string}, description: 'Their names. By default all that are not optional.'}
+        administrator: {type: [string, 'null'], description: 'An administrator with the full role, whom `staff-second-factor` needs. One without a factor gets a passcode.'}
+        dry_run: {type: boolean, description: 'Saves nothing, and returns the review in `warnings` and `lost_resets`.'}
+    SafeguardList:
+      type: object
+      additionalProperties: false
+      required: [revision, safeguards, warnings]
+      properties:
+        revision: {type: integer, minimum: 0}
+        safeguards:
+          type: array
+          items:
+            type: object
+            additionalProperties: false
+            required: [name, title, effect, 'on', optional, planned, needs]
+            properties:
+              name: {type: string}
+              title: {type: string}
+              effect: {type: string, description: What it changes for users.}
+              'on': {type: boolean}
+              optional: {type: boolean, description: It is turned on only by name.}
+              planned: {type: boolean, description: 'Whether the request turns it on. For a GET, whether a POST without options would.'}
+              needs: {type: array, items: {type: string}, description: What has to be done first.}
+        warnings: {type: array, items: {type: string}}
+        lost_resets:
+          type: object
+          description: The users who could no longer reset, by reason.
+          additionalProperties: false
+          required: [too_few_methods, inside_only, no_address, protected, incomplete]
+          properties:
+            too_few_methods: {type: array, items: {type: string}}
+            inside_only: {type: array, items: {type: string}}
+            no_address: {type: array, items: {type: string}}
+            protected: {type: array, items: {type: string}}
+            incomplete: {type: boolean, description: A directory failed or was too slow.}
+        passcode: {$ref: '#/components/schemas/UserPasscode'}
+    ChangeRequest:
+      type: object
+      additionalProperties: false
+      required: [base, change]
+      properties:
+        dry_run: {type: boolean, description: 'Saves nothing. The response has the present revision and the plan.'}
+        base: {type: integer, minimum: 0}
+        change: {$ref: '#/components/schemas/ConfigChange'}
+        comment: {$ref: '#/components/schemas/Comment'}
+    ConfigChange:
+      type: object
+      additionalProperties: false
+      minProperties: 1
+      maxProperties: 1
+      properties:
+        PutConnection: {$ref: '#/components/schemas/Connection'}
+        RemoveConnection: {$ref: '#/components/schemas/Id'}
+        PutPolicy: {$ref: '#/components/schemas/Policy'}
+        RemovePolicy: {$ref: '#/components/schemas/Id'}
+        SetAdministrators: {type: array, items: {$ref: '#/components/schemas/AdministratorGroup'}}
+        SetHelpdesk: {type: array, items: {$ref: '#/components/schemas/RoleScope'}}
+        SetGeneral: {$ref: '#/components/schemas/General'}
+        Replace: {$ref: '#/components/schemas/RealmConfig'}
+    Rollback:
+      type: object
+      additionalProperties: false
+      required: [base, revision]
+      properties:
+        base: {type: integer, minimum: 0}
+        revision: {type: integer, minimum: 0}
+        comment: {$ref: '#/components/schemas/Comment'}
+        dry_run: {type: boolean, description: 'Saves nothing. The response has the present revision and the plan.'}
+    PortableConfig:
+      type: object
+      additionalProperties: false
+      required: [config, passwords]
+      properties:
+        config: {$ref: '#/components/schemas/RealmConfig'}
+        passwords: {type: object, description: The passwords of the service accounts by connection id., propertyNames: {format: uuid}, additionalProperties: {type: string}}
+        dry_run: {type: boolean, description: 'Saves nothing. The response has the present revision and the plan.'}
+    WorkflowExport:
+      type: object
+      additionalProperties: false
+      required: [policy, workflows]
+      properties:
+        policy: {$ref: '#/components/schemas/Id'}
+        workflows: {type: array, minItems: 1, items: {$ref: '#/components/schemas/Id'}}
+    WorkflowImport:
+      type: object
+      additionalProperties: false
+      required: [policy, bundle]
+      properties:
+        policy: {$ref: '#/components/schemas/Id'}
+        bundle: {type: string, description: 'What an export answered, unchanged.'}
+        trust: {oneOf: [{$ref: '#/components/schemas/Fingerprint'}, {type: 'null'}], description: The authority of the other realm that may have signed it.}
+    WorkflowPlan:
+      type: object
+      additionalProperties: false
+      required: [signer, base, change, differences, warnings]
+      properties:
+        signer: {type: object, additionalProperties: false, required: [name, fingerprint], properties: {name: {type: string}, fingerprint: {$ref: '#/components/schemas/Fingerprint'}}}
+        base: {type: integer, minimum: 0}
+        change: {$ref: '#/components/schemas/ConfigChange'}
+        differences: {type: array, items: {$ref: '#/components/schemas/ObjectDifference'}}
+        warnings: {type: array, items: {type: string}}
+    Fingerprint: {type: string, pattern: '^[0-9a-f]{64}$', description: SHA-256 of the certificate of a realm's authority.}
+    RevisionPage:
+      type: object
+      additionalProperties: false
+      required: [revisions, current]
+      properties:
+        revisions: {type: array, items: {$ref: '#/components/schemas/RevisionEntry'}}
+        current: {type: integer}
+    RevisionEntry:
+      type: object
+      additionalProperties: false
+      required: [revision, at, who, note, changes]
+      properties:
+        revision: {type: integer}
+        at: {$ref: '#/components/schemas/TimeOrNone'}
+        who: {$ref: '#/components/schemas/TextOrNone'}
+        note: {$ref: '#/components/schemas/TextOrNone'}
+        changes: {type: [array, 'null'], items: {$ref: '#/components/schemas/ObjectDifference'}}
+    ObjectDifference:
+      type: object
+      additionalProperties: false
+      required: [object, change, fields]
+      properties:
+        object: {type: string}
+        change: {type: string, x-extensible-enum: [added, removed, changed]}
+        fields: {type: array, items: {$ref: '#/components/schemas/FieldDifference'}}
+    FieldDifference:
+      type: object
+      additionalProperties: false
+      required: [field, before, after]
+      properties: {field: {type: string}, before: {$ref: '#/components/schemas/TextOrNone'}, after: {$ref: '#/components/schemas/TextOrNone'}}
+    RealmConfig:
+      type: object
+      additionalProperties: false
+      required: [revision, connections, policies, administrators, helpdesk, general]
+      properties:
+        revision: {type: integer, minimum: 0}
+        connections: {type: array, items: {$ref: '#/components/schemas/Connection'}}
+        policies: {type: array, items: {$ref: '#/components/schemas/Policy'}}
+        administrators: {type: array, items: {$ref: '#/components/schemas/AdministratorGroup'}}
+        helpdesk: {type: array, items: {$ref: '#/components/schemas/RoleScope'}}
+        general: {$ref: '#/components/schemas/General'}
+    Connection:
+      type: object
+      additionalProperties: false
+      required: [id, alias, endpoint, profile_attribute]
+      properties:
+        id: {$ref: '#/components/schemas/Id'}
+        alias: {type: string, title: 'Alias', description: 'The domain''s short name, usually its NetBIOS name. Users see it, and can type it before a backslash and their user name.'}
+        endpoint: {oneOf: [{type: string, x-extensible-enum: [Embedded]}, {type: object, additionalProperties: false, required: [Ldaps], properties: {Ldaps: {$ref: '#/components/schemas/Ldaps'}}}]}
+        profile_attribute: {type: string, title: 'Profile attribute', description: 'The user attribute that stores the encrypted questions and answers.'}
+        former_profile_attribute: {$ref: '#/components/schemas/TextOrNone', title: 'Former profile attribute', description: 'The attribute that stored the profiles before. Needed until all profiles have been moved (passquorum user migrate-profiles).'}
+    Ldaps:
+      type: object
+      additionalProperties: false
+      required: [servers, base, authorities, bind_name, bind_password]
+      properties:
+        servers: {type: array, items: {type: string}, title: 'Servers', description: 'In order of preference. Enter ldaps://host or ldaps://host:port, or ldap://host for mandatory StartTLS. Active Directory also accepts dns://domain or dns://domain/site (the controllers in DNS), “default” (all controllers of this domain) and “client” (the controller that the user''s computer uses).'}
+        base: {$ref: '#/components/schemas/Name', title: 'Search base', description: 'Such as DC=example,DC=com.'}
+        authorities: {type: string, title: 'Trusted CAs', description: 'PEM certificates of the CAs that sign the servers'' certificates, or the servers'' own certificates.'}
+        bind_name: {type: string, title: 'Name', description: 'A DN. With Active Directory also a user principal name or DOMAIN\name.'}
+        bind_password: {$ref: '#/components/schemas/Sealed', title: 'Password'}
+        push_sites: {$ref: '#/components/schemas/PushSites', title: 'AD sites to push to', description: 'Active Directory only. Each change to a user goes at once to every controller in these sites, without waiting for replication. The service account needs an extra permission (passquorum directory check).'}
+        kind: {type: string, x-extensible-enum: [active-directory, openldap, '389', ad-lds], default: active-directory, title: 'Directory type'}
+        protected_groups: {$ref: '#/components/schemas/Names', title: 'Protected groups', description: 'Members are treated as protected accounts, like Domain Admins. While one of these groups is missing and its members are unknown, every account counts as protected.'}
+        user_filter: {$ref: '#/components/schemas/TextOrNone', title: 'User filter', description: 'OpenLDAP and 389 only. An LDAP filter for the entries that are users, such as (objectClass=posixAccount). Leave empty for inetOrgPerson.'}
+        disabled_filter: {$ref: '#/components/schemas/TextOrNone', title: 'Filter for disabled accounts', description: 'OpenLDAP and 389 only. Users who match this LDAP filter, such as (loginShell=/bin/false), count as disabled and get no new password.'}
+        client_certificate: {$ref: '#/components/schemas/TextOrNone', title: 'Client certificate file', description: 'For servers that demand a TLS client certificate. The absolute path of a PEM file on each node, with the certificate and its unencrypted key.'}
+        passwords_only: {type: boolean, default: false, title: 'Passwords only', description: 'Use this directory only as a connected system that receives new passwords. Nobody signs in with its accounts.'}
+    PushSites: {type: array, maxItems: 16, items: {type: string, minLength: 1, maxLength: 63}, description: AD sites to whose domain controllers a change of a user is pushed at once.}
+    AdministratorGroup:
+      type: object
+      additionalProperties: false
+      required: [connection, group]
+      description: A group whose members may use the Admin site. Without a role they may do everything. One group at least keeps the full role.
+      properties: {connection: {$ref: '#/components/schemas/Id'}, group: {$ref: '#/components/schemas/Name'}, role: {$ref: '#/components/schemas/AdminRole'}}
+    AdminRole:
+      oneOf:
+        - {type: string, x-extensible-enum: [full, read-only, auditor, responder]}
+        - {type: object, additionalProperties: false, required: [policy-administrator], properties: {policy-administrator: {type: array, minItems: 1, items: {$ref: '#/components/schemas/Id'}, description: The policies that they may edit.}}}
+    RoleScope:
+      type: object
+      additionalProperties: false
+      required: [connection, group]
+      properties: {connection: {$ref: '#/components/schemas/Id'}, group: {$ref: '#/components/schemas/Name'}}
+    UserScope:
+      type: object
+      additionalProperties: false
+      required: [connection, allowed_groups, allowed_ous, denied_groups, denied_ous]
+      properties:
+        connection: {$ref: '#/components/schemas/Id'}
+        allowed_groups: {$ref: '#/components/schemas/Names'}
+        allowed_ous: {$ref: '#/components/schemas/Names'}
+        denied_groups: {$ref: '#/components/schemas/Names'}
+        denied_ous: {$ref: '#/components/schemas/Names'}
+    Lockout:
+      type: object
+      additionalProperties: false
+      required: [threshold, duration, reset_after]
+      properties:
+        threshold: {type: integer, title: 'Lockout threshold'}
+        duration: {$ref: '#/components/schemas/Span', title: 'Lockout duration'}
+        reset_after: {$ref: '#/components/schemas/Span', title: 'Reset the counter after', description: 'For a user, counted from the last failure. For an IP address, from the last attempt, or from the first failure if only failures count.'}
+    Policy:
+      type: object
+      additionalProperties: false
+      required: [id, name, scope, qa, lockout, password_rules, workflows]
+      properties:
+        id: {$ref: '#/components/schemas/Id'}
+        name: {type: string, title: 'Name', description: '1 to 100 characters.'}
+        scope: {type: array, items: {$ref: '#/components/schemas/UserScope'}}
+        qa: {$ref: '#/components/schemas/QaPolicy'}
+        lockout: {$ref: '#/components/schemas/Lockout'}
+        password_rules: {type: array, items: {$ref: '#/components/schemas/PasswordRule'}}
+        workflows: {type: array, items: {$ref: '#/components/schemas/Workflow'}}
+        notices: {$ref: '#/components/schemas/Notices'}
+        helpdesk: {$ref: '#/components/schemas/HelpdeskPolicy'}
+        enforcement: {$ref: '#/components/schemas/EnforcementRules'}
+        methods: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/MethodList'}]}
+        safeguards: {$ref: '#/components/schemas/Safeguards'}
+        first_password: {$ref: '#/components/schemas/FirstPasswordSettings'}
+        mail: {$ref: '#/components/schemas/PolicyMail'}
+        connected_systems: {type: array, items: {$ref: '#/components/schemas/Identifier'}, title: 'Connected systems', description: 'After a reset or change through passquorum, these systems get the same password. They do not get a temporary password from the helpdesk.'}
+    MethodList:
+      description: What the activities AuthenticateWithPolicyMethods and RegisterPolicyMethods stand for. It needs feature level 8.
+      type: object
+      additionalProperties: false
+      required: [offered]
+      properties:
+        offered: {type: array, minItems: 1, maxItems: 15, items: {anyOf: [{type: string, x-extensible-enum: [questions, email-code]}, {$ref: '#/components/schemas/Factor'}]}, title: 'Offered methods', description: 'Users register these methods, and use them to verify their identity.'}
+        needs: {$ref: '#/components/schemas/Requirement'}
+        privileged: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/Privileged'}], title: 'Require more from privileged users', description: 'These are administrators, operators, protected accounts and the members of the privileged groups.'}
+        questions_until: {type: [string, 'null'], pattern: '^[0-9]{4}-[0-9]{2}-[0-9]{2}$', title: 'Last day for security questions', description: 'Applies once you stop offering security questions. Until the end of this day (UTC), users who never had a strong method can still pass with their answers alone, and must then register a method. After it, or without a date, users without a method need a temporary access code.'}
+    FirstPasswordSettings:
+      type: object
+      additionalProperties: false
+      properties:
+        enabled: {type: boolean, title: 'New employees can get a link for their first password', description: 'Send it with an API token that has the scope first-password, or allow the helpdesk action “Send a link for a first password”.'}
+        max_account_days: {type: integer, title: 'Maximum account age, in days', description: '1 to 180. The account must also never have logged on, and have no method.'}
+        valid_days: {type: integer, title: 'Link lifetime, in days', description: '1 to 14.'}
+        provider: {type: [string, 'null'], title: 'Text message provider', description: 'The name of a provider of text messages on the Strong methods page. Without it links go by email only.'}
+        address: {type: [string, 'null'], title: 'External site URL', description: 'Where new employees reach the Self-Service site from home, such as https://pw.example.com. Without it the link has the URL of a node. “This was not me” links and approval links use this URL too.'}
+    LinkRequest:
+      type: object
+      additionalProperties: false
+      required: [name, to]
+      properties:
+        name: {type: string, minLength: 1, description: 'Logon name, user principal name or email address.'}
+        to: {type: string, description: 'A private email address or phone number.'}
+        valid_from: {type: [string, 'null'], description: 'The first day on the clock of the daily tasks, such as 2027-03-01. Without it the link works at once.'}
+        language: {type: [string, 'null'], description: 'The language of the message, such as de.'}
+        ticket: {$ref: '#/components/schemas/TicketNumber'}
+      examples: [{name: alice, to: alice@home.example, valid_from: '2027-03-01'}]
+    SentLink:
+      type: object
+      additionalProperties: false
+      required: [account, to, valid_from, valid_until]
+      properties:
+        account: {type: string}
+        to: {type: string}
+        valid_from: {$ref: '#/components/schemas/Time'}
+        valid_until: {$ref: '#/components/schemas/Time'}
+      examples: [{account: alice, to: alice@home.example, valid_from: 1803859200000, valid_until: 1804118400000}]
+    Safeguards:
+      type: object
+      additionalProperties: false
+      properties:
+        protected_groups: {type: array, items: {$ref: '#/components/schemas/RoleScope'}, title: 'Exceptions', description: 'Protected accounts in these groups are not excluded, provided that the policy applies to them. All members count as privileged users.'}
+        require_notification: {type: boolean, title: 'No reset without a notification', description: 'Requires a mail server and the policy''s setting “Notify the user”. Users need an email address in the directory, or a private one.'}
+        separate_counters: {type: boolean, title: 'Protect users from guessing and lockout attacks', description: 'An attacker''s wrong guesses do not block passkeys, recovery codes or temporary access codes of at least 10 characters. Users can still use any other method in a browser in which they have passed or registered it.'}
+        max_failures: {type: [integer, 'null'], title: 'Maximum consecutive failures per method', description: '10 to 1000. After this many failures, the method is blocked until the user enters a temporary access code. It still works in a browser in which they have passed or registered it.'}
+        registration_inside_only: {type: boolean, title: 'First registration only on the company network', description: 'Elsewhere, users who never had a strong method need a temporary access code to register, unless the workflow verifies them by questions or a private address.'}
+        registration_days: {type: [integer, 'null'], title: 'Registration deadline, in days from the first invitation', description: '1 to 365. Counts from each user''s first invitation or, until they are invited, from the day they first had to register. After the deadline, their password is no longer enough for a first registration.'}
+        registration_until: {type: [string, 'null'], title: 'Registration deadline, as a date', description: 'After this day (UTC), users who never had a strong method need a temporary access code or a link for a first password, unless the workflow verifies them by questions or a private address.'}
+        outside_methods: {type: [integer, 'null'], title: 'More methods outside the company network', description: 'How many methods a reset or unlock requires outside the company network: 2 or more. A passkey alone is still enough if it is enough on the company network.'}
+        inside_only_tasks: {type: array, items: {type: string, x-extensible-enum: [forgot-password, unlock-account, manage-passwords, register, manage-profile, use-passcode, notifications, custom]}, title: 'Workflows restricted to the company network'}
+        verify_by_number: {type: boolean, title: 'Verify callers with their own methods', description: 'The operator gives the caller a number. The caller enters it on the Self-Service site and uses one of their methods. Requires “Operators must verify the caller first” in the policy.'}
+        approvers: {type: array, items: {type: string, x-extensible-enum: [staff, manager]}, title: 'Approval for callers without a method', description: 'Approval is needed only when the operator verifies a caller manually. One approval is enough. Without approvers, or if the policy does not require caller verification, operators act alone.'}
+        send_passcodes: {type: boolean, title: 'Email temporary access codes', description: 'Operators do not see the code. It goes to a private address that the user confirmed after registering a strong method, or else to their Active Directory address if they cannot edit it. Users without such an address get no code.'}
+        passcode_delay: {$ref: '#/components/schemas/Span', title: 'Delay temporary access codes', description: 'A code from the helpdesk works only after this time, so that the user has time to report an impostor. 1 minute to 72 hours, or 0 for no delay.'}
+        objection_link: {type: boolean, title: '“This was not me” link in notifications', description: 'The link blocks the user''s self-service for a day, suspends the methods involved and alerts the administrators.'}
+        limit_links: {type: boolean, title: 'Limit links for a first password', description: 'At most three links a day per account. Each one also sends a notification to the account''s mailbox.'}
+        exclude_protected: {type: boolean, title: 'Exclude protected accounts', description: 'These are members of Domain Admins and similar groups, accounts with adminCount 1, and members of the protected groups that you list for the domain on the Domains page.'}
+        allow_smart_card_passwords: {type: boolean, title: 'Allow passwords for smart-card accounts', description: 'Otherwise neither users nor operators can set a password for an account that requires a smart card. Such a password never expires, and works for network logons.'}
+        outside_private_address: {type: boolean, title: 'A private address as the second method outside the company network', description: 'After a strong method, a code to the user''s private address counts as the additional method. It never counts for a privileged user. It needs a mail server.'}
+        outside_change_needs_method: {type: boolean, title: 'A strong method for password changes outside the company network', description: 'Users enter their password, and then pass one strong method.'}
+    Notices:
+      description: 'Who gets a mail when a workflow has ended. The setting of a workflow replaces that of its policy.'
+      type: object
+      additionalProperties: false
+      required: [user, administrators]
+      properties:
+        user: {type: boolean, title: 'Notify the user', description: 'At the email address in the directory, and at the user''s confirmed private address.'}
+        administrators: {type: boolean, title: 'Notify the administrators', description: 'At the addresses in the email settings.'}
+    EnforcementRules:
+      description: 'Which users the policy invites to register, and which it reminds. Leave out to write to no user.'
+      type: object
+      additionalProperties: false
+      properties:
+        registration: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/ReminderRule'}], title: 'Invite users to register or to update their methods', description: 'Sends one invitation to each user who has not registered, or whose methods no longer meet the policy.'}
+        password_expiry: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/ReminderRule'}], title: 'Remind users to change their password', description: 'A password expires by the domain''s rules, including fine-grained password policies, or by its maximum age in passquorum, whichever is earlier.'}
+    ReminderRule:
+      type: object
+      additionalProperties: false
+      required: [days]
+      properties:
+        days: {type: array, maxItems: 10, uniqueItems: true, items: {type: integer, minimum: 1, maximum: 365}}
+        except: {type: array, items: {$ref: '#/components/schemas/RoleScope'}, description: Members of these groups are left out.}
+    HelpdeskPolicy:
+      description: Who helps the policy's people, beside the realm's operators, and with what.
+      type: object
+      additionalProperties: false
+      properties:
+        groups: {type: array, items: {$ref: '#/components/schemas/RoleScope'}}
+        denied: {type: array, items: {$ref: '#/components/schemas/RoleScope'}, description: 'Members of these groups may not help the users of this policy, even if the realm lets them help every user.'}
+        tasks: {type: array, items: {$ref: '#/components/schemas/HelpdeskTask'}, description: 'What may be done one by one. Left out, unlock-profile, assign-passcode and enforce-update.', title: 'Allowed helpdesk actions'}
+        workflows: {type: array, maxItems: 20, items: {$ref: '#/components/schemas/HelpdeskWorkflow'}, description: What may be done in one go.}
+        must_change: {type: string, x-extensible-enum: [always, operator-chooses], default: always, title: 'After an operator has set a password'}
+        verification: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/Verification'}], title: 'Operators must verify the caller first', description: 'The caller uses a registered method. To help users who have none, also allow manual verification.'}
+        caller_factors: {type: array, maxItems: 8, items: {$ref: '#/components/schemas/Factor'}, title: 'Caller verification method', description: 'The caller reads out a code or approves a notification. If none is chosen, the policy''s strong methods apply, except passkeys and identity providers.'}
+        another_way: {type: boolean, title: 'Operators may verify a caller manually', description: 'For example, by calling back. The operator''s reason is audited, but not checked. The Safeguards page can require a second person''s approval.'}
+        offline: {type: boolean, title: 'Operators may reset passwords offline', description: 'The operator reads out a response code, with which the caller''s offline computer accepts the new password. Choose the computer groups under General.'}
+        passcode_hours: {type: [integer, 'null'], title: 'Maximum lifetime of temporary access codes, in hours', description: '1 to 168. This is also the default lifetime. If it is not set, operators choose up to 168, and the default is 24. Codes from administrators are not affected.'}
+    Verification:
+      type: object
+      additionalProperties: false
+      required: [questions, valid_for]
+      properties:
+        questions: {type: integer, minimum: 0, title: 'Number of questions', description: '0 turns verification by questions off.'}
+        valid_for: {$ref: '#/components/schemas/Span', title: 'Verification lifetime', description: '1 minute to 1 hour.'}
+        from: {type: string, x-extensible-enum: [mandatory, helpdesk, both], default: mandatory, title: 'Question type'}
+        how: {oneOf: [{type: string, x-extensible-enum: [operator-types, operator-sees]}, {type: object, additionalProperties: false, required: [characters], properties: {characters: {type: integer, minimum: 1, maximum: 8}}}], default: operator-types, title: 'How the answers are compared', description: 'Checking single characters or showing the answer works only if the answer itself is stored, not just its hash. Answers to helpdesk questions are always stored; for mandatory questions, turn storing on under Advanced, Questions. An operator who sees an answer could misuse it.'}
+    HelpdeskTask: {type: string, x-extensible-enum: [unlock-profile, assign-passcode, enforce-update, reset-password, force-change, unlock-account, enable-account, remove-method, send-first-password-link]}
+    HelpdeskWorkflow:
+      description: Tasks that an operator does in one go, whether or not they may be done one by one. It ends with the first that fails. `first` is what the operator is asked before; its script and command are told their logon name as `values.operator`, and what is entered in a field `note`, or set as `note` by the script, goes into the audit.
+      type: object
+      additionalProperties: false
+      required: [id, name, enabled, tasks]
+      properties:
+        id: {$ref: '#/components/schemas/Id'}
+        name: {type: string, minLength: 1, maxLength: 100}
+        names: {$ref: '#/components/schemas/Translations'}
+        description: {type: string, maxLength: 500}
+        descriptions: {$ref: '#/components/schemas/Translations'}
+        enabled: {type: boolean}
+        tasks: {type: array, minItems: 1, uniqueItems: true, items: {$ref: '#/components/schemas/HelpdeskTask'}, description: 'In their order. force-change and enable-account come after reset-password, assign-passcode after unlock-profile.'}
+        first: {$ref: '#/components/schemas/CustomActivity'}
+    QaPolicy:
+      type: object
+      additionalProperties: false
+      required: [questions, optional_to_register, user_defined_to_register, min_question_length, min_answer_length, reject_same_answer, reject_answer_in_question]
+      properties:
+        questions: {type: array, items: {type: object, additionalProperties: false, required: [id, kind, text], properties: {id: {$ref: '#/components/schemas/Id'}, kind: {type: string, x-extensible-enum: [mandatory, optional, helpdesk]}, text: {type: string}, texts: {$ref: '#/components/schemas/Translations'}}}}
+        optional_to_register: {type: integer, title: 'Optional questions per user', description: 'How many each user chooses from the question list.'}
+        user_defined_to_register: {type: integer, title: 'User-defined questions per user', description: 'Anyone who enters the user name sees these questions, and so learns that the user has registered. 0 avoids this.'}
+        min_question_length: {type: integer, title: 'Minimum length of a user''s own question', description: 'Characters.'}
+        min_answer_length: {type: integer, title: 'Minimum answer length', description: 'Characters.'}
+        reject_same_answer: {type: boolean, title: 'Refuse the same answer to two questions'}
+        reject_answer_in_question: {type: boolean, title: 'Refuse an answer that its question contains'}
+        keep_mandatory_answers: {type: boolean, default: false, title: 'Store the answers to mandatory questions for the helpdesk', description: 'Operators can then see these answers, or ask the caller for single characters. If a workflow asks for nothing but these answers, an operator who has seen them could reset the password. Helpdesk questions are safer. Users are informed and must register again. If you turn this off later, users must register again before they can use a workflow that asks only for these answers.'}
+    Translations: {type: object, maxProperties: 50, additionalProperties: {type: string}, description: 'The same text in other languages, by language tag such as de or pt-br.'}
+    PasswordRule:
+      type: object
+      additionalProperties: false
+      minProperties: 1
+      maxProperties: 1
+      properties:
+        Length: {$ref: '#/components/schemas/LengthRule'}
+        Complexity: {$ref: '#/components/schemas/ComplexityRule'}
+        Repetition: {$ref: '#/components/schemas/RepetitionRule'}
+        Sequence: {$ref: '#/components/schemas/SequenceRule'}
+        Symmetry: {$ref: '#/components/schemas/SymmetryRule'}
+        Dictionary: {$ref: '#/components/schemas/DictionaryRule'}
+        Properties: {$ref: '#/components/schemas/PropertiesRule'}
+        Breached: {$ref: '#/components/schemas/Nothing'}
+        Common: {$ref: '#/components/schemas/Nothing'}
+    LengthRule:
+      type: object
+      additionalProperties: false
+      required: [min, max]
+      properties:
+        min: {type: integer, title: 'Minimum length', description: 'Characters.'}
+        max: {type: integer, title: 'Maximum length', description: 'At most 256.'}
+    ComplexityRule:
+      type: object
+      additionalProperties: false
+      required: [min_kinds, forbid_names]
+      properties:
+        min_kinds: {type: integer, title: 'Character types', description: '1 to 4 of these five: uppercase letters, lowercase letters, letters without case, numbers and symbols. Only ASCII numbers and symbols count.'}
+        forbid_names: {type: boolean, title: 'Refuse the display name and user name'}
+    RepetitionRule:
+      type: object
+      additionalProperties: false
+      properties:
+        in_a_row: {type: [integer, 'null'], title: 'Maximum identical characters in a row', description: '2 refuses AAA.'}
+        anywhere: {type: [integer, 'null'], title: 'Maximum occurrences of one character', description: '2 refuses ABACA.'}
+        case_sensitive: {type: boolean, default: false, title: 'Repetitions: treat uppercase and lowercase letters as different'}
+    SequenceRule:
+      type: object
+      additionalProperties: false
+      required: [longest]
+      properties:
+        longest: {type: integer, title: 'Maximum sequence length', description: 'For example, a maximum of 2 refuses ABC and 321.'}
+        case_sensitive: {type: boolean, default: false, title: 'Sequences: treat uppercase and lowercase letters as different'}
+    SymmetryRule:
+      type: object
+      additionalProperties: false
+      properties:
+        refuse_whole: {type: boolean, default: false, title: 'Refuse palindromes', description: 'These read the same backwards, such as pass8ssap.'}
+        ends: {type: [integer, 'null'], title: 'Maximum characters mirrored from the start to the end', description: '2 refuses pas47sap.'}
+        part: {type: [integer, 'null'], title: 'Longest palindrome inside a password', description: 'Characters.'}
+        case_sensitive: {type: boolean, default: false, title: 'Palindromes: treat uppercase and lowercase letters as different'}
+    DictionaryRule:
+      type: object
+      additionalProperties: false
+      required: [words, anywhere]
+      properties:
+        words: {type: array, maxItems: 5000, items: {type: string}, title: 'Words to refuse', description: 'At most 5000 words of 3 to 50 characters. Uppercase and lowercase letters are treated alike.'}
+        anywhere: {type: boolean, title: 'Refuse these words anywhere in a password', description: 'Otherwise only a password that is exactly one of these words is refused.'}
+    PropertiesRule:
+      type: object
+      additionalProperties: false
+      required: [properties, shortest]
+      properties:
+        properties: {type: array, items: {type: string, x-extensible-enum: [account-name, display-name, principal-name, mail]}, title: 'Details of the user to refuse'}
+        shortest: {type: integer, title: 'Shortest part to refuse', description: 'Names and addresses are split into parts at every character that is not a letter or a digit. Parts with fewer characters than this are allowed in a password.'}
+    Passwords:
+      type: object
+      additionalProperties: false
+      description: 'A user whom no policy here is for gets the password_rules of the management policy that serves them.'
+      properties:
+        controllers: {type: array, items: {$ref: '#/components/schemas/ControllerSettings'}}
+        policies: {type: array, items: {$ref: '#/components/schemas/PasswordPolicy'}}
+        word_lists: {type: object, additionalProperties: {type: string, description: A word on each line.}}
+        connected_systems: {type: array, maxItems: 16, items: {$ref: '#/components/schemas/ConnectedSystem'}}
+    PasswordPolicy:
+      type: object
+      additionalProperties: false
+      required: [id, name, mode, scope, rules]
+      properties:
+        id: {$ref: '#/components/schemas/Id'}
+        name: {type: string, title: 'Name'}
+        mode: {type: string, x-extensible-enum: ['off', shadow, 'on'], title: 'State'}
+        scope: {type: array, items: {$ref: '#/components/schemas/PasswordScope'}}
+        rules: {type: array, items: {$ref: '#/components/schemas/PolicyRule'}}
+        message: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/PolicyMessage'}]}
+    PasswordScope:
+      type: object
+      additionalProperties: false
+      required: [connection]
+      properties:
+        connection: {$ref: '#/components/schemas/Id'}
+        ous: {type: array, items: {$ref: '#/components/schemas/Name'}, title: 'In one of these OUs or their sub-OUs', description: 'If you choose no OU, the policy applies to the members of the groups in any OU.'}
+        groups: {type: array, items: {$ref: '#/components/schemas/Name'}, title: 'And in one of these groups', description: 'Includes nested members. If you choose no group, the policy applies to all users in the OUs. With neither groups nor OUs, it applies to the whole domain.'}
+    PolicyRule:
+      type: object
+      additionalProperties: false
+      required: [rule]
+      properties:
+        rule: {$ref: '#/components/schemas/Rule'}
+        sites_only: {type: boolean, default: false, title: 'Do not enforce on domain controllers', description: 'The rule then applies only to passwords that are set through passquorum.'}
+        text: {type: string, title: 'Custom text', description: 'Shown instead of the built-in text.'}
+        texts: {$ref: '#/components/schemas/Translations'}
+    PolicyMessage:
+      type: object
+      additionalProperties: false
+      required: [text]
+      properties:
+        text: {type: string, title: 'Message', description: 'Users see this text below the rules. It does not affect which passwords are accepted.'}
+        texts: {$ref: '#/components/schemas/Translations'}
+        hides_rules: {type: boolean, default: false, title: 'Show the message instead of the rules', description: 'Users then read only the message, also when a password is refused.'}
+    Rule:
+      type: object
+      additionalProperties: false
+      minProperties: 1
+      maxProperties: 1
+      properties:
+        Length: {$ref: '#/components/schemas/LengthRule'}
+        Complexity: {$ref: '#/components/schemas/ComplexityRule'}
+        Required: {$ref: '#/components/schemas/RequiredRule'}
+        Disallowed: {$ref: '#/components/schemas/DisallowedRule'}
+        Repetition: {$ref: '#/components/schemas/RepetitionRule'}
+        Sequence: {$ref: '#/components/schemas/SequenceRule'}
+        Keyboard: {$ref: '#/components/schemas/KeyboardRule'}
+        Symmetry: {$ref: '#/components/schemas/SymmetryRule'}
+        Dictionary: {$ref: '#/components/schemas/WordRule'}
+        Properties: {$ref: '#/components/schemas/AttributeRule'}
+        Breached: {$ref: '#/components/schemas/Nothing'}
+        Common: {$ref: '#/components/schemas/Nothing'}
+        Similarity: {$ref: '#/components/schemas/SimilarityRule'}
+        History: {$ref: '#/components/schemas/HistoryRule'}
+        Age: {$ref: '#/components/schemas/AgeRule'}
+    RequiredRule:
+      type: object
+      additionalProperties: false
+      properties:
+        capitals: {type: [integer, 'null'], title: 'Minimum uppercase letters'}
+        small: {type: [integer, 'null'], title: 'Minimum lowercase letters'}
+        letters: {type: [integer, 'null'], title: 'Minimum letters'}
+        digits: {type: [integer, 'null'], title: 'Minimum numbers'}
+        others: {type: [integer, 'null'], title: 'Minimum symbols', description: 'Neither letters nor digits.'}
+        different: {type: [integer, 'null'], title: 'Minimum unique characters'}
+        characters: {type: string, title: 'List of required characters', description: 'Without separators, such as !?#'}
+        of_characters: {type: [integer, 'null'], title: 'Minimum characters from that list', description: 'One, if it is not set.'}
+    DisallowedRule:
+      type: object
+      additionalProperties: false
+      properties:
+        capitals: {type: boolean, default: false, title: 'Refuse uppercase letters'}
+        small: {type: boolean, default: false, title: 'Refuse lowercase letters'}
+        digits: {type: boolean, default: false, title: 'Refuse numbers'}
+        others: {type: boolean, default: false, title: 'Refuse symbols'}
+        spaces: {type: boolean, default: false, title: 'Refuse spaces'}
+        non_ascii: {type: boolean, default: false, title: 'Refuse characters outside ASCII', description: 'Such as ä and €, which many keyboards lack.'}
+        characters: {type: string, title: 'List of refused characters', description: 'Without separators, such as <>&'}
+        tolerated: {type: integer, title: 'Tolerated characters', description: 'How many refused characters are still accepted, counted separately for each type and for the list.'}
+    KeyboardRule:
+      type: object
+      additionalProperties: false
+      required: [longest]
+      properties:
+        longest: {type: integer, title: 'Maximum adjacent keys', description: 'For example, a maximum of 3 refuses qwer and 1qaz.'}
+        layouts: {type: array, items: {type: string, x-extensible-enum: [qwerty, qwertz, azerty]}, title: 'Keyboards'}
+    WordRule:
+      type: object
+      additionalProperties: false
+      properties:
+        words: {type: array, items: {type: string}, title: 'Words to refuse', description: 'At most 5000 words of 3 to 50 characters. Uppercase and lowercase letters are treated alike.'}
+        lists: {type: array, items: {type: string}, title: 'Word lists to refuse', description: 'The names of word lists on the Passwords page.'}
+        anywhere: {type: boolean, default: false, title: 'Refuse these words anywhere in a password', description: 'Otherwise only a password that is exactly one of these words is refused.'}
+        beginning: {type: [integer, 'null'], title: 'Maximum leading characters of a word', description: 'For the word “password”, a maximum of 5 accepts passw and refuses passwo. If empty, only whole words are refused.'}
+        reversed: {type: boolean, default: false, title: 'Also when written backwards'}
+        substitutions: {type: boolean, default: false, title: 'Also with character substitutions', description: 'Such as p@ssw0rd.'}
+    AttributeRule:
+      type: object
+      additionalProperties: false
+      required: [attributes, shortest]
+      properties:
+        attributes: {type: array, items: {type: string}, title: 'Attributes to refuse', description: 'LDAP names of attributes that the service account can read, such as sn or telephoneNumber.'}
+        shortest: {type: integer, title: 'Shortest part to refuse', description: 'Names and addresses are split into parts at every character that is not a letter or a digit. Parts with fewer characters than this are allowed in a password.'}
+        reversed: {type: boolean, default: false, title: 'Also when written backwards'}
+        substitutions: {type: boolean, default: false, title: 'Also with character substitutions', description: 'Such as p@ssw0rd.'}
+    SimilarityRule:
+      type: object
+      additionalProperties: false
+      required: [longest]
+      properties:
+        longest: {type: integer, title: 'Maximum consecutive characters from the current password', description: 'Forwards or backwards. A reset does not know the current password, so this applies only to changes.'}
+    HistoryRule:
+      type: object
+      additionalProperties: false
+      required: [remembered]
+      properties:
+        remembered: {type: integer, title: 'Previous passwords to refuse', description: 'At most 50. Only passwords that were set through passquorum are remembered.'}
+    AgeRule:
+      type: object
+      additionalProperties: false
+      properties:
+        least_days: {type: [integer, 'null'], title: 'Minimum password age, in days', description: 'Applies only to password changes. A reset is always possible.'}
+        most_days: {type: [integer, 'null'], title: 'Maximum password age, in days', description: 'When a password is older, a daily task makes the user change it at the next logon. Its first run includes passwords that are already too old. It skips accounts whose password never expires or cannot be changed.'}
+        by_length: {type: array, items: {type: object, additionalProperties: false, required: [length, days], properties: {length: {type: integer}, days: {type: integer}}}, title: 'Maximum age by password length', description: 'Pairs of a length and an age in days. Applies only to passwords that were set through passquorum.'}
+    ControllerSettings:
+      type: object
+      additionalProperties: false
+      required: [connection, container]
+      properties:
+        connection: {$ref: '#/components/schemas/Id'}
+        container: {$ref: '#/components/schemas/Name', title: 'DN of the rules object', description: 'Such as CN=passquorum-rules,CN=One Identity,CN=System,DC=corp,DC=example. The leader creates it; its parent must exist.'}
+        on_failure: {type: string, x-extensible-enum: [open, closed], title: 'When a controller cannot use its rules'}
+        without_proof: {type: boolean, default: false, title: 'Do not check that the controllers enforce the rules', description: 'The check needs NTLM and the RPC ports. Without the check, the realm relies on what the agent on each domain controller reports.'}
+
+    ConnectedSystem:
+      type: object
+      additionalProperties: false
+      required: [name, label, target]
+      properties:
+        name: {$ref: '#/components/schemas/Identifier', title: 'Name', description: 'For policies and commands: up to 32 lowercase letters, digits and underscores.'}
+        label: {type: string, title: 'Label', description: 'What users call the system.'}
+        user_attribute: {type: string, x-extensible-enum: [account-name, principal-name, mail, employee-id, employee-number], default: account-name, title: 'Source attribute', description: 'The attribute in the user''s own directory that identifies their account in the connected system. Users must not be able to write it.'}
+        target: {oneOf: [{type: object, additionalProperties: false, required: [ldap], properties: {ldap: {$ref: '#/components/schemas/LdapTarget'}}}, {type: object, additionalProperties: false, required: [scim], properties: {scim: {$ref: '#/components/schemas/ScimTarget'}}}, {type: object, not: {anyOf: [{required: [ldap]}, {required: [scim]}]}, description: A kind of system that a later release adds.}]}
+
+    LdapTarget:
+      type: object
+      additionalProperties: false
+      required: [connection, excluded_groups]
+      properties:
+        connection: {$ref: '#/components/schemas/Id', title: 'Connection', description: 'Its service account needs permission to reset passwords.'}
+        attribute: {type: string, x-extensible-enum: [account-name, principal-name, mail, employee-id, employee-number], default: account-name, title: 'Target attribute', description: 'It must equal the source attribute for exactly one account in the connected system.'}
+        excluded_groups: {$ref: '#/components/schemas/Names', title: 'Excluded groups', description: 'Passwords of their members, including nested members, are never synchronised. Add the system''s administrator groups.'}
+
+    ScimTarget:
+      type: object
+      additionalProperties: false
+      required: [url, token, excluded_groups]
+      properties:
+        url: {type: string, maxLength: 1000, title: 'Base URL', description: 'Without /Users, such as https://scim.example.com/v2.'}
+        token: {$ref: '#/components/schemas/Sealed', title: 'Bearer token', description: 'Enter it again if you change the base URL.'}
+        authorities: {type: string, title: 'Trusted CAs', description: 'PEM certificates of the CAs that sign the service''s certificate. Leave empty to use the CAs that the node''s operating system trusts.'}
+        attribute: {type: string, x-extensible-enum: [userName, externalId], default: userName, title: 'Target attribute', description: 'It must equal the source attribute for exactly one account in the connected system.'}
+        excluded_groups: {type: array, maxItems: 100, items: {type: string}, title: 'Excluded groups', description: 'The groups'' display names in the SCIM service. Passwords of their members are never synchronised. Add the system''s administrator groups.'}
+
+    NewConnectedSystem:
+      type: object
+      additionalProperties: false
+      required: [label, target]
+      properties:
+        label: {type: string}
+        user_attribute: {enum: [account-name, principal-name, mail, employee-id, employee-number], default: account-name}
+        target: {oneOf: [{type: object, additionalProperties: false, required: [ldap], properties: {ldap: {$ref: '#/components/schemas/LdapTarget'}}}, {type: object, additionalProperties: false, required: [scim], properties: {scim: {$ref: '#/components/schemas/NewScimTarget'}}}]}
+        policies: {type: [array, 'null'], items: {$ref: '#/components/schemas/Id'}, description: 'Exactly these policies use it afterwards. Leave out to change no policy.'}
+
+    NewScimTarget:
+      type: object
+      additionalProperties: false
+      required: [url, excluded_groups]
+      properties:
+        url: {type: string, maxLength: 1000}
+        token: {type: [string, 'null'], maxLength: 4096, description: 'In clear. Leave out to keep the one that is stored for this URL.'}
+        authorities: {type: string}
+        attribute: {enum: [userName, externalId], default: userName}
+        excluded_groups: {type: array, maxItems: 100, items: {type: string}}
+
+    SystemCheckRequest:
+      type: object
+      additionalProperties: false
+      properties:
+        user: {type: [string, 'null'], description: 'A logon name. The answer then says which account would get the password, or why none.'}
+
+    SystemCheck:
+      type: object
+      additionalProperties: false
+      required: [ok, text]
+      properties:
+        ok: {type: boolean}
+        text: {type: string, description: 'A sentence for the administrator.'}
+
+    SystemResult:
+      type: object
+      additionalProperties: false
+      required: [name, label, result, text]
+      properties:
+        name: {$ref: '#/components/schemas/Identifier'}
+        label: {type: string}
+        result: {type: string, x-extensible-enum: [set, refused, unreachable, unknown, no-account, not-allowed], description: '`unknown`: the password was sent, and no answer came.'}
+        text: {type: string}
+    Controllers:
+      type: object
+      additionalProperties: false
+      required: [realm, authority, domains]
+      properties:
+        realm: {$ref: '#/components/schemas/Id'}
+        authority: {type: string, description: The PEM certificate of the authority that signs the rules.}
+        domains: {type: array, items: {$ref: '#/components/schemas/DomainControllers'}}
+    DomainControllers:
+      type: object
+      additionalProperties: false
+      required: [domain, container, version, issued, trouble, controllers]
+      properties:
+        domain: {type: string}
+        container: {$ref: '#/components/schemas/Name'}
+        version: {type: [string, 'null']}
+        issued: {$ref: '#/components/schemas/TimeOrNone'}
+        trouble: {type: [string, 'null']}
+        controllers: {type: array, items: {$ref: '#/components/schemas/ControllerStatus'}}
+    ControllerStatus:
+      type: object
+      additionalProperties: false
+      required: [name, enforcement, agent_runs, problems]
+      properties:
+        name: {type: string}
+        enforcement: {type: string, x-extensible-enum: [enforces, old-rules, does-not-enforce, refuses-everything, not-proved]}
+        agent_runs: {type: boolean}
+        problems: {type: array, items: {type: string}}
+    ExplainedRules:
+      oneOf:
+        - {type: object, additionalProperties: false, required: [found], properties: {found: {enum: [nobody, several]}}}
+        - type: object
+          additionalProperties: false
+          required: [found, dn, rules, shadow, remarks]
+          properties: {found: {const: one}, dn: {$ref: '#/components/schemas/Name'}, rules: {type: array, items: {$ref: '#/components/schemas/ExplainedRule'}}, shadow: {type: [string, 'null']}, remarks: {type: array, items: {type: string}}}
+    ExplainedRule:
+      type: object
+      additionalProperties: false
+      required: [text, source, from, everywhere, decides]
+      properties:
+        text: {type: string}
+        source: {type: string, x-extensible-enum: [domain, pso, password-policy, management-policy]}
+        from: {type: string}
+        everywhere: {type: boolean}
+        decides: {type: boolean, description: False if another rule is as strict or stricter.}
+    WhatIf:
+      type: object
+      additionalProperties: false
+      required: [group, config]
+      properties:
+        group: {$ref: '#/components/schemas/Name'}
+        config: {$ref: '#/components/schemas/RealmConfig'}
+    Effects:
+      type: object
+      additionalProperties: false
+      required: [effects]
+      properties:
+        effects: {type: array, items: {$ref: '#/components/schemas/Effect'}}
+    Effect:
+      type: object
+      additionalProperties: false
+      required: [users, before, after, added, dropped, differs_in_detail]
+      properties:
+        users: {type: integer}
+        before: {type: [string, 'null']}
+        after: {type: [string, 'null']}
+        added: {type: array, items: {type: string}}
+        dropped: {type: array, items: {type: string}}
+        differs_in_detail: {type: boolean}
+    Workflow:
+      type: object
+      additionalProperties: false
+      required: [id, kind, name, description, enabled, activities]
+      properties:
+        id: {$ref: '#/components/schemas/Id'}
+        kind: {type: string, x-extensible-enum: [register, manage-profile, forgot-password, manage-passwords, unlock-account, custom, use-passcode, notifications]}
+        name: {type: string}
+        names: {$ref: '#/components/schemas/Translations'}
+        description: {type: string}
+        descriptions: {$ref: '#/components/schemas/Translations'}
+        enabled: {type: boolean}
+        hidden: {type: boolean, description: Off the front page.}
+        notices: {$ref: '#/components/schemas/Notices'}
+        activities: {type: array, items: {$ref: '#/components/schemas/Activity'}}
+    Nothing: {type: object, additionalProperties: false}
+    Activity:
+      type: object
+      additionalProperties: false
+      minProperties: 1
+      maxProperties: 1
+      properties:
+        AuthenticateWithPassword: {$ref: '#/components/schemas/Nothing'}
+        AuthenticateWithQuestions: {$ref: '#/components/schemas/QuestionAuthentication'}
+        EditProfile: {$ref: '#/components/schemas/EditProfile'}
+        ResetPassword: {$ref: '#/components/schemas/ResetPassword'}
+        ChangePassword: {$ref: '#/components/schemas/OnlyAround'}
+        UnlockAccount: {$ref: '#/components/schemas/OnlyAround'}
+        EnableAccount: {$ref: '#/components/schemas/OnlyAround'}
+        AuthenticateWithPasscode: {$ref: '#/components/schemas/Nothing'}
+        AcceptAgreement: {type: object, additionalProperties: false, required: [text], properties: {text: {type: string}, texts: {$ref: '#/components/schemas/Translations'}}}
+        RestartOnError: {$ref: '#/components/schemas/Nothing'}
+        Captcha: {$ref: '#/components/schemas/Captcha'}
+        AuthenticationMethods: {$ref: '#/components/schemas/AuthenticationMethods'}
+        AuthenticateWithMailCode: {$ref: '#/components/schemas/MailCodeAuthentication'}
+        SubscribeToNotifications: {$ref: '#/components/schemas/SubscribeToNotifications'}
+        Custom: {$ref: '#/components/schemas/CustomActivity'}
+        RegisterPrivateAddress: {$ref: '#/components/schemas/RegisterPrivateAddress'}
+        AuthenticateWithFactor: {$ref: '#/components/schemas/FactorAuthentication'}
+        RegisterMethods: {$ref: '#/components/schemas/RegisterMethods'}
+        AuthenticateWithPolicyMethods: {$ref: '#/components/schemas/Nothing'}
+        RegisterPolicyMethods: {$ref: '#/components/schemas/Nothing'}
+    EditProfile:
+      type: object
+      additionalProperties: false
+      properties:
+        only_when_out_of_date: {type: boolean, title: 'Only for users whose questions do not meet the policy', description: 'Other users skip this step.'}
+        around: {$ref: '#/components/schemas/Around'}
+    ResetPassword:
+      type: object
+      additionalProperties: false
+      required: [unlock, must_change]
+      properties:
+        unlock: {type: boolean, title: 'Unlock the account too', description: 'Otherwise an account that the domain has locked stays locked until the domain unlocks it.'}
+        must_change: {type: boolean, title: 'Require another change at the next logon', description: 'The new password then works for one logon only.'}
+        offline: {type: boolean, title: 'Allow users to reset passwords offline', description: 'The user gets a response code to type on a computer that cannot reach the domain. That computer then accepts the new password. Name the groups of these computers on the page General.'}
+        around: {$ref: '#/components/schemas/Around'}
+    Captcha:
+      type: object
+      additionalProperties: false
+      required: [difficulty, pause]
+      properties:
+        difficulty: {type: integer, title: 'Difficulty (bits)', description: '8 to 22. Each additional bit doubles the work of the browser. Users do not notice 16 bits. 22 bits take a slow phone half a minute.'}
+        pause: {$ref: '#/components/schemas/Span', title: 'Wait time without JavaScript', description: 'A browser without JavaScript shows a question instead of the automatic check. The user must wait this long before answering. At most a minute.'}
+    SubscribeToNotifications:
+      type: object
+      additionalProperties: false
+      required: [offered]
+      properties:
+        offered: {type: array, items: {type: string, x-extensible-enum: [password, account, questions, other, failure, helpdesk, reminders]}, title: 'Emails that users can turn off'}
+        around: {$ref: '#/components/schemas/Around'}
+    RegisterPrivateAddress:
+      type: object
+      additionalProperties: false
+      properties:
+        required: {type: boolean, title: 'Every user must have a private address', description: 'Otherwise users can continue without one, and remove theirs.'}
+        around: {$ref: '#/components/schemas/Around'}
+    OnlyAround: {type: object, additionalProperties: false, properties: {around: {$ref: '#/components/schemas/Around'}}}
+    Around:
+      type: object
+      additionalProperties: false
+      description: 'What is asked around a built-in activity; a script, a command or both.'
+      properties:
+        reads: {type: array, items: {type: string}, description: 'User attributes that the script and the command get.'}
+        script: {type: string, description: 'Rhai; functions by phase: pre_load, post_load, pre_executing.'}
+        command: {$ref: '#/components/schemas/Identifier'}
+    CustomActivity:
+      type: object
+      additionalProperties: false
+      required: [name, instruction]
+      properties:
+        name: {type: string}
+        names: {$ref: '#/components/schemas/Translations'}
+        instruction: {type: string}
+        instructions: {$ref: '#/components/schemas/Translations'}
+        controls: {type: array, maxItems: 12, items: {$ref: '#/components/schemas/FormControl'}}
+        reads: {type: array, items: {type: string}, description: 'User attributes that the script and the command get.'}
+        script: {type: string, description: 'Rhai; functions by phase: pre_load, post_load, pre_executing.'}
+        command: {$ref: '#/components/schemas/Identifier'}
+    Identifier: {type: string, pattern: '^[a-z][a-z0-9_]{0,31}$'}
+    FormControl:
+      type: object
+      additionalProperties: false
+      required: [id, label, kind]
+      properties:
+        id: {$ref: '#/components/schemas/Identifier'}
+        label: {type: string}
+        labels: {$ref: '#/components/schemas/Translations'}
+        options: {type: object, maxProperties: 50, additionalProperties: {type: array, minItems: 2, maxItems: 50, items: {type: string}}, description: 'Names of the options in other languages, in the same order. Scripts and commands always get the text from `kind`.'}
+        required: {type: boolean}
+        kind:
+          oneOf:
+            - {type: string, x-extensible-enum: [Label, Checkbox]}
+            - type: object
+              additionalProperties: false
+              minProperties: 1
+              maxProperties: 1
+              properties:
+                Text: {$ref: '#/components/schemas/TextBounds'}
+                Secret: {$ref: '#/components/schemas/TextBounds'}
+                Choice: {type: array, minItems: 2, maxItems: 50, items: {type: string}}
+    TextBounds: {type: object, additionalProperties: false, required: [least, most], properties: {least: {type: integer}, most: {type: integer}}}
+    QuestionAuthentication:
+      type: object
+      additionalProperties: false
+      required: [ask]
+      properties:
+        ask: {oneOf: [{type: string, x-extensible-enum: [All]}, {type: object, additionalProperties: false, required: [Random], properties: {Random: {type: integer}}}, {type: object, additionalProperties: false, required: [These], properties: {These: {type: array, items: {$ref: '#/components/schemas/Id'}}}}]}
+        from: {type: array, items: {type: string, x-extensible-enum: [mandatory, optional, own]}}
+        too_few: {type: string, x-extensible-enum: [ask-all, refuse]}
+        name_wrong: {type: boolean}
+    MailCodeAuthentication:
+      type: object
+      additionalProperties: false
+      required: [digits, life]
+      properties:
+        digits: {type: integer, title: 'Code length', description: '6 to 10.'}
+        life: {$ref: '#/components/schemas/Span', title: 'Code lifetime', description: '1 to 30 minutes. Email may take a minute or two.'}
+        to: {type: string, x-extensible-enum: [directory, private, private-or-directory], title: 'Send the code to', description: 'Users register a private address in a workflow that contains the activity “Register private email address”.'}
+    Factor: {type: string, x-extensible-pattern: '^(app|passkey|recovery-code|radius|(provider|identity):[a-z][a-z0-9_]{0,31})$'}
+    FactorAuthentication:
+      type: object
+      additionalProperties: false
+      required: [factor]
+      properties:
+        factor: {$ref: '#/components/schemas/Factor', title: 'Strong method', description: 'app, passkey, recovery-code, radius, provider:NAME or identity:NAME.'}
+    RegisterMethods:
+      type: object
+      additionalProperties: false
+      required: [offered]
+      properties:
+        offered: {type: array, minItems: 1, items: {type: string, x-extensible-enum: [passkey, app, phone, recovery-codes, private-address, questions]}, title: 'What users can register'}
+        least: {type: integer, minimum: 0, maximum: 6, title: 'Minimum methods to register', description: 'Users cannot continue until they have this many methods.'}
+    AuthenticationMethods:
+      type: object
+      additionalProperties: false
+      required: [offered]
+      properties:
+        offered: {type: array, items: {$ref: '#/components/schemas/AuthenticationMethod'}}
+        needs: {$ref: '#/components/schemas/Requirement'}
+        privileged: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/Privileged'}], title: 'Require more from privileged users', description: 'These are administrators, operators, protected accounts and the members of the privileged groups.'}
+        questions_fade: {type: boolean, title: 'Questions count only for users without a strong method', description: 'A user who has or had a strong method cannot pass with questions any more.'}
+    Requirement:
+      type: object
+      additionalProperties: false
+      properties:
+        methods: {type: integer, minimum: 1, default: 1, title: 'Methods required', description: 'How many different methods a user needs to verify their identity.'}
+        strong: {type: integer, minimum: 0, default: 0, title: 'Strong methods required', description: 'How many of the required methods must be strong. Questions, the password and a code by email are not strong methods.'}
+        phishing_resistant: {type: boolean, title: 'Require a passkey', description: 'A passkey does not work on a phishing site.'}
+        passkey_suffices: {type: boolean, title: 'A passkey alone is enough', description: 'A user who verifies with a passkey needs no other method. Anybody else must meet “Methods required” and “Strong methods required”, even if they own a passkey.'}
+    Privileged:
+      type: object
+      additionalProperties: false
+      required: [needs]
+      properties:
+        groups: {type: array, items: {$ref: '#/components/schemas/RoleScope'}}
+        needs: {$ref: '#/components/schemas/Requirement'}
+    AuthenticationMethod:
+      type: object
+      additionalProperties: false
+      minProperties: 1
+      maxProperties: 1
+      properties:
+        Questions: {$ref: '#/components/schemas/QuestionAuthentication'}
+        Password: {$ref: '#/components/schemas/Nothing'}
+        MailCode: {$ref: '#/components/schemas/MailCodeAuthentication'}
+        Factor: {$ref: '#/components/schemas/Factor'}
+    General:
+      type: object
+      additionalProperties: false
+      required: [organisation, source_limit, session]
+      properties:
+        organisation: {type: string, title: 'Name', description: 'Shown on every page.'}
+        source_limit: {$ref: '#/components/schemas/Lockout'}
+        session: {$ref: '#/components/schemas/Span', title: 'Self-service session timeout', description: 'From the user''s first step to the last.'}
+        mirror: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/MirrorSettings'}]}
+        inside_networks: {type: array, items: {type: string}, title: 'Company networks', description: 'Such as 10.0.0.0/8. Without a list, every address counts as the company network. Visitors of a DMZ node always count as outside. Nodes must see each visitor''s own IP address, not the load balancer''s.'}
+        monitors: {type: array, items: {type: string, description: An address or a network.}, title: 'Monitors', description: 'Addresses or networks that may read /status and /metrics without a token. Except on DMZ nodes, loopback addresses and nodes whose cluster address is an IP address may too.'}
+        logging: {type: array, items: {type: string, description: 'Such as `raft=debug` or `3:sites=trace`.'}, title: 'Log levels', description: '[NODE:][COMPONENT=]LEVEL, such as debug, raft=trace or 3:sites=debug. The last one that matches applies.'}
+        certificate_life: {$ref: '#/components/schemas/Span', title: 'Node certificate lifetime', description: 'Applies to new certificates. Each node renews its certificate after about two thirds of this time.'}
+        mail: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/Mail'}]}
+        daily_tasks: {$ref: '#/components/schemas/DailyTime', title: 'Default start time', description: 'Such as 03:00 Europe/Berlin, which follows daylight saving time. 03:00 alone means UTC, and 03:00+01:00 a fixed offset. Pages, reports and emails use this time zone too.'}
+        personal_data: {type: string, x-extensible-enum: [shown, display-name, hidden], title: 'User name shown on pages', description: 'A hidden name shows only its first letters: Sam Smith (CORP\SSmith) becomes S** S**** (CORP\S*****). A display name appears only after the user has proved who they are. Hiding user names also hides notes in reports, and deletes them from a PostgreSQL history database.'}
+        logon: {$ref: '#/components/schemas/Logon'}
+        looks: {$ref: '#/components/schemas/Looks'}
+        webhooks: {type: array, maxItems: 8, items: {$ref: '#/components/schemas/Webhook'}}
+        factors: {$ref: '#/components/schemas/Factors'}
+        passwords: {$ref: '#/components/schemas/Passwords'}
+        offline: {$ref: '#/components/schemas/OfflineSettings'}
+        reports: {$ref: '#/components/schemas/ReportSettings'}
+        history: {$ref: '#/components/schemas/HistorySettings'}
+        attempts: {$ref: '#/components/schemas/AttemptSettings'}
+        languages: {$ref: '#/components/schemas/LanguageSettings'}
+        leavers: {type: array, items: {$ref: '#/components/schemas/UserScope'}, description: 'Users who have left: their profiles are removed once a day. At most one entry for each domain.'}
+        leaver_days: {type: [integer, 'null'], minimum: 1, maximum: 3650, title: 'Remove leavers'' methods, after days', description: '1 to 3650. Accounts that have been disabled or deleted for this long lose their methods, private addresses and password hashes. If an account is no longer found, or unusually many are affected, you must first confirm the removal under Daily tasks.'}
+        schedules: {type: object, propertyNames: {$ref: '#/components/schemas/DailyTaskName'}, additionalProperties: {$ref: '#/components/schemas/Schedule'}, description: The sorts of daily tasks that have days or a time of their own.}
+    LanguageSettings:
+      type: object
+      additionalProperties: false
+      properties:
+        offered: {type: array, items: {type: string}, title: 'Offered languages', description: 'The languages of pages, emails and text messages. English is always offered. If none is named, German and Arabic are offered too.'}
+        texts: {type: object, additionalProperties: {type: object, additionalProperties: {type: string}}, title: 'Your own texts', description: 'By language and name, in the syntax of Fluent. They replace the built-in texts of the Self-Service and Helpdesk sites.'}
+    AttemptSettings:
+      type: object
+      additionalProperties: false
+      properties:
+        source_counts_only_failures: {type: boolean, title: 'Count only failed attempts per IP address', description: 'An office that shares one address is then limited only by its failed attempts.'}
+        one_password_counter: {type: boolean, title: 'Stop wrong passwords before the domain locks the account', description: 'Each user''s wrong passwords are counted across all passquorum sites. Further attempts are blocked just before the lowest account lockout threshold of your domains is reached. The domain can still lock an account, for example after wrong passwords outside passquorum.'}
+        staff_separate_counters: {type: boolean, title: 'Protect administrators and operators from lockout attacks', description: 'An attacker''s wrong guesses do not block passkeys or recovery codes. Administrators and operators can still use any other method in a browser in which they have passed or registered it.'}
+        staff_max_failures: {type: [integer, 'null'], title: 'Maximum consecutive failures for administrators and operators', description: '10 to 1000. After this many failures with one method, that method is blocked until they enter a temporary access code from an administrator. It still works in a browser in which they have passed or registered it.'}
+    ReportSettings:
+      type: object
+      additionalProperties: false
+      properties:
+        mailed: {type: array, items: {type: string, x-extensible-enum: [policies, served-users, must-register, registrations, user-actions, helpdesk-actions, operators, most-locked, most-helped, expiring-passwords, resets, user-methods, audit, staff]}, title: 'Reports to email', description: 'An email has the first 50 rows of its report at most, and a link to the rest.'}
+        recipients: {type: array, maxItems: 10, items: {type: string}, title: 'Recipients of reports', description: 'At most 10 email addresses. Recipients see user names without signing in.'}
+        days: {type: integer, minimum: 1, maximum: 366, default: 7, title: 'Report period, in days', description: 'Counted back from the day of the email, or forward for expiring passwords.'}
+        allowance: {type: [integer, 'null'], minimum: 0, title: 'User limit', description: 'The number of users that your licence or budget covers. If there are more users, administrators see a warning after each sign-in. Nothing is blocked.'}
+    OfflineSettings:
+      type: object
+      additionalProperties: false
+      properties:
+        computers: {type: array, maxItems: 100, items: {$ref: '#/components/schemas/Name'}, title: 'Computer groups for offline reset', description: 'Groups in the domain of the storage container. Without any, offline reset is off. A local administrator of such a computer who sees a response code can use it to guess the password offline.'}
+        address: {type: [string, 'null'], title: 'Site URL for the QR code', description: 'Where phones reach the Self-Service site, such as https://pw.example.com. Computers put it into their QR code. Without it they use the URL of a node.'}
+    HistorySettings:
+      type: object
+      additionalProperties: false
+      properties:
+        retention_days: {type: integer, minimum: 1, maximum: 3660, title: 'History retention in days', description: '1 to 3660. Older entries are permanently deleted, as are the records of users who were not found in the directory during that time. The dashboard shows a pending deletion.'}
+        database: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/HistoryDatabase'}]}
+    HistoryDatabase:
+      type: object
+      additionalProperties: false
+      required: [address, name, user, password]
+      properties:
+        address: {type: string, description: 'HOST:PORT of the PostgreSQL server.'}
+        name: {type: string}
+        user: {type: string}
+        password: {$ref: '#/components/schemas/Sealed'}
+        authorities: {type: string, description: 'PEM certificates. Without any, those of the host.'}
+        clear_text: {type: boolean, description: 'No TLS. Only a loopback address allows it.'}
+    EnteredHistoryDatabase:
+      type: object
+      additionalProperties: false
+      required: [address, name, user, password]
+      properties:
+        address: {type: string, description: 'HOST:PORT of the PostgreSQL server.'}
+        name: {type: string}
+        user: {type: string}
+        password: {type: string, description: 'In clear. The node seals it.'}
+        authorities: {type: string, description: 'PEM certificates. Without any, those of the host.'}
+        clear_text: {type: boolean, description: 'No TLS. Only a loopback address allows it.'}
+    HistoryMove:
+      type: object
+      additionalProperties: false
+      required: [database]
+      properties:
+        database: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/EnteredHistoryDatabase'}]}
+        abandon: {type: boolean, description: 'Continue without the entries that only the current database has.'}
+    HistoryMoveStep:
+      type: object
+      additionalProperties: false
+      required: [copied, done]
+      properties:
+        copied: {type: integer, minimum: 0}
+        done: {type: boolean}
+    HistoryErasure:
+      type: object
+      additionalProperties: false
+      required: [name]
+      properties:
+        name: {type: string, minLength: 1, description: 'A logon name, or a subject in 64 hexadecimal digits.'}
+    HistoryErased:
+      type: object
+      additionalProperties: false
+      required: [subject]
+      properties:
+        subject: {type: string}
+        is_deleted: {type: boolean, description: Whether no connection shows the account.}
+        places: {type: array, items: {$ref: '#/components/schemas/PersonalDataPlace'}, description: 'What is held, or what remains after an erasure.'}
+        warnings: {type: array, items: {type: string}}
+    PersonalDataPlace:
+      type: object
+      additionalProperties: false
+      required: [place, description, retention, items]
+      properties:
+        place: {type: string}
+        description: {type: string}
+        retention: {type: string}
+        count: {type: integer, minimum: 0, description: Missing if the realm cannot count there.}
+        items: {type: array, items: {$ref: '#/components/schemas/PersonalDataItem'}}
+    PersonalDataItem:
+      type: object
+      additionalProperties: false
+      required: [text]
+      properties:
+        at: {$ref: '#/components/schemas/Time'}
+        text: {type: string}
+    RetentionHold:
+      type: object
+      description: An earlier and longer retention that still applies.
+      additionalProperties: false
+      required: [days, until]
+      properties:
+        days: {type: integer, minimum: 1}
+        until: {$ref: '#/components/schemas/Time'}
+    HistoryStatus:
+      type: object
+      additionalProperties: false
+      required: [retention_days, last_record, copied, embedded, database]
+      properties:
+        retention_days: {type: integer, minimum: 0}
+        hold: {$ref: '#/components/schemas/RetentionHold'}
+        last_record: {type: integer, minimum: 0}
+        copied: {type: integer, minimum: 0, description: 'Entries that this node has copied from voters since it started.'}
+        embedded: {$ref: '#/components/schemas/HistoryStore'}
+        database: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/HistoryStore'}]}
+    HistoryStore:
+      type: object
+      additionalProperties: false
+      required: [location, extent, problem]
+      properties:
+        location: {type: string}
+        extent: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/HistoryExtent'}]}
+        problem: {type: [string, 'null']}
+    HistoryExtent:
+      type: object
+      additionalProperties: false
+      required: [entries, users, first, last]
+      properties:
+        entries: {type: integer, minimum: 0}
+        users: {type: integer, minimum: 0}
+        first: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/RecordMark'}]}
+        last: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/RecordMark'}]}
+    RecordMark:
+      type: object
+      additionalProperties: false
+      required: [seq, at]
+      properties:
+        seq: {type: integer, minimum: 0}
+        at: {type: integer, minimum: 0, description: 'Milliseconds since 1970.'}
+    HistoryVerified:
+      type: object
+      additionalProperties: false
+      required: [stores]
+      properties:
+        stores: {type: array, items: {$ref: '#/components/schemas/HistoryVerification'}}
+    HistoryVerification:
+      type: object
+      additionalProperties: false
+      required: [location, entries, faults, findings]
+      properties:
+        location: {type: string}
+        entries: {type: integer, minimum: 0}
+        faults: {type: integer, minimum: 0}
+        findings: {type: array, maxItems: 100, items: {$ref: '#/components/schemas/ChainFinding'}}
+    ChainFinding:
+      type: object
+      additionalProperties: false
+      required: [kind, seq]
+      properties:
+        kind: {type: string, x-extensible-enum: [begun, expired, fork, gap, changed], description: 'Only gap and changed are faults.'}
+        seq: {type: integer, minimum: 0}
+    MirrorSettings:
+      type: object
+      additionalProperties: false
+      description: 'Where the leader shows the realm to legacy clients.'
+      required: [connection, container]
+      properties:
+        connection: {$ref: '#/components/schemas/Id', title: 'Domain', description: 'The domain that contains the storage container.'}
+        container: {$ref: '#/components/schemas/Name', title: 'Storage container', description: 'Its distinguished name, such as CN=_QPMStorageContainer,CN=System,DC=corp,DC=example. Its parent must exist.'}
+    Logon:
+      type: object
+      additionalProperties: false
+      description: 'How users identify themselves on the Self-Service site.'
+      properties:
+        list_domains: {type: boolean, title: 'Show a list of domains', description: 'Anyone who opens the site sees the aliases of the domains. With only one domain there is no list.'}
+        identifier: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/LogonIdentifier'}]}
+        search: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/LogonSearch'}], title: 'Let users search for themselves by name or email address', description: 'Anyone who opens the Self-Service site can then find out who works here and their user names. A CAPTCHA comes before each search, and each search counts as a started workflow. A search shows only users whom a policy serves.'}
+    LogonIdentifier:
+      type: object
+      additionalProperties: false
+      required: [attribute, label]
+      properties:
+        attribute: {type: string, examples: [employeeID], title: 'Logon attribute', description: 'Such as mail or employeeID, in place of the logon name, UPN or email address. Its value must be different for each user, and users must not be able to change it. Users who share a value are not found. Index the attribute in the directory.'}
+        label: {type: string, title: 'Label of this attribute', description: 'Users see it on the page, such as Personnel number.'}
+    LogonSearch:
+      type: object
+      additionalProperties: false
+      required: [most]
+      properties:
+        most: {type: integer, minimum: 1, maximum: 20, title: 'Maximum search results', description: '1 to 20. If more users match, the search shows none.'}
+        shown: {type: array, uniqueItems: true, items: {type: string, x-extensible-enum: [department, title, company, office, city, mail]}, title: 'Details shown for each user', description: 'Besides the name.'}
+    Looks:
+      type: object
+      additionalProperties: false
+      description: 'How the pages look.'
+      properties:
+        product: {type: string, maxLength: 60, title: 'Product name', description: 'Leave empty for passquorum.'}
+        logo: {oneOf: [{type: 'null'}, {type: string, contentEncoding: base64}], title: 'Logo', description: 'PNG, JPEG or SVG, at most 200 KiB. Pages show it 32 pixels high.'}
+        dark_logo: {oneOf: [{type: 'null'}, {type: string, contentEncoding: base64}], title: 'Logo for dark pages', description: 'Optional. Use it if the logo is hard to see on a dark background.'}
+        accent: {$ref: '#/components/schemas/Accent'}
+        help: {type: string, maxLength: 500, examples: ['https://help.corp.example/'], title: 'Help URL', description: 'https://, http:// or mailto:. The link is not shown in the small window of a logon screen.'}
+        phone: {type: string, maxLength: 40, title: 'Helpdesk phone number', description: 'At most 40 characters.'}
+        footer: {type: string, maxLength: 200, title: 'Footer text', description: 'At most 200 characters.'}
+    Accent:
+      type: object
+      additionalProperties: false
+      description: 'The colour of links and buttons. It is refused where its contrast is below 4.5 to 1.'
+      properties:
+        light: {$ref: '#/components/schemas/Colour', title: 'On light pages', description: 'A dark colour.'}
+        dark: {$ref: '#/components/schemas/Colour', title: 'On dark pages', description: 'A light colour.'}
+    Webhook:
+      type: object
+      additionalProperties: false
+      required: [id, name, url, secret, events]
+      properties:
+        id: {$ref: '#/components/schemas/Id'}
+        name: {type: string, maxLength: 100, title: 'Name'}
+        url: {$ref: '#/components/schemas/WebhookUrl', title: 'Address', description: 'It must start with https://, or with syslog+tls:// for a syslog server. Path and query may contain a token, so only administrators who may change them can see them.'}
+        secret: {$ref: '#/components/schemas/Sealed', title: 'Signing secret', description: 'The receiver must know the same secret: whsec_ and 24 to 64 random bytes in base64. Syslog needs none.'}
+        events: {$ref: '#/components/schemas/EventGroups', title: 'Audit records to send'}
+        format: {$ref: '#/components/schemas/RecordFormat', title: 'Format', description: 'The native format cannot be sent to a syslog server, and cannot include names or notes.'}
+        details: {$ref: '#/components/schemas/RecordDetails', title: 'Personal data to send'}
+        credential: {$ref: '#/components/schemas/Sealed', title: 'Authorization header or client secret', description: 'The whole value of the header, such as Splunk TOKEN. With a token URL, enter the client secret instead. Enter it again if you change the server in the address or the token URL.'}
+        authorities: {type: string, title: 'Trusted CAs', description: 'PEM certificates of the CAs that sign the server''s certificate. Leave empty to use those that the node''s operating system trusts.'}
+        line_feed: {type: boolean, title: 'End each syslog message with a line feed', description: 'For receivers that do not read the length before a message, such as a TCP input of Splunk.'}
+        token_url: {type: [string, 'null'], title: 'Token URL', description: 'For receivers that need an OAuth token, such as Microsoft Sentinel. The token is requested with the client ID and secret.'}
+        token_client: {type: string, title: 'OAuth client ID'}
+        token_scope: {type: string, title: 'OAuth scope'}
+    Factors:
+      description: 'The services behind factors, and how staff sign in. They need feature level 7.'
+      type: object
+      additionalProperties: false
+      properties:
+        sites: {type: array, maxItems: 8, items: {type: string, pattern: '^https://'}, title: 'Site URLs', description: 'Where browsers reach the sites, such as https://reset.corp.example, with the path prefix if there is one. Passkeys work only there, and identity providers send users back there.'}
+        passkey_domain: {type: [string, 'null'], title: 'Passkey domain', description: 'The DNS domain that contains the host of every site URL, such as corp.example. Write an international name in its xn-- form. If empty, the host of the first site URL is used. Changing the domain makes all registered passkeys useless.'}
+        radius: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/Radius'}]}
+        providers: {type: array, maxItems: 8, items: {$ref: '#/components/schemas/Provider'}}
+        issuers: {type: array, maxItems: 8, items: {$ref: '#/components/schemas/Issuer'}}
+        staff: {$ref: '#/components/schemas/StaffSignIn'}
+    ServiceSecret: {type: [string, 'null'], description: 'Sealed in the configuration. `GET /api/v1/factors` leaves it out. `PUT /api/v1/factors` takes it unencrypted, with at most 4096 characters; there, leave it out to keep the one that is stored for this server, or send null for none.'}
+    UserAttribute: {type: string, examples: [sAMAccountName], description: One of the attributes that custom activities may read.}
+    Radius:
+      type: object
+      additionalProperties: false
+      required: [label, user_attribute, nas_identifier, servers]
+      properties:
+        label: {type: string, maxLength: 100, title: 'Display name'}
+        user_attribute: {$ref: '#/components/schemas/UserAttribute', title: 'User name attribute', description: 'The directory attribute that is sent to the RADIUS servers as User-Name. Usually sAMAccountName or userPrincipalName.'}
+        nas_identifier: {type: string, maxLength: 63, title: 'NAS identifier', description: 'The name by which passquorum identifies itself to the RADIUS servers.'}
+        servers: {type: array, minItems: 1, maxItems: 8, items: {$ref: '#/components/schemas/RadiusServer'}}
+        fixed_passcode: {type: [string, 'null'], title: 'Push keyword', description: 'Sent instead of a token code, such as “push” for Duo. Users then press a button and type nothing.'}
+    RadiusServer:
+      type: object
+      additionalProperties: false
+      required: [address, timeout]
+      properties:
+        address: {type: string, title: 'Address', description: 'Host and port, such as nps.corp.example:1812.'}
+        secret: {$ref: '#/components/schemas/ServiceSecret', title: 'Shared secret', description: 'Enter it again if you change the address.'}
+        timeout: {$ref: '#/components/schemas/Span', title: 'Timeout', description: 'At most 45 seconds, or 120 for a server that sends push notifications. NPS needs 60 or more.'}
+        accept_unsigned: {type: boolean, title: 'Accept answers without Message-Authenticator', description: 'An attacker on the network can forge such answers (Blast-RADIUS).'}
+        pushes: {type: boolean, title: 'This server sends push notifications', description: 'Requests are not retried, and do not fail over to another server while this one has not answered.'}
+    Provider:
+      description: '`start` sends the message or notification. `poll` asks whether the user has approved. `check` checks a code that the provider has made.'
+      type: object
+      additionalProperties: false
+      required: [name, label, channel, timeout, user_attribute, digits, life, start]
+      properties:
+        name: {$ref: '#/components/schemas/Identifier', title: 'Short name', description: 'Policies refer to it by this name. Use lowercase letters, digits and underscores.'}
+        label: {type: string, maxLength: 100, title: 'Display name'}
+        channel: {type: string, x-extensible-enum: [sms, call, push], title: 'Delivery channel'}
+        user: {type: string, title: 'Account at the provider', description: 'Replaces %USER% in the requests to the provider.'}
+        password: {$ref: '#/components/schemas/ServiceSecret', title: 'Password or key', description: 'Replaces %PASS% in the requests to the provider. Enter it again if you change the server of a request. Do not type the key itself into a request: other administrators and the history would show it.'}
+        basic_authentication: {type: boolean, title: 'Send account and password by HTTP basic authentication'}
+        sender_id: {type: string, title: 'Sender', description: 'Replaces %SENDERID% in the requests to the provider.'}
+        authorities: {type: string, title: 'Trusted CAs', description: 'PEM certificates of the CAs that sign the server''s certificate. Leave empty to use those that the node''s operating system trusts.'}
+        timeout: {$ref: '#/components/schemas/Span', title: 'Timeout', description: 'For each request; at most 20 seconds.'}
+        user_attribute: {$ref: '#/components/schemas/UserAttribute', title: 'User ID attribute', description: 'The directory attribute whose value replaces %ACCOUNT% in the requests to the provider.'}
+        phone_attributes: {type: array, items: {$ref: '#/components/schemas/UserAttribute'}, title: 'Phone number attributes', description: 'In order of preference, such as mobile and otherMobile.'}
+        registered_numbers: {type: boolean, title: 'Prefer the phone number that the user has registered'}
+        number_format: {type: string, x-extensible-enum: [plus, plain, zeros, raw], default: plus, title: 'Phone number format', description: 'The number replaces %TO% in the requests to the provider.'}
+        country_code: {type: [integer, 'null'], title: 'Country code', description: 'For numbers that are written without one, such as 49.'}
+        allowed_prefixes: {type: array, items: {type: string}, title: 'Allowed phone number prefixes', description: 'Such as +49. If there are none, any number can get a message at your cost.'}
+        message: {type: string, title: 'Message', description: 'Replaces %MESSAGE% in the requests to the provider. Write %CODE% where the code belongs. If empty, users get a text in their language.'}
+        digits: {type: integer, minimum: 6, maximum: 10, title: 'Code length', description: '6 to 10.'}
+        life: {$ref: '#/components/schemas/Span', title: 'Code or notification lifetime'}
+        start: {$ref: '#/components/schemas/ProviderRequest'}
+        poll: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/ProviderRequest'}]}
+        check: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/ProviderRequest'}]}
+        token_url: {type: [string, 'null'], title: 'Token URL', description: 'For providers that need an OAuth token. Account and password are then the client ID and secret, and go only to this URL unless a request has %USER% or %PASS%.'}
+        token_scope: {type: string, title: 'OAuth scope'}
+    ProviderRequest:
+      type: object
+      additionalProperties: false
+      properties:
+        method: {type: string, x-extensible-enum: [POST, GET, PUT], default: POST, title: 'Method'}
+        url: {type: string, title: 'Address', description: 'You can use placeholders such as %TO% in the path and query.'}
+        headers: {type: array, items: {type: string}, title: 'Headers', description: 'Each as Name: value.'}
+        body: {type: string, title: 'Body'}
+        encoding: {type: string, x-extensible-enum: [form, json, xml, plain], default: form, title: 'Body format', description: 'It decides the content type, and how values are escaped.'}
+        statuses: {type: array, items: {type: string}, title: 'Expected HTTP status codes', description: 'If empty, 200 to 299. Any other status is an error, and so is every redirect. Without a refusal pattern, a listed status of 400 or more means that the provider or the user refused.'}
+        accepted: {type: string, title: 'Success pattern', description: 'A regular expression. It must match the response when the message was sent, the user approved or the code is right.'}
+        refused: {type: string, title: 'Refusal pattern', description: 'A regular expression. It must match the response when the provider or the user refused.'}
+        reference: {type: string, title: 'Reference ID pattern', description: 'A regular expression. Its first capture group replaces %REFERENCE% in later requests.'}
+    Issuer:
+      type: object
+      additionalProperties: false
+      required: [name, label, url, client, claim, attribute]
+      properties:
+        name: {$ref: '#/components/schemas/Identifier', title: 'Short name', description: 'Policies refer to it by this name. Use lowercase letters, digits and underscores.'}
+        label: {type: string, maxLength: 100, title: 'Display name'}
+        url: {type: string, maxLength: 1000, title: 'Issuer', description: 'The provider''s URL, exactly as in the iss claim of its tokens. Its OpenID configuration is read from below this URL.'}
+        client: {type: string, title: 'Client ID', description: 'The ID under which you registered passquorum at the provider.'}
+        secret: {$ref: '#/components/schemas/ServiceSecret', title: 'Client secret', description: 'A public client has none. Enter it again if you change the issuer or the client ID.'}
+        scopes: {type: array, items: {type: string}, title: 'Scopes', description: 'In addition to openid, such as email.'}
+        claim: {type: string, title: 'User claim', description: 'The claim in the ID token that identifies the user. Choose one that users cannot change at the provider.'}
+        attribute: {type: string, title: 'Matching directory attribute', description: 'The directory attribute that must have the claim''s value, such as userPrincipalName.'}
+        authorities: {type: string, title: 'Trusted CAs', description: 'PEM certificates of the CAs that sign the server''s certificate. Leave empty to use those that the node''s operating system trusts.'}
+        assurance_claim: {type: string, x-extensible-enum: [acr, amr, acrs], default: acr, title: 'Authentication strength claim'}
+        assurance_values: {type: array, items: {type: string, maxLength: 128}, title: 'Required claim values', description: 'The ID token must have one of these values, such as mfa in the claim amr or c1 in the claim acrs. An authentication context in acrs proves nothing unless a Conditional Access policy demands MFA for it, for all users.'}
+        independent: {type: boolean, default: false, title: 'This provider is independent of the domain password', description: 'Select this only if the domain password alone cannot sign a user in at the provider. A password-only sign-in there then counts as a strong method.'}
+        sign_in_only: {type: boolean, default: false, title: 'Use only for the sign-in of administrators and operators', description: 'The provider then does not count as a strong method for anybody.'}
+        groups_claim: {type: [string, 'null'], title: 'Groups claim', description: 'The claim in the ID token that lists the user''s groups or roles. If empty, roles come from group membership in the directory.'}
+        groups: {type: array, items: {$ref: '#/components/schemas/ClaimedGroup'}, title: 'Group mapping', description: 'Maps a value of the groups claim to a directory group. Whoever signs in with that value gets the group''s roles.'}
+    ClaimedGroup:
+      type: object
+      additionalProperties: false
+      required: [value, connection, group]
+      properties:
+        value: {type: string}
+        connection: {$ref: '#/components/schemas/Id'}
+        group: {$ref: '#/components/schemas/Name'}
+    KerberosDomain:
+      type: object
+      additionalProperties: false
+      required: [connection]
+      properties:
+        connection: {$ref: '#/components/schemas/Id'}
+    StaffSignIn:
+      type: object
+      additionalProperties: false
+      properties:
+        issuers: {type: array, items: {$ref: '#/components/schemas/Identifier'}, title: 'Sign-in at an identity provider'}
+        kerberos: {type: array, items: {$ref: '#/components/schemas/KerberosDomain'}, title: 'Sign-in by Kerberos', description: 'The site''s SPN must be registered on the domain''s service account.'}
+        single_sign_on_only: {type: boolean, title: 'Disable password sign-in', description: 'Members of the emergency groups can still use their password.'}
+        emergency: {type: array, items: {$ref: '#/components/schemas/RoleScope'}, title: 'Emergency groups', description: 'Their members may always sign in with a password, also while the identity provider is unavailable.'}
+        second_factor_roles: {type: array, items: {type: string, x-extensible-enum: [full, read-only, auditor, responder, policy-administrator, helpdesk]}, title: 'Second factor for administrators and operators'}
+        second_factors: {type: array, maxItems: 8, items: {$ref: '#/components/schemas/Factor'}, title: 'Second factor', description: 'Administrators and operators who have no second factor register an app or a passkey at sign-in, with a temporary access code from an administrator.'}
+        passkeys: {type: boolean, title: 'Sign-in with a passkey alone'}
+        fresh_for: {$ref: '#/components/schemas/Span', title: 'Require reauthentication after', description: '1 minute to 1 hour. An administrator whose last sign-in is older must sign in again before most changes. Changes to texts and appearance are among the exceptions.'}
+        bulk_approval: {type: boolean, title: 'A second administrator approves each bulk task', description: 'Two-person approval for the tasks of full administrators on the After a breach page. Tasks of responders always need an approval.'}
+        passcode_needs_password: {type: boolean, title: 'Administrators and operators cannot use a temporary access code without their password', description: 'Applies to roles that need a second factor. The code then lasts at most an hour, and the Self-Service site refuses it.'}
+        max_token_days: {type: [integer, 'null'], minimum: 1, maximum: 3650, title: 'Maximum lifetime of API tokens, in days', description: '1 to 3650. A token that is created without a lifetime gets this one. Existing tokens keep theirs.'}
+        first_factor_needs_passcode: {type: boolean, title: 'These roles need a temporary access code for their first registration', description: 'Otherwise a stolen password is enough to register a method on the Self-Service site. This setting has no effect alone: also choose the roles that need a second factor, and their methods.'}
+    WebhookUrl: {type: string, maxLength: 1000, examples: ['https://siem.corp.example/in'], description: 'Over http:// only an address of the node''s own host. `syslog+tls://HOST:PORT` names a syslog server, whose secret is empty. From feature level 7 a caller without the scope `config` reads `/(kept)` instead of path and query, which may contain a token. If you send `/(kept)`, the stored path and query stay.'}
+    RecordFormat: {type: string, x-extensible-enum: [native, flat, ocsf-1.8, cef], default: native, description: 'Any other than `native` needs feature level 7. Over HTTP, `ocsf-1.8` comes as a JSON array and `cef` as lines of text.'}
+    RecordDetails: {type: array, uniqueItems: true, items: {type: string, x-extensible-enum: [person, operator, note]}}
+    EventGroups: {type: array, minItems: 1, uniqueItems: true, items: {type: string, x-extensible-enum: [sign-ins, accounts, lockouts, configuration, nodes, everything]}}
+    Colour: {type: [string, 'null'], pattern: '^#[0-9a-fA-F]{6}$', examples: ['#0f5c63']}
+    DailyTime: {type: string, default: '03:00', examples: ['03:00', '03:00+01:00', '03:00 Europe/Berlin'], description: 'A time of the day in UTC, at a fixed offset from it, or from feature level 8 in a named time zone.'}
+    Schedule: {type: string, examples: ['mon-fri 07:00', 'sun', '22:30+01:00', never], description: 'Days of the week, a time as in `DailyTime`, or both; what is left out is every day, and the time of `daily_tasks`. The days are those of the clock that the time names. With `never` a task runs only when it is asked for.'}
+    MailAddress: {type: string, examples: [alice@corp.example]}
+    Mail:
+      type: object
+      additionalProperties: false
+      required: [servers, sender, sender_name]
+      properties:
+        servers: {type: array, items: {$ref: '#/components/schemas/MailServer'}}
+        sender: {$ref: '#/components/schemas/MailAddress', title: 'Sender', description: 'The address that appears as the sender.'}
+        sender_name: {type: string, title: 'Sender''s name', description: 'The name that appears next to the sender''s address.'}
+        administrators: {type: array, items: {$ref: '#/components/schemas/MailAddress'}, title: 'Administrators', description: 'Notifications for administrators go to these addresses.'}
+        language: {type: string, title: 'Language', description: 'The language of emails and pages for users whose own language is unknown or not offered, such as en or de.'}
+        max_per_minute: {type: [integer, 'null'], minimum: 1, maximum: 10000000, title: 'Server limit: emails per minute', description: 'A fifth of the limit is reserved for urgent emails, such as codes. Exchange Online accepts 30.'}
+        max_per_day: {type: [integer, 'null'], minimum: 1, maximum: 10000000, title: 'Server limit: emails per day', description: 'Invitations and other bulk email use at most four fifths of the limit. Exchange Online accepts 10,000.'}
+        texts: {type: array, items: {type: object, additionalProperties: false, required: [template, language, subject, body], properties: {template: {type: string}, language: {type: string}, subject: {type: string}, body: {type: string}}}}
+    PolicyMail:
+      type: object
+      additionalProperties: false
+      properties:
+        sender: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/MailAddress'}], title: 'Sender', description: 'If empty, the sender in the email settings applies. The mail servers must accept this address.'}
+        sender_name: {type: [string, 'null'], title: 'Sender''s name', description: 'If empty, the name in the email settings applies.'}
+        logo: {oneOf: [{type: 'null'}, {type: string, contentEncoding: base64}], title: 'Logo in emails', description: 'PNG or JPEG, at most 200 KiB. Without it emails have the logo of the pages, unless that is an SVG.'}
+        texts: {type: array, items: {type: object, additionalProperties: false, required: [template, language, subject, body], properties: {template: {type: string}, language: {type: string}, subject: {type: string}, body: {type: string}}}}
+    MailServer:
+      type: object
+      additionalProperties: false
+      required: [host]
+      properties:
+        host: {type: string, title: 'Host', description: 'A host name or an IP address.'}
+        port: {type: integer, minimum: 0, maximum: 65535, title: 'Port', description: 'Usually 25, 465 or 587.'}
+        security: {type: string, x-extensible-enum: [starttls, tls, none], title: 'Protection', description: 'With STARTTLS the realm sends nothing to a server that does not support it. Without protection, anyone on the network path can read and change emails.'}
+        authorities: {type: string, title: 'Trusted CAs', description: 'PEM certificates of the CAs that sign the server''s certificate. Leave empty to use those that the node''s operating system trusts.'}
+        login: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/MailLogin'}]}
+    MailLogin:
+      type: object
+      additionalProperties: false
+      required: [user, password]
+      properties:
+        user: {type: string, title: 'Account', description: 'If the server requires one.'}
+        password: {$ref: '#/components/schemas/Sealed', title: 'Password'}
+        oauth: {$ref: '#/components/schemas/OauthClient'}
+    OauthClient:
+      type: object
+      description: 'For a mail server that accepts only tokens. The password of the account is then the secret of this client.'
+      additionalProperties: false
+      required: [token_url, client]
+      properties:
+        token_url: {type: string, maxLength: 1000, examples: ['https://login.microsoftonline.com/TENANT/oauth2/v2.0/token'], title: 'Token URL', description: 'For servers that accept only OAuth tokens, such as Exchange Online: https://login.microsoftonline.com/TENANT/oauth2/v2.0/token. Enter the client secret as the account''s password.'}
+        client: {type: string, maxLength: 255, title: 'Client ID', description: 'The ID of the application that you registered for this service.'}
+        scope: {type: string, maxLength: 500, default: 'https://outlook.office365.com/.default', title: 'Scope', description: 'Defaults to the scope of Exchange Online.'}
+
+    # What is written in clear, to be sealed.
+    NewConnection:
+      type: object
+      additionalProperties: false
+      required: [alias, endpoint]
+      properties:
+        alias: {type: string}
+        profile_attribute: {type: string, default: comment}
+        former_profile_attribute: {type: [string, 'null'], description: 'Leave out to keep the current value. An empty value removes it.'}
+        endpoint: {oneOf: [{enum: [embedded]}, {type: object, additionalProperties: false, required: [ldaps], properties: {ldaps: {$ref: '#/components/schemas/NewLdaps'}}}]}
+    NewLdaps:
+      type: object
+      additionalProperties: false
+      required: [servers, base, authorities, bind_name]
+      properties:
+        servers: {type: array, items: {type: string}}
+        base: {$ref: '#/components/schemas/Name'}
+        authorities: {type: string}
+        bind_name: {type: string}
+        bind_password: {type: [string, 'null'], description: 'In clear; left out, the present one stays.'}
+        push_sites: {description: 'Leave out to keep the current entries. An empty list removes them.', oneOf: [{type: 'null'}, {$ref: '#/components/schemas/PushSites'}]}
+        kind: {enum: [active-directory, openldap, '389', ad-lds, null]}
+        protected_groups: {description: 'Leave out to keep the current entries. An empty list removes them.', oneOf: [{type: 'null'}, {$ref: '#/components/schemas/Names'}]}
+        user_filter: {type: [string, 'null'], description: 'Leave out to keep the current value. An empty value removes it.'}
+        disabled_filter: {type: [string, 'null'], description: 'Leave out to keep the current value. An empty value removes it.'}
+        client_certificate: {type: [string, 'null'], description: 'Leave out to keep the current value. An empty value removes it.'}
+        passwords_only: {type: [boolean, 'null'], description: 'It serves only as a connected system, and no user comes from it.'}
+    NewAccount:
+      type: object
+      additionalProperties: false
+      required: [bind_name, bind_password]
+      properties: {bind_name: {type: string}, bind_password: {type: string}}
+    NewMail:
+      type: object
+      additionalProperties: false
+      required: [servers, sender, sender_name]
+      properties:
+        servers:
+          type: array
+          items:
+            type: object
+            additionalProperties: false
+            required: [host]
+            properties:
+              host: {type: string}
+              port: {type: integer, minimum: 0, maximum: 65535}
+              security: {enum: [starttls, tls, none]}
+              authorities: {type: string}
+              login: {oneOf: [{type: 'null'}, {type: object, additionalProperties: false, required: [user], properties: {user: {type: string}, password: {$ref: '#/components/schemas/TextOrNone'}, oauth: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/OauthClient'}]}}}]}
+        sender: {$ref: '#/components/schemas/MailAddress'}
+        sender_name: {type: string}
+        administrators: {type: array, items: {$ref: '#/components/schemas/MailAddress'}}
+        language: {type: string}
+        max_per_minute: {type: [integer, 'null'], minimum: 1, maximum: 10000000}
+        max_per_day: {type: [integer, 'null'], minimum: 1, maximum: 10000000}
+    NewWebhook:
+      type: object
+      additionalProperties: false
+      required: [name, url, events]
+      properties:
+        name: {type: string, minLength: 1, maxLength: 100}
+        url: {$ref: '#/components/schemas/WebhookUrl'}
+        secret: {type: [string, 'null'], description: 'Not encrypted: `whsec_` and 24 to 64 bytes in base64. Leave out to keep the secret that is stored for this webhook at this host.'}
+        events: {$ref: '#/components/schemas/EventGroups'}
+        format: {$ref: '#/components/schemas/RecordFormat'}
+        details: {$ref: '#/components/schemas/RecordDetails'}
+        authorities: {type: string}
+        credential: {type: [string, 'null'], description: 'Not encrypted: the value of the header `Authorization`, or with `token_url` the client''s secret. Leave out to keep the stored one; an empty one removes it. This and the following fields need feature level 8.'}
+        token_url: {type: [string, 'null']}
+        token_client: {type: string, maxLength: 255}
+        token_scope: {type: string, maxLength: 500}
+        line_feed: {type: boolean}
+    Places:
+      type: object
+      additionalProperties: false
+      description: 'Where to look. Without a place, all users whom the policies serve.'
+      properties: {below: {$ref: '#/components/schemas/Names'}, users: {type: array, items: {type: string}}, containers: {$ref: '#/components/schemas/Names'}}
+    SelfTest:
+      type: object
+      additionalProperties: false
+      required: [ou, account, password]
+      properties:
+        ou: {type: string, description: Where the users and groups are created.}
+        account: {type: string, description: 'An account that may create and delete them there: DN, UPN or DOMAIN\name.'}
+        password: {type: string, format: password, description: It is used for this test and stored nowhere.}
+        controllers: {type: array, items: {type: string}, description: 'Which controllers of the connection to test. Without it, all.'}
+    SelfTestLine:
+      description: 'The last line says `"done": true`. An answer without that line and without a problem is incomplete.'
+      oneOf:
+        - $ref: '#/components/schemas/LastProblem'
+        - type: object
+          additionalProperties: false
+          required: [done]
+          properties:
+            done: {type: boolean}
+            result: {$ref: '#/components/schemas/SelfTestCheck'}
+    SelfTestCheck:
+      type: object
+      additionalProperties: false
+      required: [controller, check, outcome, expected, observed]
+      properties:
+        controller: {type: string, description: Empty if the check is about no single controller.}
+        check: {type: string}
+        outcome: {type: string, x-extensible-enum: [passed, failed, skipped]}
+        expected: {type: string}
+        observed: {type: string}
+    SelfTestResults:
+      type: object
+      additionalProperties: false
+      required: [done]
+      properties: {done: {type: boolean}, results: {type: array, items: {$ref: '#/components/schemas/SelfTestCheck'}}}
+    RightsReport:
+      type: object
+      additionalProperties: false
+      required: [account, dc, users, checks, protected, warnings]
+      properties:
+        account: {type: string}
+        dc: {type: string}
+        users: {$ref: '#/components/schemas/Count'}
+        checks: {type: array, items: {$ref: '#/components/schemas/RightCheck'}}
+        protected: {$ref: '#/components/schemas/Names'}
+        warnings: {type: array, items: {type: string}}
+    RightCheck:
+      type: object
+      additionalProperties: false
+      required: [right, at, standing, lacking, example]
+      properties:
+        right: {oneOf: [{type: string, x-extensible-enum: [read-user, reset-password, change-users, read-password-settings, make-connection-point, write-connection-points, remove-connection-point, write-mirror, push-changes, push-passwords, read-password-policy, unexpire-password, change-password, apply-filters]}, {type: object, additionalProperties: false, required: [read], properties: {read: {type: string}}}, {type: object, additionalProperties: false, required: [write], properties: {write: {type: string}}}, {type: object, additionalProperties: false, required: [keep-profile], properties: {keep-profile: {type: string, description: An attribute that has to have room for a profile.}}}]}
+        at: {$ref: '#/components/schemas/Name'}
+        standing: {type: string, x-extensible-enum: [held, missing, unknown]}
+        lacking: {$ref: '#/components/schemas/Count'}
+        example: {$ref: '#/components/schemas/TextOrNone'}
+
+    # Nodes, tokens, keys, upgrades.
+    Node:
+      type: object
+      additionalProperties: false
+      required: [id, name, role, cluster_address, site_url, joined_at, leaving_since, removed_at]
+      properties:
+        id: {$ref: '#/components/schemas/NodeId'}
+        name: {type: string}
+        role: {$ref: '#/components/schemas/Role'}
+        cluster_address: {type: string}
+        site_url: {type: string}
+        joined_at: {$ref: '#/components/schemas/Time'}
+        leaving_since: {$ref: '#/components/schemas/TimeOrNone'}
+        zone: {type: [string, 'null']}
+        tie_breaker: {type: boolean}
+        standby: {type: boolean, description: Present only on the standby.}
+        removed_at: {$ref: '#/components/schemas/TimeOrNone'}
+    NewNodeRole:
+      type: object
+      additionalProperties: false
+      required: [role]
+      properties:
+        role: {enum: [voter, site-learner, dmz-learner], description: A change to or from dmz-learner is refused.}
+    Place: {type: object, additionalProperties: false, required: [cluster_address], properties: {cluster_address: {type: string, examples: ['node2.example:7400']}}}
+    Zone: {type: string, pattern: '^[!-~]{1,40}$', description: 'What can fail as a whole, such as a data centre. It is stored in lower case.'}
+    NewZone: {type: object, additionalProperties: false, required: [zone], properties: {zone: {$ref: '#/components/schemas/Zone'}}}
+    NewStandby: {type: object, additionalProperties: false, required: [standby], properties: {standby: {type: boolean}}}
+    NewTieBreaker: {type: object, additionalProperties: false, required: [tie_breaker], properties: {tie_breaker: {type: boolean}}}
+    ZoneLoss:
+      type: object
+      additionalProperties: false
+      required: [survives, stops_realm, voters_without_zone, silent_voters]
+      properties:
+        survives: {type: [boolean, 'null'], description: 'Whether a majority remains after the loss of any one zone. Null if unknown.'}
+        stops_realm: {type: array, items: {$ref: '#/components/schemas/Zone'}, description: 'The zones without which no majority answers.'}
+        voters_without_zone: {type: array, items: {$ref: '#/components/schemas/NodeId'}}
+        silent_voters: {type: array, items: {$ref: '#/components/schemas/NodeId'}, description: 'They count as lost already.'}
+    NewSiteUrl: {type: object, additionalProperties: false, required: [url], properties: {url: {type: string, pattern: '^https://'}}}
+    Transfer: {type: object, additionalProperties: false, properties: {to: {$ref: '#/components/schemas/NodeIdOrNone'}}}
+    Leader: {type: object, additionalProperties: false, required: [leader], properties: {leader: {$ref: '#/components/schemas/NodeId'}}}
+    Token: {type: object, additionalProperties: false, required: [token], properties: {token: {type: string, pattern: '^pq'}}}
+    TokenRevocation:
+      type: object
+      additionalProperties: false
+      properties:
+        with_descendants: {type: boolean, default: false, description: 'Also revokes the tokens that it made, even if it is already revoked.'}
+    TokenDescendants:
+      type: object
+      additionalProperties: false
+      required: [descendants]
+      properties:
+        descendants:
+          type: array
+          description: 'The API tokens and unused join tokens that it made, directly or through others.'
+          items: {type: object, additionalProperties: false, required: [id, name], properties: {id: {$ref: '#/components/schemas/Id'}, name: {type: string}}}
+    ListedApiToken:
+      type: object
+      additionalProperties: false
+      required: [id, name, scopes, made_by, made_at, expires_at, last_used_at]
+      properties:
+        id: {$ref: '#/components/schemas/Id'}
+        name: {type: string}
+        scopes: {type: array, items: {$ref: '#/components/schemas/Scope'}}
+        made_by: {$ref: '#/components/schemas/TextOrNone'}
+        made_at: {$ref: '#/components/schemas/TimeOrNone'}
+        expires_at: {$ref: '#/components/schemas/TimeOrNone'}
+        last_used_at: {type: [integer, 'null'], minimum: 0, description: 'To within ten minutes. Noted from feature level 7.'}
+        creator_left: {type: boolean, description: Whether the account of its creator is disabled or missing. Noted from feature level 10.}
+    ListedJoinToken:
+      type: object
+      additionalProperties: false
+      required: [id, role, replaces, made_by, made_at, expires_at, used_by]
+      properties:
+        id: {$ref: '#/components/schemas/Id'}
+        role: {$ref: '#/components/schemas/Role'}
+        replaces: {$ref: '#/components/schemas/NodeIdOrNone'}
+        made_by: {$ref: '#/components/schemas/TextOrNone'}
+        made_at: {$ref: '#/components/schemas/TimeOrNone'}
+        expires_at: {$ref: '#/components/schemas/Time'}
+        used_by: {$ref: '#/components/schemas/NodeIdOrNone'}
+    NewJoinToken:
+      type: object
+      additionalProperties: false
+      required: [life_seconds]
+      description: Either a role, or the node whose place the new one takes.
+      properties:
+        role: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/Role'}]}
+        replaces: {$ref: '#/components/schemas/NodeIdOrNone'}
+        life_seconds: {type: integer, minimum: 60, maximum: 604800}
+    NewApiToken:
+      type: object
+      additionalProperties: false
+      required: [name, scopes]
+      properties:
+        name: {type: string, minLength: 1, maxLength: 100}
+        scopes: {type: array, minItems: 1, items: {$ref: '#/components/schemas/Scope'}}
+        life_seconds: {type: [integer, 'null'], minimum: 60, maximum: 315360000, description: 'Left out, it has no end.'}
+    JoinRequest:
+      type: object
+      additionalProperties: false
+      required: [token, node, csr]
+      properties:
+        zone: {$ref: '#/components/schemas/Zone'}
+        token: {type: string}
+        node:
+          type: object
+          required: [name, cluster_address, site_url, wrap_key]
+          properties: {name: {type: string}, cluster_address: {type: string}, site_url: {type: string}, wrap_key: {$ref: '#/components/schemas/Hash'}}
+        dmz_only: {type: boolean, description: Refuses a token for another role than dmz-learner before it is used.}
+        csr: {type: string, description: 'PKCS #10 in PEM.'}
+    JoinGrant:
+      type: object
+      additionalProperties: false
+      required: [realm, node, role, certificate, authority]
+      properties:
+        realm: {$ref: '#/components/schemas/Id'}
+        node: {$ref: '#/components/schemas/NodeId'}
+        role: {$ref: '#/components/schemas/Role'}
+        certificate: {type: string}
+        authority: {type: string}
+    BackupRequest: {type: object, additionalProperties: false, required: [recipient], properties: {recipient: {type: string, description: 'As `passquorum backup keygen` prints it.', pattern: '^pqr1[.]'}, history: {type: boolean, description: Include the history.}}}
+    Recipient: {type: object, additionalProperties: false, required: [recipient], properties: {recipient: {type: string, description: 'As `passquorum backup keygen` prints it.', pattern: '^pqr1[.]'}}}
+    Keys:
+      type: object
+      additionalProperties: false
+      required: [sealing, since, next, older, due, uses]
+      properties:
+        sealing: {type: integer}
+        since: {$ref: '#/components/schemas/Time'}
+        next: {oneOf: [{type: 'null'}, {type: object, additionalProperties: false, required: [generation, since, held_by], properties: {generation: {type: integer}, since: {$ref: '#/components/schemas/Time'}, held_by: {type: array, items: {$ref: '#/components/schemas/NodeId'}}}}]}
+        older: {type: array, items: {type: object, additionalProperties: false, required: [generation, until], properties: {generation: {type: integer}, until: {$ref: '#/components/schemas/Time'}}}}
+        due: {type: boolean}
+        uses: {type: object, propertyNames: {pattern: '^[0-9]+$'}, additionalProperties: {type: object, additionalProperties: false, required: [to_reseal, audit], properties: {to_reseal: {type: integer}, audit: {type: integer}}}}
+        ca:
+          type: object
+          additionalProperties: false
+          required: [phase, stolen, waiting_for, certificates]
+          properties:
+            phase: {type: string, x-extensible-enum: [idle, data-key, trust, operator, renewal]}
+            stolen: {type: boolean}
+            waiting_for: {type: array, items: {$ref: '#/components/schemas/NodeId'}}
+            certificates: {type: array, items: {type: string}, description: The trusted CAs in PEM. The first one signs.}
+    CaStep:
+      oneOf: [{$ref: '#/components/schemas/FirstCaStep'}, {$ref: '#/components/schemas/LaterCaStep'}]
+    FirstCaStep:
+      type: object
+      additionalProperties: false
+      required: [action]
+      properties:
+        action: {enum: [begin]}
+        stolen: {type: boolean}
+        authority: {type: object, additionalProperties: false, required: [certificate, key], properties: {certificate: {type: string}, key: {type: string}}}
+    LaterCaStep: {type: object, additionalProperties: false, required: [action], properties: {action: {enum: [continue, cancel]}}}
+    Generation: {type: object, additionalProperties: false, required: [generation], properties: {generation: {type: integer}}}
+    CertificateEnd: {type: object, additionalProperties: false, required: [ends_at], properties: {ends_at: {$ref: '#/components/schemas/Time'}}}
+    Level: {type: object, additionalProperties: false, required: [level], properties: {level: {type: integer, minimum: 1}}}
+    UpgradeStatus:
+      type: object
+      additionalProperties: false
+      required: [level, supported, nodes]
+      properties:
+        level: {type: integer, minimum: 1}
+        supported: {type: integer, minimum: 1}
+        nodes:
+          type: array
+          items:
+            type: object
+            additionalProperties: false
+            required: [node, name, role, supports]
+            properties:
+              node: {$ref: '#/components/schemas/NodeId'}
+              name: {type: string}
+              role: {$ref: '#/components/schemas/Role'}
+              supports:
+                oneOf:
+                  - {type: object, additionalProperties: false, required: [answer, level, version], properties: {answer: {const: known}, level: {type: integer}, version: {type: string}}}
+                  - {type: object, additionalProperties: false, required: [answer], properties: {answer: {enum: [knows_no_levels, silent]}}}
+
+    # The directory.
+    Renames: {type: object, additionalProperties: {type: string}}
+    AdoptRequest:
+      type: object
+      additionalProperties: false
+      properties:
+        dn: {type: string, minLength: 1, description: The name as the configuration has it.}
+        all: {type: boolean, description: Adopt the namesakes of all deleted objects. Give either this or `dn`.}
+        force: {type: boolean, description: Adopt `dn` although the original still exists.}
+    AdoptResponse: {type: object, additionalProperties: false, required: [adopted, effects], properties: {effects: {type: array, items: {type: string}}, adopted: {$ref: '#/components/schemas/Names'}}}
+    Which: {type: object, additionalProperties: false, required: [dn], properties: {dn: {type: string, minLength: 1, description: A distinguished name.}}}
+    Points:
+      type: object
+      additionalProperties: false
+      required: [points, unread]
+      properties:
+        points: {type: array, items: {$ref: '#/components/schemas/Point'}}
+        unread: {type: array, items: {type: object, additionalProperties: false, required: [domain, error], properties: {domain: {type: string}, error: {type: string}}}}
+    Point:
+      type: object
+      additionalProperties: false
+      required: [domain, dn, owner, urls, stamp, age, version, verdict]
+      properties:
+        domain: {type: string}
+        dn: {$ref: '#/components/schemas/Name'}
+        owner: {type: object, additionalProperties: false, required: [kind], properties: {kind: {type: string, x-extensible-enum: [node, other-realm, foreign]}, node: {$ref: '#/components/schemas/NodeId'}, realm: {$ref: '#/components/schemas/Id'}}}
+        urls: {type: array, items: {type: string}}
+        stamp: {$ref: '#/components/schemas/TextOrNone'}
+        age: {type: [integer, 'null'], description: Seconds.}
+        version: {$ref: '#/components/schemas/TextOrNone'}
+        verdict: {type: string, x-extensible-enum: [kept, stale, left, foreign-fresh, foreign-stale]}
+    Mirror:
+      type: object
+      additionalProperties: false
+      required: [domain, container, fence, 'true', error, sections, advice]
+      properties:
+        domain: {$ref: '#/components/schemas/TextOrNone'}
+        container: {$ref: '#/components/schemas/TextOrNone'}
+        fence: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/Fence'}]}
+        'true': {type: boolean, description: Whether it shows the realm as this node knows it.}
+        error: {$ref: '#/components/schemas/TextOrNone'}
+        sections: {type: array, items: {type: object, additionalProperties: false, required: [section, bytes], properties: {section: {type: string}, bytes: {type: integer}}}}
+        advice: {$ref: '#/components/schemas/TextOrNone'}
+
+    # Offline reset.
+    OfflineStatus:
+      type: object
+      additionalProperties: false
+      required: [is_on, keys, closed_until, answered]
+      properties:
+        is_on: {type: boolean}
+        keys: {type: array, items: {type: object, additionalProperties: false, required: [fingerprint, made], properties: {fingerprint: {type: string}, made: {$ref: '#/components/schemas/Time'}}}, description: The oldest first. The realm offers the last one.}
+        closed_until: {$ref: '#/components/schemas/TimeOrNone', description: Until when a restored realm answers no challenge.}
+        answered: {type: integer, minimum: 0, description: How many challenges were answered with these keys.}
+    OfflineKeyMade: {type: object, additionalProperties: false, required: [fingerprint], properties: {fingerprint: {type: string}}}
+    Computers:
+      type: object
+      additionalProperties: false
+      required: [computers]
+      properties:
+        computers: {type: array, items: {$ref: '#/components/schemas/Computer'}}
+    Computer:
+      type: object
+      additionalProperties: false
+      required: [name, guid, readiness, client, seen, key_made, realm_key]
+      properties:
+        name: {type: string}
+        guid: {$ref: '#/components/schemas/Id'}
+        readiness: {type: string, x-extensible-enum: [ready, older-key, unknown-key, not-in-groups, disabled, revoked], description: Only the first two get a response.}
+        client: {type: string, description: 'This and the two times are what the computer says of itself.'}
+        seen: {$ref: '#/components/schemas/Time'}
+        key_made: {$ref: '#/components/schemas/Time'}
+        realm_key: {type: string, description: The fingerprint of the key of the realm that it uses.}
+    Revocation: {type: object, additionalProperties: false, required: [name, revoked], properties: {name: {type: string, minLength: 1}, revoked: {type: boolean}}}
+
+    # Mail.
+    TestMail: {type: object, additionalProperties: false, required: [to], properties: {to: {$ref: '#/components/schemas/MailAddress'}}}
+    QueuedMail: {type: object, additionalProperties: false, required: [mail], properties: {mail: {$ref: '#/components/schemas/Id'}}}
+    DailyTaskName: {type: string, x-extensible-enum: [registration, password-expiry, statistics, leavers, password-age, reports]}
+    LeaverConfirmation: {type: object, additionalProperties: false, required: [id], properties: {id: {type: string}}}
+    LeaverList:
+      type: object
+      additionalProperties: false
+      required: [id, accounts]
+      properties:
+        id: {type: string, description: Changes with the accounts.}
+        accounts:
+          type: array
+          items:
+            type: object
+            additionalProperties: false
+            required: [subject, name, status, since]
+            properties:
+              subject: {type: string}
+              name: {$ref: '#/components/schemas/TextOrNone'}
+              status: {type: string, x-extensible-enum: [disabled, missing]}
+              since: {$ref: '#/components/schemas/Time'}
+    AskedTask:
+      type: object
+      additionalProperties: false
+      required: [task]
+      properties:
+        task: {$ref: '#/components/schemas/DailyTaskName'}
+        domain: {oneOf: [{type: 'null'}, {type: string}], description: 'The alias of one domain; left out, all.'}
+    DailyTasks:
+      type: object
+      additionalProperties: false
+      required: [daily_at, tasks, statistics]
+      properties:
+        daily_at: {$ref: '#/components/schemas/DailyTime'}
+        tasks:
+          type: array
+          items:
+            type: object
+            additionalProperties: false
+            required: [task, asked, next, run]
+            properties:
+              task: {$ref: '#/components/schemas/DailyTaskName'}
+              domain: {type: string, description: The alias of its domain.}
+              asked: {type: boolean, description: Whether it is to run at once.}
+              next: {type: [integer, 'null'], minimum: 0, description: 'When it begins by itself the next time, if it is to.'}
+              run: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/TaskRun'}], description: The present run or the last one.}
+        statistics: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/UserStatistics'}]}
+    TaskRun:
+      type: object
+      additionalProperties: false
+      required: [number, begun_at, ended_at, people, without_address, failed]
+      properties:
+        number: {type: integer}
+        begun_at: {$ref: '#/components/schemas/Time'}
+        ended_at: {$ref: '#/components/schemas/TimeOrNone'}
+        people: {type: integer, description: Who was written to or counted.}
+        without_address: {type: integer}
+        note: {type: string, description: Why it skipped users or did nothing.}
+        failed: {type: integer}
+        trouble: {type: string, description: Why it cannot go on now.}
+    UserStatistics:
+      type: object
+      additionalProperties: false
+      required: [counted_at, users, unserved, policies, left_out]
+      properties:
+        counted_at: {$ref: '#/components/schemas/Time'}
+        users: {type: integer}
+        unserved: {type: integer}
+        policies: {type: array, items: {$ref: '#/components/schemas/CountedPolicy'}}
+        left_out: {type: array, items: {type: string}, description: 'Domains that could not be asked, or not to the end.'}
+    CountedPolicy:
+      type: object
+      additionalProperties: false
+      required: [id, name, users, registered, must_update, locked]
+      properties:
+        id: {$ref: '#/components/schemas/Id'}
+        name: {type: string}
+        users: {type: integer}
+        registered: {type: integer}
+        can_reset: {type: integer, description: Able to pass the policy's Forgot My Password.}
+        inside_only: {type: integer, description: Registered users who need another method to reset from outside.}
+        must_update: {type: integer, description: Registered by what the policy asked before.}
+        locked: {type: integer, description: Locked out by wrong answers.}
+        gone: {type: array, minItems: 1, items: {$ref: '#/components/schemas/Name'}, description: Groups and OUs that the policy names and its domains do not have.}
+    Outbox:
+      type: object
+      additionalProperties: false
+      required: [count, mails]
+      properties:
+        count: {type: object, additionalProperties: false, required: [waiting, bytes, closed], properties: {waiting: {type: integer}, bytes: {type: integer}, closed: {type: integer}}}
+        mails: {type: array, items: {oneOf: [{$ref: '#/components/schemas/WaitingMail'}, {$ref: '#/components/schemas/ClosedMail'}]}}
+    WaitingMail:
+      type: object
+      additionalProperties: false
+      required: [id, queued_at, not_after, attempts, state, next_attempt, trouble, set_aside]
+      properties:
+        id: {$ref: '#/components/schemas/Id'}
+        queued_at: {$ref: '#/components/schemas/Time'}
+        not_after: {$ref: '#/components/schemas/Time'}
+        attempts: {type: integer}
+        state: {const: waiting}
+        next_attempt: {$ref: '#/components/schemas/TimeOrNone'}
+        trouble:
+          description: Why the last attempt came to nothing. From feature level 7.
+          oneOf:
+            - {type: 'null'}
+            - {type: string, x-extensible-enum: [unreachable, untrusted, silent, broken, account, unsendable]}
+            - {type: object, additionalProperties: false, required: [put-off], properties: {put-off: {type: integer}}}
+        set_aside: {type: boolean, description: Whether it is not tried any more until it is released.}
+    ClosedMail:
+      type: object
+      additionalProperties: false
+      required: [id, queued_at, not_after, attempts, state, result, at]
+      properties:
+        id: {$ref: '#/components/schemas/Id'}
+        queued_at: {$ref: '#/components/schemas/Time'}
+        not_after: {$ref: '#/components/schemas/Time'}
+        attempts: {type: integer}
+        state: {const: closed}
+        result: {oneOf: [{type: string, x-extensible-enum: [sent, expired]}, {type: object, additionalProperties: false, required: [refused], properties: {refused: {type: object, additionalProperties: false, required: [code], properties: {code: {type: integer}}}}}]}
+        at: {$ref: '#/components/schemas/Time'}
+
+    # Webhooks.
+    WebhookStanding:
+      type: object
+      additionalProperties: false
+      required: [id, name, waiting, delivered_at, failure]
+      properties:
+        id: {$ref: '#/components/schemas/Id'}
+        name: {type: string}
+        waiting: {type: integer, description: 'Audit records that the receiver gets.'}
+        delivered_at: {$ref: '#/components/schemas/TimeOrNone'}
+        failure: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/WebhookFailure'}]}
+    WebhookFailure:
+      type: object
+      description: The last time in which it took nothing; `over_at` is null while it lasts.
+      additionalProperties: false
+      required: [fault, since, over_at]
+      properties:
+        fault: {oneOf: [{type: string, x-extensible-enum: [unreachable, untrusted, silent, broken, unusable, set-aside, unconfirmed, no-token]}, {type: object, additionalProperties: false, required: [answered], properties: {answered: {type: integer}}}]}
+        since: {$ref: '#/components/schemas/Time'}
+        over_at: {$ref: '#/components/schemas/TimeOrNone'}
+    WebhookMessage:
+      type: object
+      additionalProperties: false
+      required: [missed, records]
+      properties:
+        missed: {type: integer, description: 'How many records before these the realm does not hold any more, whether they were wanted or not.'}
+        records: {type: array, maxItems: 101, items: {oneOf: [{$ref: '#/components/schemas/AuditRecord'}, {$ref: '#/components/schemas/FlatRecord'}]}}
+
+    # Reports.
+    ReportName: {type: string, x-extensible-enum: [policies, served-users, must-register, registrations, user-actions, helpdesk-actions, operators, most-locked, most-helped, expiring-passwords, resets, user-methods, audit, staff]}
+    ReportList:
+      type: object
+      additionalProperties: false
+      required: [reports, actions]
+      properties:
+        reports:
+          type: array
+          items:
+            type: object
+            additionalProperties: false
+            required: [name, title, about, has_period, has_actions]
+            properties: {name: {$ref: '#/components/schemas/ReportName'}, title: {type: string}, about: {type: string}, has_period: {type: boolean}, has_actions: {type: boolean}}
+        actions: {type: array, items: {type: string}}
+    ReportRequest:
+      type: object
+      additionalProperties: false
+      required: [report]
+      properties:
+        report: {$ref: '#/components/schemas/ReportName'}
+        from: {type: [string, 'null'], description: 'The first day, such as 2027-03-01. By default a period has 30 days.'}
+        to: {type: [string, 'null'], description: The last day.}
+        policy: {type: [string, 'null'], description: The name or the id of a policy.}
+        domain: {type: [string, 'null'], description: The alias or the id of a domain connection.}
+        unit: {type: [string, 'null'], description: The short or distinguished name of an OU.}
+        action: {type: [string, 'null'], description: One of the actions that listReports names.}
+        words: {type: [string, 'null'], description: Words that the column Detail must all contain. Refused if the report has no such column or masks names.}
+        name: {type: [string, 'null'], description: One user or operator.}
+        file: {enum: [csv, xlsx, null], description: A file instead of JSON.}
+        only_held: {type: boolean, description: For remindUsers with must-register. Selects only users whose invitation is held. Needs feature level 10.}
+        restart_period: {type: boolean, description: For remindUsers with must-register. Restarts the registration period of these users. Needs feature level 10 and no mail server.}
+    ReportTable:
+      type: object
+      additionalProperties: false
+      required: [report, title, columns, rows, warnings]
+      properties:
+        report: {$ref: '#/components/schemas/ReportName'}
+        title: {type: string}
+        columns: {type: array, items: {type: string}, description: The headers of the CSV file.}
+        rows: {type: array, items: {type: array, items: {type: [string, integer]}}}
+        warnings: {type: array, items: {type: string}}
+
+    # Users and their profiles.
+    Asked: {type: object, additionalProperties: false, required: [name], properties: {name: {type: string, minLength: 1, description: 'A logon name, a UPN, a mail address or DOMAIN\name.'}}}
+    Explained:
+      oneOf:
+        - {type: object, additionalProperties: false, required: [found], properties: {found: {enum: [nobody, several]}}}
+        - type: object
+          additionalProperties: false
+          required: [found, dn, domain, policies, verdict]
+          properties: {found: {const: one}, dn: {$ref: '#/components/schemas/Name'}, domain: {type: string}, standing: {$ref: '#/components/schemas/UserStanding'}, policies: {type: array, items: {$ref: '#/components/schemas/Decided'}}, verdict: {$ref: '#/components/schemas/ResetVerdict'}}
+    UserStanding:
+      type: object
+      additionalProperties: false
+      required: [staff, protected, access_account, claimed_groups, text]
+      properties:
+        staff: {type: boolean}
+        protected: {type: boolean}
+        access_account: {type: boolean}
+        claimed_groups: {type: array, items: {$ref: '#/components/schemas/Name'}, description: The groups that the realm remembers from the claim of an identity provider.}
+        text: {type: string}
+    ResetVerdict:
+      type: object
+      additionalProperties: false
+      required: [can_reset, text]
+      properties:
+        can_reset: {type: boolean, description: Whether the user can reset their own password now. Scripts in a workflow are not considered.}
+        can_reset_outside: {type: boolean, description: The same from outside. Equal to `can_reset` in a realm where nobody is outside.}
+        obstacle: {type: string, x-extensible-enum: [no-policy, not-offered, disabled, password-managed, not-delegated, smart-card, staff, no-notification, locked, not-registered, too-few-methods]}
+        invitation: {type: string, description: The recorded invitation and the deadline of a user who lacks a method.}
+        text: {type: string}
+    Decided:
+      type: object
+      additionalProperties: false
+      required: [id, name, decision, why, serves]
+      properties:
+        id: {$ref: '#/components/schemas/Id'}
+        name: {type: string}
+        decision:
+          oneOf:
+            - {type: string, x-extensible-enum: [not_named]}
+            - {type: object, additionalProperties: false, required: [allowed], properties: {allowed: {$ref: '#/components/schemas/ScopePart'}}}
+            - {type: object, additionalProperties: false, required: [denied], properties: {denied: {$ref: '#/components/schemas/ScopePart'}}}
+            - {type: object, additionalProperties: false, required: [protected], properties: {protected: {$ref: '#/components/schemas/ScopePart'}}}
+            - {type: object, additionalProperties: false, required: [undecided], properties: {undecided: {$ref: '#/components/schemas/ScopePart'}}}
+        why: {type: string}
+        serves: {type: boolean}
+    ScopePart: {type: object, additionalProperties: false, minProperties: 1, maxProperties: 1, properties: {group: {$ref: '#/components/schemas/Name'}, ou: {$ref: '#/components/schemas/Name'}}}
+    Migration:
+      type: object
+      additionalProperties: false
+      required: [domain]
+      properties: {domain: {type: string, description: The alias of the connection.}, accept_rewritten: {type: boolean, default: false}, dry_run: {type: boolean, default: false}}
+    Unregistration:
+      type: object
+      additionalProperties: false
+      required: [domain, who]
+      properties:
+        domain: {type: string}
+        who: {type: object, additionalProperties: false, minProperties: 1, maxProperties: 1, properties: {users: {type: array, items: {type: string}}, group: {$ref: '#/components/schemas/Name'}, below: {$ref: '#/components/schemas/Name'}}}
+        unreadable: {type: boolean, default: false}
+        dry_run: {type: boolean, default: false}
+    Import:
+      type: object
+      additionalProperties: false
+      required: [people]
+      properties:
+        people:
+          type: array
+          items:
+            type: object
+            additionalProperties: false
+            required: [user, answers]
+            properties: {user: {type: string}, answers: {type: array, items: {type: object, additionalProperties: false, required: [question, answer], properties: {question: {type: string}, answer: {type: string}}}}}
+        replace: {type: boolean, default: false}
+        dry_run: {type: boolean, default: false}
+    LastProblem:
+      description: The last line of a task that could not go on.
+      type: object
+      additionalProperties: false
+      required: [problem]
+      properties: {problem: {type: object, additionalProperties: false, required: [code, detail, remedy], properties: {code: {type: string}, detail: {type: string}, remedy: {type: string}}}}
+    ProgressLine:
+      description: 'Progress of the task. The last line says `"done": true`. An answer without that line and without a problem is incomplete.'
+      oneOf:
+        - $ref: '#/components/schemas/LastProblem'
+        - $ref: '#/components/schemas/TaskProgress'
+    TaskProgress:
+      type: object
+      additionalProperties: false
+      required: [seen, changed, unchanged, failed, done]
+      properties:
+        of: {type: integer}
+        seen: {type: integer}
+        changed: {type: integer}
+        unchanged: {type: integer}
+        warnings: {type: array, description: Imported answers that may be damaged or easy to guess., items: {type: string}}
+        failed: {type: integer}
+        problems: {type: array, items: {type: object, additionalProperties: false, required: [user, code, why], properties: {user: {type: string}, code: {type: string}, why: {type: string}}}}
+        done: {type: boolean}
+    UserCredential:
+      type: object
+      additionalProperties: false
+      required: [id, kind, name, added, last_used]
+      properties:
+        id: {$ref: '#/components/schemas/Id'}
+        kind: {type: string, x-extensible-enum: [app, passkey, phone, recovery-codes, private-address]}
+        name: {type: string, description: 'What the user called it, or the masked number. May be empty.'}
+        added: {$ref: '#/components/schemas/Time'}
+        last_used: {$ref: '#/components/schemas/TimeOrNone'}
+        codes_left: {type: integer, minimum: 0}
+        is_suspended: {type: boolean, description: Present while an objection suspends it.}
+    UserMethods:
+      type: object
+      additionalProperties: false
+      required: [user, credentials]
+      properties:
+        user: {type: string}
+        credentials: {type: array, items: {$ref: '#/components/schemas/UserCredential'}}
+        disputed_methods:
+          type: array
+          items: {type: string}
+          description: The suspended methods that are not credentials, such as `private-address`, or those that this call has removed or cleared.
+        has_open_objection: {type: boolean, description: Present in a list while an objection is open.}
+    PasscodeRequest:
+      type: object
+      additionalProperties: false
+      required: [name]
+      properties:
+        name: {type: string, minLength: 1, description: 'A logon name, a UPN, an email address or DOMAIN\name.'}
+        hours: {type: [integer, 'null'], minimum: 1, maximum: 168, default: 1}
+        ticket: {$ref: '#/components/schemas/TicketNumber'}
+    WithdrawPasscodeRequest:
+      type: object
+      additionalProperties: false
+      required: [name]
+      properties:
+        name: {type: string, minLength: 1, description: 'A logon name, a UPN, an email address or DOMAIN\name.'}
+        ticket: {$ref: '#/components/schemas/TicketNumber'}
+    UserPasscode:
+      type: object
+      additionalProperties: false
+      required: [user, passcode, until]
+      properties: {user: {type: string}, passcode: {type: string}, until: {$ref: '#/components/schemas/Time'}, is_account_disabled: {type: boolean, description: Present if the account is disabled.}, works_at_sign_in: {type: boolean, description: Present if it registers a method at the staff sign-in.}, needs_password: {type: boolean, description: 'Present if it works only there, after the password.'}}
+    MethodRemoval:
+      description: Give either `id` or `all`.
+      type: object
+      additionalProperties: false
+      required: [name]
+      properties:
+        name: {type: string, minLength: 1, description: 'A logon name, a UPN, a mail address or DOMAIN\name.'}
+        id: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/Id'}]}
+        all: {type: boolean, default: false}
+    QuestionsOnlyLine:
+      description: 'Progress of the report. `users` and `problems` are those since the line before. The last line says `"done": true`.'
+      oneOf:
+        - $ref: '#/components/schemas/LastProblem'
+        - $ref: '#/components/schemas/MethodsReport'
+    MethodsReport:
+      type: object
+      additionalProperties: false
+      required: [seen, found, failed, done]
+      properties:
+        seen: {type: integer}
+        found: {type: integer}
+        failed: {type: integer}
+        users: {type: array, items: {type: object, additionalProperties: false, required: [user, dn], properties: {user: {type: string}, dn: {type: string}, email: {type: string}, other_methods: {type: boolean}}}}
+        problems: {type: array, items: {type: object, additionalProperties: false, required: [user, code, why], properties: {user: {type: string}, code: {type: string}, why: {type: string}}}}
+        done: {type: boolean}
+    CountLine:
+      description: 'Progress of the count. The last line says `"done": true`. An answer without that line and without a problem is incomplete.'
+      oneOf:
+        - $ref: '#/components/schemas/LastProblem'
+        - $ref: '#/components/schemas/UserCount'
+    UserCount:
+      type: object
+      additionalProperties: false
+      required: [users, unserved, policies, done]
+      properties:
+        users: {type: integer}
+        unserved: {type: integer}
+        policies: {type: array, items: {$ref: '#/components/schemas/CountedPolicy'}}
+        left_out: {type: array, items: {type: object, additionalProperties: false, required: [domain, code, why], properties: {domain: {type: string}, code: {type: string}, why: {type: string}}}}
+        people: {type: array, description: 'Users who have to do something, if you asked for them: one user per line. A user whom several connections find may appear once for each.', items: {type: object, additionalProperties: false, required: [user, policy, must], properties: {user: {type: string}, policy: {type: string, format: uuid}, must: {type: string, x-extensible-enum: [register, update]}}}}
+        done: {type: boolean}
+
+    # Scripts and commands of workflows.
+    ScriptRun:
+      type: object
+      additionalProperties: false
+      required: [at, took, request, policy, activity, phase, outcome, printed]
+      properties:
+        at: {$ref: '#/components/schemas/Time'}
+        took: {$ref: '#/components/schemas/Span'}
+        request: {$ref: '#/components/schemas/Id'}
+        policy: {$ref: '#/components/schemas/Id'}
+        workflow: {$ref: '#/components/schemas/Id'}
+        activity: {type: string, description: What the designer calls it.}
+        phase: {type: string, x-extensible-enum: [pre_load, post_load, pre_executing, executing], description: '`executing` is a command.'}
+        outcome: {type: string, x-extensible-enum: [went-on, refused, failed]}
+        why: {type: string, description: Where and why it failed.}
+        printed:
+          type: array
+          maxItems: 30
+          items:
+            type: object
+            additionalProperties: false
+            required: [line, text]
+            properties:
+              line: {type: integer, minimum: 0, description: Of the script; 0 of a command.}
+              text: {type: string}
+
+    # Workflows for people who talk to a program.
+    Beginning:
+      type: object
+      additionalProperties: false
+      required: [workflow, name]
+      properties:
+        workflow: {type: string, description: 'As in the address of its first page: forgot-password, unlock-account, change-password, register, manage-profile, use-passcode, my-notifications, approve (for a manager), or the id of a custom workflow.'}
+        name: {type: string, minLength: 1, description: 'The user name, as the user types it at the site.'}
+        domain: {type: [string, 'null'], description: 'The domain that was chosen, where people are offered a list.'}
+        computer: {type: [string, 'null'], description: 'Offline reset: the name that the computer shows.'}
+        challenge: {type: [string, 'null'], description: 'Offline reset: the challenge that it shows. The step of the new password has both as fields, to correct them.'}
+        language: {type: [string, 'null'], description: 'Of all that the person reads, mails too, such as de; left out, the realm''s.'}
+    StepTaken:
+      type: object
+      additionalProperties: false
+      required: [run]
+      properties:
+        run: {$ref: '#/components/schemas/Run'}
+        fields: {type: [object, 'null'], additionalProperties: {type: string}, description: 'By name. `on` ticks a checkbox or presses a button; what is not ticked is left out.'}
+    Run: {type: string, pattern: '^[A-Za-z0-9_-]+$', description: 'The state of the run, sealed.'}
+    Turn:
+      oneOf: [{$ref: '#/components/schemas/NextStep'}, {$ref: '#/components/schemas/RunEnd'}]
+    NextStep:
+      allOf: [{$ref: '#/components/schemas/TurnFields'}, {required: [step]}]
+    RunEnd:
+      allOf: [{$ref: '#/components/schemas/TurnFields'}, {required: [end]}]
+    TurnFields:
+      type: object
+      additionalProperties: false
+      required: [run]
+      properties:
+        run: {$ref: '#/components/schemas/Run'}
+        step: {$ref: '#/components/schemas/Step'}
+        end:
+          type: object
+          additionalProperties: false
+          required: [outcome, title, text]
+          properties:
+            outcome: {type: string, x-extensible-enum: [done, unknown], description: '`unknown`: it was sent to the directory, and no answer came.'}
+            title: {type: string}
+            confirmed: {type: boolean, description: 'After a new password, an unlock, a forced change or enabling: whether the account was read again and is as requested. The text says if the user still cannot log on.'}
+            response: {type: string, description: 'Offline reset: what the user types at the computer.'}
+            text: {type: array, items: {type: string}}
+            systems: {type: array, items: {$ref: '#/components/schemas/SystemResult'}, description: 'What each connected system did with the new password.'}
+            retry: {type: boolean, description: 'If true, a step of this run with the field `password` tries the failed systems again.'}
+        problems: {type: array, minItems: 1, items: {$ref: '#/components/schemas/FieldProblem'}, description: 'What is wrong with what was entered, for the person; `field` is empty where it is the step as a whole.'}
+    Step:
+      description: What a page asks for.
+      type: object
+      additionalProperties: false
+      required: [kind, title, text, fields]
+      properties:
+        kind: {type: string, x-extensible-enum: [AuthenticateWithPassword, AuthenticateWithQuestions, EditProfile, ResetPassword, ChangePassword, UnlockAccount, EnableAccount, AuthenticateWithPasscode, AcceptAgreement, Captcha, AuthenticationMethods, AuthenticateWithMailCode, SubscribeToNotifications, RegisterPrivateAddress, Custom, AuthenticateWithFactor, RegisterMethods, DecideApproval, ConfirmCall], description: The activity.}
+        title: {type: string}
+        text: {type: array, items: {type: string}, description: 'What the person is to know and to do, by paragraphs.'}
+        fields: {type: array, items: {$ref: '#/components/schemas/StepField'}, description: 'Leave out to send the step without fields.'}
+    StepField:
+      type: object
+      additionalProperties: false
+      required: [name, label, type, secret, required]
+      properties:
+        name: {type: string}
+        label: {type: string}
+        type: {type: string, x-extensible-enum: [text, choice, checkbox, button, fixed, work, shown, qr-code, link, passkey, wait], description: '`button`: pressed instead of going on, and then nothing else is required; `fixed`: goes back as it came; `work`: a number for which SHA-256 of the challenge, a colon and the number begins with so many zero bits. A check takes this or the answer to its question. `shown`: the user reads or copies the value; `qr-code`: the user scans the value; `link`: the user opens the address in the value; `passkey`: takes the browser''s credential as JSON; `wait`: send the step again after `seconds`.'}
+        secret: {type: boolean, description: 'Whether only the user should see the entry.'}
+        required: {type: boolean}
+        value: {type: string, description: 'The initial value.'}
+        hints: {type: array, items: {type: string}, description: 'What helps to fill it in, such as the rules for a password.'}
+        min_length: {type: integer}
+        max_length: {type: integer}
+        options: {oneOf: [{type: array, items: {type: object, additionalProperties: false, required: [value, label], properties: {value: {type: string}, label: {type: string}}}}, {type: object}], description: 'For `choice` its options. For `passkey` the WebAuthn options in their JSON form.'}
+        challenge: {type: string}
+        bits: {type: integer}
+        creates: {type: boolean, description: 'For `passkey`: whether the browser makes a new one.'}
+        seconds: {type: integer}
+
+    # The helpdesk's work, for operators who do it with a program.
+    Carried: {type: string, pattern: '^[A-Za-z0-9_-]+$', examples: [x8K2vQ], description: 'Encrypted, and valid with the same token only.'}
+    CarriedOrNone: {type: [string, 'null'], examples: [x8K2vQ]}
+    OperatorSignIn:
+      type: object
+      additionalProperties: false
+      required: [name, password]
+      properties:
+        name: {type: string, minLength: 1, description: 'As the operator types it at the site.'}
+        password: {type: string}
+        language: {type: [string, 'null'], description: 'Of what the operator reads, such as de; left out, the realm''s.'}
+      examples: [{name: hilda, password: never-used-77, language: en}]
+    OperatorFactor:
+      type: object
+      additionalProperties: false
+      required: [run]
+      properties:
+        run: {$ref: '#/components/schemas/Carried'}
+        fields: {type: [object, 'null'], additionalProperties: {type: string}}
+        method: {type: [string, 'null']}
+      examples: [{run: x8K2vQ, fields: {code: '492039'}}]
+    OperatorFactorStep:
+      type: object
+      additionalProperties: false
+      required: [run, step, other_methods]
+      properties:
+        run: {$ref: '#/components/schemas/Carried'}
+        step: {$ref: '#/components/schemas/Step'}
+        other_methods: {type: array, items: {type: object, additionalProperties: false, required: [method, label], properties: {method: {$ref: '#/components/schemas/Factor'}, label: {type: string}}}}
+    OperatorSignOut: {type: object, additionalProperties: false, required: [session], properties: {session: {$ref: '#/components/schemas/Carried'}}}
+    OperatorSession:
+      type: object
+      additionalProperties: false
+      required: [session, until, display_name]
+      properties:
+        session: {$ref: '#/components/schemas/Carried'}
+        until: {$ref: '#/components/schemas/Time'}
+        display_name: {type: string}
+      examples: [{session: x8K2vQ, until: 1790003600000, display_name: Hilda Help}]
+    PersonSearch:
+      type: object
+      additionalProperties: false
+      required: [session, name]
+      properties:
+        session: {$ref: '#/components/schemas/Carried'}
+        name: {type: string, minLength: 1, description: 'A logon name, a UPN, a mail address or DOMAIN\name.'}
+        proof: {$ref: '#/components/schemas/CarriedOrNone'}
+      examples: [{session: x8K2vQ, name: alice}]
+    SeenPerson:
+      description: 'The user whom the operator saw, as `person` returned it. If another user has this name by now, nothing is done.'
+      type: object
+      additionalProperties: false
+      required: [name, guid]
+      properties:
+        name: {type: string}
+        guid: {$ref: '#/components/schemas/Id'}
+        proof: {$ref: '#/components/schemas/CarriedOrNone'}
+      examples: [{name: 'EXAMPLE\alice', guid: 01010101-0101-0101-0101-010101010101, proof: pR3n7A}]
+    TicketNumber: {type: [string, 'null'], maxLength: 64, description: The ticket in your service desk. It is added to the notes of the audit records.}
+    AnswersAsked:
+      type: object
+      additionalProperties: false
+      required: [session, person]
+      properties: {session: {$ref: '#/components/schemas/Carried'}, person: {$ref: '#/components/schemas/SeenPerson'}, ticket: {$ref: '#/components/schemas/TicketNumber'}}
+      examples: [{session: x8K2vQ, person: {name: 'EXAMPLE\alice', guid: 01010101-0101-0101-0101-010101010101}}]
+    CallerSaid:
+      type: object
+      additionalProperties: false
+      required: [session, person]
+      properties:
+        session: {$ref: '#/components/schemas/Carried'}
+        person: {$ref: '#/components/schemas/SeenPerson'}
+        ticket: {$ref: '#/components/schemas/TicketNumber'}
+        day: {type: [integer, 'null'], description: 'As it came with the questions, which others are drawn for at midnight.'}
+        answers: {type: object, additionalProperties: {type: string}, description: 'What the caller said, by the name of the question.'}
+        by_number: {type: boolean, description: 'Where `caller.by_number` is true: creates `caller.number`. Ask for the person again until the caller is verified; there is no `proof`.'}
+        knows: {type: [boolean, 'null'], description: 'Whether the caller knows the answers that were shown; goes with the `proof` of that answer.'}
+        method: {type: [string, 'null'], description: 'One of `caller.methods`. The answer has its first `step` and a `run`.'}
+        run: {type: [string, 'null'], description: 'From the last answer or problem, with `fields`. It is valid for ten minutes.'}
+        fields: {type: object, additionalProperties: {type: string}, description: 'The values of the step, by the name of the field.'}
+        reason: {type: [string, 'null'], description: 'Where `caller.another_way` is true: how the operator verified the caller, in 5 to 300 characters, for the audit.'}
+        tasks: {type: array, items: {$ref: '#/components/schemas/HelpdeskTask'}, description: 'With `reason`: those of `caller.approvable_tasks` that a second person is asked to approve. Ask for the person again until the caller is verified; there is no `proof`.'}
+        withdraw: {type: [string, 'null'], description: 'The id of `caller.approval`, to end it.'}
+      examples: [{session: x8K2vQ, person: {name: 'EXAMPLE\alice', guid: 01010101-0101-0101-0101-010101010101}, day: 20717, answers: {answer-0: Stavoren}}]
+    ApprovalsRequest:
+      type: object
+      additionalProperties: false
+      required: [session]
+      properties:
+        session: {type: string}
+        decide: {type: [object, 'null'], additionalProperties: false, required: [id, decision], properties: {id: {$ref: '#/components/schemas/Id'}, decision: {enum: [approve, deny]}}}
+      examples: [{session: x8K2vQ}]
+    ApprovalList:
+      type: object
+      additionalProperties: false
+      required: [requests]
+      properties:
+        requests: {type: array, items: {type: object, additionalProperties: false, required: [id, name, display_name, operator, reason, tasks, until], properties: {id: {$ref: '#/components/schemas/Id'}, name: {type: string}, display_name: {type: string}, operator: {type: string}, reason: {type: string}, denied_at: {$ref: '#/components/schemas/Time'}, call_declined_at: {$ref: '#/components/schemas/Time'}, can_clear_objection: {type: boolean, description: 'Present if the operator may use unlock-profile to clear an objection, so that suspended methods work again.'}, objection: {type: object, description: 'Present for seven days after the user has reported "This was not me".', required: [at, notified_at], properties: {at: {$ref: '#/components/schemas/Time'}, notified_at: {$ref: '#/components/schemas/Time'}}}, tasks: {type: array, items: {$ref: '#/components/schemas/HelpdeskTask'}}, until: {$ref: '#/components/schemas/Time'}}}}
+    TaskAsked:
+      type: object
+      additionalProperties: false
+      required: [session, person, task]
+      properties:
+        session: {$ref: '#/components/schemas/Carried'}
+        person: {$ref: '#/components/schemas/SeenPerson'}
+        ticket: {$ref: '#/components/schemas/TicketNumber'}
+        task: {$ref: '#/components/schemas/HelpdeskTask'}
+        fields: {$ref: '#/components/schemas/TaskFields'}
+      examples: [{session: x8K2vQ, person: {name: 'EXAMPLE\alice', guid: 01010101-0101-0101-0101-010101010101, proof: pR3n7A}, task: assign-passcode, fields: {hours: 4}}]
+    WorkflowAsked:
+      type: object
+      additionalProperties: false
+      required: [session, person, workflow]
+      properties:
+        session: {$ref: '#/components/schemas/Carried'}
+        person: {$ref: '#/components/schemas/SeenPerson'}
+        ticket: {$ref: '#/components/schemas/TicketNumber'}
+        workflow: {$ref: '#/components/schemas/Id'}
+        first: {type: object, additionalProperties: {type: string}, description: 'What is asked first, by the name of its field. `on` ticks a checkbox; what is not ticked is left out.'}
+        fields: {$ref: '#/components/schemas/TaskFields'}
+      examples: [{session: x8K2vQ, person: {name: 'EXAMPLE\alice', guid: 01010101-0101-0101-0101-010101010101}, workflow: 00000000-0000-4000-8000-00000000beef}]
+    TaskFields:
+      description: 'Input of the tasks. Each task uses its own fields and ignores the others.'
+      type: object
+      additionalProperties: false
+      properties:
+        clear_objection: {type: [boolean, 'null'], description: 'unlock-profile: also clears the open objection, so that suspended methods work again. Refused without one, and below feature level 10.'}
+        new: {type: [string, 'null'], description: 'reset-password: the new password. Leave out to have one generated, which is returned once.'}
+        must_change: {type: [boolean, 'null'], description: 'reset-password: whether it has to be changed at the next logon, where the policy leaves that to the operator; left out, it has to.'}
+        computer: {type: [string, 'null'], description: 'reset-password: the name that the computer of an offline reset shows.'}
+        challenge: {type: [string, 'null'], description: 'reset-password: the challenge that it shows. Refused unless the policy lets operators reset offline.'}
+        length: {type: [integer, 'null'], minimum: 8, maximum: 32, description: 'assign-passcode: its characters; left out, 10.'}
+        hours: {type: [integer, 'null'], minimum: 1, maximum: 168, description: 'assign-passcode: how long it is good for; left out, 24.'}
+        credential: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/Id'}], description: 'remove-method: the id of one of `credentials`.'}
+        to: {type: [string, 'null'], description: 'send-first-password-link: a private email address or phone number.'}
+        valid_from: {type: [string, 'null'], description: 'send-first-password-link: the first day, such as 2027-03-01.'}
+    HelpedPerson:
+      type: object
+      additionalProperties: false
+      required: [name, guid, display_name, dn, policy, registration, locked_until, attempts, passcode_until, account, is_staff, caller, tasks, workflows, events]
+      properties:
+        name: {type: string, description: 'DOMAIN\name, which finds the same person again.'}
+        guid: {$ref: '#/components/schemas/Id'}
+        display_name: {type: string}
+        dn: {$ref: '#/components/schemas/Name'}
+        policy: {type: object, additionalProperties: false, required: [id, name], properties: {id: {$ref: '#/components/schemas/Id'}, name: {type: string}}}
+        registration: {type: string, x-extensible-enum: [not-registered, foreign, rewritten, registered, outdated, not-enough, other-methods], description: 'State of the security questions. `other-methods`: the user has credentials instead. `foreign`: another program uses the attribute. `rewritten`: they were replaced outside this service. `outdated`: the user must choose new ones at the next password reset. `not-enough`: fewer than the policy asks for.'}
+        locked_until: {$ref: '#/components/schemas/TimeOrNone'}
+        first_password_link_until: {$ref: '#/components/schemas/Time'}
+        can_reset: {type: boolean, description: Whether the user can pass the policy's Forgot My Password.}
+        methods_off: {type: array, items: {type: string, x-extensible-enum: [password, questions, email-code, app, radius, provider]}, description: 'The methods that only a passcode turns on again.'}
+        attempts: {type: integer, minimum: 0, description: Wrong ones that count.}
+        credentials: {type: array, items: {$ref: '#/components/schemas/UserCredential'}}
+        passcode_until: {$ref: '#/components/schemas/TimeOrNone'}
+        passcode_from: {$ref: '#/components/schemas/Time', description: 'When the passcode begins to work, if the policy delays it.'}
+        objection:
+          type: object
+          description: Present for seven days after the user has reported "This was not me".
+          required: [at, notified_at, locked_until, credentials, has_spared_passcode, has_spared_approval]
+          properties:
+            at: {$ref: '#/components/schemas/Time'}
+            notified_at: {$ref: '#/components/schemas/Time'}
+            locked_until: {$ref: '#/components/schemas/TimeOrNone'}
+            credentials: {type: array, items: {$ref: '#/components/schemas/Id'}, description: Those added from an hour before the notice until the objection or with an earlier passcode.}
+            has_spared_passcode: {type: boolean, description: Whether a passcode from before the objection still works.}
+            has_spared_approval: {type: boolean, description: Whether a request for approval from before the objection is still valid.}
+        account: {type: object, additionalProperties: false, required: [locked, disabled, expired, must_change_password], properties: {locked: {type: boolean}, disabled: {type: boolean}, expired: {type: boolean}, must_change_password: {type: boolean}, smart_card_required: {type: boolean}}}
+        is_staff: {type: boolean, description: 'Whether the user is in a group of administrators or operators. Operators can then unlock self-service for them, and do nothing else. The same limit holds for a protected account.'}
+        caller: {$ref: '#/components/schemas/CallerCheck'}
+        tasks: {type: array, items: {$ref: '#/components/schemas/HelpdeskTask'}, description: 'What may be done now, and has a use.'}
+        workflows: {type: array, items: {type: object, additionalProperties: false, required: [id, name, description, tasks], properties: {id: {$ref: '#/components/schemas/Id'}, name: {type: string}, description: {type: string}, tasks: {type: array, items: {$ref: '#/components/schemas/HelpdeskTask'}}, first: {$ref: '#/components/schemas/Step'}}}}
+        new_password: {type: object, additionalProperties: false, required: [rules, must_change], properties: {rules: {type: array, items: {type: string}, description: For people.}, must_change: {type: string, x-extensible-enum: [always, operator-chooses]}}, description: Where one may be set.}
+        events: {type: array, items: {type: object, additionalProperties: false, required: [at, who, what], properties: {at: {$ref: '#/components/schemas/Time'}, who: {type: string}, what: {type: string}}}, description: 'The latest ones, in English.'}
+      examples:
+        - name: 'EXAMPLE\alice'
+          guid: 01010101-0101-0101-0101-010101010101
+          display_name: Alice Ames
+          dn: CN=Alice Ames,OU=Users,DC=example,DC=com
+          policy: {id: 00000000-0000-0000-0000-0000000000b0, name: Everyone}
+          registration: registered
+          locked_until: null
+          attempts: 0
+          passcode_until: null
+          account: {locked: true, disabled: false, expired: false, must_change_password: false}
+          is_staff: false
+          caller: {state: to-verify, day: 20717, questions: [{name: answer-0, label: 'Which town were you born in?'}]}
+          tasks: []
+          workflows: []
+          events: [{at: 1790000000000, who: The helpdesk, what: Lock lifted}]
+    CallerCheck:
+      description: Whether the caller is verified. `not-asked`, the policy leaves that to the operator; `to-verify`, ask these questions; `to-compare`, ask for the answers and compare them; `locked`, not before the person's lock ends; `impossible`, too few questions are registered.
+      type: object
+      additionalProperties: false
+      required: [state]
+      properties:
+        state: {type: string, x-extensible-enum: [not-asked, verified, to-verify, to-compare, shown, locked, impossible, to-choose], description: '`to-choose`: there are no questions to ask, but `methods`, `by_number` or `another_way`.'}
+        methods: {type: array, minItems: 1, items: {type: object, additionalProperties: false, required: [method, label], properties: {method: {type: string}, label: {type: string}}}, description: The methods that can verify this caller now.}
+        by_number: {type: boolean, description: The operator may ask for a number.}
+        number: {type: string, description: 'What the caller enters on the Self-Service site, within ten minutes.'}
+        in_browser: {type: boolean, description: 'The caller is verified by a number. Only their browser gets a password or passcode, and `fields.new` is refused.'}
+        another_way: {type: boolean, description: The operator may verify the caller in another way.}
+        approvable_tasks: {type: array, items: {$ref: '#/components/schemas/HelpdeskTask'}, description: Present if another way needs a second person.}
+        approval: {type: object, additionalProperties: false, required: [id, state, tasks, until], properties: {id: {$ref: '#/components/schemas/Id'}, state: {type: string, x-extensible-enum: [pending, approved, denied]}, tasks: {type: array, items: {$ref: '#/components/schemas/HelpdeskTask'}}, until: {$ref: '#/components/schemas/Time'}, manager: {type: string}, staff: {type: array, items: {type: string}}}, description: 'The request of this operator, with the tasks that are not used yet.'}
+        until: {$ref: '#/components/schemas/Time'}
+        day: {type: integer}
+        questions: {type: array, items: {type: object, additionalProperties: false, required: [name, label], properties: {name: {type: string}, label: {type: string}, characters: {type: array, minItems: 1, items: {type: integer, minimum: 1}, description: 'Only these characters of the answer, counted from 1 without its spaces.'}}}}
+        answers: {type: array, items: {type: object, additionalProperties: false, required: [question, answer], properties: {question: {type: string}, answer: {type: string}}}}
+    HelpdeskTold:
+      type: object
+      additionalProperties: false
+      required: [outcome, person]
+      properties:
+        outcome: {type: string, x-extensible-enum: [done, stopped, unknown, step], description: '`step`: a method asks for more; `stopped`: a task of the workflow failed; `unknown`: the directory gave no answer.'}
+        code: {type: string, pattern: '^PQ-[A-Z-]+$', description: 'Why, where it is not done.'}
+        confirmed: {type: boolean, description: 'After a new password, an unlock, a forced change or enabling: whether the account was read again and is as requested. The text says if the user still cannot log on.'}
+        text: {type: string, description: 'The result, for the operator.', examples: [The new password is set.]}
+        steps: {type: array, minItems: 1, items: {type: object, additionalProperties: false, required: [task, end, text], properties: {task: {$ref: '#/components/schemas/HelpdeskTask'}, end: {type: string, x-extensible-enum: [done, nothing-to-do, stopped, not-begun]}, text: {type: string}}}, description: The tasks of a workflow.}
+        password: {type: string, description: 'A generated password. It is returned only this once.'}
+        response: {type: string, description: 'Offline reset: what the caller types at the computer.'}
+        passcode: {type: object, additionalProperties: false, required: [text, until], properties: {text: {type: string, examples: [01ZA4-56789]}, until: {$ref: '#/components/schemas/Time'}}, description: 'Returned only this once. Absent if the policy emails passcodes.'}
+        proof: {$ref: '#/components/schemas/Carried'}
+        step: {$ref: '#/components/schemas/Step'}
+        run: {$ref: '#/components/schemas/Carried'}
+        person: {$ref: '#/components/schemas/HelpedPerson'}
+        systems: {type: array, items: {$ref: '#/components/schemas/SystemResult'}, description: 'What each connected system did with the new password.'}
